@@ -96,8 +96,7 @@ class AvroParser {
     }
     if (missing_.empty()) invalid_avro("the type " + clipped(names[0]) + " is not defined");
     const Reference& reference = *(missing_.contains(names[0]) ? missing_.find(names[0]) : missing_.begin())->second;
-    invalid_avro("the type " + clipped(names[0]) + " needs version " + std::to_string(reference.version) +
-                 " of the subject " + clipped(reference.subject) + ", which is missing");
+    invalid_avro("the type " + clipped(names[0]) + " needs " + reference.target() + ", which is missing");
   }
 
   const AvroType& choice(const Json& json, const std::string& space) {

@@ -21,6 +21,11 @@ bool encrypts_payload(const Json& response) {
          });
 }
 
+void check_reference_count(const Json& references) {
+  if (references.Size() > limits::references)
+    fail(ValueProblem::bad_schema, "it has more than " + std::to_string(limits::references) + " references");
+}
+
 RegisteredSchema read_response(const Json& json) {
   // What `aws glue get-schema-version` prints.
   if (member_of(json, "SchemaDefinition") != nullptr)
@@ -38,8 +43,7 @@ RegisteredSchema read_response(const Json& json) {
   if (result.schema.type.empty() && !result.schema.text.empty())
     result.schema.type = guess_schema_type(result.schema.text);
   if (const Json* const references = member_of(json, "references"); references != nullptr && references->IsArray()) {
-    if (references->Size() > limits::references)
-      fail(ValueProblem::bad_schema, "it has more than " + std::to_string(limits::references) + " references");
+    check_reference_count(*references);
     for (const Json& reference : references->GetArray())
       result.schema.references.push_back({std::string(string_member(reference, "name")),
                                           std::string(string_member(reference, "subject")),
@@ -49,6 +53,24 @@ RegisteredSchema read_response(const Json& json) {
 }
 
 }  // namespace
+
+std::vector<Reference> parse_apicurio_references(std::string_view json) {
+  JsonDocument list;
+  if (!parse_json(json, list).empty() || !list.IsArray())
+    fail(ValueProblem::bad_schema, "its references are not a list");
+  check_reference_count(list);
+  std::vector<Reference> references;
+  for (const Json& item : list.GetArray()) {
+    const std::string_view artifact = string_member(item, "artifactId"), group = string_member(item, "groupId"),
+                           version = string_member(item, "version");
+    if (artifact.empty()) fail(ValueProblem::bad_schema, "a reference has no member \"artifactId\"");
+    references.push_back({.name = std::string(string_member(item, "name")),
+                          .subject = std::string(artifact),
+                          .group = std::string(group.empty() ? "default" : group),
+                          .version_name = std::string(version.empty() ? "latest" : version)});
+  }
+  return references;
+}
 
 std::string guess_schema_type(std::string_view text) {
   JsonDocument json;

@@ -26,6 +26,9 @@ inline constexpr std::size_t most_response_bytes = 4 * limits::schema_bytes;
 /// `may_be_bare` is set. Throws a Failure.
 [[nodiscard]] std::vector<RegisteredSchema> parse_responses(std::string_view json, bool may_be_bare = false);
 
+/// Reads the list that Apicurio's own interface has under a schema's path and "/references". Throws a Failure.
+[[nodiscard]] std::vector<Reference> parse_apicurio_references(std::string_view json);
+
 /// "AVRO", "PROTOBUF" or "JSON", for a schema that comes without its type.
 [[nodiscard]] std::string guess_schema_type(std::string_view text);
 

@@ -38,7 +38,16 @@ struct Reference {
   std::string name;  ///< The Avro type or the imported file.
   std::string subject;
   std::int64_t version = -1;
+  /// Set if Apicurio's own interface listed it. `subject` is then an artifact of this group, and its version is
+  /// `version_name`, which need not be a number.
+  std::string group = {}, version_name = {};
   auto operator<=>(const Reference&) const = default;
+
+  /// "version 2 of the subject money"
+  [[nodiscard]] std::string target() const {
+    if (group.empty()) return "version " + std::to_string(version) + " of the subject " + clipped(subject);
+    return "version " + clipped(version_name) + " of the artifact " + clipped(group) + "/" + clipped(subject);
+  }
 };
 
 enum class Source : std::uint8_t { folder, registry, traffic };

@@ -20,7 +20,17 @@ std::unique_ptr<CompiledSchema> compile_protobuf(const SchemaText& /*schema*/, I
 }
 #endif
 
-const SchemaText* SchemaSources::ask(const std::string& path, std::string_view context, bool bare, std::string& why) {
+std::string SchemaSources::add_apicurio_references(const std::string& path, SchemaText& schema) {
+  if (schema.type == "JSON") return "";  // Its values are decoded without them.
+  Registry::Response response = registry->get(path + "/references");
+  if (response.kind == Registry::Response::Kind::failed) return std::move(response.text);
+  // A registry that predates references does not have this path.
+  if (response.kind == Registry::Response::Kind::found) schema.references = parse_apicurio_references(response.text);
+  return "";
+}
+
+const SchemaText* SchemaSources::ask(const std::string& path, std::string_view context, bool apicurio,
+                                     std::string& why) {
   if (const auto earlier = fetched_.find(path); earlier != fetched_.end()) return earlier->second;
   const auto now = std::chrono::steady_clock::now();
   if (const auto earlier = failed_.find(path); earlier != failed_.end()) {
@@ -39,11 +49,12 @@ const SchemaText* SchemaSources::ask(const std::string& path, std::string_view c
   why.clear();
   if (response.kind == Registry::Response::Kind::found) {
     try {
-      RegisteredSchema registered = bare ? RegisteredSchema{{guess_schema_type(response.text), response.text}}
-                                         : std::move(parse_responses(response.text).front());
+      RegisteredSchema registered = apicurio ? RegisteredSchema{{guess_schema_type(response.text), response.text}}
+                                             : std::move(parse_responses(response.text).front());
       registered.schema.origin = {Source::registry, "",
                                   std::string(registered.subject.empty() ? context : context_in(registered.subject))};
-      return fetched_[path] = &store.keep(std::move(registered.schema));
+      response.text = apicurio ? add_apicurio_references(path, registered.schema) : "";
+      if (response.text.empty()) return fetched_[path] = &store.keep(std::move(registered.schema));
     } catch (const Failure& failure) {
       response.text = "its response cannot be used: " + failure.detail;
     }
@@ -111,7 +122,19 @@ std::vector<const SchemaText*> SchemaSources::find(const Framed& framed, const s
   return found;
 }
 
+const SchemaText* SchemaSources::find_artifact(const Reference& reference) {
+  std::string why;
+  const SchemaText* const found =
+      ask("/apis/registry/v2/groups/" + percent_encoded(reference.group) + "/artifacts/" +
+              percent_encoded(reference.subject) + "/versions/" + percent_encoded(reference.version_name),
+          "", true, why);
+  if (found == nullptr && !why.empty()) fail(ValueProblem::unavailable, why);
+  return found;
+}
+
 const SchemaText* SchemaSources::find_reference(const SchemaText& from, const Reference& written) {
+  // Subjects have no groups, so a subject with an artifact's name may be another schema.
+  if (!written.group.empty()) return registry ? charged(find_artifact(written)) : nullptr;
   // A reference is in the context of its schema, unless it names another.
   const Reference reference{written.name, in_context(written.subject, from.origin.context), written.version};
   const SchemaText* found = store.find(reference, from.origin);

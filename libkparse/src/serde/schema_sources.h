@@ -41,7 +41,11 @@ class SchemaSources final : Imports {
   const SchemaText* find_reference(const SchemaText& from, const Reference& reference) override;
   const SchemaText* find_file(const SchemaText& from, const std::string& name) override;
   /// Null if the registry has no such schema, or if the request failed, which `why` then explains.
-  const SchemaText* ask(const std::string& path, std::string_view context, bool bare, std::string& why);
+  /// `apicurio`: the path is in Apicurio's own interface, which sends the bare schema.
+  const SchemaText* ask(const std::string& path, std::string_view context, bool apicurio, std::string& why);
+  /// Asks for the references of a schema that Apicurio has at `path`. Returns why the request failed, or "".
+  [[nodiscard]] std::string add_apicurio_references(const std::string& path, SchemaText& schema);
+  const SchemaText* find_artifact(const Reference& reference);
   const SchemaText* ask_for_id(const Framed& framed, const std::string& subject, std::string& why);
   [[nodiscard]] std::vector<const SchemaText*> with_fingerprint(std::uint64_t fingerprint);
   [[nodiscard]] bool has_contexts();

@@ -28,7 +28,8 @@ const SchemaText& SchemaStore::keep(SchemaText schema) {
   if (const auto found = schemas_.find(schema); found != schemas_.end()) return *found;
   std::size_t bytes = schema.type.size() + schema.text.size();
   for (const Reference& reference : schema.references)
-    bytes += sizeof(reference) + reference.name.size() + reference.subject.size();
+    bytes += sizeof(reference) + reference.name.size() + reference.subject.size() + reference.group.size() +
+             reference.version_name.size();
   count(bytes);
   return *schemas_.insert(std::move(schema)).first;
 }

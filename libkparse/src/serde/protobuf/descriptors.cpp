@@ -250,7 +250,7 @@ class PoolBuilder {
         std::string name = paths[i];
         if (const auto reference = std::ranges::find(schema.references, name, &Reference::name);
             reference != schema.references.end())
-          name += " (version " + std::to_string(reference->version) + " of the subject " + reference->subject + ")";
+          name += " (" + reference->target() + ")";
         if (name != "confluent/meta.proto")
           missing = clipped(missing.append(missing.empty() ? "" : " or ").append(name), 300);
         continue;
