@@ -8,7 +8,7 @@ import struct
 
 from cluster import START
 from support import SAMPLE, TESTS, Run, brief, instant
-from traffic import Traffic, every, text
+from traffic import Traffic, every, host_of, text
 
 run = Run()
 BUSY = TESTS / "data/captures/busy"
@@ -43,7 +43,7 @@ run.equal("five minutes behind", causes(result), ["consumer-lag"])
 run.equal(
     "its state",
     (state["lag"], round(state["behindMs"], -4), state["trend"], state["partial"]),
-    (30000, 300_000, "steady", False),
+    (30000, 300_000, "steady", True),
 )
 run.equal("below --max-lag", causes(report(flat, "--max-lag", "10m")), [])
 capture, saved = run.folder / "traffic.pcap", run.folder / "saved.kps"
@@ -62,6 +62,31 @@ run.expect(
 )
 result = report(consumer(lambda at: 100 * at, lambda at: 100 + 100 * at))
 run.equal("keeping up", (causes(result), result["readers"][0]["behindMs"]), ([], 0))
+
+
+def replication(follower, leader):
+    return lambda traffic: traffic.link("fetcher", follower, leader).fetch(2, 0, 10, topic="other", replica=7)
+
+
+for what, more, partial in (
+    ("one member's host", lambda traffic: None, True),
+    ("two containers on it", lambda traffic: traffic.link(host="172.16.1.2").heartbeat(2, "readers"), True),
+    ("a broker on it", replication("172.16.1.1", 1), True),
+    ("another broker's replication", replication(host_of(3), 2), True),
+    ("Metadata", lambda traffic: traffic.link().metadata(0.5), False),
+    ("the coordinator as a leader", replication(host_of(2), 1), False),
+    ("the coordinator as a follower", replication(host_of(1), 2), False),
+):
+    traffic = Traffic()
+    flat(traffic)
+    more(traffic)
+    traffic.write(capture)
+    mark = "≥ " if partial else ""
+    table = " ".join(run.run("report", "--no-lint", "--save", saved, capture).stdout.split())
+    run.expect(f"the table with {what}", f"readers {mark}30,000 1 of {mark}1 " in table, table)
+    top = run.run("top", "--by", "group", "--interval", "2m", "--format", "ndjson", capture).stdout.splitlines()
+    rows = run.json("report", capture)["readers"][0], run.json("merge", saved)["readers"][0], json.loads(top[-1])
+    run.equal(f"report, merge and top with {what}", [row["partial"] for row in rows], [partial] * 3)
 
 
 def abandoned(traffic):

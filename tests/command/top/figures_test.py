@@ -81,6 +81,17 @@ class Figures(KparseCase):
         self.has(rows[2], members=1, lag=5)
         self.has(rows[-1], members=0, lag=5)
 
+    def test_lag_is_partial_unless_it_has_every_partition(self):
+        for partitions, partial in (0, True), (1, False), (2, True):
+            listed = [{"partitionIndex": n, "leaderId": 1} for n in range(partitions)]
+            answer = {"topics": [{"name": "t", "partitions": listed}]}
+            steps = [{"request": "Metadata", "version": 9, "body": {}, "answer": answer}]
+            steps += [fetch(0.2, "t", 0, end=100), commit(0.3, "g", "t", 60)]
+            capture = self.craft("in.pcapng", {"connections": [connection("c", steps)]})
+            (only,) = self.intervals(capture, "--by", "group")
+            self.has(only["g"], lag=40, partial=partial)
+            self.assertEqual("≥ 40" in self.run_kparse("top", "--by", "group", capture), partial)
+
     def test_brokers_have_their_ids(self):
         answer = {"brokers": [{"nodeId": 7, "host": "10.0.0.9", "port": 9092}]}
         step = {"request": "Metadata", "version": 9, "body": {}, "answer": answer}

@@ -103,7 +103,7 @@ class Screen(KparseCase):
         terminal.expect(r"^topic↑", "\x1b[D\x1b[D")
         terminal.expect(r"^biller.*\nshop", "c")
         terminal.expect(r"^10\.0\.0\.9:9092", "\t")
-        terminal.expect(r"^billing +0\.8 +1 +0\.4 +40 ", "g")
+        terminal.expect(r"^billing +0\.8 +1 +0\.4 +≥ 40 ", "g")
         terminal.expect("Reverse the order", "?")
         terminal.expect("^billing", "\x1b")
         self.assertEqual(terminal.end("q"), 0)

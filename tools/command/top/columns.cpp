@@ -34,6 +34,10 @@ std::string number_cell(const Sample& /*sample*/, const Row& row) {
   return value ? human_count(static_cast<std::uint64_t>(*value)) : "–";
 }
 
+std::string lag_cell(const Sample& sample, const Row& row) {
+  return (row.lag && row.partial ? "≥ " : "") + number_cell<&Row::lag>(sample, row);
+}
+
 /// What is not known counts as less than zero.
 std::int64_t sort_value(const Row& row, Sort sort) noexcept {
   switch (sort) {
@@ -70,7 +74,7 @@ std::vector<Figure> figures_of(By by) {
     return {requests,
             {"members", 7, Sort::members, 4, number_cell<&Row::members>},
             {"commits/s", 9, Sort::commits, 5, rate_cell<&Counts::commits>},
-            {"lag", 7, Sort::lag, 3, number_cell<&Row::lag>},
+            {"lag", 7, Sort::lag, 3, lag_cell},
             p50,
             p99,
             errors};

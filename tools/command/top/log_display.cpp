@@ -34,6 +34,7 @@ void describe_name(Fields& f, const Row& row, By by) {
       f.text("group", row.key.name, named);
       f.integer_or_null("members", row.members.value_or(-1));
       f.integer_or_null("lag", row.lag.value_or(-1));
+      f.flag("partial", row.partial);
       break;
   }
 }

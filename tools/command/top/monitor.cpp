@@ -36,6 +36,13 @@ void name_brokers(std::vector<Row>& rows, const report::Traffic& traffic) {
     if (const auto id = ids.find(row.key.name); id != ids.end()) row.broker_id = id->second;
 }
 
+void mark_whole_lags(std::vector<Row>& rows, const std::vector<incidents::ReaderState>& readers) {
+  std::set<std::string_view> whole;
+  for (const incidents::ReaderState& reader : readers)
+    if (!reader.partial) whole.insert(reader.who.group);
+  for (Row& row : rows) row.partial = !row.lag || !whole.contains(row.key.name);
+}
+
 }  // namespace
 
 /// A row stands for the groups of its name in all clusters.
@@ -176,7 +183,9 @@ Sample Monitor::sample(std::int64_t time_ns) {
   if (summary.traffic) name_brokers(sample.tables[place(By::broker)], *summary.traffic);
   describe_groups(sample.tables[place(By::group)], model_, time_ns);
 
-  sample.incidents = incidents::judge(summary);
+  incidents::Verdict verdict = incidents::judge(summary);
+  if (verdict.readers) mark_whole_lags(sample.tables[place(By::group)], *verdict.readers);
+  sample.incidents = std::move(static_cast<Incidents&>(verdict));
   const std::int64_t linger_ns = std::max(incident_linger_ns, options_.intervals * options_.interval_ns);
   std::erase_if(sample.incidents.list,
                 [&](const Incident& incident) { return !incident.ongoing && time_ns - incident.end_ns > linger_ns; });

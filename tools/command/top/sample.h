@@ -74,6 +74,7 @@ struct Row {
   std::optional<std::int64_t> p50_ns = {}, p99_ns = {};
   std::optional<std::int64_t> broker_id = {};
   std::optional<std::int64_t> members = {}, lag = {};  ///< Of a group.
+  bool partial = true;                                 ///< The lag may be that of only some partitions.
   bool inferred = false;                               ///< Of a topic: no message has paired its name with its id.
 };
 

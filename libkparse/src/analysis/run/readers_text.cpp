@@ -49,6 +49,12 @@ std::string lag_text(const ReaderState& state) {
   return (state.partial ? "≥ " : "") + human_count(static_cast<std::uint64_t>(*state.lag));
 }
 
+std::string partitions_text(const ReaderState& state) {
+  if (state.partitions == 0) return std::string(report::none);
+  const bool may_be_more = state.partial && state.measured == state.partitions;
+  return fmt::format("{} of {}{}", state.measured, may_be_more ? "≥ " : "", state.partitions);
+}
+
 }  // namespace
 
 void compose_readers(Page& page, const FullReport& all, const timeline::View& timeline) {
@@ -68,15 +74,14 @@ void compose_readers(Page& page, const FullReport& all, const timeline::View& ti
     const auto& [name, state, history] = rows[i];
     // The peak is that of committed offsets, which may be known for fewer partitions than the lag.
     const bool has_peak = history != nullptr && history->lag->peak >= state.lag.value_or(0);
-    table.row(
-        {name, lag_text(state), state.partitions > 0 ? fmt::format("{} of {}", state.measured, state.partitions) : none,
-         !state.behind_ns ? none
-         : *state.behind_ns == 0
-             ? "keeps up"
-             : (state.behind_at_least ? "≥ " : "") + incidents::duration_text(incidents::seconds(*state.behind_ns)),
-         state.trend.empty() ? none : std::string(state.trend),
-         has_peak ? human_count(static_cast<std::uint64_t>(history->lag->peak)) : none,
-         history != nullptr ? timeline::spark(timeline.lag(*history->lag)) : ""});
+    table.row({name, lag_text(state), partitions_text(state),
+               !state.behind_ns        ? none
+               : *state.behind_ns == 0 ? "keeps up"
+                                       : (state.behind_at_least ? "≥ " : "") +
+                                             incidents::duration_text(incidents::seconds(*state.behind_ns)),
+               state.trend.empty() ? none : std::string(state.trend),
+               has_peak ? human_count(static_cast<std::uint64_t>(history->lag->peak)) : none,
+               history != nullptr ? timeline::spark(timeline.lag(*history->lag)) : ""});
   }
   page.section("lag");
   page.blank();

@@ -31,6 +31,8 @@ class CommitWatcher final : public Tracker {
       e.total = saturated_sum(e.total, offsets.lag_of(group).value_or(0));
       e.count += static_cast<std::uint64_t>(
           std::ranges::count_if(partitions, [](const model::Progress* p) { return p->lag >= 0; }));
+      e.peak += std::ranges::count_if(
+          partitions, [](const model::Progress* p) { return p->lag >= 0 && p->partition->leader >= 0; });
       e.value = std::max<std::int64_t>(e.value, 0) + count_partitions(partitions, sizes);
       const OfGroup* const state = groups_.find(group);
       if (state != nullptr && state->compared &&

@@ -2,10 +2,13 @@
 #include "analysis/incidents/readers/reader.h"
 
 #include <map>
+#include <set>
 #include <tuple>
+#include <utility>
 
 #include "analysis/incidents/readers/backlog.h"
 #include "analysis/incidents/signals.h"
+#include "kparse/convert.h"
 #include "kparse/saturate.h"
 
 namespace kparse::analysis::incidents::readers {
@@ -141,13 +144,35 @@ void add_withheld(const Facts& facts, Reader& reader) {
   reader.state.partial = true;
 }
 
-void add_state(const Facts& facts, Reader& reader) {
+using Names = std::set<std::string_view>;
+
+/// The groups of which the capture has every member's commits. Replication between the coordinator and a third host
+/// shows that it was not taken on a member's host. Several client addresses do not, since containers have their own.
+Names seen_at_coordinator(Facts& facts) {
+  std::map<std::string_view, Names> peers;
+  for (const Row* row : facts.rows(signals::following)) {
+    peers[host_of(row->subject->server)].insert(row->subject->host);
+    peers[row->subject->host].insert(host_of(row->subject->server));
+  }
+  Names groups;
+  for (const SignalType& type : {signals::heartbeats, signals::committing}) {
+    for (const Row* row : facts.rows(type)) {
+      const Names& others = peers[host_of(row->subject->server)];
+      if (others.size() > others.count(row->subject->host)) groups.insert(row->subject->name);
+    }
+  }
+  return groups;
+}
+
+void add_state(const Facts& facts, const Names& with_all_members, Reader& reader) {
   ReaderState& state = reader.state;
   if (!reader.lags.empty()) {
     const Row& lag = *reader.lags.back();
     state.measured = lag.count;
     state.partitions = static_cast<std::uint64_t>(std::max<std::int64_t>(lag.value, 0));
-    state.partial = state.measured < state.partitions;
+    // Without Metadata, members on other hosts may have partitions that the capture never mentions.
+    const bool all_known = std::cmp_greater_equal(lag.peak, lag.count) || with_all_members.contains(state.who.group);
+    state.partial = state.measured < state.partitions || !all_known;
     if (lag.count > 0) state.lag = std::max<std::int64_t>(lag.total, 0);
     if (lag.count > 0 && (lag.total == 0 || !lag.note.empty())) state.behind_ns = 0;
   }
@@ -238,6 +263,7 @@ std::vector<Reader> measure(Facts& facts) {
   add(facts.rows(returning), &Reader::returns, nowhere);
   add(facts.rows(starving), &Reader::starved, nowhere);
 
+  const Names with_all_members = seen_at_coordinator(facts);
   std::vector<Reader> all;
   all.reserve(by_name.size());
   for (auto& entry : by_name) {
@@ -253,7 +279,7 @@ std::vector<Reader> measure(Facts& facts) {
     reader.overstated = facts.cuts_packets() && std::ranges::none_of(reader.catching_up, by_commit);
     reader.setbacks = setbacks_of(reader);
     reader.longer_waits = longer_waits_of(facts, reader.late_reads);
-    add_state(facts, reader);
+    add_state(facts, with_all_members, reader);
     all.push_back(std::move(reader));
   }
   return all;

@@ -30,6 +30,7 @@ inline constexpr LagSignals by_commits{{"commits-behind", 0, 1'000},
                                        {"commit-backlog", 0, INT64_MAX}};
 
 /// The last state of a group. Subject: name. total: its lag. count: the partitions in that. value: all of its topics.
+/// peak: those of `count` that Metadata has listed, and with them the rest of their topics.
 /// note: "committing" if its commits would have shown a backlog.
 inline constexpr SignalType group_lag{"group-lag", 0, INT64_MAX};
 /// Subject: as for a backlog. count: offsets that were sent again. peak: the age of the backlog by its timestamps, in
