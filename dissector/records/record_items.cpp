@@ -146,6 +146,7 @@ void RecordItems::open_row(const RecordRow& row) {
     line.put(std::int64_t{record.index});
     line.put(assigned ? "] assigned offset " : "] offset ");
     line.put(offset.value_or(record.offset));
+    if (place.set.cut && is_cut(batch)) line.put(" [unverified]");
     line.put(place.aborted ? " [aborted]: " : ": ");
     put_record_summary(line, batch, record, decoded);
     const bool secret = decoded.key_secret || decoded.value_secret;

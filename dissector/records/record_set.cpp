@@ -31,6 +31,13 @@ std::vector<std::vector<std::uint8_t>>& draft_headers() {
   return kept;
 }
 
+std::vector<RecordRow>& cleared_rows() {
+  static auto& kept = *new std::vector<RecordRow>;
+  kept.clear();
+  draft_headers().clear();
+  return kept;
+}
+
 struct Places : RecordSink {
   std::vector<BatchPlace>& out;
   std::uint64_t size;
@@ -133,12 +140,16 @@ BatchPlaces find_batches(Bytes set) {
 }
 
 OpenedBatch read_batch(const RecordSet& set, Bytes entry, const RecordOptions& options, unsigned max_records) {
-  static std::vector<RecordRow>& kept = *new std::vector<RecordRow>;
-  kept.clear();
-  draft_headers().clear();
-  Rows sink(kept, max_records, set);
+  Rows sink(cleared_rows(), max_records, set);
   read_records(entry, options, scratch(), sink);
-  sink.result.records = kept;
+  sink.result.records = sink.out;
+  return sink.result;
+}
+
+OpenedBatch read_cut_batch(const RecordSet& set, const CutBatch& batch, const RecordOptions& options, unsigned max_records) {
+  Rows sink(cleared_rows(), max_records, set);
+  batch.read(options, scratch(), sink);
+  sink.result.records = sink.out;
   return sink.result;
 }
 

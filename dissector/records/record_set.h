@@ -21,6 +21,7 @@ struct RecordSet {
   const Pdu* message = nullptr;
   std::uint32_t position = 0;  ///< of `bytes` in the message, from its size field; 0 in an embedded message
   bool cut = false;            ///< the capture lacks its end
+  std::uint64_t size = 0;      ///< with what the capture lacks
 
   [[nodiscard]] bool produced() const noexcept { return message->kind == Pdu::Kind::request; }
 };
@@ -58,6 +59,11 @@ void count_records(const RecordSet&, const RecordOptions&, RecordCount& count);
 
 [[nodiscard]] inline bool has_bad_crc(const Batch& b) noexcept { return (b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0; }
 
+/// Whether a readable batch is a CutBatch, whose records are unverified.
+[[nodiscard]] inline bool is_cut(const Batch& b) noexcept {
+  return b.magic == 2 && !b.draft && b.payload.size() + detail::batch_header < static_cast<std::size_t>(b.batch_length) + 12;
+}
+
 /// Where a record ends that begins at `at` of its opened batch.
 [[nodiscard]] inline std::uint32_t record_end(const Batch& b, const Record& r, std::uint32_t at) noexcept {
   if (b.magic == 2 && !b.draft) return static_cast<std::uint32_t>(r.headers.data() + r.headers.size() - b.opened.data());
@@ -80,6 +86,8 @@ struct OpenedBatch {
   std::int32_t intact = 0;     ///< records that could be read
   std::uint32_t intact_end = 0;  ///< where they end in the opened batch
 };
+/// The same as read_batch(), for a batch that is readable.
+[[nodiscard]] OpenedBatch read_cut_batch(const RecordSet&, const CutBatch&, const RecordOptions&, unsigned max_records);
 /// `entry`: the bytes of one place. `open`: its records, too, at most `max_records` of them (0: all).
 [[nodiscard]] OpenedBatch read_batch(const RecordSet&, Bytes entry, const RecordOptions&, unsigned max_records);
 

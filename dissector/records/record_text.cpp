@@ -156,6 +156,10 @@ std::string_view record_json(const RecordSet& set, const Batch& batch, const Rec
     json.key("aborted");
     json.boolean(true);
   }
+  if (set.cut && is_cut(batch)) {
+    json.key("unverified");
+    json.boolean(true);
+  }
   json.key("key");
   write_json_bytes(json, record.key, decoded.key_secret);
   json.key("value");

@@ -95,17 +95,28 @@ void add_opened(const SetItems& s, const OpenedBatch& o, Bytes entry, const Brok
   out.undecoded(place.at + static_cast<int>(end), static_cast<int>(bytes.size() - end));
 }
 
-OpenedBatch open_batch(const SetItems& s, Bytes entry) {
+OpenedBatch open_batch(const SetItems& s, Bytes entry, bool cut) {
   RecordOptions options = record_options();
-  options.open = s.wants.records || s.wants.sizes || records_are_filtered();
+  options.open = s.wants.records || s.wants.sizes || records_are_filtered() || cut;
   // A record adds no item unless it has a field that is asked for, so only memory limits the rows.
   const unsigned most = s.wants.records ? std::max(prefs.gui_max_tree_items, 1'000'000U) : 1;
-  return read_batch(s.set, entry, options, preferences.max_records > 0 ? std::min(preferences.max_records, most) : most);
+  const unsigned rows = preferences.max_records > 0 ? std::min(preferences.max_records, most) : most;
+  return cut ? read_cut_batch(s.set, CutBatch(entry, entry.size()), options, rows) : read_batch(s.set, entry, options, rows);
 }
 
-void add_batch(const SetItems& s, const BatchPlace& where, unsigned index) {
+void mark_unverified(const SetItems& s, const OpenedBatch& o, Bytes entry, proto_tree* tree) {
+  const std::string_view remark = CutBatch(entry, entry.size()).remark(static_cast<std::uint64_t>(o.intact));
+  if (remark.empty())
+    expert_add_info_format(s.pinfo, tree, &experts.partial_batch,
+                           "The capture has cut this batch: no CRC verifies its whole records (%d of %d)", o.intact, o.batch.count);
+  else
+    expert_add_info_format(s.pinfo, tree, &experts.partial_batch, "The capture has cut this batch: %s", text_for_item(remark, s.pinfo));
+}
+
+/// `cut`: it is a CutBatch that is readable.
+void add_batch(const SetItems& s, const BatchPlace& where, unsigned index, bool cut = false) {
   const Bytes entry = s.set.bytes.subspan(where.at, where.size);
-  const OpenedBatch o = open_batch(s, entry);
+  const OpenedBatch o = open_batch(s, entry, cut);
   const Batch& b = o.batch;
   const bool faulty = o.error || has_bad_crc(b);
   budget.omitted.filtered_records += o.filtered;
@@ -124,20 +135,24 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index) {
     budget.choose_detail(tree, batch_cost(faulty), full_batch_cost);
     if (!visible(tree)) ++budget.omitted.abridged_batches;
   }
-  if (displayed(tree) || asked_for(fields.batch.row))
-    tree = add_branch(tree, fields.batch.row, subtrees.batch, s.tvb, at, static_cast<int>(where.size), batch_label(b, index, aborted, s.pinfo));
+  if (displayed(tree) || asked_for(fields.batch.row)) {
+    const char* label = batch_label(b, index, aborted, s.pinfo);
+    if (cut) label = wmem_strdup_printf(s.pinfo->pool, "%s, cut, unverified", label);
+    tree = add_branch(tree, fields.batch.row, subtrees.batch, s.tvb, at, static_cast<int>(where.size), label);
+  }
+  if (cut) mark_unverified(s, o, entry, tree);
   const RecordWants wants = RecordWants::of(tree);
-  const RecordPlace place{s.tvb, at, s.pinfo, s.set, wants.links ? linked_batch(s.set, entry.data()) : nullptr, aborted};
+  const RecordPlace place{s.tvb, at, s.pinfo, s.set, wants.links && !cut ? linked_batch(s.set, entry.data()) : nullptr, aborted};
   const ItemWriter out = place.writer(tree, wants);
   add_batch_header(out, b, entry, at);
   if (b.readable && b.codec != Codec::none) {
     if (is_message(b))
       add_wrapper_message(wants, b, entry, place, tree);
-    else if (wants.compression)
+    else if (wants.compression && !cut)
       add_compression(out, b.codec, b.payload, at + static_cast<int>(entry.size() - b.payload.size()));
   }
-  if ((wants.records || wants.sizes) && !o.error) add_sizes(out, b, at);
-  const BrokenRecord* const broken = o.error ? find_broken_record(o, entry) : nullptr;
+  if ((wants.records || wants.sizes) && !o.error && !cut) add_sizes(out, b, at);
+  const BrokenRecord* const broken = o.error && !cut ? find_broken_record(o, entry) : nullptr;
   if (o.error) {
     const bool here = o.error.offset < where.size;
     add_error(o.error, s.pinfo, tree, s.tvb, here ? at + static_cast<int>(o.error.offset) : at, 0,
@@ -147,11 +162,14 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index) {
   if (wants.records && b.readable) add_opened(s, o, entry, whole_set_selected(s.set) ? broken : nullptr, place, tree);
 }
 
-void add_partial(const SetItems& s, const BatchPlaces& p) {
+bool hides_partial_batch(const RecordSet& set) noexcept { return set.name == metadata_log_name && !preferences.show_secrets; }
+
+/// `shown`: add_batch() has had it.
+void add_partial(const SetItems& s, const BatchPlaces& p, const CutBatch& cut, bool shown) {
   if (p.partial == 0) return;
   const ItemWriter out{s.tree, s.tvb, s.pinfo, s.wants.all};
   const int at = s.at + static_cast<int>(p.partial_at), size = static_cast<int>(p.partial);
-  const bool hides = s.set.name == metadata_log_name && !preferences.show_secrets;
+  const bool hides = hides_partial_batch(s.set);
   proto_item* const item = out.number(fields.batch.partial, at, hides ? 0 : size, size);
   if (item && p.need > 0) proto_item_append_text(item, " of %" G_GUINT64_FORMAT " bytes", static_cast<guint64>(p.need));
   ItemWriter inside = out;
@@ -162,7 +180,11 @@ void add_partial(const SetItems& s, const BatchPlaces& p) {
     decoding_trouble = true;
     expert_add_info_format(s.pinfo, item ? item : s.tree, &experts.records, "The request's last batch is incomplete");
   }
-  expert_add_info(s.pinfo, item ? item : s.tree, &experts.partial_batch);
+  if (cut.is_old_wrapper())
+    expert_add_info_format(s.pinfo, item ? item : s.tree, &experts.partial_batch, "The capture has cut this batch: %s",
+                           text_for_item(cut.remark(0), s.pinfo));
+  else if (!shown)
+    expert_add_info(s.pinfo, item ? item : s.tree, &experts.partial_batch);
 }
 
 }  // namespace
@@ -173,9 +195,12 @@ void add_records(tvbuff_t* tvb, int at, const RecordSet& set, packet_info* pinfo
   unsigned index = 0;
   budget.begin_records(tree);
   for (const BatchPlace& where : places.batches) add_batch(s, where, index++);
+  const CutBatch cut(set.bytes, set.cut ? places.partial : 0, set.size);
+  const bool shown = cut.readable() && !hides_partial_batch(set);
+  if (shown) add_batch(s, {places.partial_at, places.partial}, index, true);
   if (s.wants.links) report_link_limit(set, pinfo, tree);
   budget.end_records(tree);
-  add_partial(s, places);
+  add_partial(s, places, cut, shown);
 }
 
 }  // namespace kparse::dissector

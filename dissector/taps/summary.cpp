@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "decode/cut_records.h"
 #include "kparse/api_key.h"
 #include "kparse/record_walk.h"
 
@@ -90,6 +91,7 @@ void Summary::records(const Body& b, bool produced) {
     if (n.what != TreeNode::What::records || n.value_length == 0) continue;
     read_records(b.bytes.subspan(n.value_offset, n.value_length), record_options(), listener_scratch(), counter);
   }
+  if (!b.pdu->whole()) read_records(cut_records(b.bytes, b.error).whole_batches(), record_options(), listener_scratch(), counter);
 }
 
 void Summary::body(const FrameTap& tap, packet_info* pinfo) {

@@ -2,26 +2,20 @@
 #include "body_records.h"
 
 #include "body_values.h"
+#include "decode/cut_records.h"
 #include "items.h"
 #include "kparse/api_key.h"
 #include "topics.h"
 
 namespace kparse::dissector {
-namespace {
-
-/// What the capture has of a records field in which it ends.
-Bytes cut_records(const Body& body, const TreeNode& rest) noexcept {
-  if (!ends_with_capture(body) || body.error.node == no_node || field(body.error.node).type != Type::records) return {};
-  return records_after_length(body.bytes.subspan(rest.offset), body.message->flexible.has(body.version));
-}
-
-}  // namespace
 
 const RecordSet* RecordSetFinder::next(const Body& body, const TreeNode& row) noexcept {
   const Bytes value = body.bytes.subspan(row.value_offset, row.value_length);
   if (row.what == TreeNode::What::records || row.what == TreeNode::What::rest) {
     set_.cut = row.what == TreeNode::What::rest;
-    set_.bytes = set_.cut ? cut_records(body, row) : value;
+    const CutRecords cut = set_.cut && ends_with_capture(body) ? cut_records(body.bytes, body.error) : CutRecords{};
+    set_.bytes = set_.cut ? cut.bytes : value;
+    set_.size = set_.cut ? cut.size : value.size();
     if (set_.bytes.empty() || inside_batch_) return nullptr;
     set_.message = body.pdu;
     set_.position =

@@ -19,6 +19,7 @@ struct RecordPlanner : RecordSink {
   TreePlan& plan;
   const RecordSet& set;
   unsigned selected = 0;
+  std::uint64_t partial_bytes = 0;
 
   void record(const Batch& batch, const Record& record) {
     if (!record_selected(set, batch, record)) return;
@@ -31,7 +32,10 @@ struct RecordPlanner : RecordSink {
     if (batch.codec != Codec::none) plan.decompressed_bytes += batch.opened.size();
     if (broken) reserve(broken_batch_cost);  // It is shown even when the records' share is used up.
   }
-  void partial(std::uint64_t, std::uint64_t) noexcept { reserve(error_code_cost); }
+  void partial(std::uint64_t bytes, std::uint64_t) noexcept {
+    partial_bytes = bytes;
+    reserve(error_code_cost);
+  }
   void reserve(std::int64_t items) noexcept {
     plan.outline += items;
     plan.bodies += items;
@@ -74,6 +78,8 @@ void add_to_plan(const Body& body, TreePlan& plan) {
   visit_record_sets(body, &plan, [](void* with, const RecordSet& set) {
     RecordPlanner planner{{}, *static_cast<TreePlan*>(with), set};
     read_records(set.bytes, record_options(), listener_scratch(), planner);
+    if (set.cut)
+      CutBatch(set.bytes, planner.partial_bytes, set.size).read(record_options(), listener_scratch(), planner);
   });
 }
 

@@ -137,6 +137,22 @@ def test_info_marks_malformed_messages(c):
     assert "Malformed" not in run(c, cut, "-2").stdout
 
 
+def test_whole_records_of_a_cut_batch(c):
+    records = [{"value": f"{n:0100}", "headers": [["id", f"r-{n}"]]} for n in range(20)]
+    path = capture(c, produce([{"records": records}]), snaplen=800)
+    equal(values(c, path, "kparse.record.header", "-2"), [f"id: r-{n}" for n in range(5)])
+    equal({'"unverified":true' in line for line in values(c, path, "kparse.record.json", "-2")}, {True})
+    tree = run(c, path, "-2", "-V").stdout
+    contains(tree, "20 records, cut, unverified", "[unverified]: ", "no CRC verifies its whole records (5 of 20)")
+    assert "Malformed" not in tree
+    c.compare([path], two_pass=True)
+
+    path = capture(c, produce([{"records": records, "codec": "lz4"}]), snaplen=260)
+    contains(run(c, path, "-2", "-V").stdout, "no whole record can be decompressed")
+    path = capture(c, produce([{"records": records}], topic="__cluster_metadata"), snaplen=800)
+    equal(values(c, path, "kparse.record.value", "-2"), [])
+
+
 def test_draft_produce(c):
     headers = int32_sized(struct.pack(">ii", 1, 1) + int32_sized(b"cli-7"))
     records = message(2, 0x10, int32_sized(b"key") + headers + int32_sized(b"value"))

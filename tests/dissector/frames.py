@@ -148,6 +148,8 @@ class Comparison:
     def message(self, name, version, body, frame):
         expected = expect.Body(self.kparse, name, version).read(body)
         items, sets = self.items_of(frame, f'kparse.{name}.')
+        if expected.items and expected.items[-1].kind == 'records' and 'capturedBytes' in (expected.items[-1].value or {}):
+            self.cut_records(expected.items.pop(), frame)
         self.align(expected, items)
         codes = [values.integer(i.show) for i in frame.by_name.get('kparse.error_code', [])]
         if name.endswith('Response'):
@@ -162,6 +164,17 @@ class Comparison:
                 self.values += found.values
         else:
             self.check('records fields', len(sets), len(wanted))
+
+    def cut_records(self, item, frame):
+        """The tree has the batches of a cut records field below the bytes that it could not decode."""
+        batches = item.value.get('batches', [])
+        if 'baseOffset' in item.value.get('cutBatch', {}):
+            # The tree does not go into the framing of compressed data that is cut.
+            batches = [*batches, {k: v for k, v in item.value['cutBatch'].items() if k != 'framing'}]
+        for found in map(records.Found, frame.by_name.get('kparse.undecoded', [])):
+            if found.batches:  # The Lua dissector has none there.
+                self.problems += records.compare({**item.value, 'batches': batches}, found, item.path)
+                self.values += found.values
 
     def items_of(self, frame, prefix):
         """The body's items, and what stands below each records item."""

@@ -7,6 +7,7 @@
 #include "dump/plain_reader.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
+#include "records/cut_batch.h"
 #include "schema/secrets.h"
 
 namespace kparse {
@@ -88,6 +89,8 @@ std::string_view InternalLogDetector::add(Bytes batches, const RecordOptions& op
   struct FirstMatch : RecordSink {
     InternalLogDetector* detector = nullptr;
     std::string_view topic;
+    std::uint64_t partial_bytes = 0;
+    void partial(std::uint64_t bytes, std::uint64_t /*need*/) noexcept { partial_bytes = bytes; }
     bool begin_batch(const Batch&) const noexcept { return topic.empty() && !detector->gave_up(); }
     void record(const Batch& batch, const Record& record) {
       if (topic.empty()) topic = detector->add(batch, record);
@@ -96,6 +99,7 @@ std::string_view InternalLogDetector::add(Bytes batches, const RecordOptions& op
   sink.detector = this;
   Scratch scratch;
   read_records(batches, options, scratch, sink);
+  CutBatch(batches, sink.partial_bytes).read(options, scratch, sink);
   return sink.topic;
 }
 

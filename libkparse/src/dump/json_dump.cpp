@@ -7,6 +7,22 @@
 #include "dump/records_json.h"
 
 namespace kparse {
+namespace {
+
+/// If the body ends in a records field, writes it again with that field. Only the end of a walk shows whether it does.
+[[gnu::cold, gnu::noinline]] void add_cut_records(const PayloadOut& to, const JsonSink::Setup& setup,
+                                                  const Layout& layout, const Error& error) {
+  JsonDump::Impl& shared = to.shared;
+  const CutRecords cut = cut_records(setup.body, error, shared.missing);
+  if (!cut || shared.options.records == RecordsAs::base64 || !to.json.ok()) return;
+  to.json.truncate(shared.begun_at);
+  shared.note_count = 0;
+  JsonSink sink(to, setup);
+  sink.expect(error.node, cut);
+  (void)walk(shared.programs, layout, setup.body, sink);
+}
+
+}  // namespace
 
 JsonDump::JsonDump(const JsonOptions& o) : impl_(std::make_unique<Impl>(o)) {}
 JsonDump::~JsonDump() = default;
@@ -40,6 +56,9 @@ Error JsonDump::body(JsonWriter& out, const Message& m, int version, Bytes body,
   JsonSink sink(to, {.message = m, .version = layout.version, .body = body, .context = context, .top = true});
   const Error error = walk(shared.programs, layout, body, sink);
   sink.finish();
+  if (error) [[unlikely]]
+    add_cut_records(to, {.message = m, .version = layout.version, .body = body, .context = context, .top = true},
+                    layout, error);
   if (!out.ok() || !shared.tags.ok()) throw_no_memory();
   return error;
 } catch (const std::bad_alloc&) {
@@ -50,7 +69,7 @@ Error JsonDump::body(JsonWriter& out, const Message& m, int version, Bytes body,
 Error JsonDump::records(JsonWriter& out, Bytes record_set, std::string_view topic) noexcept try {
   impl_->begun_at = out.size();
   out.begin_object();
-  const Error first = write_record_set(*impl_, out, record_set, topic);
+  const Error first = write_record_set(*impl_, out, record_set, topic, UINT64_MAX);
   out.end_object();
   if (!out.ok()) throw_no_memory();
   return first;

@@ -40,7 +40,16 @@ void JsonSink::begin_struct(NodeId n, const std::uint8_t*) noexcept {
   push(Open::structure).differs = tag_depth_ > 0 && field(n).default_value == "null";
 }
 
-void JsonSink::end_struct(NodeId n, const std::uint8_t*) noexcept {
+[[gnu::cold, gnu::noinline]] void JsonSink::write_cut_records() {
+  if (!cut_) return;  // An empty body may have no address either.
+  leaf(cut_node_, false);
+  write_cut_records_field(shared_, out_, cut_, guide_.topic(), guide_.whole_records());
+  cut_ = {};
+}
+
+void JsonSink::end_struct(NodeId n, const std::uint8_t* at) {
+  if (at == cut_.bytes.data()) [[unlikely]]
+    write_cut_records();
   Scope& s = top();
   if (s.value_to > 0 && !s.sensitive_told && expects_sensitive(n)) redact_config();
   write_tags(s);

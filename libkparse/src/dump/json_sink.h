@@ -5,6 +5,7 @@
 #include <array>
 #include <string_view>
 
+#include "decode/cut_records.h"
 #include "dump/payloads.h"
 #include "kparse/payload.h"
 #include "kparse/walk.h"
@@ -22,6 +23,11 @@ class JsonSink : public Sink {
   };
   JsonSink(const PayloadOut&, const Setup&) noexcept;
 
+  /// Before the walk: the field `node`, at which it will stop, is to be written too.
+  void expect(NodeId node, const CutRecords& cut) noexcept {
+    cut_node_ = node;
+    cut_ = cut;
+  }
   /// After the walk.
   void finish() noexcept;
   [[nodiscard]] bool secret() const noexcept { return secret_; }
@@ -29,7 +35,7 @@ class JsonSink : public Sink {
   [[nodiscard]] std::uint64_t leaves() const noexcept { return leaves_; }
 
   void begin_struct(NodeId, const std::uint8_t*) noexcept;
-  void end_struct(NodeId, const std::uint8_t*) noexcept;
+  void end_struct(NodeId, const std::uint8_t*);
   void begin_array(NodeId, std::int32_t, const std::uint8_t*) noexcept;
   void end_array(NodeId, const std::uint8_t*) noexcept;
   void null(NodeId, Bytes) noexcept;
@@ -66,6 +72,7 @@ class JsonSink : public Sink {
   void leaf(NodeId, bool at_default) noexcept;
   void name(NodeId) noexcept;
   void write_tags(Scope&) noexcept;
+  void write_cut_records();
   void redact_config() noexcept;
   [[nodiscard]] bool expects_sensitive(NodeId) const noexcept;
   bool secret_bytes(const Field&, Bytes) noexcept;
@@ -76,6 +83,8 @@ class JsonSink : public Sink {
   const PayloadOut& to_;
   Setup setup_;
   PayloadGuide guide_;
+  CutRecords cut_;
+  NodeId cut_node_ = no_node;
   bool secret_ = false;
   std::uint64_t surplus_ = 0, leaves_ = 0;
   std::size_t depth_ = 0;

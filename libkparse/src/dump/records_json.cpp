@@ -9,6 +9,7 @@
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
 #include "kparse/value_decoder.h"
+#include "records/cut_batch.h"
 
 namespace kparse {
 namespace {
@@ -19,6 +20,7 @@ class RecordsSink : public RecordSink {
       : shared_(shared), out_(out), topic_(topic), internal_(is_internal_topic(topic)) {}
 
   [[nodiscard]] const Error& first_error() const noexcept { return first_error_; }
+  [[nodiscard]] std::uint64_t partial_bytes() const noexcept { return partial_bytes_; }
 
   bool begin_batch(const Batch& b) noexcept {
     out_.begin_object();
@@ -198,6 +200,40 @@ class RecordsSink : public RecordSink {
   Error first_error_;
 };
 
+/// Adds the mark to a batch, and counts its records.
+struct CutBatchSink : RecordSink {
+  RecordsSink& json;
+  JsonWriter& out;
+  std::uint64_t records = 0;
+
+  bool begin_batch(const Batch& b) noexcept { return json.begin_batch(b); }
+  [[gnu::noinline]] void record(const Batch& b, const Record& r) {
+    ++records;
+    json.record(b, r);
+  }
+  void end_batch(const Batch& b, const Error& error) {
+    json.end_batch(b, error);
+    out.truncate(out.size() - 1);  // The object stays open for the mark.
+  }
+};
+
+[[gnu::cold, gnu::noinline]] void write_cut_batch(JsonDump::Impl& shared, JsonWriter& out, const CutBatch& cut,
+                                                  std::string_view topic, const RecordOptions& options) {
+  if (!cut.readable() && !cut.is_old_wrapper()) return;
+  RecordsSink json(shared, out, topic);
+  CutBatchSink sink{{}, json, out};
+  out.key("cutBatch");
+  if (!cut.readable()) out.begin_object();
+  cut.read(options, shared.records_scratch, sink);
+  out.key("unverified");
+  out.boolean(true);
+  if (const std::string_view remark = cut.remark(sink.records); options.open && !remark.empty()) {
+    out.key("remark");
+    (void)out.string(remark);
+  }
+  out.end_object();
+}
+
 }  // namespace
 
 /// What stands between the outer brackets. False: not all of it is printable ASCII, and nothing was written.
@@ -246,7 +282,8 @@ void write_headers(JsonWriter& out, const Batch& b, const Record& r, BytesAs as,
   out.end_array();
 }
 
-Error write_record_set(JsonDump::Impl& shared, JsonWriter& out, Bytes records, std::string_view topic) {
+Error write_record_set(JsonDump::Impl& shared, JsonWriter& out, Bytes records, std::string_view topic,
+                       std::uint64_t set_size) {
   RecordsSink sink(shared, out, topic);
   RecordOptions options = shared.options.record_limits;
   options.open = shared.options.records == RecordsAs::full;
@@ -255,6 +292,8 @@ Error write_record_set(JsonDump::Impl& shared, JsonWriter& out, Bytes records, s
   read_records(records, options, shared.records_scratch, sink);
   out.end_array();
   sink.finish();
+  if (sink.partial_bytes() > 0) [[unlikely]]
+    write_cut_batch(shared, out, CutBatch(records, sink.partial_bytes(), set_size), topic, options);
   return sink.first_error();
 }
 
@@ -264,7 +303,19 @@ void write_records_field(JsonDump::Impl& shared, JsonWriter& out, Bytes records,
   out.key("sizeInBytes");
   out.unsigned_integer(records.size());
   if (!records.empty() && whole && shared.options.records != RecordsAs::nothing)
-    (void)write_record_set(shared, out, records, topic);
+    (void)write_record_set(shared, out, records, topic, records.size());
+  out.end_object();
+}
+
+void write_cut_records_field(JsonDump::Impl& shared, JsonWriter& out, const CutRecords& cut, std::string_view topic,
+                             bool whole) {
+  out.begin_object();
+  out.key("sizeInBytes");
+  out.unsigned_integer(cut.size);
+  out.key("capturedBytes");
+  out.unsigned_integer(cut.bytes.size());
+  if (!cut.bytes.empty() && whole && shared.options.records != RecordsAs::nothing)
+    (void)write_record_set(shared, out, cut.bytes, topic, cut.size);
   out.end_object();
 }
 

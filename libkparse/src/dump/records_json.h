@@ -2,6 +2,7 @@
 // Record sets as JSON, in the shape of `kparse decode --records`.
 #pragma once
 
+#include "decode/cut_records.h"
 #include "dump/shared.h"
 
 namespace kparse {
@@ -9,7 +10,11 @@ namespace kparse {
 /// A records field of a body: {"sizeInBytes":N, and what the options ask for}. `whole`: it begins with a batch.
 void write_records_field(JsonDump::Impl&, JsonWriter&, Bytes records, std::string_view topic, bool whole);
 
-/// The members "batches" and "partial". Returns the first error of a batch.
-Error write_record_set(JsonDump::Impl&, JsonWriter&, Bytes records, std::string_view topic);
+/// The same for the field in which a body ends, with "capturedBytes".
+void write_cut_records_field(JsonDump::Impl&, JsonWriter&, const CutRecords&, std::string_view topic, bool whole);
+
+/// The members "batches", "partial" and "cutBatch". Returns the first error of a whole batch. `set_size` exceeds the
+/// size of `records` if their end is missing.
+Error write_record_set(JsonDump::Impl&, JsonWriter&, Bytes records, std::string_view topic, std::uint64_t set_size);
 
 }  // namespace kparse

@@ -26,6 +26,7 @@ struct JsonDump::Impl {
   std::size_t begun_at = 0;  ///< size of the output before the body or record set at hand
   BodyFacts facts;
   bool broken_batch = false, partial_batch = false;  ///< The last body had one.
+  std::uint64_t missing = UINT64_MAX;  ///< Bytes that the next body lacks, if its caller knows.
   Scratch records_scratch;  ///< in use while records are told
   Scratch payload_scratch;
 };

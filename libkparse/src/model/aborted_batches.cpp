@@ -5,12 +5,12 @@
 #include <set>
 #include <utility>
 
+#include "decode/cut_records.h"
 #include "decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
-#include "kparse/varint.h"
 
 namespace kparse {
 namespace {
@@ -22,7 +22,8 @@ struct AbortedSearch : RecordSink {
   std::vector<const std::uint8_t*>& aborted;
   std::set<std::pair<std::int64_t, std::int64_t>> listed{};  ///< First offset and producer id.
   std::set<std::int64_t> open{};                             ///< Producer ids.
-  const std::uint8_t* start = nullptr;
+  Bytes set{};
+  std::uint64_t partial_bytes = 0;
 
   bool begin_batch(const Batch& batch) {
     if (!batch.transactional) return false;
@@ -30,15 +31,17 @@ struct AbortedSearch : RecordSink {
     for (; !listed.empty() && listed.begin()->first <= last; listed.erase(listed.begin()))
       open.insert(listed.begin()->second);
     if (batch.control) open.erase(batch.producer_id);
-    if (open.contains(batch.producer_id)) aborted.push_back(start + batch.position);
+    if (open.contains(batch.producer_id)) aborted.push_back(set.data() + batch.position);
     return false;
   }
+  void partial(std::uint64_t bytes, std::uint64_t /*need*/) noexcept { partial_bytes = bytes; }
 
   void read_partition(Bytes records, Scratch& scratch) {
     RecordOptions options;
     options.open = options.verify_crc = false;
-    start = records.data();
+    set = records;
     if (!listed.empty()) read_records(records, options, scratch, *this);
+    if (partial_bytes > 0) CutBatch(records, std::exchange(partial_bytes, 0)).read(options, scratch, *this);
     listed.clear();
     open.clear();
   }
@@ -67,17 +70,7 @@ void AbortedBatches::search() {
     if (value.node == fetched::records) partition.read_partition(value.bytes, scratch_);
   });
   throw_if_no_memory(error);
-  if (error && error.node == fetched::records && error.offset < body_.size())
-    partition.read_partition(records_after_length(body_.subspan(error.offset), message_->flexible.has(version_)),
-                             scratch_);
-}
-
-Bytes records_after_length(Bytes field, bool flexible) noexcept {
-  if (!flexible) return field.size() < 4 ? Bytes{} : field.subspan(4);
-  std::uint32_t size = 0;
-  const std::uint8_t* const end = field.data() + field.size();
-  const std::uint8_t* const begin = read_uvarint(field.data(), end, size);
-  return begin != nullptr ? Bytes(begin, end) : Bytes{};
+  if (const CutRecords cut = cut_records(body_, error)) partition.read_partition(cut.bytes, scratch_);
 }
 
 }  // namespace kparse

@@ -7,6 +7,7 @@
 
 #include "kparse/decode.h"
 #include "kparse/records.h"
+#include "records/cut_batch.h"  // IWYU pragma: export
 
 namespace kparse {
 
@@ -23,7 +24,7 @@ class AbortedBatches {
     body_ = body;
     searched_ = false;
   }
-  /// `batch` is the first byte of a transactional batch in that body. Throws std::bad_alloc.
+  /// `batch` is the first byte of a transactional batch in that body, which may be a CutBatch. Throws std::bad_alloc.
   [[nodiscard]] bool contains(const std::uint8_t* batch);
 
  private:
@@ -37,8 +38,5 @@ class AbortedBatches {
   bool searched_ = false;
   std::vector<const std::uint8_t*> aborted_;  ///< In ascending order.
 };
-
-/// The bytes of a records field after its length, if `field` begins with that length. They may be fewer than it says.
-[[nodiscard]] Bytes records_after_length(Bytes field, bool flexible) noexcept;
 
 }  // namespace kparse

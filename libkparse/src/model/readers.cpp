@@ -223,7 +223,8 @@ void Readers::on_fetched(const Fetched& fetched) {
   progress->reader->follower = !from.consumer;
   serve(*progress, fetched, batches, from);
   const bool served = result.error == 0 && result.asked_offset >= 0;
-  const bool has_records = served && batches != nullptr && batches->last >= result.asked_offset;
+  // A response that is cut may never have reached the client, which then has to ask again.
+  const bool has_records = served && batches != nullptr && batches->last >= result.asked_offset && traffic_.whole;
   if (has_records) {
     count_repeats(*progress, fetched, from);
   } else {
@@ -261,7 +262,7 @@ void Readers::serve(Progress& progress, const Fetched& fetched, const Batches* b
       (result.high_watermark < progress.high_watermark || !continues(progress, fetched, from)))
     progress.furthest = -1;
   const std::int64_t repeated = position < progress.furthest ? std::min(next, progress.furthest) - position : 0;
-  if (next > position) progress.furthest = std::max(progress.furthest, next);
+  if (next > position && traffic_.whole) progress.furthest = std::max(progress.furthest, next);
 
   std::int64_t pause_ns = -1;
   if (!named && from.responded.packet != 0) {

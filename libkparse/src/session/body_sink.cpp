@@ -15,13 +15,23 @@ bool is_zero(const std::uint8_t* id) noexcept {
 // Level 0 is the request's; the message itself is level 1.
 [[gnu::always_inline]] inline void BodySink::begin_struct(NodeId, const std::uint8_t*) noexcept { levels_.enter(); }
 
-[[gnu::always_inline]] inline void BodySink::end_struct(NodeId, const std::uint8_t*) {
-  if (Level& l = top(); l.has_news()) leave(l);
+[[gnu::always_inline]] inline void BodySink::end_struct(NodeId, const std::uint8_t* at) {
+  if (Level& l = top(); l.has_news()) leave(l, at);
   levels_.leave();
 }
 
-void BodySink::leave(Level& l) {
+// The rest is left out, so that no observer takes it for a partial batch that the sender wrote.
+[[gnu::cold, gnu::noinline]] void BodySink::emit_cut_records() {
+  found_.data = true;
+  if (c_.via == Via::snapshot) return snapshot(c_.cut.bytes);
+  const Level& l = top();
+  tell_records({.via = c_.via, .topic = l.topic, .partition = l.partition, .records = c_.cut.whole_batches()});
+}
+
+void BodySink::leave(Level& l, const std::uint8_t* at) {
   if (l.has & Level::own_partition) {
+    if (at == c_.cut.bytes.data()) [[unlikely]]
+      emit_cut_records();
     if (l.has_topic()) tell_partition(l.topic, l.partition);
   } else if (l.own_topic() && !(l.has & Level::told_partition) && l.has_topic()) {
     tell_partition(l.topic, -1);

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string_view>
 
+#include "decode/cut_records.h"
 #include "kparse/cluster.h"
 #include "kparse/decode.h"
 #include "kparse/events.h"
@@ -42,6 +43,7 @@ class BodySink : public Sink {
     std::string_view group;        ///< of the request, for a response
     void (*tell_records)(void* with, RecordsSeen&);
     void* with;
+    const CutRecords& cut;         ///< the field in which the body ends, if it is cut
   };
 
   /// `c` must outlive it.
@@ -68,7 +70,8 @@ class BodySink : public Sink {
   void tell_errors(Level&);
   void tell_partition(const TopicRef&, std::int32_t);
   void pair(Level&);
-  void leave(Level&);
+  void leave(Level&, const std::uint8_t* at);
+  void emit_cut_records();
   void snapshot(Bytes);
   void tell_records(RecordsSeen seen) { c_.tell_records(c_.with, seen); }
 

@@ -170,6 +170,8 @@ void DetailReader::fetch_answer(const Response& r, const KeptRequest* asked, con
                           .with = &head},
                          known);
   if (routine && !routine->has_aborted) return sink.take(*routine);
+  if (!r.frame.whole())
+    sink.expect(find_cut_records(p_.programs, *r.api->response, r.version, r.body, r.frame.size - r.frame.data.size()));
   (void)walk_body(*r.api->response, r.version, r.body, sink);
   sink.finish();
 }

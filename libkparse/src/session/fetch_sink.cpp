@@ -184,9 +184,11 @@ void FetchResponseSink::begin_struct(NodeId node, const std::uint8_t*) noexcept 
   c_.aborted.clear();
 }
 
-void FetchResponseSink::end_struct(NodeId node, const std::uint8_t*) {
+void FetchResponseSink::end_struct(NodeId node, const std::uint8_t* at) {
   if (node == part::aborted_transactions::self) c_.aborted.push(aborted_);
-  if (node == part::self) emit_partition();
+  if (node != part::self) return;
+  if (at == cut_.bytes.data()) partition_.record_bytes = cut_.size;
+  emit_partition();
 }
 
 void FetchResponseSink::emit_partition() {

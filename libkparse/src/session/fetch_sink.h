@@ -2,6 +2,7 @@
 // Fetch requests and answers.
 #pragma once
 
+#include "decode/cut_records.h"
 #include "kparse/cluster.h"
 #include "kparse/decode.h"
 #include "kparse/events.h"
@@ -69,6 +70,8 @@ class FetchResponseSink : public Sink {
   /// Takes the fields of a routine body without aborted transactions instead.
   void take(const RoutineBody&);
   void finish() { head(); }
+  /// Before read(): a partition whose records are cut is not an empty one.
+  void expect(const CutRecords& cut) noexcept { cut_ = cut; }
 
   void begin_array(NodeId, std::int32_t, const std::uint8_t*);
   void begin_struct(NodeId, const std::uint8_t*) noexcept;
@@ -90,6 +93,7 @@ class FetchResponseSink : public Sink {
   Cluster::Leader leader_;
   bool leader_told_ = false;
   AbortedTransaction aborted_{-1, -1};
+  CutRecords cut_;
 };
 
 void add_fetch_interest(Interest&);

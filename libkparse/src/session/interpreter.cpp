@@ -90,6 +90,7 @@ struct Interpreter::State {
   RequestMemory requests;
   RoutineObserver* routine_observer = nullptr;
   SnapshotJoiner snapshots;
+  CutRecords cut;         ///< of the body that is being walked
   std::string mechanism;  ///< of the last SaslHandshake
   std::string user;       ///< from a raw token: belongs to the next request
 };
@@ -202,7 +203,8 @@ void Interpreter::tell_routine_metadata() {
       .serial = serial,
       .group = facts ? std::string_view(facts->group) : std::string_view{},
       .tell_records = [](void* self, RecordsSeen& r) { static_cast<Interpreter*>(self)->tell_records(r); },
-      .with = this};
+      .with = this,
+      .cut = state_->cut};
   BodySink sink(context);
   const Layout layout = layout_for(message, version, body);
   const Error error = sink.read(programs_.programs.require(layout), body);
@@ -227,7 +229,14 @@ template <bool response, class R>
       if (response) state_->errors = false;
       return nullptr;
     }
-    error = both(error, walk_body(message, body_version_of(r), r.body, r.serial, response));
+    if (error) [[unlikely]] {
+      state_->cut = find_cut_records(programs_.programs, message, body_version_of(r), r.body,
+                                     r.frame.size - r.frame.data.size());
+      error = both(error, walk_body(message, body_version_of(r), r.body, r.serial, response));
+      state_->cut = {};
+    } else {
+      error = walk_body(message, body_version_of(r), r.body, r.serial, response);
+    }
     return nullptr;
   }
   observer_.on_routine_body(programs_.routine.parts());

@@ -147,7 +147,7 @@ class Paste(KparseCase):
         for text, cause in {
             "hello, this is no message": "text",
             REQUEST.hex()[:-1]: "odd",
-            "<Buffer 00 0c 00 01 ... 5 more bytes>": "abbreviated",
+            "<Buffer 00 0c 00 01 ... 00 01>": "abbreviated",
             "[0, 12, 300, 1]": "not a byte",
             "b'\\x00\\x0c": "closing quote",
             dump[0] + dump[2]: "line 2",

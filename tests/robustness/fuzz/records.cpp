@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/records.h"
 
+#include "decode/cut_records.h"
 #include "input.h"
 #include "kparse/draft_headers.h"
 #include "kparse/json.h"
 #include "kparse/record_walk.h"
 #include "paper.h"
+#include "records/cut_batch.h"
 #include "targets.h"
 
 namespace kparse::fuzz {
@@ -20,7 +22,7 @@ bool inside(Bytes part, Bytes of) {
 struct Reading : RecordSink {
   explicit Reading(Bytes s) : set(s) {}
   Bytes set;
-  std::uint64_t at = 0, records = 0;
+  std::uint64_t at = 0, records = 0, partial_bytes = 0;
   bool open = false, drafts = false;
 
   bool begin_batch(const Batch& b) noexcept {
@@ -44,8 +46,24 @@ struct Reading : RecordSink {
     KPARSE_HOLDS(b.uncompressed <= std::max<std::uint64_t>(most, set.size()));
     open = false;
   }
-  void partial(std::uint64_t bytes, std::uint64_t) noexcept { KPARSE_HOLDS(bytes <= set.size()); }
+  void partial(std::uint64_t bytes, std::uint64_t) noexcept {
+    KPARSE_HOLDS(bytes <= set.size());
+    partial_bytes = bytes;
+  }
 };
+
+/// Cuts the set at a few places, because most inputs have whole batches.
+void read_cut(Bytes set, Scratch& scratch) {
+  for (const std::size_t size : {set.size(), set.size() * 15 / 16, set.size() * 2 / 3}) {
+    const Copy start(set.first(size));
+    const Bytes bytes = start;
+    const CutBatch batch(bytes, size - CutRecords{bytes}.whole_batches().size());
+    Reading reading(bytes);
+    batch.read({.max_batch = most}, scratch, reading);
+    KPARSE_HOLDS(!reading.open && (batch.readable() || reading.records == 0));
+    KPARSE_HOLDS(reading.records == 0 || batch.remark(reading.records).empty());
+  }
+}
 
 }  // namespace
 
@@ -62,6 +80,9 @@ void records(Bytes input) {
   reading.drafts = draft != nullptr;
   read_records(set, {.max_batch = most, .verify_crc = (how & 8) == 0, .open = (how & 0x30) != 0, .draft = draft}, scratch, reading);
   KPARSE_HOLDS(!reading.open);
+  // In a set that lacks nothing, a partial batch is the broker's.
+  KPARSE_HOLDS(!CutBatch(set, reading.partial_bytes, Bytes(set).size()).readable());
+  read_cut(set, scratch);
 
   constexpr std::string_view topics[] = {"", "__consumer_offsets", "__transaction_state", "__cluster_metadata"};
   JsonOptions options;

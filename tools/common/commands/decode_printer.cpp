@@ -174,7 +174,7 @@ int DecodePrinter::data(const DecodeJob& job, const std::vector<Paste>& pastes) 
       contains(json.view(), "\"(redacted)\"")) {
     view_.withheld(bytes_of(bytes), "records");
   } else if (annotate_) {
-    view_.record_batches(bytes_of(bytes));
+    view_.record_batches(bytes_of(bytes), !context_.options.show_secrets);
   } else if (json.size() > 0) {
     context_.out.print("{}\n", findings_.added_to(json.view()));
   }

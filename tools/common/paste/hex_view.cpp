@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "decode/cut_records.h"
 #include "kparse/compress.h"
 #include "kparse/convert.h"
 #include "kparse/enums.h"
@@ -65,6 +66,11 @@ Bytes take_varint(Bytes& rest, std::int64_t& value) {
     return take_bytes(rest, i + 1);
   }
   return {};
+}
+
+bool starts_with_record(Bytes bytes) {
+  std::int64_t length = 0;
+  return !take_varint(bytes, length).empty() && length > 0 && length <= std::ssize(bytes);
 }
 
 struct FixedField {
@@ -163,14 +169,15 @@ void HexView::message(const FoundMessage& found, bool hide_secrets) {
     fields(*find_message(request ? "RequestHeader" : "ResponseHeader"), version, header, broken && hide_secrets);
     if (broken) return;
   }
-  fields(*found.message, found.version, body, hide_secrets);
+  fields(*found.message, found.version, body, hide_secrets, found.size ? found.missing() : UINT64_MAX);
 }
 
-void HexView::fields(const Message& message, int version, Bytes bytes, bool hide_secrets) {
+void HexView::fields(const Message& message, int version, Bytes bytes, bool hide_secrets, std::uint64_t missing) {
   if (records_.draft != nullptr) version = draft_body_version(message, version, bytes);
   Tree tree;
   const Error error = tree.fill(programs_, layout_for(message, version, bytes), bytes);
   throw_if_no_memory(error);
+  const CutRecords cut = hide_secrets ? CutRecords{} : cut_records(bytes, error, missing);
   const std::span<const TreeNode> rows = tree.nodes();
   std::vector<std::size_t> depths(rows.size());
   bool failure_shown = !error;
@@ -186,7 +193,13 @@ void HexView::fields(const Message& message, int version, Bytes bytes, bool hide
                                                  : node.node == no_node ? ""
                                                                         : std::string(field(node.node).name));
     const Bytes own = bytes.subspan(node.offset, node.length);
-    if (node.what == TreeNode::What::rest) {
+    if (node.what == TreeNode::What::rest && cut && own.size() > cut.bytes.size()) {
+      // The rest hangs on the message, but the field belongs beside the last one that was read.
+      const std::size_t inner = i > 0 ? depths[i - 1] : depth;
+      row(own.first(own.size() - cut.bytes.size()), inner,
+          fmt::format("{} = {}", paint_(Style::cyan, field(error.node).name), plural(cut.size, "byte")));
+      batches(cut.bytes, inner + 1, cut.size - cut.bytes.size());
+    } else if (node.what == TreeNode::What::rest) {
       if (node.offset + node.length == bytes.size()) show_failure();
       if (!own.empty()) row(own, depth, error || tree.left_out() > 0 ? "not decoded" : "surplus bytes", hide_secrets);
     } else if (node.what == TreeNode::What::framing) {
@@ -241,16 +254,53 @@ void HexView::withheld(Bytes bytes, std::string_view name) {
   row(bytes, 0, fmt::format("{} (redacted): may hold a secret; see --secrets show", name), true);
 }
 
-void HexView::record_batches(Bytes bytes) {
+void HexView::record_batches(Bytes bytes, bool hide_secrets) {
   offset_ = 0;
-  batches(bytes, 0);
+  batches(bytes, 0, UINT64_MAX, hide_secrets);
 }
 
-void HexView::batches(Bytes set, std::size_t depth) {
+void HexView::batches(Bytes set, std::size_t depth, std::uint64_t missing, bool hide_cut_record) {
   while (!set.empty()) {
     const std::int64_t length = set.size() >= 12 ? big_endian(set.subspan(8, 4)) : -1;
-    if (length < 6 || static_cast<std::size_t>(length) > set.size() - 12) return row(set, depth, "incomplete batch");
-    batch(take_bytes(set, 12 + static_cast<std::size_t>(length)), depth);
+    if (length < 6) return row(set, depth, "incomplete batch");
+    const std::size_t size = 12 + static_cast<std::size_t>(length);
+    if (size <= set.size()) {
+      batch(take_bytes(set, size), depth);
+      continue;
+    }
+    // A batch that overruns its set was cut by the broker.
+    if (size - set.size() > missing || !cut_batch(set, depth, hide_cut_record)) row(set, depth, "incomplete batch");
+    return;
+  }
+}
+
+bool HexView::cut_batch(Bytes bytes, std::size_t depth, bool hide_cut_record) {
+  if (bytes.size() < detail::batch_header || bytes[16] != 2 || load_be<std::uint16_t>(&bytes[21]) >= 0x80) return false;
+  const Batch b = detail::sound_batch(bytes, 0, {.verify_crc = false});
+  if (b.codec > Codec::zstd) return false;
+  row({}, depth, paint_(Style::cyan, "batch") + paint_(Style::yellow, " (cut: its records are unverified)"));
+  header(bytes, b, depth + 1);
+  if (b.codec != Codec::none) {
+    row(bytes, depth + 1, "compressed records: --format json shows what they yield");
+    return true;
+  }
+  for (std::size_t index = 0; starts_with_record(bytes) && record(bytes, depth + 1, index);) ++index;
+  if (!bytes.empty()) row(bytes, depth + 1, "incomplete record", hide_cut_record);
+  return true;
+}
+
+void HexView::header(Bytes& rest, const Batch& b, std::size_t depth) {
+  const bool current = b.magic == 2 && !b.draft;
+  for (const FixedField& f :
+       current ? std::span(batch_fields).first(13) : std::span(message_fields).first(b.magic == 0 ? 5 : 6)) {
+    if (rest.size() < f.size) break;
+    const Bytes own = take_bytes(rest, f.size);
+    std::string value = std::to_string(big_endian(own));
+    if (f.name == "crc") value = !b.crc_checked ? "not checked" : b.crc_valid ? "correct" : paint_(Style::red, "wrong");
+    if (f.name == "attributes")
+      value += fmt::format(" (codec {}{}{})", name_of(b.codec), b.transactional ? ", transactional" : "",
+                           b.control ? ", control" : "");
+    row(own, depth, fmt::format("{} = {}", paint_(Style::cyan, f.name), value));
   }
 }
 
@@ -262,17 +312,7 @@ void HexView::batch(Bytes bytes, std::size_t depth) {
   const Batch& b = check.batch;
   const bool current = b.magic == 2 && !b.draft;
   row({}, depth, paint_(Style::cyan, current ? "batch" : "message"));
-  for (const FixedField& f :
-       current ? std::span(batch_fields).first(13) : std::span(message_fields).first(b.magic == 0 ? 5 : 6)) {
-    if (bytes.size() < f.size) break;
-    const Bytes own = take_bytes(bytes, f.size);
-    std::string value = std::to_string(big_endian(own));
-    if (f.name == "crc") value = !b.crc_checked ? "not checked" : b.crc_valid ? "correct" : paint_(Style::red, "wrong");
-    if (f.name == "attributes")
-      value += fmt::format(" (codec {}{}{})", name_of(b.codec), b.transactional ? ", transactional" : "",
-                           b.control ? ", control" : "");
-    row(own, depth + 1, fmt::format("{} = {}", paint_(Style::cyan, f.name), value));
-  }
+  header(bytes, b, depth + 1);
   const bool plain = current && b.codec == Codec::none;
   for (std::size_t index = 0; plain && !bytes.empty() && record(bytes, depth + 1, index);) ++index;
   if (check.error) failure("the batch is broken: " + explain_error(check.error));

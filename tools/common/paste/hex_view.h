@@ -23,14 +23,19 @@ class HexView {
 
   /// With `hide_secrets`, fields that may hold one are shown as "**". Offsets count from the size prefix, if any.
   void message(const FoundMessage& found, bool hide_secrets);
-  void record_batches(Bytes bytes);
+  /// With `hide_secrets`, a record that is cut is shown as "**", because nothing tells what it holds.
+  void record_batches(Bytes bytes, bool hide_secrets = false);
   /// In place of bytes that may hold a secret in any field.
   void withheld(Bytes bytes, std::string_view name);
 
  private:
-  void fields(const Message& message, int version, Bytes bytes, bool hide_secrets);
+  void fields(const Message& message, int version, Bytes bytes, bool hide_secrets, std::uint64_t missing = 0);
   void leaf(const TreeNode& row, Bytes bytes, std::size_t depth, const std::string& name, bool hide_secrets);
-  void batches(Bytes set, std::size_t depth);
+  /// `missing` is how many bytes the set lacks at its end.
+  void batches(Bytes set, std::size_t depth, std::uint64_t missing = 0, bool hide_cut_record = false);
+  /// False if `bytes` do not begin with the header of a batch.
+  bool cut_batch(Bytes bytes, std::size_t depth, bool hide_cut_record);
+  void header(Bytes& rest, const Batch& batch, std::size_t depth);
   void batch(Bytes bytes, std::size_t depth);
   /// Takes one record off `rest`. False if it is broken.
   bool record(Bytes& rest, std::size_t depth, std::size_t index);

@@ -51,12 +51,13 @@ bool take_escape(std::string_view& text, std::string& bytes, bool go_style) {
 }
 
 /// Reads up to and past `quote`, or to the end if `quote` is 0. Line breaks come from wrapping, and are dropped.
-std::string take_literal(std::string_view& text, char quote, bool go_style, std::string& bytes) {
+std::string take_literal(std::string_view& text, char quote, bool go_style, std::string& bytes,
+                         bool may_be_open = false) {
   while (!text.empty()) {
     const std::string_view from = text;
     text.remove_prefix(1);
     if (from[0] == quote)
-      return text.starts_with("...")
+      return text.starts_with("...") && contains(text, "\\")  // What follows would take the place of the missing bytes.
                  ? "the string is abbreviated with '...', so bytes are missing. With strace, pass -s 65536"
                  : "";
     if (from[0] == '\\') {
@@ -66,7 +67,7 @@ std::string take_literal(std::string_view& text, char quote, bool go_style, std:
       bytes += from[0];
     }
   }
-  return quote == 0 ? "" : "the string has no closing quote, so its end is missing";
+  return quote == 0 || may_be_open ? "" : "the string has no closing quote, so its end is missing";
 }
 
 }  // namespace
@@ -83,6 +84,11 @@ std::optional<PasteResult> read_string_literals(std::string_view text) {
   }
   text = trimmed(text);
   Paste paste{"a string literal", {}};
+  // Dots before the closing quote may be bytes, but not dots in place of it.
+  if (text.ends_with("...") && !text.ends_with("\"...") && !text.ends_with("'...")) {
+    text.remove_suffix(3);
+    paste.warning = ends_abbreviated;
+  }
   // The shell removes the quotes from b'\x00'.
   if (text.starts_with("b\\")) text.remove_prefix(1);
   if (text.find('\\') < text.find_first_of("'\"")) {
@@ -95,7 +101,9 @@ std::optional<PasteResult> read_string_literals(std::string_view text) {
     const char quote = text[open];
     const std::string_view before = text = text.substr(open + 1);
     std::string bytes;
-    if (std::string why = take_literal(text, quote, go_style, bytes); !why.empty()) return paste_error(std::move(why));
+    if (std::string why = take_literal(text, quote, go_style, bytes, !paste.warning.empty()); !why.empty())
+      return paste_error(std::move(why));
+    if (text.starts_with("...")) paste.warning = std::string(ends_abbreviated) + ". With strace, pass -s 65536";
     if (continues) {
       paste.chunks.back() += bytes;
     } else if (contains(before.substr(0, before.size() - text.size()), "\\")) {  // not a name beside the bytes

@@ -147,9 +147,19 @@ std::optional<PasteResult> read_arrays(std::string_view pasted) {
     const bool closed = close != std::string::npos && contains("]}>", text.substr(close, 1));
     std::string_view inside = std::string_view(text).substr(open + 1, close - open - 1);
     const bool node_buffer = take_prefix(inside, "Buffer");
-    if (contains(inside, "...") && shape_of(inside.substr(0, inside.find("..."))))
-      return paste_error(
-          "the array is abbreviated with '...', so bytes are missing. In Node.js, print buffer.toString('hex')");
+    if (const std::size_t dots = inside.find("..."); dots != inside.npos && shape_of(inside.substr(0, dots))) {
+      // Node.js writes "... 5 more bytes". Bytes after the dots would take the place of the missing ones.
+      const std::string_view after = trimmed(inside.substr(dots), ". ,\n");
+      const bool last = text.find_first_of("[{<", open + 1) == std::string::npos;
+      if (!arrays.empty() || !last || !(after.empty() || contains(after, " more ")))
+        return paste_error(
+            "the array is abbreviated with '...', so bytes are missing. In Node.js, print buffer.toString('hex')");
+      PasteResult start = *read_numbers(inside.substr(0, dots), !node_buffer);
+      for (Paste& paste : start.readings)
+        paste.warning =
+            std::string(ends_abbreviated) + (node_buffer ? ". In Node.js, print buffer.toString('hex')" : "");
+      return start;
+    }
     // Not an array's length, nor the time at the start of a log line.
     const auto shape = shape_of(inside);
     if (!closed || !shape) {

@@ -147,6 +147,22 @@ void add_other_layouts(std::string_view text, std::string_view bare, PasteResult
   if (lines.chunks.size() > 1) result.readings.push_back(std::move(lines));
 }
 
+PasteResult read_any_form(const std::string& text);
+
+/// Digits that end in "...". The cut may have split a byte, or a group of four in base64.
+std::optional<PasteResult> read_abbreviated(std::string_view digits) {
+  digits = trimmed(digits);
+  if (!digits.ends_with("...")) return std::nullopt;
+  digits = trimmed(digits.substr(0, digits.find_last_not_of('.') + 1));
+  if (contains(digits, "...")) return std::nullopt;
+  for (std::size_t dropped = 0; dropped < 4 && dropped < digits.size(); ++dropped) {
+    PasteResult result = read_any_form(std::string(digits.substr(0, digits.size() - dropped)));
+    for (Paste& paste : result.readings) paste.warning = ends_abbreviated;
+    if (!result.readings.empty()) return result;
+  }
+  return std::nullopt;
+}
+
 PasteResult read_any_form(const std::string& text) {
   // A literal may contain brackets, and a dump's text column anything.
   std::optional<PasteResult> result;
@@ -169,6 +185,7 @@ PasteResult read_any_form(const std::string& text) {
     numbers->readings.push_back({"base64", {std::move(*bytes)}});
   }
   if (numbers) return *numbers;
+  if (auto start = read_abbreviated(bare)) return *start;
   if (contains(text, "...")) return paste_error("the text is abbreviated with '...', so bytes are missing");
   return {.readings = {},
           .error =

@@ -40,6 +40,9 @@ struct PasteResult {
 /// Hex or decimal numbers with any separators. `decimal_first` says which is likelier if both fit.
 [[nodiscard]] std::optional<PasteResult> read_numbers(std::string_view text, bool decimal_first);
 
+/// The warning for a text of which only the start was printed.
+inline constexpr std::string_view ends_abbreviated = "the text ends in '...', so bytes are missing";
+
 [[nodiscard]] inline PasteResult paste_error(std::string why) { return {{}, std::move(why)}; }
 
 }  // namespace kparse::cli

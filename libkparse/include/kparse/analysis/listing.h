@@ -46,6 +46,7 @@ struct RecordFilter {
   std::vector<std::string> headers = {};  ///< "NAME" or "NAME=VALUE", with wildcards in both.
   std::vector<NumberRange> partitions = {};
   std::vector<NumberRange> offsets = {};  ///< A produced record without a successful response has no offset.
+  std::vector<std::string> without_headers = {};  ///< Like `headers`, but no entry may match.
 };
 
 /// Which messages are shown. All conditions must hold.
@@ -75,6 +76,8 @@ struct ListingOptions {
   /// "NAME=TYPE": how `records` shows and searches these headers. The types are in docs/record-headers.md. In data
   /// formats they turn `recognise` on.
   std::vector<std::string> header_types = {};
+  /// `records` also lists the whole records of batches that the capture has cut, marked because no CRC verifies them.
+  bool unverified = false;
 };
 
 /// What is wrong with a template such as "%t %p %o %k=%s\n", or "". The tokens are in docs/commands/frames.md.

@@ -178,6 +178,7 @@ class Dump final : public Observer {
       const bool withheld = !options_.show_secrets && may_hold_secrets(*message, bytes) &&
                             (!frame.whole() || is_malformed(json_.impl().programs, *message, version, bytes));
       JsonWriter unseen;
+      json_.impl().missing = frame.size - frame.data.size();
       const Error stopped = json_.body(withheld ? unseen : w_, *message, version, bytes, given);
       throw_if_no_memory(stopped);
       if (withheld) w_.begin_object(), w_.end_object();

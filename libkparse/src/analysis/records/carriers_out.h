@@ -18,6 +18,7 @@ struct RecordExtras {
   ValueDecoder* values = nullptr;       ///< decodes keys and values; nullptr: none
   const HeaderTypes* header_types = nullptr;
   bool full = false;  ///< text cuts nothing
+  bool unverified = false;  ///< records of cut batches are listed, so CSV has a column for their mark
 };
 
 /// [{"kind","where":"headers"|"value","confidence","fields":{...}},...], or null where nothing was found. A field that

@@ -57,6 +57,7 @@ void ProduceHold::add(Queue& q, const Request& r, const TopicRef& of, std::int32
                                                  .topic_size = static_cast<std::uint16_t>(topic.size()),
                                                  .client_id_size = static_cast<std::uint16_t>(client_id.size()),
                                                  .by_id = of.id != nullptr,
+                                                 .cut = false,
                                                  .client_id_null = r.client_id_null,
                                                  .taken = false,
                                                  .sole = first};

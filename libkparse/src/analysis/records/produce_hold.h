@@ -22,7 +22,9 @@ struct HeldField {
   std::int32_t partition;
   std::uint32_t records_size;
   std::uint16_t topic_size, client_id_size;
-  bool by_id, client_id_null, taken;
+  bool by_id : 1;
+  bool cut : 1;  ///< its records end in a CutBatch
+  bool client_id_null, taken;
   bool sole;  ///< its request has no other
 
   [[nodiscard]] TopicRef topic() const noexcept {
@@ -85,6 +87,8 @@ class ProduceHold {
 
   /// Copies the field. Serials of a queue never go down.
   void add(Queue&, const Request&, const TopicRef&, std::int32_t partition, Bytes records);
+  /// Marks the field that was added last.
+  static void mark_cut(Queue& q) noexcept { q.blocks_.back().at(q.blocks_.back().last).cut = true; }
   /// Calls `use(field, client id)` for each field of this request, and lets go of them.
   template <class F>
   void take(Queue& q, std::uint64_t serial, const F& use) {

@@ -211,7 +211,10 @@ void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int6
     b.control ? pen << R"(,"control":")" << control << "\"" : pen << R"(,"control":null)";
     pen << R"(,"keySize":)" << size_of(r.key) << R"(,"valueSize":)" << size_of(r.value);
   }
-  if (aborted_) w.append(R"(,"aborted":true)");
+  if (aborted_ || unverified_) [[unlikely]] {
+    if (aborted_) w.append(R"(,"aborted":true)");
+    if (unverified_) w.append(R"(,"unverified":true)");
+  }
   if (bytes_ != BytesAs::nothing) {
     w.append(R"(,"key":)");
     write_bytes(w, r.key, bytes_);

@@ -65,6 +65,39 @@ struct RecordObserver::Sink : RecordSink {
   }
 };
 
+/// Counts the records of a cut batch, and gives them if they are wanted.
+struct RecordObserver::CutSink : RecordSink {
+  RecordObserver& self;
+  const RecordsPlace& place;
+  Bytes records;
+  std::int64_t base;  ///< of the batch, if it is produced; negative: not known
+  std::uint64_t count = 0;
+
+  bool begin_batch(const Batch& b) {
+    if (!self.unverified_) return true;
+    self.out_.begin_batch(b);
+    self.out_.set_unverified(true);
+    self.out_.set_aborted(b.transactional && place.via == Via::fetch && self.aborted_.contains(&records[b.position]));
+    return true;
+  }
+  void record(const Batch& b, const Record& r) {
+    ++count;
+    if (!self.unverified_) return;
+    std::optional<std::int64_t> offset;
+    if (place.via != Via::produce) {
+      offset = r.offset;
+    } else if (base >= 0) {
+      offset = saturated_sum(base, std::int64_t{r.index});
+    }
+    self.out_.record(b, r, offset);
+  }
+  void end_batch(const Batch&, const Error& e) {
+    throw_if_no_memory(e);
+    self.out_.set_aborted(false);
+    self.out_.set_unverified(false);
+  }
+};
+
 RecordObserver::RecordObserver(const Cluster& cluster, const RecordOptions& options, RecordOut& out,
                                std::uint64_t hold_limit, capture::MemoryHook memory_hook)
     : cluster_(cluster),
@@ -83,7 +116,10 @@ void RecordObserver::begin_request(const ConversationInfo& c, const Request& r) 
   if (!r.same_client) conversation_->clients.request(r.serial, r.client_id, r.client_id_null);
 }
 
-void RecordObserver::end_request(const ConversationInfo&, const Request&, const Error&) { request_ = nullptr; }
+void RecordObserver::end_request(const ConversationInfo&, const Request&, const Error& error) {
+  request_ = nullptr;
+  if (error) cut_.reset();
+}
 
 // The limit holds within a request too: each of its partitions has a copy of the topic's name.
 void RecordObserver::hold(const TopicRef& topic, std::int32_t partition, Bytes records) {
@@ -98,8 +134,9 @@ void RecordObserver::begin_response(const ConversationInfo& c, const Response& r
   sole_ = r.matched ? conversation_->waiting.sole(r.serial) : nullptr;
 }
 
-void RecordObserver::end_response(const ConversationInfo&, const Response& r, const Error&) {
+void RecordObserver::end_response(const ConversationInfo&, const Response& r, const Error& error) {
   response_ = nullptr;
+  if (error) cut_.reset();
   if (!r.matched) return;
   if (answers_.size() > 1) sort_answers();
   give_held(conversation_->waiting, r.serial);
@@ -109,16 +146,46 @@ void RecordObserver::end_response(const ConversationInfo&, const Response& r, co
   answer_topics_.clear();
 }
 
-void RecordObserver::on_records(const RecordsSeen& r) {
-  unread_.snapshot_bytes += r.unread;
-  if (r.records.empty() || !(request_ || response_)) return;
-  if (request_ && request_->answer_expected) return hold(r.topic, r.partition, r.records);
+[[gnu::always_inline]] inline RecordsPlace RecordObserver::place_of(const RecordsSeen& r) const {
   const Frame& f = request_ ? request_->frame : response_->frame;
   const ClientIds::Found client = request_ ? ClientIds::Found{request_->client_id, request_->client_id_null}
                                            : conversation_->clients.of(response_->serial);
-  give({conversation_->waiting.conversation, stamp_of(f), client.client_id, client.null, r.via, r.topic.name,
-        r.topic.id, r.partition},
-       r.records, -1);
+  return {conversation_->waiting.conversation, stamp_of(f), client.client_id, client.null, r.via, r.topic.name,
+          r.topic.id, r.partition};
+}
+
+[[gnu::always_inline]] inline void RecordObserver::take_field(const RecordsSeen& r) {
+  if (r.records.empty()) return;
+  if (request_ && request_->answer_expected) return hold(r.topic, r.partition, r.records);
+  give(place_of(r), r.records, -1);
+}
+
+void RecordObserver::on_records(const RecordsSeen& r) {
+  unread_.snapshot_bytes += r.unread;
+  if (!(request_ || response_)) return;
+  if ((request_ ? request_->frame : response_->frame).whole() || !take_cut_field(r)) take_field(r);
+}
+
+bool RecordObserver::take_cut_field(const RecordsSeen& r) {
+  if (r.via == Via::snapshot) return false;
+  if (!cut_) {
+    const Frame& f = request_ ? request_->frame : response_->frame;
+    const std::uint64_t missing = f.size - f.data.size();
+    cut_ = request_ ? find_cut_records(programs_, *request_->api->request, request_->body_version(), request_->body, missing)
+                    : find_cut_records(programs_, *response_->api->response, response_->version, response_->body, missing);
+  }
+  const Bytes bytes = cut_->bytes;
+  if (!*cut_ || bytes.data() != r.records.data()) return false;
+  const CutBatch batch(bytes, bytes.size() - r.records.size(), cut_->size);
+  if (!batch.readable() && !batch.is_old_wrapper()) return false;
+  if (request_ && request_->answer_expected) {
+    hold_.add(conversation_->waiting, *request_, r.topic, r.partition, bytes);
+    ProduceHold::mark_cut(conversation_->waiting);
+    while (ProduceHold::Queue* const q = hold_.surplus()) give_held(*q, q->oldest()->serial);
+  } else {
+    give_cut(place_of(r), bytes, -1);
+  }
+  return true;
 }
 
 void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
@@ -139,7 +206,7 @@ void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
   begin_request(c, r);
   for (const PartitionData& p : partitions) {
     if (!r.answer_expected) [[unlikely]] {
-      on_records({Via::produce, named(p.topic), p.partition, p.records});
+      take_field({Via::produce, named(p.topic), p.partition, p.records});
     } else if (!p.records.empty()) {
       hold(p.topic, p.partition, p.records);
     }
@@ -157,7 +224,7 @@ void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
 
 void RecordObserver::on_fetch_partitions(std::span<const PartitionData> partitions) {
   for (const PartitionData& p : partitions)
-    if (!p.records.empty()) on_records({Via::fetch, named(p.topic), p.partition, p.records});
+    if (!p.records.empty() && (request_ || response_)) take_field({Via::fetch, named(p.topic), p.partition, p.records});
 }
 
 void RecordObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
@@ -187,8 +254,9 @@ std::int64_t RecordObserver::answer_for(const HeldField& f) const {
 void RecordObserver::give_held(ProduceHold::Queue& q, std::uint64_t serial) {
   hold_.take(q, serial, [&](const HeldField& f, std::string_view client_id) {
     const TopicRef t = named(f.topic());  // the name of an id may have become known meanwhile
-    give({q.conversation, f.at, client_id, f.client_id_null, Via::produce, t.name, t.id, f.partition}, f.records(),
-         answers_.empty() ? sole_offset_.value_or(-1) : answer_for(f));
+    const RecordsPlace place{q.conversation, f.at, client_id, f.client_id_null, Via::produce, t.name, t.id, f.partition};
+    const std::int64_t base_offset = answers_.empty() ? sole_offset_.value_or(-1) : answer_for(f);
+    f.cut ? give_cut(place, f.records(), base_offset) : give(place, f.records(), base_offset);
   });
 }
 
@@ -196,6 +264,19 @@ void RecordObserver::give(const RecordsPlace& place, Bytes records, std::int64_t
   out_.begin_field(place);
   Sink sink(*this, place, base_offset, records);
   read_records(records, options_, scratch_, sink);
+}
+
+void RecordObserver::give_cut(const RecordsPlace& place, Bytes records, std::int64_t base_offset) {
+  const Bytes whole = CutRecords{records}.whole_batches();
+  const std::uint64_t before = records_;
+  give(place, whole, base_offset);
+  const CutBatch batch(records, records.size() - whole.size());
+  const auto given = static_cast<std::int64_t>(records_ - before);
+  CutSink sink{{}, *this, place, records, base_offset < 0 ? base_offset : saturated_sum(base_offset, given)};
+  batch.read(options_, scratch_, sink);
+  if (unread_.cut_batches++ == 0) unread_.cut_at = place.at;
+  unread_.cut_records += sink.count;
+  if (!batch.remark(sink.count).empty()) ++unread_.cut_and_compressed;
 }
 
 }  // namespace kparse::analysis

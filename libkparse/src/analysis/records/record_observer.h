@@ -14,6 +14,8 @@
 #include "analysis/records/client_ids.h"
 #include "analysis/records/produce_hold.h"
 #include "analysis/records/record_out.h"
+#include "decode/cut_records.h"
+#include "decode/read_fields.h"
 #include "model/aborted_batches.h"
 
 namespace kparse::analysis {
@@ -33,7 +35,13 @@ class RecordObserver final : public Observer, RoutineObserver {
     Stamp at;
     std::uint64_t wrong_crcs = 0;  ///< batches; their records were given all the same
     Stamp wrong_crc_at;
+    std::uint64_t cut_batches = 0;
+    std::uint64_t cut_records = 0;  ///< the whole ones in those batches
+    std::uint64_t cut_and_compressed = 0;  ///< those batches of which compression hides all records
+    Stamp cut_at;
   };
+  /// Also gives the whole records of batches that the capture has cut.
+  void include_unverified() noexcept { unverified_ = true; }
   [[nodiscard]] const Unread& unread() const noexcept { return unread_; }
   [[nodiscard]] std::uint64_t records() const noexcept { return records_; }
 
@@ -62,6 +70,7 @@ class RecordObserver final : public Observer, RoutineObserver {
     ClientIds clients;
   };
   struct Sink;
+  struct CutSink;
 
   void on_produce_request(const ConversationInfo&, const Request&, std::span<const PartitionData>) override;
   void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) override;
@@ -71,7 +80,14 @@ class RecordObserver final : public Observer, RoutineObserver {
   /// Of the request at hand.
   void hold(const TopicRef&, std::int32_t partition, Bytes records);
   [[nodiscard]] TopicRef named(const TopicRef& t) const { return {t.id ? cluster_.topic_name(t.id) : t.name, t.id}; }
+  /// Of the message at hand.
+  [[nodiscard]] RecordsPlace place_of(const RecordsSeen&) const;
+  void take_field(const RecordsSeen&);
+  /// Takes the field if the message at hand, which is not whole, ends in it with a CutBatch.
+  [[gnu::cold, gnu::noinline]] bool take_cut_field(const RecordsSeen&);
   [[gnu::noinline]] void give(const RecordsPlace&, Bytes records, std::int64_t base_offset);
+  /// The same for records that end in a CutBatch.
+  [[gnu::cold, gnu::noinline]] void give_cut(const RecordsPlace&, Bytes records, std::int64_t base_offset);
   /// Gives a held request with the offsets in `answers_`, and lets go of it.
   void give_held(ProduceHold::Queue&, std::uint64_t serial);
   [[gnu::noinline]] void sort_answers();
@@ -92,6 +108,9 @@ class RecordObserver final : public Observer, RoutineObserver {
   Conversation* conversation_ = nullptr;
   const Request* request_ = nullptr;     ///< at hand
   const Response* response_ = nullptr;
+  ProgramSet programs_{interest_in_records()};
+  std::optional<CutRecords> cut_;        ///< of the message at hand, once it has been searched
+  bool unverified_ = false;
   Unread unread_;
   std::uint64_t records_ = 0;
 };

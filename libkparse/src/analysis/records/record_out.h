@@ -47,9 +47,11 @@ class RecordOut {
   virtual void flush() {}
   /// Whether the Fetch response lists the transaction of the following records as aborted.
   virtual void set_aborted(bool aborted) { aborted_ = aborted; }
+  /// Whether the following records are from a batch that the capture has cut.
+  virtual void set_unverified(bool unverified) { unverified_ = unverified; }
 
  protected:
-  bool aborted_ = false;
+  bool aborted_ = false, unverified_ = false;
 };
 
 }  // namespace kparse::analysis

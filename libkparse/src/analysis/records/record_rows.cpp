@@ -157,6 +157,7 @@ void RecordRows::record(const Batch& batch, const Record& record, std::optional<
       for (const RecordPart part : {RecordPart::key, RecordPart::value}) describe_decoded(batch, record, part);
     // Last, so that the released columns keep their positions.
     f_.add("aborted", FieldType::boolean, true, aborted_);
+    if (extras_.unverified || form_ == Form::typed) f_.add("unverified", FieldType::boolean, true, unverified_);
   });
 }
 

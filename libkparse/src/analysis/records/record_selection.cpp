@@ -36,10 +36,11 @@ RecordSelection::RecordSelection(const RecordFilter& filter, bool control_record
       limit_(limit),
       next_(next),
       decoder_(values),
-      content_(filter.keys, filter.values, filter.headers, header_types) {}
+      content_(filter.keys, filter.values, filter.headers, header_types),
+      excluded_({}, {}, filter.without_headers, header_types) {}
 
 bool RecordSelection::filters() const noexcept {
-  return !(content_.empty() && filter_.partitions.empty() && filter_.offsets.empty());
+  return !(content_.empty() && excluded_.empty() && filter_.partitions.empty() && filter_.offsets.empty());
 }
 
 void RecordSelection::begin_field(const RecordsPlace& place) {
@@ -53,6 +54,7 @@ void RecordSelection::record(const Batch& batch, const Record& record, std::opti
   if (batch.control && !control_records_) return;
   ++seen_;
   if (!partition_matches_) return;
+  if (!excluded_.empty() && excluded_.matches(nullptr, topic_, batch, record)) return;
   if (!content_.empty()) (void)internal_.decode(batch, record);
   if (!content_.matches(decoder_, topic_, batch, record,
                         {internal_.decoded(RecordPart::key), internal_.decoded(RecordPart::value)}))
@@ -71,6 +73,7 @@ std::vector<std::string> RecordSelection::warnings() const {
     append_option(line, "--key", filter_.keys);
     append_option(line, "--value", filter_.values);
     append_option(line, "--header", filter_.headers);
+    append_option(line, "--without-header", filter_.without_headers);
     append_option(line, "--partition", filter_.partitions);
     append_option(line, "--offset", filter_.offsets);
     line += fmt::format(". Records searched: {}", human_count(seen_));

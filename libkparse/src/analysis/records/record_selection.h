@@ -28,6 +28,7 @@ class RecordSelection final : public RecordOut {
   void begin_field(const RecordsPlace& place) override;
   void begin_batch(const Batch& batch) override { next_.begin_batch(batch); }
   void set_aborted(bool aborted) override { next_.set_aborted(aborted); }
+  void set_unverified(bool unverified) override { next_.set_unverified(unverified); }
   void record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) override;
   void flush() override { next_.flush(); }
 
@@ -38,7 +39,7 @@ class RecordSelection final : public RecordOut {
   RecordOut& next_;
   ValueDecoder* decoder_;
   std::string_view topic_;
-  RecordMatcher content_;
+  RecordMatcher content_, excluded_;
   InternalDecoder internal_{false};
   bool partition_matches_ = true;
   std::uint64_t seen_ = 0, without_offset_ = 0;

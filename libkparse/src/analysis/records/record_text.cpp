@@ -102,6 +102,7 @@ void RecordText::record(const Batch& b, const Record& r, std::optional<std::int6
   }
   stored_ && time_ns_ < 0 ? line_.begin(fmt::format("{:<{}}", "?", line_.time_width())) : line_.begin(time_ns_);
   columns(via_, at, Style::plain);
+  if (unverified_) line_.add(paint_(Style::yellow, "[unverified]"));
   if (b.control) {
     line_.add(paint_(Style::dim, control_type_name(r.control_type)));
     return line_.end();

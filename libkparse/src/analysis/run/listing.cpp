@@ -111,6 +111,19 @@ std::unique_ptr<RecordOut> make_record_out(const ListingSetup& o, const RecordEx
   return std::make_unique<RecordText>(out, o.bytes, Painter(o.color), o.show_secrets, extras, o.width);
 }
 
+std::string cut_batches_text(const RecordObserver::Unread& unread, bool listed) {
+  std::string text =
+      fmt::format("the capture has cut {} batch{}, the first in the message at packet {}",
+                  human_count(unread.cut_batches), unread.cut_batches == 1 ? "" : "es", unread.cut_at.packet);
+  if (unread.cut_records > 0)
+    text += fmt::format(": no CRC verifies the {} before the cut{}", plural(unread.cut_records, "whole record"),
+                        listed ? "" : " (left out; --unverified lists such records)");
+  if (unread.cut_and_compressed > 0)
+    text += fmt::format(". No record can be decompressed from {}",
+                        unread.cut_batches == 1 ? "it" : human_count(unread.cut_and_compressed) + " of them");
+  return text;
+}
+
 void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& options, DiagnosticHandler& diagnostics) {
   const auto file_of = [&](const Stamp& at) {
     return at.file < options.captures.size() ? options.captures[at.file] : "";
@@ -128,6 +141,7 @@ void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& op
                                  human_count(unread.batches), unread.batches == 1 ? "" : "es", at.packet,
                                  name_of(unread.error.code)));
   }
+  if (unread.cut_batches > 0) diagnostics.warning(file_of(unread.cut_at), cut_batches_text(unread, options.unverified));
   if (unread.snapshot_bytes > 0) {
     diagnostics.warning(
         "", fmt::format("{} of KRaft snapshots could not be read, because their start is not in the captures",
@@ -145,13 +159,15 @@ Status write_records(const ListingInput& input, const ListingSetup& setup, Entry
                             .draft = setup.records.draft,
                             .values = setup.bytes == BytesAs::nothing ? nullptr : setup.records.values,
                             .header_types = &header_types,
-                            .full = setup.full};
+                            .full = setup.full,
+                            .unverified = setup.unverified};
   const std::unique_ptr<RecordOut> lines = make_record_out(setup, extras, out, csv, segments);
   RecordSelection selection(setup.record_filter, !setup.record_template, limit, *lines, setup.records.values,
                             &header_types);
   const bool selects = selection.filters() || setup.count > 0 || setup.record_template;
   RecordOut& selected = selects ? selection : *lines;
   RecordObserver observer(*pipeline.cluster, setup.records, selected, ProduceHold::default_limit, pipeline.memory_hook);
+  if (setup.unverified) observer.include_unverified();
   const auto flush = [&] {
     lines->flush();
     out.flush();

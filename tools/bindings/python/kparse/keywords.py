@@ -218,10 +218,14 @@ class RecordsOptions(_CaptureOptions, _ValueOptions, total=False):
     """Only records whose value contains TEXT, or these bytes after 0x; null also finds tombstones."""
     header: _Pairs | None
     """Only records with this header; * and ? are wildcards."""
+    without_header: _Pairs | None
+    """Only records that --header would not show."""
     partition: _Number | Iterable[_Number] | None
     """Only these partitions, such as 0,3-5."""
     offset: _Number | Iterable[_Number] | None
     """Only offset N, N-M, or N- and later."""
+    unverified: bool | None
+    """Also list the whole records of batches that the capture has cut, with a mark."""
     count: _Number | None
     """Stop after N records."""
     header_type: _Pairs | None
