@@ -2,6 +2,7 @@
 // kparse headers: header names and wrappers that are recognised, with their rules; the register of integer keys.
 #include <fmt/format.h>
 
+#include "command/header_report.h"
 #include "common/options/command.h"
 #include "common/options/header_setup.h"
 #include "common/options/option_kinds.h"
@@ -13,6 +14,9 @@
 
 namespace kparse::cli {
 namespace {
+
+constexpr std::string_view options_without_capture[] = {"--register", "--header-register", "--format", "--output",
+                                                        "--color",    "--no-pager",        "--quiet",  "--verbose"};
 
 void member(JsonWriter& w, std::string_view name, std::string_view value) {
   w.key(name);
@@ -33,8 +37,11 @@ std::string text_of_scheme(const KeyRange& r, std::int64_t key) {
 class HeadersCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "List the header conventions and wrappers that kparse recognises",
+    return {.summary = "Report who sends which record headers, or list the conventions that kparse recognises",
             .examples =
+                "  kparse headers capture.pcapng\n"
+                "  kparse headers --topic orders --require traceparent capture.pcapng\n"
+                "  kparse headers --format csv -o headers.csv *.pcap\n"
                 "  kparse headers\n"
                 "  kparse headers --register\n"
                 "  kparse headers --register --header-register ours.txt\n"
@@ -42,17 +49,35 @@ class HeadersCommand final : public Command {
                 "A registry file names integer keys of the drafts, and groups of headers:\n"
                 "> key     4711      acme.tenant  the owner of a message\n"
                 "> header  x-acme-*  acme         set by our gateway\n",
-            .formats = {Format::text, Format::json},
-            .takes = Takes::register_file};
+            .formats = {Format::text, Format::json, Format::csv},
+            .takes = Takes::captures | Takes::split | Takes::headers,
+            .arguments = "[CAPTURE]..."};
   }
 
   void declare(OptionTable& table) override {
     add_flag(table, "--register", register_, "List the integer header keys of KIP-82's drafts, and your own");
+    add_repeated(table,
+                 {"--require", "NAME", "Exit with status 1 if an application's record lacks this header, and say who sent it"},
+                 append_to(required_));
+    add_flag(table, "--all", all_, "Show every topic, client and header name, and the followers");
+    table_ = &table;
+  }
+
+  bool runs_without_capture() const noexcept override { return true; }
+
+  std::string check_arguments(CommonOptions& options) override {
+    if (!options.captures.empty()) return register_ ? "--register takes no capture" : "";
+    if (options.format == Format::csv) return "--format csv needs a capture";
+    for (const Option& option : table_->rows)
+      if (!option.given.empty() && std::ranges::count(options_without_capture, option.name()) == 0)
+        return fmt::format("{} needs a capture", option.name());
+    return "";
   }
 
   int run(Context& context) override {
     HeaderSetup headers;
     if (const int wrong = headers.load(context)) return wrong;
+    if (!context.options.captures.empty()) return report_headers(context, headers, required_, all_);
     if (context.options.format == Format::json) {
       JsonWriter w;
       w.begin_object();
@@ -199,7 +224,9 @@ class HeadersCommand final : public Command {
     headers.print(out, paint);
   }
 
-  bool register_ = false;
+  bool register_ = false, all_ = false;
+  std::vector<std::string> required_;
+  const OptionTable* table_ = nullptr;
 };
 
 }  // namespace

@@ -91,6 +91,10 @@ struct ValueFinding {
 namespace detail {
 /// False: JSON without a carrier. At least five bytes.
 [[nodiscard, gnu::pure]] bool may_be_json_carrier(Bytes value) noexcept;
+/// Whether the value of a header has the format that its convention, which has marks, demands.
+[[nodiscard]] bool is_well_formed(const HeaderConvention&, const RecordHeader&) noexcept;
+/// "text", "binary", "integer" or "amqp", for a header of this record whose value is not null.
+[[nodiscard]] std::string_view type_of_header(const Record&, const RecordHeader&) noexcept;
 [[nodiscard]] ValueFinding by_first_byte(Bytes value, std::int64_t timestamp, Bytes key) noexcept;
 }  // namespace detail
 

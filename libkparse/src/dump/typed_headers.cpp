@@ -5,6 +5,7 @@
 
 #include "dump/record_match.h"
 #include "headers/amqp_value.h"
+#include "kparse/carriers.h"
 #include "kparse/text.h"
 
 namespace kparse {
@@ -81,6 +82,13 @@ TypedHeader TypedHeaders::read(const RecordHeader& header) noexcept {
   const bool decodes_text = amqp_ == Amqp::all && !is_amqp_message_property(header.name);
   if (amqp_ == Amqp::none || (!decodes_text && printable_utf8(text(header.value)))) return {};
   return {Source::amqp, value};
+}
+
+std::string_view detail::type_of_header(const Record& record, const RecordHeader& header) noexcept {
+  const TypedHeader typed = TypedHeaders(record, nullptr).read(header);
+  if (typed.source == TypedHeader::Source::amqp) return "amqp";
+  if (typed.value && typed.value->has_integer()) return "integer";
+  return printable_utf8(text(header.value)) ? "text" : "binary";
 }
 
 }  // namespace kparse

@@ -8,6 +8,7 @@
 #include "frame/fit.h"
 #include "frame/head.h"
 #include "frame/pending.h"
+#include "frame/produce_acks.h"
 #include "frame/sasl.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
@@ -26,24 +27,6 @@ using frame::SaslPhase;
 namespace {
 
 constexpr std::uint32_t largest_received_token = 1u << 20;  // sasl.server.max.receive.size is 512 KiB
-
-/// A Produce request's acks, -1 where the bytes don't tell. Source: ProduceRequest.json.
-[[gnu::always_inline]] inline int acks_of(int version, bool flexible, Bytes body) noexcept {
-  std::size_t at = 0;
-  if (version >= 3) {
-    if (flexible) {
-      std::uint32_t n = 0;
-      const std::uint8_t* p = read_uvarint(body.data(), body.data() + body.size(), n);
-      if (!p) return -1;
-      at = static_cast<std::size_t>(p - body.data()) + (n > 0 ? n - 1 : 0);
-    } else {
-      if (body.size() < 2) return -1;
-      const auto n = load_be<std::int16_t>(body.data());
-      at = 2 + static_cast<std::size_t>(n > 0 ? n : 0);
-    }
-  }
-  return at + 2 <= body.size() ? load_be<std::int16_t>(body.data() + at) : -1;
-}
 
 /// Beyond this a size found in a search is taken for something else.
 std::size_t largest_answer(std::int16_t key) noexcept {

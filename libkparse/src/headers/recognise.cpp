@@ -63,13 +63,17 @@ bool is_map(Bytes v) noexcept { return v.size() >= 5 && (is_json_map(v) || is_av
 
 }  // namespace
 
+bool detail::is_well_formed(const HeaderConvention& c, const RecordHeader& h) noexcept {
+  return value_fits(c, h.name, without_amqp_prefix(h.value));
+}
+
 CarriersSeen recognise(const Record& r) noexcept {
   CarriersSeen out;
   std::uint64_t marks = 0;
   HeaderReader names(r);
   for (RecordHeader h; names.next(h);) {
     const HeaderConvention* const c = find_header_convention(h.name);
-    if (c && c->marks && value_fits(*c, h.name, without_amqp_prefix(h.value))) marks |= c->marks;
+    if (c && c->marks && detail::is_well_formed(*c, h)) marks |= c->marks;
   }
   if (const std::uint64_t found = carriers_marked(marks)) {
     for (const CarrierInfo& c : carriers()) {

@@ -58,8 +58,7 @@ Connections::Connections(Model& model)
       brokers_(model.part<Brokers>()),
       tcp_(model.part<Tcp>()),
       clients_(model, "clients", 50'000),
-      numbers_(interest_in({node::fetch_request::replica_id, node::fetch_request::replica_state::replica_id,
-                            node::join_group_request::session_timeout_ms,
+      numbers_(interest_in({node::join_group_request::session_timeout_ms,
                             node::join_group_request::rebalance_timeout_ms, node::share_fetch_request::max_wait_ms})) {
   model.add_limit("pending requests of a connection", outstanding_quota_);
   events_.add(closer_, Stage::release);
@@ -205,9 +204,9 @@ void Connections::classify(Connection& on, Exchange& sent, const Request& reques
   if (sent.purpose != Purpose::application) on.inter_broker = on.inter_broker || between_brokers(request);
   // Rules must know a follower before the events of its first Fetch, and on_fetch_asked() comes after them.
   if (request.api_key == api_key::fetch && request.known && !on.fetched && !on.inter_broker) {
-    on.fetched =
-        !read_fields(numbers_.require(*request.api->request, request.version), request.body,
-                     [&on](const FieldValue& replica) { on.inter_broker = on.inter_broker || replica.number >= 0; });
+    const std::optional<bool> follower = followers_.is_follower(request);
+    on.fetched = follower.has_value();
+    on.inter_broker = follower.value_or(false);
   }
   // An admin client may send a broker's request later on, so the first request decides what a connection is for.
   if (!std::exchange(on.purpose_known, true)) on.purpose = sent.purpose;

@@ -8,6 +8,7 @@
 
 #include "kparse/decode.h"
 #include "model/connection.h"
+#include "model/request_facts.h"
 
 namespace kparse::model {
 
@@ -187,6 +188,7 @@ class Connections final : public Part,
   Quota outstanding_quota_{Connection::max_outstanding};
   std::map<std::string, Quota> event_limits_;
   ProgramSet numbers_;
+  FollowerTest followers_;
   std::uint64_t clients_added_ = 0;
   bool exchange_ends_ = false;  ///< `exchange` is not outstanding, and is freed before the next message.
   std::int64_t begun_ns_ = 0;   ///< When the broker could begin to work on `exchange`.

@@ -66,6 +66,8 @@ class Command {
   [[nodiscard]] virtual bool reads_twice() const noexcept { return false; }
   /// Whether a broker's log segments may take the place of the captures.
   [[nodiscard]] virtual bool reads_log_segments() const noexcept { return false; }
+  /// Whether the command also does something without a capture.
+  [[nodiscard]] virtual bool runs_without_capture() const noexcept { return false; }
   /// How many captures are named beside -i, which is then the last input.
   [[nodiscard]] virtual std::size_t captures_beside_interface() const noexcept { return 0; }
   /// Returns a ExitStatus. Write problems are no concern of it: they make the status 3 by themselves. Long jobs should

@@ -81,8 +81,9 @@ std::string check_input_arguments(const OptionTable& table, Command& command, Co
   if (o.interface.name.empty()) {
     for (const char* name : {"--duration", "--write", "--buffer", "--user"})
       if (table.was_given(name)) return fmt::format("{} is for a live capture: add -i INTERFACE", name);
-    return o.captures.empty() ? "missing capture file (use - for standard input, or -i INTERFACE)"
-                              : command.check_arguments(o);
+    return o.captures.empty() && !command.runs_without_capture()
+               ? "missing capture file (use - for standard input, or -i INTERFACE)"
+               : command.check_arguments(o);
   }
   for (const auto& time : {o.from, o.to})
     if (time && time->kind == TypedTime::Kind::before_end)

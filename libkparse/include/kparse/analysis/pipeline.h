@@ -49,6 +49,7 @@ struct AnalyzerOptions {
   /// `incidents` can run then.
   std::int64_t expires_after_ns = 0;
   std::int64_t max_lag_ns = 0;  ///< See incidents::Observations::max_lag_ns.
+  bool infer_names = false;     ///< Summary::inferred_names, also where `report` or `audit` is the only analyzer.
 };
 
 /// A Pipeline analyses one observation: either one run(), or feed() and advance() up to finish(). After that, and after

@@ -36,6 +36,7 @@ enum class View : std::uint8_t {
   trace,
   findings,  ///< Also ndjson and sarif.
   audit,     ///< Also csv.
+  headers,   ///< The record headers of the traffic, by topic and client. Also csv.
 };
 
 struct RenderOptions {
@@ -53,6 +54,8 @@ struct RenderOptions {
   /// fitted.
   std::size_t width = 0;
   bool list_infos = false;  ///< Text that lists info findings even without `all`. Otherwise one line counts them.
+  /// For View::headers: names whose absence from an application's records is listed.
+  std::vector<std::string> required_headers = {};
 };
 
 // All of these return bad_argument if the summary lacks the view's results, or the view lacks the format. A full or

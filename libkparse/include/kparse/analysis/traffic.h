@@ -121,6 +121,53 @@ struct HeaderRow {
   void merge(HeaderRow&& other);
 };
 
+/// How records were seen. One record may be seen in all three ways.
+enum class Copy : std::uint8_t { produced, fetched, replicated };
+
+/// The records that one client on one host produced to one topic, or fetched from it. No count has control records.
+struct TopicClientRow {
+  static constexpr std::size_t max_rows = 30'000;
+  TopicKept topic;  ///< By name or by id. Summary::topic_names has the names of ids.
+  Copy copy = Copy::produced;
+  ClientName client;
+  std::string host;               ///< Without a port.
+  std::uint64_t record_sets = 0;  ///< Partitions with batches, counted for each message.
+  std::uint64_t records = 0, with_headers = 0;
+  std::uint64_t bytes = 0;                ///< Of the batches, as on the wire.
+  std::uint64_t record_bytes = 0;         ///< Of keys, values and headers, uncompressed.
+  std::uint64_t header_bytes = 0;         ///< Of header names and values, uncompressed.
+  std::array<std::uint64_t, 5> codecs{};  ///< Batches by Codec.
+  std::array<std::uint64_t, 3> acks{};    ///< Produced batches with acks 0, 1 and all.
+  std::uint64_t old_format = 0;           ///< Records in message format 0 or 1, which has no headers.
+  std::uint64_t old_version_records = 0;  ///< Records in a Produce or Fetch version that cannot carry headers.
+  std::int16_t old_version = -1;          ///< The highest such version, or -1.
+  Stamp first;                            ///< The packet in which the first message with batches begins.
+
+  [[nodiscard]] std::uint64_t weight() const noexcept { return record_sets; }
+  void merge(TopicClientRow&& other);
+};
+
+/// One header name in the records of one TopicClientRow. It holds no header values.
+struct ClientHeaderRow {
+  static constexpr std::size_t max_rows = 50'000;
+  std::string owner;  ///< The key of its row in Traffic::topic_clients, which a full table may have left out.
+  std::string name;
+  std::string kind;           ///< As in HeaderRow.
+  std::string type;           ///< Of the first value that is not null: text, binary, integer or amqp.
+  std::uint64_t count = 0;    ///< Occurrences.
+  std::uint64_t repeats = 0;  ///< Occurrences that were not the first in their record.
+  std::uint64_t nulls = 0;
+  std::uint64_t malformed = 0;  ///< Values that break the format of their convention.
+  std::uint64_t value_bytes = 0;
+  std::uint32_t min_size = UINT32_MAX, max_size = 0;  ///< Of values that are not null, in bytes, if there are any.
+  Stamp first;      ///< The first message with a value that is not null. Its packet is 0 if there is none.
+  Stamp first_odd;  ///< The same for a null, repeated or malformed value.
+
+  [[nodiscard]] std::uint64_t records() const noexcept { return count - repeats; }
+  [[nodiscard]] std::uint64_t weight() const noexcept { return count; }
+  void merge(ClientHeaderRow&& other);
+};
+
 /// An API key and a version in one number.
 [[nodiscard]] constexpr std::uint32_t api_version(std::int16_t key, std::int16_t version) noexcept {
   return static_cast<std::uint32_t>(static_cast<std::uint16_t>(key)) << 16 | static_cast<std::uint16_t>(version);
@@ -293,6 +340,9 @@ struct Traffic {
   Rows<TlsRow> tls;
   std::map<std::string, TableLimit, std::less<>> event_limits;  ///< Limits that kept events from being emitted.
   Rows<SchemaRow> schemas;                                      ///< Empty without RecordOptions::values.
+  /// Both are empty in summaries that release 0.3.0 or an earlier one has stored.
+  Rows<TopicClientRow> topic_clients;
+  Rows<ClientHeaderRow> client_headers;
 
   /// Adds the traffic of other connections. Throws std::bad_alloc.
   void merge(Traffic&& other, std::uint64_t memory_budget = default_memory_budget);

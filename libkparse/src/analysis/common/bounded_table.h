@@ -22,6 +22,9 @@ namespace kparse::analysis {
 
 /// Longer keys are left out: a key comes from the wire, and the limit is one of memory too.
 inline constexpr std::size_t max_key = 4096;
+/// The same for one kind of row, which may have a lower limit.
+template <class Row>
+inline constexpr std::size_t max_key_of = max_key;
 
 /// Adds the rows of `from`, and keeps those that one BoundedTable would have kept.
 template <class Row>
@@ -62,7 +65,7 @@ class BoundedTable {
   Slot* find_or_add(std::string_view key, std::uint64_t weight = 1) {
     const auto found = by_key_.find(key);
     if (found != by_key_.end()) return found->second;
-    if (key.size() > max_key) {
+    if (key.size() > max_key_of<Row>) {
       too_long_ += weight;
       return nullptr;
     }

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <list>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -36,6 +37,7 @@ class ConversationState {
     std::array<std::pair<std::uint32_t, std::uint32_t>, 6> first_calls{};
     std::uint32_t last_api = 0xffffffff;      ///< short cut: calls of the same kind come one after the other
     std::uint64_t last_times = 0;
+    std::uint64_t number = 0;     ///< See RecordsClient. It is given with the first records.
     std::uint64_t met_early = 0;  ///< bits: the first rows of a table, both ways
     std::uint64_t met_last = 0;   ///< of the others
     std::array<std::uint64_t, 4> met_first{};  ///< Of those too. Most clients need no hash table for more.
@@ -85,6 +87,7 @@ class ConversationState {
   std::string server;
   std::string host;  ///< of the client
   bool role_guessed;
+  std::optional<bool> follower;  ///< Known from the first whole Fetch request on.
   bool authenticated = false, refused = false;
   std::string mechanism, principal;
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "analysis/report/report.h"
+#include "analysis/report/topic_clients.h"
 #include "kparse/carriers.h"
 #include "kparse/json.h"
 
@@ -29,6 +30,21 @@ HeaderTable::Slot* find_header(std::string_view name, const HeaderMeaning& meani
     slot->row.is_traceparent = name == "traceparent";
   }
   return slot;
+}
+
+LiveClientHeader* find_client_header(std::string_view name, const HeaderMeaning& meaning, HeaderTables& tables,
+                                     KeyBuilder& key) {
+  if (!meaning.client) return nullptr;
+  auto* const slot = tables.by_client.find_or_add(key.clear().append(meaning.client->key).text(name).view());
+  if (!slot) return nullptr;
+  LiveClientHeader& row = slot->row;
+  if (!row.owner.empty()) return &row;
+  row.owner = meaning.client->key;
+  row.name = name;
+  if (meaning.draft) return &row;
+  row.kind = meaning.names.kind_of(name);
+  if (const HeaderConvention* c = find_header_convention(name); c && c->marks) row.format = c;
+  return &row;
 }
 
 void HeaderRow::merge(HeaderRow&& o) {

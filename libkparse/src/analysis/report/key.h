@@ -38,6 +38,11 @@ class KeyBuilder {
     *extend(1) = null ? '0' : '1';
     return text(v);
   }
+  /// Another whole key.
+  KeyBuilder& append(std::string_view key) {
+    std::copy(key.begin(), key.end(), extend(key.size()));
+    return *this;
+  }
   [[nodiscard]] std::string_view view() const noexcept { return {room_.data(), size_}; }
 
  private:

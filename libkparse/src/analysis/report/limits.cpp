@@ -9,6 +9,7 @@
 #include "capture/tcp/tcp.h"
 #include "pipeline/event_queue.h"
 #include "render/human.h"
+#include "analysis/report/headers.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 
@@ -70,6 +71,12 @@ std::vector<TableLimit> limits_reached(const Report& r) {
   };
   each_table([&out](const char* name, const auto& t) { out.push_back({name, t.by_key.size(), t.left_out}); });
   each_table([&out](const char* name, const auto& t) { out.push_back({name, max_key, t.too_long, Why::long_key}); });
+  const auto add_by_client = [&out](const char* name, const auto& t) {
+    out.push_back({name, t.by_key.size(), t.left_out});
+    out.push_back({name, max_client_key, t.too_long, Why::long_key});
+  };
+  add_by_client("clients by topic", d.topic_clients);
+  add_by_client("header names by client", d.client_headers);
   for (const auto& [name, t] : d.event_limits) out.push_back(t);
   out.push_back(r.summary.topic_ids);
   out.push_back({"names", max_name, r.summary.names_cut, Why::cut});

@@ -20,17 +20,20 @@ struct RecordCounter::Sink : RecordSink {
   const Via via;
   const TopicRef& topic;
   LiveTopic* const row;
-  HeaderTable& table;
+  HeaderTables& table;
   Seen& seen;
   RecordListener* const also = nullptr;
   RecordListener* const batches = nullptr;  // RecordsSeen::also
   RecordSummary* const summary = shared && also ? also->summary() : nullptr;
+  LiveTopicClient* const client = counter.source.client;
+  HeaderPlaces* const places = client ? &client->places : row ? &row->places : nullptr;
   std::uint64_t records = 0;  // of the batch at hand
+  std::uint64_t with_headers = 0, record_bytes = 0, header_bytes = 0;  // likewise
 
   [[gnu::always_inline]] bool begin_batch(const Batch& batch) {
     if (shared && also) also->begin_batch(batch);
     if (shared && batches) batches->begin_batch(batch);
-    records = 0;
+    records = with_headers = record_bytes = header_bytes = 0;
     return true;
   }
 
@@ -39,16 +42,17 @@ struct RecordCounter::Sink : RecordSink {
   [[gnu::always_inline]] bool record(const Batch& batch, const Record& r) {
     HeaderSums sums;
     if (r.header_count > 0) {
-      if (!row || batch.draft || (shared && !counter.short_cuts_) || !row->places.count_usual(r, table, sums))
-          [[unlikely]] {
+      if (!row || batch.draft || (shared && !counter.short_cuts_) ||
+          !places->count_usual(r, table, *counter.source.at, sums)) [[unlikely]] {
         if (!detail::headers_whole(r.headers.data(), r.headers.data() + r.headers.size(), r.header_count)) return false;
-        sums = counter.count_headers(via, topic, row, table, batch.draft, HeaderReader(r));
+        sums = counter.count_headers(via, topic, row, table, batch.draft, Record(r));
       }
       seen.headers += static_cast<std::uint64_t>(r.header_count);
-      seen.header_bytes += sums.bytes;
+      header_bytes += sums.bytes;
+      ++with_headers;
     }
     if (shared && summary) {
-      summary->add(r, row && row->places.like_before());
+      summary->add(r, row && places->like_before());
     } else if (shared && also) {
       also->record(batch, Record(r));
     }
@@ -63,10 +67,11 @@ struct RecordCounter::Sink : RecordSink {
     return true;
   }
 
-  [[gnu::always_inline]] static void add_to(LiveTopic& to, const Record& r, const HeaderSums& sums) {
-    if (r.header_count > 0) ++to.with_headers;
+  [[gnu::always_inline]] void add_to(LiveTopic& to, const Record& r, const HeaderSums& sums) {
     to.carriers.headers(sums.marks);
-    to.record_bytes.add(static_cast<std::int64_t>(r.key.size() + r.value.size() + sums.bytes));
+    const std::uint64_t bytes = r.key.size() + r.value.size() + sums.bytes;
+    record_bytes += bytes;
+    to.record_bytes.add(static_cast<std::int64_t>(bytes));
     if ((r.timestamp < to.first_timestamp || r.timestamp > to.last_timestamp) && r.timestamp >= 0) [[unlikely]] {
       to.first_timestamp = to.last_timestamp < 0 ? r.timestamp : std::min(to.first_timestamp, r.timestamp);
       to.last_timestamp = std::max(to.last_timestamp, r.timestamp);
@@ -90,6 +95,7 @@ struct RecordCounter::Sink : RecordSink {
     const bool produced = via == Via::produce;
     ++seen.batches;
     seen.records += records;
+    seen.header_bytes += header_bytes;
     (produced ? seen.records_produced : seen.records_fetched) += records;
     if (via == Via::snapshot) seen.records_snapshot += records;
     if (batch.control) seen.control_records += records;
@@ -101,7 +107,7 @@ struct RecordCounter::Sink : RecordSink {
       seen.uncompressed_bytes += batch.uncompressed;
     }
     if (!row) return;
-    row->places.settle();
+    places->settle();
     TopicFlow& flow = produced ? row->produced : row->fetched;
     ++flow.batches;
     (batch.control ? flow.control_records : flow.records) += records;
@@ -112,31 +118,51 @@ struct RecordCounter::Sink : RecordSink {
       ++row->codecs[static_cast<std::size_t>(batch.codec)];
       if (batch.codec != Codec::none) ++row->framings[static_cast<std::size_t>(framing_of(batch.codec, batch.payload))];
     }
-    if (!error && !batch.control) row->records_per_batch.add(static_cast<std::int64_t>(records));
+    if (batch.control) return;
+    row->with_headers += with_headers;
+    if (!error) row->records_per_batch.add(static_cast<std::int64_t>(records));
+    if (client) add_to_client(batch, error);
+  }
+
+  [[gnu::always_inline]] void add_to_client(const Batch& batch, const Error& error) {
+    client->records += records;
+    client->with_headers += with_headers;
+    client->record_bytes += record_bytes;
+    client->header_bytes += header_bytes;
+    if (batch.batch_length > 0) client->bytes += static_cast<std::uint64_t>(batch.batch_length) + offset_and_length;
+    if (batch.readable && error.code != Code::unknownCodec) ++client->codecs[static_cast<std::size_t>(batch.codec)];
+    if (via == Via::produce) ++client->acks[counter.source.acks];
+    if (batch.magic == 2 || batch.draft) [[likely]]
+      return;
+    client->old_format += records;
+    if (counter.source.old_version < 0) return;
+    client->old_version_records += records;
+    client->old_version = std::max(client->old_version, counter.source.old_version);
   }
 };
 
-HeaderSums RecordCounter::count_headers(Via via, const TopicRef& topic, LiveTopic* row, HeaderTable& table,
-                                        bool of_draft, HeaderReader headers) {
+HeaderSums RecordCounter::count_headers(Via via, const TopicRef& topic, LiveTopic* row, HeaderTables& table,
+                                        bool of_draft, const Record& record) {
   const DraftDecoder* const draft = options_.draft;
-  const HeaderMeaning meaning{names_, ++record_, of_draft && draft && draft->int_keys()};
-  if (row) return row->places.count(headers, meaning, topic, table, key_);
-  if (via != Via::snapshot) return HeaderPlaces().count(headers, meaning, topic, table, key_);
+  const HeaderMeaning meaning{names_, ++record_, of_draft && draft && draft->int_keys(), source.client, *source.at};
+  if (row) return (source.client ? source.client->places : row->places).count(record, meaning, topic, table, key_);
+  if (via != Via::snapshot) return HeaderPlaces().count(record, meaning, topic, table, key_);
   HeaderSums sums;
+  HeaderReader headers(record);
   for (RecordHeader h; headers.next(h);) sums.bytes += h.name.size() + h.value.size();
   return sums;
 }
 
 template <bool produced>
-bool RecordCounter::count_lone(Bytes records, const TopicRef& topic, LiveTopic& row, HeaderTable& headers,
+bool RecordCounter::count_lone(Bytes records, const TopicRef& topic, LiveTopic& row, HeaderTables& headers,
                                Seen& totals) {
   Sink<false> sink{{}, *this, produced ? Via::produce : Via::fetch, topic, &row, headers, totals};
   return lone_ && read_lone_record(records, sink);
 }
-template bool RecordCounter::count_lone<false>(Bytes, const TopicRef&, LiveTopic&, HeaderTable&, Seen&);
-template bool RecordCounter::count_lone<true>(Bytes, const TopicRef&, LiveTopic&, HeaderTable&, Seen&);
+template bool RecordCounter::count_lone<false>(Bytes, const TopicRef&, LiveTopic&, HeaderTables&, Seen&);
+template bool RecordCounter::count_lone<true>(Bytes, const TopicRef&, LiveTopic&, HeaderTables&, Seen&);
 
-void RecordCounter::count(const RecordsSeen& seen, LiveTopic* row, HeaderTable& headers, Seen& totals,
+void RecordCounter::count(const RecordsSeen& seen, LiveTopic* row, HeaderTables& headers, Seen& totals,
                           RecordListener* also) {
   totals.unread_snapshot_bytes += seen.unread;
   Sink<true> sink{{}, *this, seen.via, seen.topic, row, headers, totals, also, seen.also};

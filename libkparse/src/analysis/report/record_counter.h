@@ -8,9 +8,18 @@
 #include "kparse/records.h"
 #include "analysis/report/headers.h"
 #include "kparse/analysis/totals.h"
+#include "analysis/report/topic_clients.h"
 #include "analysis/report/topics.h"
 
 namespace kparse::analysis::report {
+
+/// Who sent or got the records that are being counted, and in which message.
+struct RecordsSource {
+  LiveTopicClient* client = nullptr;  ///< Null if its row was left out.
+  const Stamp* at = nullptr;
+  std::int16_t old_version = -1;  ///< The message's version, if that cannot carry headers.
+  std::uint8_t acks = 0;          ///< An index into TopicClientRow::acks.
+};
 
 /// Allocates nothing per record: a header name that was not in the record before costs a table lookup.
 class RecordCounter {
@@ -25,16 +34,18 @@ class RecordCounter {
 
   /// `row`: of the topic; nullptr: only the totals count (snapshots, and topics that were left out). `also`: hears of
   /// batches and records, too; mostly nullptr.
-  void count(const RecordsSeen&, LiveTopic* row, HeaderTable&, Seen&, RecordListener* also = nullptr);
+  void count(const RecordsSeen&, LiveTopic* row, HeaderTables&, Seen&, RecordListener* also = nullptr);
   /// count() of produced or fetched records that nobody else hears of. False: see read_lone_record(); count() is next.
   template <bool produced>
-  [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, LiveTopic&, HeaderTable&, Seen&);
+  [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, LiveTopic&, HeaderTables&, Seen&);
+
+  RecordsSource source;  ///< Set it before each count.
 
  private:
   template <bool shared>
   struct Sink;
-  [[gnu::noinline]] HeaderSums count_headers(Via, const TopicRef&, LiveTopic*, HeaderTable&, bool of_draft,
-                                             HeaderReader);
+  [[gnu::noinline]] HeaderSums count_headers(Via, const TopicRef&, LiveTopic*, HeaderTables&, bool of_draft,
+                                             const Record&);
 
   RecordOptions options_;
   const HeaderRegister& names_;

@@ -16,6 +16,7 @@ Report::Report(const Summary& s)
       topics(named_topics(data.topics, s.topic_names)),
       headers(named_headers(data.headers, s.topic_names)),
       headers_by_topic(report::headers_by_topic(data.headers, s.topic_names)),
+      header_use(s),
       errors(named_errors(data.errors, s.topic_names)),
       brokers(named_brokers(data.servers, data.endpoints)),
       controllers(controllers_of(data.clients)),
@@ -49,7 +50,7 @@ void describe(Fields& f, const Report& report) {
   for (const auto section :
        {describe_inputs, describe_seen, describe_apis, describe_topics, describe_clients, describe_brokers,
         describe_groups, describe_headers, describe_slowest, describe_errors, describe_tls, describe_paths,
-        describe_schemas}) {
+        describe_schemas, describe_header_use}) {
     section(f, report);
   }
 }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "analysis/common/describe.h"
+#include "analysis/report/header_use.h"
 #include "kparse/analysis/summary.h"
 #include "render/page.h"
 
@@ -68,6 +69,7 @@ struct Report {
   std::vector<NamedTopic> topics;
   std::vector<NamedHeader> headers;
   std::map<std::string, std::vector<NamedHeader>> headers_by_topic;
+  HeaderUse header_use;
   std::vector<NamedError> errors;
   std::vector<NamedBroker> brokers;
   std::set<std::string, std::less<>> controllers;  ///< The addresses of KRaft controllers' listeners.

@@ -8,6 +8,7 @@
 #include "kparse/analysis/summary.h"
 #include "kparse/api_key.h"
 #include "kparse/long_poll.h"
+#include "model/header_support.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -86,9 +87,14 @@ void ReportObserver::prefetch(const ConversationInfo& info, int step) const noex
   now.api = &api;
   now.version = r.version;
   now.first = &r.frame.first;
+  if (r.api_key == api_key::produce && r.known) now.acks = static_cast<std::uint8_t>(std::min<unsigned>(model::produce_acks(r), 2));
 }
 
-void ReportObserver::begin_request(const ConversationInfo& info, const Request& r) { count_request(info, r, now_); }
+void ReportObserver::begin_request(const ConversationInfo& info, const Request& r) {
+  count_request(info, r, now_);
+  if (r.api_key == api_key::fetch && r.known && r.header_whole && !now_.conversation->follower) [[unlikely]]
+    now_.conversation->follower = followers_.is_follower(r);
+}
 
 void ReportObserver::frame_error(const Frame& frame, const Error& error, bool request) {
   if (!error) [[likely]]
@@ -223,6 +229,28 @@ void ReportObserver::on_error(const ErrorSeen& e) {
   flow.clients.add({client.name, c.host});
 }
 
+[[gnu::always_inline]] inline void ReportObserver::set_source(bool produced, const TopicRef& topic, Bytes records,
+                                                              const LiveTopic* row, const Current& now) {
+  static constexpr Stamp no_message;
+  RecordsSource& source = counter_.source;
+  source = {.at = now.first ? now.first : &no_message, .acks = now.acks};
+  if (!row || !now.client || records.empty()) return;
+  if (now.client->number == 0) now.client->number = ++clients_numbered_;
+  const Copy copy = produced ? Copy::produced : now.conversation->follower == true ? Copy::replicated : Copy::fetched;
+  LiveTopicClient* const client = source.client = topic_clients_.find(
+      data_.topic_clients, topic, row->uid, copy, {now.client->number, now.client->name, now.conversation->host});
+  if (!client) return;
+  ++client->record_sets;
+  if (!model::carries_headers(now.api->key, now.version)) [[unlikely]]
+    source.old_version = now.version;
+  // Messages of parallel connections overlap. Only the general path finds out which of them began first.
+  if (source.at->time_ns <= client->latest_first.time_ns && earlier(*source.at, client->latest_first)) [[unlikely]] {
+    if (client->record_sets == 1) client->latest_first = *source.at;
+    keep_earliest(client->first, *source.at);
+    client->places.forget_usual();
+  }
+}
+
 template <bool produced>
 [[gnu::always_inline]] inline bool ReportObserver::count_lone(Bytes records, const TopicRef& topic, LiveTopic* row) {
   return row && !listener_ && counter_.count_lone<produced>(records, topic, *row, data_.headers, data_.seen);
@@ -231,6 +259,7 @@ template <bool produced>
 void ReportObserver::on_records(const RecordsSeen& r) {
   LiveTopic* const row = r.via == Via::snapshot ? nullptr : mention(r.topic, r.partition, r.via == Via::produce, now_);
   now_.topic = r.topic.id || !r.topic.name.empty() ? row : nullptr;
+  set_source(r.via == Via::produce, r.topic, r.records, row, now_);
   if (r.also ||
       !(r.via == Via::produce ? count_lone<true>(r.records, r.topic, row) : count_lone<false>(r.records, r.topic, row)))
     count_records(r, row);
@@ -268,6 +297,7 @@ void ReportObserver::on_produce_request(const ConversationInfo& info, const Requ
     LiveTopic* const row = mention(p.topic, p.partition, true, now);
     if (!p.records.data()) [[unlikely]]
       continue;
+    set_source(true, p.topic, p.records, row, now);
     if (!count_lone<true>(p.records, p.topic, row)) [[unlikely]]
       count_produced(p, row);
     if (row) [[likely]] {  // records and partition are a mention each
@@ -298,8 +328,10 @@ void ReportObserver::on_fetch_partitions(std::span<const PartitionData> partitio
       topic = wire_form(p.topic).data();
     }
     if (!p.records.data()) continue;
-    if ((!p.records.empty() || listener_) && !count_lone<false>(p.records, p.topic, row))
-      count_records({Via::fetch, p.topic, p.partition, p.records}, row);
+    if (!p.records.empty() || listener_) {
+      set_source(false, p.topic, p.records, row, now_);
+      if (!count_lone<false>(p.records, p.topic, row)) count_records({Via::fetch, p.topic, p.partition, p.records}, row);
+    }
     if (row) [[likely]] {
       ++row->mentions;
     } else {

@@ -14,6 +14,7 @@
 #include "analysis/report/tables.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/connection_map.h"
+#include "model/request_facts.h"
 
 namespace kparse::analysis::report {
 
@@ -73,6 +74,7 @@ class ReportObserver final : public Analyzer, RoutineObserver {
     LiveApi* api = nullptr;                         ///< nullptr: an answer without its request
     LiveTopic* topic = nullptr;                     ///< of the records field that came last, until its partition is told
     const Stamp* first = nullptr;
+    std::uint8_t acks = 0;                          ///< See RecordsSource.
     std::int16_t version = -1;
     bool response = false;
     bool failed = false;
@@ -89,6 +91,8 @@ class ReportObserver final : public Analyzer, RoutineObserver {
 
   void count_request(const ConversationInfo&, const Request&, Current&);
   void count_response(const ConversationInfo&, const Response&, bool matched, Current&);
+  /// Call it before these records are counted.
+  void set_source(bool produced, const TopicRef&, Bytes records, const LiveTopic*, const Current&);
   template <bool produced>
   [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, LiveTopic*);
   [[gnu::noinline]] void count_produced(const PartitionData&, LiveTopic*);
@@ -110,6 +114,9 @@ class ReportObserver final : public Analyzer, RoutineObserver {
   ConnectionMap<const ConversationInfo*> tls_;
   ConnectionMap<ConversationState> conversations_;
   TopicFinder topics_;
+  TopicClientFinder topic_clients_;
+  std::uint64_t clients_numbered_ = 0;
+  model::FollowerTest followers_;
   std::array<EndpointTable::Slot*, 64> brokers_{};  ///< short cut, by id
   std::string last_group_;  ///< told in this frame
   Current now_;

@@ -75,14 +75,14 @@ void text_api_table(Page& page, const char* title, std::vector<const ApiRow*> ro
   sort_rows(rows, [](const ApiRow* a, const ApiRow* b) { return a->requests > b->requests; });
   const bool silence = std::any_of(rows.begin(), rows.end(), [](const ApiRow* a) { return a->unanswered() > 0; });
   std::vector<Column> columns = {{title}, {"requests", Align::right}, {"errors", Align::right}, {"p50", Align::right},
-                                             related_column("p99"), related_column("max"), list_column("versions")};
+                                             related_column("p99"), related_column("max"), {"bytes", Align::right}, list_column("versions")};
   if (silence) columns.insert(columns.begin() + 2, {"no response", Align::right});
   Table table(std::move(columns));
   for (const ApiRow* a : rows) {
     const std::string star = a->long_polls > 0 && a->own_latency.count() > 0 ? "*" : "";
     std::vector<std::string> cells = {api_name(a->key), human_count(a->requests), a->failed > 0 ? styled(Style::red, human_count(a->failed)) : std::string(none),
                brief_percentile(a->own_latency, 50) + star, brief_percentile(a->own_latency, 99), brief_percentile(a->own_latency, 100),
-               versions_shown(*a)};
+               human_bytes(a->request_bytes + a->response_bytes), versions_shown(*a)};
     if (silence) cells.insert(cells.begin() + 2, a->unanswered() > 0 ? styled(Style::yellow, human_count(a->unanswered())) : std::string(none));
     table.row(std::move(cells));
   }

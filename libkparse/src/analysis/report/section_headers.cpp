@@ -12,26 +12,10 @@
 namespace kparse::analysis::report {
 namespace {
 
-/// "98.2 %" of so many records; a count where that is more than there are: names that only look the same.
-std::string share(std::uint64_t n, std::uint64_t records) {
-  if (records == 0 || n > records) return "×" + human_count(n);
-  if (n == records) return "100 %";
-  const double percent = 100.0 * static_cast<double>(n) / static_cast<double>(records);
-  return percent < 0.1 ? "< 0.1 %" : fmt::format("{:.1f} %", std::min(percent, 99.9));
-}
-
 std::string name_shown(const NamedHeader& h) {
   if (h.name.empty()) return "\"\"";
   if (!h.registered.empty()) return fmt::format("{} ({})", h.name, shown(h.registered));
   return shown(h.name);
-}
-
-/// The convention as people call it; a user's kind as he calls it; "" for what isn't worth a word.
-std::string_view kind_title(std::string_view kind) {
-  for (const CarrierInfo& c : carriers()) {
-    if (c.name == kind) return c.title;
-  }
-  return kind;
 }
 
 std::string validity(const NamedHeader& h) {
@@ -42,7 +26,8 @@ std::string validity(const NamedHeader& h) {
 }
 
 /// Names of one convention that equally many records carry are one word: "CloudEvents: ce_id ce_source ce_type 100 %".
-std::vector<std::string> words(std::vector<const NamedHeader*> headers, std::uint64_t records, bool all_names) {
+std::vector<std::string> words(std::vector<const NamedHeader*> headers, std::uint64_t records, std::string_view of_what,
+                               bool all_names) {
   constexpr std::size_t most_columns = 60;
   sort_rows(headers, [](const NamedHeader* a, const NamedHeader* b) { return a->records > b->records; });
   std::vector<std::string> out;
@@ -64,7 +49,7 @@ std::vector<std::string> words(std::vector<const NamedHeader*> headers, std::uin
       }
     }
     if (hidden > 0) names += fmt::format(" and {} more (see --all)", hidden);
-    std::string word = names + " " + share(h.records, records) + validity(h);
+    std::string word = names + " " + share(h.records, records) + std::string(of_what) + validity(h);
     if (!of.empty() && h.name != "traceparent") word += fmt::format(" ({})", of);
     if (h.nulls > 0) word += fmt::format(", {}", plural(h.nulls, "null value"));
     out.push_back(std::move(word));
@@ -72,9 +57,66 @@ std::vector<std::string> words(std::vector<const NamedHeader*> headers, std::uin
   return out;
 }
 
+/// The headers of a topic in one kind of its copies, without those that `listed` has. Adds their names to it.
+std::vector<NamedHeader> headers_of_copies(const TopicUse& topic, Copy copy, const std::vector<NamedHeader>& all,
+                                           std::set<std::string_view>& listed) {
+  std::map<std::string_view, ClientHeaderRow> sums;
+  for (const ClientUse& client : topic.clients)
+    for (const auto& [name, header] : client.headers)
+      if (client.row.copy == copy) sums[name].merge(ClientHeaderRow(header));
+  std::vector<NamedHeader> headers;
+  for (const NamedHeader& h : all) {
+    const auto sum = sums.find(h.name);
+    if (sum == sums.end() || !listed.insert(h.name).second) continue;
+    const ClientHeaderRow& row = sum->second;
+    headers.push_back({h.name, h.kind, h.registered, h.draft, {}, row.count, 0, row.nulls, row.nulls + row.malformed, row.records()});
+  }
+  return headers;
+}
+
+std::vector<std::string> words(const std::vector<NamedHeader>& headers, std::uint64_t records, std::string_view of_what,
+                               const Report& r) {
+  std::vector<const NamedHeader*> pointers;
+  for (const NamedHeader& h : headers) pointers.push_back(&h);
+  return words(std::move(pointers), records, of_what, r.least_rows > 0);
+}
+
+bool copies_are_known(const Report& r) { return r.header_use.has_all_clients && r.header_use.has_all_names; }
+
+std::vector<std::string> words(const NamedTopic& topic, const std::vector<NamedHeader>& headers, const Report& r) {
+  const auto use = r.header_use.topics.find(topic.label.shown());
+  if (!copies_are_known(r) || use == r.header_use.topics.end()) return words(headers, topic.row.records(), "", r);
+  std::vector<std::string> line;
+  std::set<std::string_view> listed;
+  for (const Copy copy : {Copy::produced, Copy::fetched, Copy::replicated}) {
+    const std::string of_what = copy == use->second.main_copy() ? "" : fmt::format(" of {}", name_of(copy));
+    for (std::string& word : words(headers_of_copies(use->second, copy, headers, listed), use->second.sum(copy).records, of_what, r))
+      line.push_back(std::move(word));
+  }
+  return line;
+}
+
 }  // namespace
 
+std::string share(std::uint64_t n, std::uint64_t records) {
+  if (records == 0 || n > records) return "×" + human_count(n);
+  if (n == records) return "100 %";
+  const double percent = 100.0 * static_cast<double>(n) / static_cast<double>(records);
+  return percent < 0.1 ? "< 0.1 %" : fmt::format("{:.1f} %", std::min(percent, 99.9));
+}
+
+std::string_view kind_title(std::string_view kind) {
+  for (const CarrierInfo& c : carriers()) {
+    if (c.name == kind) return c.title;
+  }
+  return kind;
+}
+
 void describe_headers(Fields& f, const Report& r) {
+  std::map<std::string_view, std::array<std::uint64_t, 3>> copies;
+  for (const auto& [shown_name, topic] : r.header_use.topics)
+    for (const ClientUse& client : topic.clients)
+      for (const auto& [name, header] : client.headers) copies[name].at(static_cast<std::size_t>(client.row.copy)) += header.count;
   f.rows("headers", r.headers, [&](const NamedHeader& h) {
     f.text("name", h.name);
     f.texts("topics", h.topics);
@@ -84,6 +126,10 @@ void describe_headers(Fields& f, const Report& r) {
     f.text_or_null("kind", h.kind);
     if (h.draft) f.text_or_null("registered", h.registered);
     if (h.name == "traceparent") f.count("invalid", h.invalid);
+    const std::array<std::uint64_t, 3>& counts = copies[h.name];
+    // Names that are not UTF-8 may have been joined.
+    const bool known = counts[0] + counts[1] + counts[2] == h.count;
+    for (std::size_t i = 0; i < counts.size(); ++i) f.count(name_of(static_cast<Copy>(i)), counts[i], known);
   });
 }
 
@@ -97,23 +143,32 @@ void text_headers(Page& page, const Report& r) {
     if (found != r.headers_by_topic.end()) rows.emplace_back(&t, &found->second);
   }
   sort_rows(rows, [](const auto& a, const auto& b) { return a.first->row.with_headers > b.first->row.with_headers; });
-  title(page, "Headers", "share of each topic's records that have the header");
+  title(page, "Headers",
+        copies_are_known(r) ? "share of each topic's produced records, or else of its fetched ones; kparse headers has each client's"
+                            : "share of each topic's records that have the header, counting each copy");
   const std::size_t n = std::min(most_topics, rows.size());
-  for (std::size_t i = 0; i < n; ++i) width = std::max(width, width_of(shown(rows[i].first->label.shown())));
+  std::vector<std::pair<std::string, std::vector<std::string>>> lines;
   for (std::size_t i = 0; i < n; ++i) {
-    std::vector<const NamedHeader*> headers;
-    for (const NamedHeader& h : *rows[i].second) headers.push_back(&h);
-    std::vector<std::string> line = words(headers, rows[i].first->row.records(), r.least_rows > 0);
+    std::vector<std::string> line = words(*rows[i].first, *rows[i].second, r);
     if (line.size() > most_words) {
       const std::size_t more = line.size() - most_words;
       line.resize(most_words);
       line.push_back(fmt::format("{} more (see --all)", human_count(more)));
     }
-    std::string topic = shown(rows[i].first->label.shown());
-    topic.append(width - width_of(topic) + 2, ' ');
-    page.items(2, topic, line);
+    // Topics with the same headers share a line.
+    constexpr std::size_t widest_label = 50;
+    const std::string topic = shown(rows[i].first->label.shown());
+    const auto same = std::ranges::find_if(lines, [&](const auto& known) {
+      return r.least_rows == 0 && known.second == line && width_of(known.first) + width_of(topic) < widest_label;
+    });
+    if (same != lines.end()) same->first += ", " + topic;
+    else lines.emplace_back(topic, std::move(line));
   }
+  for (const auto& [label, line] : lines) width = std::max(width, width_of(label));
+  for (auto& [label, line] : lines) page.items(2, label.append(width - width_of(label) + 2, ' '), line);
   and_more(page, n, rows.size(), "topics with headers", r.data.headers.left_out > 0);
+  compose_header_notes(page, r, 2);
+  if (r.least_rows > 0) compose_client_headers(page, r);
 }
 
 }  // namespace kparse::analysis::report

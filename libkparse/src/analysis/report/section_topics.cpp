@@ -89,6 +89,18 @@ std::string who(const Report& r, const ClientSet& clients) {
   return names.empty() ? std::string() : listed(names, r.rows_shown(3), clients.cut());
 }
 
+/// With their figures, unless a table of them follows.
+std::vector<std::string> producers_shown(const Report& r, const NamedTopic& t) {
+  const auto use = r.header_use.topics.find(t.label.shown());
+  std::vector<std::string> words;
+  if (r.least_rows == 0 && r.header_use.has_all_clients && use != r.header_use.topics.end())
+    words = first_of(producer_phrases(use->second), 3);
+  if (words.empty()) words.push_back(who(r, t.row.produced.clients));
+  if (words.front().empty()) return {};
+  for (std::string& word : words) word.insert(0, &word == &words.front() ? "produced by " : "and ");
+  return words;
+}
+
 /// The records that followers fetched, by TopicLabel::shown().
 std::map<std::string, std::uint64_t> replicated_records(const Report& r) {
   std::map<std::string, std::uint64_t> records;
@@ -197,8 +209,7 @@ void text_topics(Page& page, const Report& r) {
                row.records_per_batch.count() == 0 ? std::string(none) : fmt::format("{:.1f}", row.records_per_batch.mean())});
     if (replicas) cells.insert(cells.begin() + 4, brief_count(copies));
     table.row(std::move(cells));
-    std::vector<std::string> words;
-    if (const std::string from = who(r, row.produced.clients); !from.empty()) words.push_back("produced by " + from);
+    std::vector<std::string> words = producers_shown(r, *rows[i]);
     if (const std::string to = who(r, row.fetched.clients); !to.empty()) words.push_back("fetched by " + to);
     if (row.null_values > 0)
       words.push_back(plural(row.null_values, "null value") + (row.fetched.records > 0 ? ", counting each copy" : ""));
@@ -218,6 +229,7 @@ void text_topics(Page& page, const Report& r) {
     page.items(2, label, words);
   }
   if (!silent.empty()) page.items(2, "no records: ", first_of(std::move(silent), r.rows_shown(12)));
+  compose_producers(page, r);
 }
 
 }  // namespace kparse::analysis::report

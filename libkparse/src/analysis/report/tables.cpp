@@ -14,7 +14,9 @@ Traffic traffic_of(Data& data, const Extract& extract) {
   traffic.slowest = data.slowest.copy();
   traffic.event_limits = data.event_limits;
   extract(data.topics, traffic.topics);
-  extract(data.headers, traffic.headers);
+  extract(data.headers.by_topic, traffic.headers);
+  extract(data.topic_clients, traffic.topic_clients);
+  extract(data.headers.by_client, traffic.client_headers);
   extract(data.clients, traffic.clients);
   extract(data.groups, traffic.groups);
   extract(data.servers, traffic.servers);
@@ -50,6 +52,8 @@ void Traffic::merge(Traffic&& other, std::uint64_t memory_budget) {
   add(errors, other.errors);
   add(tls, other.tls);
   add(schemas, other.schemas);
+  add(topic_clients, other.topic_clients);
+  add(client_headers, other.client_headers);
   Slowest both;
   for (SlowExchange& exchange : slowest) both.add(std::move(exchange));
   for (SlowExchange& exchange : other.slowest) both.add(std::move(exchange));

@@ -16,6 +16,7 @@
 #include "analysis/common/people.h"
 #include "analysis/report/headers.h"
 #include "analysis/report/key.h"
+#include "analysis/report/topic_clients.h"
 #include "analysis/report/topics.h"
 #include "kparse/analysis/traffic.h"
 
@@ -86,7 +87,8 @@ struct ReportData {
   Seen seen;
   Apis apis;
   TopicTable topics{budget};
-  HeaderTable headers{budget};
+  TopicClientTable topic_clients{budget};
+  HeaderTables headers{HeaderTable(budget), BoundedTable<LiveClientHeader>(budget)};
   ClientTable clients{budget};
   GroupTable groups{budget};
   ServerTable servers{budget};

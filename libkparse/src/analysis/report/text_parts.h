@@ -45,6 +45,11 @@ void title(Page&, std::string_view name, std::string_view remark = {});
 /// "… 12 more topics (see --all)" when some rows aren't shown.
 void and_more(Page&, std::size_t shown, std::size_t all, std::string_view what, bool at_least = false);
 
+/// "98.2 %" of so many records; a count where that is more than there are: names that only look the same.
+[[nodiscard]] std::string share(std::uint64_t n, std::uint64_t records);
+/// The convention as people call it; a user's kind as he calls it; "" for what isn't worth a word.
+[[nodiscard]] std::string_view kind_title(std::string_view kind);
+
 /// Short, for columns: "850ns", "1.25ms", "2.4s".
 [[nodiscard]] std::string brief_duration(std::int64_t ns);
 /// Of a percentile; "–" of no values.

@@ -64,6 +64,7 @@ void TopicRow::merge(TopicRow&& o) {
 TopicTable::Slot* TopicFinder::look_up(TopicTable& table, const TopicRef& t, std::uint64_t weight) {
   add_topic(key_.clear(), t);
   TopicTable::Slot* const slot = table.find_or_add(key_.view(), weight);
+  if (slot) slot->row.uid = slot->uid;
   if (slot && !same_topic(slot->row.topic, t)) slot->row.topic = keep_topic(t);
   return slot;
 }

@@ -17,7 +17,8 @@
 namespace kparse::analysis::report {
 
 struct LiveTopic : TopicRow {
-  HeaderPlaces places;  ///< what the headers of the record before were called
+  HeaderPlaces places;  ///< what the headers of the record before were called, if its client has no row
+  std::uint64_t uid = 0;  ///< Of its slot.
 };
 
 using TopicTable = BoundedTable<LiveTopic>;

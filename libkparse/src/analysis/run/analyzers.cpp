@@ -126,7 +126,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (options.lint || options.incidents || options.timeline || options.details)
     model_.part<model::Brokers>().set_given_ports(pipeline.ports.ranges());
   if (options.incidents || options.timeline || options.details || options.groups || options.transactions ||
-      options.trace) {
+      options.trace || options.infer_names) {
     model_.part<model::TopicInference>();
     topics_ = &model_.part<model::Topics>();
   }

@@ -51,6 +51,8 @@ std::string_view missing_analyzer(const Summary& summary, View view) {
   switch (view) {
     case View::report:
       return summary.traffic || !summary.metrics.empty() ? "" : "report";
+    case View::headers:
+      return summary.traffic ? "" : "report";
     case View::groups:
       return in_shards(&Shard::groups) ? "" : "groups";
     case View::transactions:
@@ -118,6 +120,8 @@ void describe_view(const Summary& summary, const RenderOptions& options, FieldVi
   Fields f(visitor, captures);
   const bool report = options.view == View::report;
   if (options.view == View::audit) return describe(f, JudgedSummary(summary, options).audit);
+  if (options.view == View::headers)
+    return report::describe_header_view(f, report::Report(summary), options.required_headers);
   if (report && summary.traffic) describe(f, FullReport(summary));
   if (summary.shards.size() == 1) {
     Fields of_shard(visitor, summary.shards.front().captures);
@@ -259,10 +263,19 @@ void compose_topic_id_note(Page& page, const Summary& summary, const RenderOptio
   page.line(0, "Some topics are known only by id. --topic-ids FILE reads their names from kafka-topics --describe.");
 }
 
+void compose_headers(Page& page, const Summary& summary, const RenderOptions& options) {
+  if (summary.run.analysed_nothing()) return compose_nothing_analysed(page, summary);
+  report::Report traffic(summary);
+  if (options.all) traffic.least_rows = SIZE_MAX;
+  report::compose_header_view(page, traffic, options.required_headers);
+  report::text_inferred(page, summary.inferred_names);
+}
+
 void compose_view(const Summary& summary, const RenderOptions& options, BlockVisitor& visitor) {
   Page page(visitor);
   const bool report = options.view == View::report;
   if (options.view == View::audit) return compose_audit(page, summary, JudgedSummary(summary, options).audit);
+  if (options.view == View::headers) return compose_headers(page, summary, options);
   if (report && summary.traffic) {
     FullReport all(summary);
     if (options.all) all.report.least_rows = SIZE_MAX;
@@ -311,11 +324,14 @@ Status write_view(const Summary& summary, const RenderOptions& options, Output& 
     json.end(Nesting::object);
   } else if (options.format == Format::html && options.view == View::report && summary.traffic) {
     write_html(summary, options, out);
-  } else if (options.format == Format::csv && options.view == View::audit) {
+  } else if (options.format == Format::csv && (options.view == View::audit || options.view == View::headers)) {
     const std::vector<std::string> captures = captures_of(summary);
     CsvRenderer csv(out);
     Fields f(csv, captures);
-    describe_lines(f, JudgedSummary(summary, options).audit);
+    if (options.view == View::audit)
+      describe_lines(f, JudgedSummary(summary, options).audit);
+    else
+      report::describe_header_lines(f, report::Report(summary));
   } else if (options.format == Format::ndjson && findings) {
     write_findings_ndjson(summary, out);
   } else if (options.format == Format::sarif && findings) {

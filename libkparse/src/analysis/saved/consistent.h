@@ -26,6 +26,7 @@ inline bool consistent(GroupKind kind) { return kind <= GroupKind::streams; }
 inline bool consistent(StreamsTask::Role role) { return role <= StreamsTask::Role::warmup; }
 inline bool consistent(groups::What what) { return what <= groups::What::unanswered; }
 inline bool consistent(txns::Outcome outcome) { return outcome <= txns::Outcome::unknown; }
+inline bool consistent(report::Copy copy) { return copy <= report::Copy::replicated; }
 inline bool consistent(timeline::Role role) { return role <= timeline::Role::setup; }
 
 inline bool consistent(const Stamp& stamp) { return capture::is_time(stamp.time_ns); }

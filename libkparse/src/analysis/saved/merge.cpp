@@ -93,6 +93,10 @@ void renumber(Summary& summary, std::uint32_t files, std::uint64_t connections) 
     for (capture::CapturePoint* point : {&clock.point, &clock.series, &clock.reference}) point->file += files;
   if (summary.traffic) {
     for (auto& [key, row] : summary.traffic->errors.by_key) row.first.file += files;
+    for (auto& [key, row] : summary.traffic->topic_clients.by_key) row.first.file += files;
+    for (auto& [key, row] : summary.traffic->client_headers.by_key)
+      for (Stamp* stamp : {&row.first, &row.first_odd})
+        if (stamp->packet != 0) stamp->file += files;
     for (report::SlowExchange& exchange : summary.traffic->slowest) {
       exchange.conversation += connections;
       for (Stamp* stamp : {&exchange.request, &exchange.request_last, &exchange.response, &exchange.last})

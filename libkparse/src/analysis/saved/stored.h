@@ -62,7 +62,7 @@ KPARSE_STORED(NotSeen, what, count, message);
 KPARSE_STORED(CaptureNote, message, warning);
 
 KPARSE_STORED(report::Traffic, seen, apis, topics, headers, clients, groups, servers, endpoints, errors, slowest, tls,
-              event_limits, schemas);
+              event_limits, schemas, topic_clients, client_headers);
 KPARSE_STORED(report::Seen, conversations, kafka_conversations, one_way, roles_guessed, proxied, others, tls_opened,
               requests, responses, matched, no_answer_due, undecoded, incomplete, unknown, unknown_frames, sasl_tokens,
               lost_bytes, cut_bytes, lossy_conversations, resyncs, unread_snapshot_bytes, throttled, batches,
@@ -77,6 +77,10 @@ KPARSE_STORED(report::TopicRow, topic, mentions, produced, fetched, codecs, reco
 KPARSE_STORED(report::PartitionSet, bits, beyond);
 KPARSE_STORED(report::Calls, counts, total);
 KPARSE_STORED(report::HeaderRow, count, repeats, bytes, nulls, invalid, draft, name, kind, registered, topic);
+KPARSE_STORED(report::TopicClientRow, topic, copy, client, host, record_sets, records, with_headers, bytes,
+              record_bytes, header_bytes, codecs, acks, old_format, old_version_records, old_version, first);
+KPARSE_STORED(report::ClientHeaderRow, owner, name, kind, type, count, repeats, nulls, malformed, value_bytes, min_size,
+              max_size, first, first_odd);
 KPARSE_STORED(report::ClientIdentity, name, software, software_version, authenticated, refused, mechanism, principal);
 KPARSE_STORED(report::ClientRow, identity, connections, calls, hosts, proxied, servers);
 KPARSE_STORED(report::GroupRow, group, mentions, calls, errors, members, clients, coordinators);

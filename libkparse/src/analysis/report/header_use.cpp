@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/report/header_use.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "analysis/common/topic_index.h"
+#include "analysis/report/report.h"
+#include "kparse/payload.h"
+#include "render/human.h"
+#include "render/sort_rows.h"
+
+namespace kparse::analysis::report {
+namespace {
+
+/// A producer sends a header as a rule if nine in ten of its records have it. Fewer may be retries or dead letters.
+bool sends_as_a_rule(std::uint64_t with_header, std::uint64_t records) { return with_header >= records - records / 10; }
+
+/// Keeps the comparison of a topic's producers linear in their number.
+constexpr std::size_t most_compared_names = 64;
+
+std::vector<std::string_view> usual_names(const TopicUse& topic) {
+  std::map<std::string_view, std::uint64_t> records;
+  for (const ClientUse& client : topic.clients) {
+    for (const auto& [name, header] : client.headers)
+      if (client.row.copy == Copy::produced && sends_as_a_rule(header.records(), client.row.records))
+        records[name] += header.records();
+  }
+  std::vector<std::string_view> names;
+  names.reserve(records.size());
+  for (const auto& entry : records) names.push_back(entry.first);
+  sort_rows(names, [&](std::string_view a, std::string_view b) { return records.at(a) > records.at(b); });
+  names.resize(std::min(names.size(), most_compared_names));
+  return names;
+}
+
+void note_omissions(HeaderUse& use, const TopicUse& topic) {
+  const std::vector<std::string_view> usual = usual_names(topic);
+  for (const ClientUse& client : topic.clients) {
+    const TopicClientRow& row = client.row;
+    if (row.copy != Copy::produced || row.old_format == row.records) continue;
+    std::map<std::uint64_t, std::vector<std::string>> by_count;
+    for (const std::string_view name : usual)
+      if (const std::uint64_t lacking = use.lacking(client, name).value_or(0);
+          !sends_as_a_rule(row.records - lacking, row.records))
+        by_count[lacking].emplace_back(name);
+    for (auto& [lacking, names] : by_count)
+      use.notes.push_back(
+          {"omitted", &topic, &client, std::move(names), lacking, lacking == row.records ? row.first : Stamp()});
+  }
+}
+
+void note_spellings(HeaderUse& use, const TopicUse& topic) {
+  std::map<std::string, std::map<std::string_view, ClientHeaderRow>> by_lower_case;
+  for (const ClientUse& client : topic.clients) {
+    for (const auto& [name, header] : client.headers) {
+      std::string lower = name;
+      for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+      by_lower_case[lower][name].merge(ClientHeaderRow(header));
+    }
+  }
+  for (const auto& [lower, spellings] : by_lower_case) {
+    if (spellings.size() < 2) continue;
+    HeaderNote& note = use.notes.emplace_back(HeaderNote{.kind = "caseOnly", .topic = &topic, .records = UINT64_MAX});
+    for (const auto& [name, header] : spellings) {
+      note.names.emplace_back(name);
+      if (header.records() >= note.records) continue;
+      note.records = header.records();
+      note.packet = header.first.packet != 0 ? header.first : header.first_odd;
+    }
+  }
+}
+
+void note_old_formats(HeaderUse& use, const TopicUse& topic) {
+  for (const ClientUse& client : topic.clients) {
+    const TopicClientRow& row = client.row;
+    const auto add = [&](std::string_view kind, std::uint64_t records) {
+      if (records > 0)
+        use.notes.push_back({kind, &topic, &client, {}, records, records == row.records ? row.first : Stamp()});
+    };
+    if (row.copy == Copy::replicated) continue;
+    add("oldVersion", row.old_version_records);
+    add("oldFormat", row.old_format - std::min(row.old_format, row.old_version_records));
+  }
+}
+
+}  // namespace
+
+Copy TopicUse::main_copy() const {
+  if (sum(Copy::produced).records > 0) return Copy::produced;
+  return sum(Copy::fetched).records > 0 ? Copy::fetched : Copy::replicated;
+}
+
+HeaderUse::HeaderUse(const Summary& summary) {
+  const Traffic& traffic = summary.traffic.value();
+  // A topic may be known by name in some messages and by id in others.
+  std::map<std::tuple<std::string, Copy, ClientName, std::string>, ClientUse> clients;
+  std::map<std::string_view, ClientUse*> by_key;
+  std::uint64_t unattributed = 0;
+  for (const auto& [key, topic] : traffic.topics.by_key) unattributed += topic.records();
+  for (const auto& [key, row] : traffic.topic_clients.by_key) {
+    if (row.records == 0) continue;
+    const TopicLabel label = label_of(row.topic, summary.topic_names);
+    TopicLabel& known = topics[label.shown()].label;
+    if (known.id.empty()) known = label;
+    ClientUse& client = clients[{label.shown(), row.copy, row.client, row.host}];
+    client.row.merge(TopicClientRow(row));
+    by_key[key] = &client;
+    unattributed -= row.records;
+  }
+  for (const auto& [key, header] : traffic.client_headers.by_key)
+    if (const auto owner = by_key.find(header.owner); owner != by_key.end())
+      owner->second->headers[header.name].merge(ClientHeaderRow(header));
+  for (auto& [key, client] : clients) {
+    TopicUse& topic = topics.at(std::get<0>(key));
+    topic.sums.at(static_cast<std::size_t>(client.row.copy)).merge(TopicClientRow(client.row));
+    topic.clients.push_back(std::move(client));
+  }
+  has_all_clients = unattributed == 0 && traffic.topics.left_out + traffic.topics.too_long == 0;
+  has_all_names = traffic.client_headers.left_out + traffic.client_headers.too_long == 0;
+  for (const auto& [name, topic] : topics) {
+    if (is_internal_topic(topic.label.name)) continue;
+    note_omissions(*this, topic);
+    note_spellings(*this, topic);
+    note_old_formats(*this, topic);
+  }
+  sort_rows(notes, [](const HeaderNote& a, const HeaderNote& b) { return a.records > b.records; });
+}
+
+std::optional<std::uint64_t> HeaderUse::lacking(const ClientUse& client, std::string_view name) const {
+  const std::uint64_t records = client.row.records;
+  if (const auto found = client.headers.find(name); found != client.headers.end())
+    return records - std::min(records, found->second.records());
+  if (has_all_names || client.row.with_headers == 0) return records;
+  return std::nullopt;
+}
+
+RequiredHeader check_required(const Report& report, const std::string& name) {
+  const HeaderUse& use = report.header_use;
+  RequiredHeader required{.name = name};
+  bool unknown = !use.has_all_clients;
+  for (const auto& [shown_name, topic] : use.topics) {
+    if (is_internal_topic(topic.label.name)) continue;
+    bool has_culprit = false;
+    for (const ClientUse& client : topic.clients) {
+      const TopicClientRow& row = client.row;
+      // Followers also copy Kafka's own topics, which an id without a name may stand for.
+      if (row.copy == Copy::replicated && topic.label.name.empty()) continue;
+      // The broker removes the headers for an old Fetch version, so these copies say nothing of the records.
+      const std::uint64_t stripped = row.copy == Copy::produced ? 0 : std::min(row.records, row.old_version_records);
+      const std::optional<std::uint64_t> lacking = use.lacking(client, name);
+      unknown = unknown || !lacking;
+      if (!lacking) continue;
+      required.checked += row.records - stripped;
+      if (*lacking <= stripped || (has_culprit && row.copy != Copy::produced)) continue;
+      required.lacks.push_back({&topic, &client, *lacking - stripped});
+      has_culprit = row.copy == Copy::produced;
+    }
+  }
+  sort_rows(required.lacks, [](const RequiredHeader::Lack& a, const RequiredHeader::Lack& b) {
+    return std::pair(a.client->row.copy, b.records) < std::pair(b.client->row.copy, a.records);
+  });
+  if (unknown)
+    required.doubt = "a table was full, so not all records were checked (raise --memory-budget, or select topics)";
+  else if (const std::uint64_t unread = report.data.seen.batches_unread; unread > 0)
+    required.doubt = plural(unread, "batch", "batches") + " could not be read";
+  else if (required.checked == 0)
+    required.doubt = "there is no application's record to check";
+  return required;
+}
+
+}  // namespace kparse::analysis::report

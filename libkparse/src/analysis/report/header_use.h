@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: MIT
+// Who sends and gets which headers: the rows by topic name, what stands out in them, and which records lack a header.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "analysis/common/describe.h"
+#include "kparse/analysis/summary.h"
+#include "render/page.h"
+
+namespace kparse::analysis::report {
+
+struct Report;
+
+/// By the index into TopicClientRow::acks.
+inline constexpr std::array<std::string_view, 3> acks_names = {"0", "1", "all"};
+
+struct ClientUse {
+  TopicClientRow row;
+  std::map<std::string, ClientHeaderRow, std::less<>> headers;  ///< By name.
+};
+
+struct TopicUse {
+  TopicLabel label;
+  std::vector<ClientUse> clients;        ///< By copy, client id and host. Each has records.
+  std::array<TopicClientRow, 3> sums{};  ///< By Copy.
+
+  [[nodiscard]] const TopicClientRow& sum(Copy copy) const { return sums.at(static_cast<std::size_t>(copy)); }
+  /// The first kind of copy that the topic has.
+  [[nodiscard]] Copy main_copy() const;
+};
+
+/// Its pointers lead into a HeaderUse.
+struct HeaderNote {
+  std::string_view kind;  ///< omitted, caseOnly, oldVersion or oldFormat.
+  const TopicUse* topic = nullptr;
+  const ClientUse* client = nullptr;  ///< Null for caseOnly.
+  std::vector<std::string> names = {};
+  std::uint64_t records = 0;  ///< That lack the headers, or have the rarest spelling.
+  Stamp packet = {};          ///< 0 if no packet is known to show it.
+};
+
+struct HeaderUse {
+  explicit HeaderUse(const Summary& summary);
+  HeaderUse(const HeaderUse&) = delete;
+  HeaderUse& operator=(const HeaderUse&) = delete;
+
+  std::map<std::string, TopicUse> topics;  ///< By TopicLabel::shown().
+  std::vector<HeaderNote> notes;           ///< The most records first.
+  bool has_all_clients = true;             ///< False after a full table, and for a summary of an earlier release.
+  bool has_all_names = true;               ///< False if a header without a row may have been sent all the same.
+
+  /// The client's records without this header. Nothing if that is unknown.
+  [[nodiscard]] std::optional<std::uint64_t> lacking(const ClientUse& client, std::string_view name) const;
+};
+
+/// Its pointers lead into a HeaderUse.
+struct RequiredHeader {
+  struct Lack {
+    const TopicUse* topic;
+    const ClientUse* client;
+    std::uint64_t records;
+  };
+  std::string name;
+  std::uint64_t checked = 0;  ///< Records, counting each copy.
+  std::vector<Lack> lacks = {};
+  std::string doubt = {};  ///< Why no lack would prove nothing, or "".
+};
+[[nodiscard]] RequiredHeader check_required(const Report& report, const std::string& name);
+
+[[nodiscard]] std::string_view name_of(Copy copy) noexcept;
+[[nodiscard]] std::string sentence_of(const Report& report, const HeaderNote& note);
+[[nodiscard]] std::string sentence_of(const RequiredHeader& required, const RequiredHeader::Lack& lack);
+
+/// The members "topicClients", "clientHeaders" and "headerNotes".
+void describe_header_use(Fields& f, const Report& report);
+/// The document of `kparse headers`.
+void describe_header_view(Fields& f, const Report& report, const std::vector<std::string>& required);
+/// For CSV. The first object only names the columns.
+void describe_header_lines(Fields& f, const Report& report);
+void compose_header_view(Page& page, const Report& report, const std::vector<std::string>& required);
+void compose_header_notes(Page& page, const Report& report, std::size_t most);
+/// For the report: a table of each client's headers, and one of each topic's producers.
+void compose_client_headers(Page& page, const Report& report);
+void compose_producers(Page& page, const Report& report);
+/// "app (12 records, 1.00 KiB, lz4, acks=all)" for each client id, the most records first.
+[[nodiscard]] std::vector<std::string> producer_phrases(const TopicUse& topic);
+
+}  // namespace kparse::analysis::report

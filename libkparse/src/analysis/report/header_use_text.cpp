@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: MIT
+// HeaderUse as text: `kparse headers`, and the report's lines on producers.
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "analysis/report/header_use.h"
+#include "analysis/report/text_parts.h"
+#include "render/sort_rows.h"
+
+namespace kparse::analysis::report {
+namespace {
+
+// Without --all.
+constexpr std::size_t most_listed_topics = 20, most_listed_clients = 8, most_listed_headers = 20,
+                      most_listed_notes = 10;
+
+std::string client_on_host(const TopicClientRow& row) { return fmt::format("{} ({})", shown(row.client), row.host); }
+
+std::string header_name_shown(std::string_view name) { return name.empty() ? "\"\"" : shown(name, 60); }
+
+std::string part_of_records(std::uint64_t part, std::uint64_t all) {
+  if (part == all) return all == 1 ? "its one record" : fmt::format("all its {}", plural(all, "record"));
+  return fmt::format("{} of its {}", human_count(part), plural(all, "record"));
+}
+
+/// The names of the entries that are not 0.
+template <std::size_t size, class Name>
+std::string used_names(const std::array<std::uint64_t, size>& counts, const Name& name) {
+  std::vector<std::string_view> used;
+  for (std::size_t i = 0; i < size; ++i)
+    if (counts[i] > 0) used.push_back(name(i));
+  return fmt::format("{}", fmt::join(used, "/"));
+}
+
+std::string codecs_used(const TopicClientRow& row) {
+  return used_names(row.codecs,
+                    [](std::size_t i) { return i == 0 ? "uncompressed" : kparse::name_of(static_cast<Codec>(i)); });
+}
+
+std::string acks_used(const TopicClientRow& row) {
+  return used_names(row.acks, [](std::size_t i) { return acks_names.at(i); });
+}
+
+std::string sizes_shown(const ClientHeaderRow& header) {
+  if (header.count == header.nulls) return std::string(none);
+  if (header.min_size == header.max_size) return human_bytes(header.min_size);
+  return fmt::format("{} to {}", human_bytes(header.min_size), human_bytes(header.max_size));
+}
+
+std::string odd_values(const ClientHeaderRow& header) {
+  std::vector<std::string> words;
+  for (const auto& [count, what] : {std::pair(header.nulls, "null"), std::pair(header.repeats, "repeated"),
+                                    std::pair(header.malformed, "malformed")})
+    if (count > 0) words.push_back(fmt::format("{} {}", human_count(count), what));
+  return words.empty() ? "" : styled(Style::yellow, fmt::format("{}", fmt::join(words, ", ")));
+}
+
+std::string packet_cell(const Report& report, const Stamp& at) {
+  const std::string number = human_count(at.packet);
+  return report.summary.inputs.size() > 1 ? fmt::format("{} of {}", number, capture_shown(report, at)) : number;
+}
+
+void add_client_rows(Table& table, const Report& report, const ClientUse& client) {
+  const TopicClientRow& row = client.row;
+  std::vector<const ClientHeaderRow*> headers;
+  for (const auto& entry : client.headers) headers.push_back(&entry.second);
+  sort_rows(headers, [](const ClientHeaderRow* a, const ClientHeaderRow* b) { return a->records() > b->records(); });
+  std::string who = client_on_host(row), records = human_count(row.records);
+  if (row.with_headers == 0) table.row({who, records, "(no headers)", "", "", "", packet_cell(report, row.first)});
+  if (row.with_headers > 0 && headers.empty()) table.row({who, records, "(left out)"});
+  const std::size_t most = std::min(headers.size(), report.least_rows > 0 ? report.least_rows : most_listed_headers);
+  for (const ClientHeaderRow* header : std::span(headers).first(most)) {
+    const std::string_view convention = kind_title(header->kind);
+    table.row({std::exchange(who, {}), std::exchange(records, {}), header_name_shown(header->name),
+               share(header->records(), row.records), shown(convention.empty() ? header->type : convention, 40),
+               sizes_shown(*header),
+               packet_cell(report, header->first_odd.packet != 0 ? header->first_odd : header->first),
+               odd_values(*header)});
+  }
+  if (most < headers.size())
+    table.row({"", "", fmt::format("… {} more (see --all)", human_count(headers.size() - most))});
+}
+
+std::vector<const ClientUse*> busiest_clients(const TopicUse& topic, Copy copy) {
+  std::vector<const ClientUse*> clients;
+  for (const ClientUse& client : topic.clients)
+    if (client.row.copy == copy) clients.push_back(&client);
+  sort_rows(clients, [](const ClientUse* a, const ClientUse* b) { return a->row.records > b->row.records; });
+  return clients;
+}
+
+void compose_copies(Page& page, const Report& report, const TopicUse& topic, Copy copy) {
+  constexpr std::array<const char*, 3> roles = {"Producer", "Consumer", "Follower"};
+  const std::vector<const ClientUse*> clients = busiest_clients(topic, copy);
+  if (clients.empty()) return;
+  Table table({{roles.at(static_cast<std::size_t>(copy))},
+               {"records", Align::right},
+               key_column("header"),
+               {"share", Align::right},
+               {"type"},
+               {"size", Align::right},
+               {"packet", Align::right},
+               text_column("")});
+  const std::size_t most = std::min(clients.size(), report.rows_shown(most_listed_clients));
+  for (const ClientUse* client : std::span(clients).first(most)) add_client_rows(table, report, *client);
+  page.table(table);
+  and_more(page, most, clients.size(), "clients");
+}
+
+void compose_topic_use(Page& page, const Report& report, const TopicUse& topic) {
+  std::vector<std::string> counts;
+  for (const Copy copy : {Copy::produced, Copy::fetched, Copy::replicated})
+    if (topic.sum(copy).records > 0)
+      counts.push_back(fmt::format("{} {}", human_count(topic.sum(copy).records), name_of(copy)));
+  const TopicClientRow& main = topic.sum(topic.main_copy());
+  title(page, shown(topic.label.shown()),
+        fmt::format("{}; headers are {} of the {} bytes, uncompressed", fmt::join(counts, ", "),
+                    share(main.header_bytes, std::max<std::uint64_t>(main.record_bytes, 1)), name_of(main.copy)));
+  compose_copies(page, report, topic, Copy::produced);
+  compose_copies(page, report, topic, Copy::fetched);
+  if (report.least_rows > 0 || main.copy == Copy::replicated) compose_copies(page, report, topic, Copy::replicated);
+}
+
+void compose_required(Page& page, const Report& report, const RequiredHeader& required) {
+  page.blank();
+  const std::string name = header_name_shown(required.name);
+  if (required.lacks.empty() && required.doubt.empty())
+    return page.line(0, Style::green,
+                     fmt::format("Required header {}: in every application's record ({} checked).", name,
+                                 human_count(required.checked)));
+  if (required.lacks.empty())
+    return page.line(0, Style::yellow, fmt::format("Required header {}: inconclusive: {}.", name, required.doubt));
+  page.line(0, Style::red, fmt::format("Required header {}: missing", name));
+  const std::size_t most = std::min(required.lacks.size(), report.rows_shown(most_listed_notes));
+  for (const RequiredHeader::Lack& lack : std::span(required.lacks).first(most))
+    page.paragraph(sentence_of(required, lack), 4, "  - ");
+  and_more(page, most, required.lacks.size(), "clients");
+  page.line(2, Style::dim, "kparse records --without-header NAME lists the records.");
+}
+
+}  // namespace
+
+std::string sentence_of(const Report& report, const HeaderNote& note) {
+  std::vector<std::string> names;
+  names.reserve(note.names.size());
+  for (const std::string& name : note.names) names.push_back(header_name_shown(name));
+  const std::string topic = shown(note.topic->label.shown());
+  const std::string where = note.packet.packet != 0 ? fmt::format(" ({})", place(report, note.packet)) : "";
+  if (note.client == nullptr)
+    return fmt::format("{}: these names differ only in case: {}{}.", topic, listed(names, 8), where);
+  const TopicClientRow& row = note.client->row;
+  const std::string who = client_on_host(row), records = part_of_records(note.records, row.records);
+  const bool produced = row.copy == Copy::produced;
+  if (note.kind == "omitted")
+    return fmt::format("{}: {} omits {} from {}, unlike another producer{}.", topic, who, listed(names, 8), records,
+                       where);
+  const std::string how = note.kind == "oldVersion"
+                              ? fmt::format("with {} v{}", produced ? "Produce" : "Fetch", row.old_version)
+                              : "in message format 0 or 1";
+  return fmt::format("{}: {} {} {} {}, which cannot carry headers{}.", topic, who, produced ? "sent" : "got", records,
+                     how, where);
+}
+
+std::string sentence_of(const RequiredHeader& required, const RequiredHeader::Lack& lack) {
+  const TopicClientRow& row = lack.client->row;
+  return fmt::format("{}: {} {} {} without {}.", shown(lack.topic->label.shown()), client_on_host(row),
+                     name_of(row.copy), part_of_records(lack.records, row.records), header_name_shown(required.name));
+}
+
+void compose_header_notes(Page& page, const Report& report, std::size_t most) {
+  const std::vector<HeaderNote>& notes = report.header_use.notes;
+  most = std::min(notes.size(), report.rows_shown(most));
+  for (const HeaderNote& note : std::span(notes).first(most)) page.paragraph(sentence_of(report, note), 4, "  - ");
+  and_more(page, most, notes.size(), "notes");
+}
+
+void compose_client_headers(Page& page, const Report& report) {
+  std::vector<const TopicUse*> topics;
+  std::vector<std::string> bare;
+  for (const auto& [name, topic] : report.header_use.topics) {
+    if (std::ranges::any_of(topic.sums, [](const TopicClientRow& sum) { return sum.with_headers > 0; }))
+      topics.push_back(&topic);
+    else
+      bare.push_back(shown(name));
+  }
+  sort_rows(topics, [](const TopicUse* a, const TopicUse* b) {
+    return std::pair(a->main_copy(), b->sum(b->main_copy()).records) <
+           std::pair(b->main_copy(), a->sum(a->main_copy()).records);
+  });
+  const std::size_t most = std::min(topics.size(), report.rows_shown(most_listed_topics));
+  for (const TopicUse* topic : std::span(topics).first(most)) compose_topic_use(page, report, *topic);
+  and_more(page, most, topics.size(), "topics with headers");
+  if (bare.empty()) return;
+  page.blank();
+  page.paragraph(listed(bare, report.rows_shown(most_listed_topics)), 2, "No headers: ");
+}
+
+void compose_header_view(Page& page, const Report& report, const std::vector<std::string>& required) {
+  page.section("headers");
+  if (report.header_use.topics.empty()) {
+    page.line(0, "No records were seen.");
+  } else if (report.header_use.notes.empty()) {
+    page.line(0, "Nothing stands out among the headers of the records that were seen.");
+  } else {
+    page.heading(styled(Style::bold, "What stands out"));
+    compose_header_notes(page, report, most_listed_notes);
+  }
+  for (const std::string& name : required) compose_required(page, report, check_required(report, name));
+  compose_client_headers(page, report);
+  page.section("seen");
+  page.blank();
+  text_seen(page, report);
+}
+
+std::vector<std::string> producer_phrases(const TopicUse& topic) {
+  std::vector<TopicClientRow> producers;
+  for (const ClientUse& client : topic.clients) {
+    if (client.row.copy != Copy::produced) continue;
+    if (producers.empty() || producers.back().client != client.row.client) producers.emplace_back();
+    producers.back().merge(TopicClientRow(client.row));
+  }
+  sort_rows(producers, [](const TopicClientRow& a, const TopicClientRow& b) { return a.records > b.records; });
+  std::vector<std::string> phrases;
+  phrases.reserve(producers.size());
+  for (const TopicClientRow& row : producers)
+    phrases.push_back(fmt::format("{} ({}, {}, {}, acks={})", shown(row.client), plural(row.records, "record"),
+                                  human_bytes(row.bytes), codecs_used(row), acks_used(row)));
+  return phrases;
+}
+
+void compose_producers(Page& page, const Report& report) {
+  Table table({{"Producers of topic"},
+               key_column("client"),
+               key_column("host"),
+               {"records", Align::right},
+               {"on the wire", Align::right},
+               {"codec"},
+               {"acks"}});
+  std::size_t all = 0;
+  for (const auto& [name, topic] : report.header_use.topics) {
+    for (const ClientUse* client : busiest_clients(topic, Copy::produced)) {
+      const TopicClientRow& row = client->row;
+      if (++all <= report.least_rows)
+        table.row({shown(name), shown(row.client), row.host, human_count(row.records), human_bytes(row.bytes),
+                   codecs_used(row), acks_used(row)});
+    }
+  }
+  if (table.empty()) return;
+  page.blank();
+  page.table(table, 0);
+  and_more(page, table.size(), all, "producers");
+}
+
+}  // namespace kparse::analysis::report
