@@ -115,6 +115,29 @@ class HeaderReport(KparseCase):
         self.run_kparse("headers", "--require", "b", "--client", "shop", capture)
         self.run_kparse("headers", "--require", "b", self.capture(client("app", 1, fetch({"a": "1"}))), status=1)
 
+    def test_unread_records_do_not_pass(self):
+        good = produce({"a": "1"})
+        for steps, settings in (
+            ([good, produce(*[{}] * 50)], {"snaplen": 250}),
+            ([good, {"gap": 100}, good], {}),
+            ([good, {"frame": "0000 0009 00000007 ffff 00 ff"}], {}),
+            ([good, {"frame": "0000 0063 00000007 ffff 00 00"}], {}),
+        ):
+            self.run_kparse("headers", "--require", "a", self.craft("a.pcapng", {"steps": steps, **settings}), status=3)
+
+    def test_a_long_name_affects_only_its_client(self):
+        capture = self.capture(
+            client("odd", 1, produce({"x" * 800: ""}, topic="other")), client("shop", 2, produce({"b": ""}))
+        )
+        self.assertIn("shop (10.0.0.2) produced", self.run_kparse("headers", "--require", "a", capture, status=1))
+
+    def test_an_idle_old_consumer_and_a_single_record(self):
+        idle = client("idle", 3, {"request": "Fetch", "version": 3, "answer": {}})
+        capture = self.capture(client("once", 1, produce({"debug": ""})), client("shop", 2, produce(*[{}] * 50)), idle)
+        self.assertEqual(
+            [(n["kind"], n["clientId"]) for n in self.document(capture)["headerNotes"]], [("oldVersion", "idle")]
+        )
+
     def test_a_full_table_accuses_nobody(self):
         records = [{"tenant": "a", **{f"name-{i}-{k}": "" for k in range(100)}} for i in range(100)]
         capture = self.capture(client("shop", 1, produce(*records)))

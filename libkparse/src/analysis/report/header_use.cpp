@@ -2,12 +2,15 @@
 #include "analysis/report/header_use.h"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 
 #include "analysis/common/topic_index.h"
 #include "analysis/report/report.h"
 #include "kparse/payload.h"
+#include "kparse/schema.h"
+#include "model/header_support.h"
 #include "render/human.h"
 #include "render/sort_rows.h"
 
@@ -23,6 +26,8 @@ constexpr std::size_t most_compared_names = 64;
 std::vector<std::string_view> usual_names(const TopicUse& topic) {
   std::map<std::string_view, std::uint64_t> records;
   for (const ClientUse& client : topic.clients) {
+    // A single record among many sets no rule.
+    if (client.row.records == 1 && topic.sum(Copy::produced).records > 10) continue;
     for (const auto& [name, header] : client.headers)
       if (client.row.copy == Copy::produced && sends_as_a_rule(header.records(), client.row.records))
         records[name] += header.records();
@@ -42,7 +47,7 @@ void note_omissions(HeaderUse& use, const TopicUse& topic) {
     if (row.copy != Copy::produced || row.old_format == row.records) continue;
     std::map<std::uint64_t, std::vector<std::string>> by_count;
     for (const std::string_view name : usual)
-      if (const std::uint64_t lacking = use.lacking(client, name).value_or(0);
+      if (const std::uint64_t lacking = client.lacking(name).value_or(0);
           !sends_as_a_rule(row.records - lacking, row.records))
         by_count[lacking].emplace_back(name);
     for (auto& [lacking, names] : by_count)
@@ -85,6 +90,40 @@ void note_old_formats(HeaderUse& use, const TopicUse& topic) {
   }
 }
 
+void note_idle_old_clients(HeaderUse& use, const Traffic& traffic) {
+  std::set<std::pair<ClientName, bool>> noted;  // True for a producer.
+  for (const auto& [name, topic] : use.topics)
+    for (const ClientUse& client : topic.clients)
+      if (client.row.old_version >= 0) noted.emplace(client.row.client, client.row.copy == Copy::produced);
+  for (const auto& [key, client] : traffic.clients.by_key) {
+    for (const auto& [api, requests] : client.calls.counts())
+      if (version_of(api) >= 0 && !model::carries_headers(key_of(api), version_of(api)) &&
+          noted.emplace(client.identity.name, key_of(api) == api_key::produce).second)
+        use.notes.push_back({.kind = "oldVersion", .idle_client = &client, .idle_api = api});
+  }
+}
+
+bool has_unknown_version(const Traffic& traffic, std::int16_t key) {
+  const auto api = traffic.apis.find(key);
+  return api != traffic.apis.end() && std::ranges::any_of(api->second.versions, [key](const auto& version) {
+           return !find_api(key)->request->versions.has(version.first);
+         });
+}
+
+/// Why some records may not have been read, or "". Messages in flight at the start or the end do not count.
+std::string why_records_were_missed(const Report& report) {
+  const Seen& seen = report.data.seen;
+  for (const NotSeen& missed : report.summary.not_seen)
+    if (missed.what == "lost" || missed.what == "tls" || (missed.what == "snaplen" && seen.cut_bytes > 0))
+      return "not seen: " + missed.message;
+  if (report.summary.connections.server_only > 0) return "some responses lack their requests, and could not be read";
+  if (seen.batches_unread > 0) return plural(seen.batches_unread, "batch", "batches") + " could not be read";
+  bool undecoded = seen.undecoded > seen.incomplete + seen.unknown_frames;
+  for (const std::int16_t key : {api_key::produce, api_key::fetch, api_key::share_fetch})
+    undecoded = undecoded || has_unknown_version(report.data, key);
+  return undecoded ? "a message could not be decoded" : "";
+}
+
 }  // namespace
 
 Copy TopicUse::main_copy() const {
@@ -112,27 +151,31 @@ HeaderUse::HeaderUse(const Summary& summary) {
   for (const auto& [key, header] : traffic.client_headers.by_key)
     if (const auto owner = by_key.find(header.owner); owner != by_key.end())
       owner->second->headers[header.name].merge(ClientHeaderRow(header));
+  has_all_names = traffic.client_headers.left_out + traffic.client_headers.too_long == 0;
   for (auto& [key, client] : clients) {
+    std::uint64_t bytes = 0;
+    for (const auto& [name, header] : client.headers) bytes += header.value_bytes + header.count * name.size();
+    client.has_all_names = has_all_names || bytes == client.row.header_bytes;
     TopicUse& topic = topics.at(std::get<0>(key));
     topic.sums.at(static_cast<std::size_t>(client.row.copy)).merge(TopicClientRow(client.row));
     topic.clients.push_back(std::move(client));
   }
   has_all_clients = unattributed == 0 && traffic.topics.left_out + traffic.topics.too_long == 0;
-  has_all_names = traffic.client_headers.left_out + traffic.client_headers.too_long == 0;
   for (const auto& [name, topic] : topics) {
     if (is_internal_topic(topic.label.name)) continue;
     note_omissions(*this, topic);
     note_spellings(*this, topic);
     note_old_formats(*this, topic);
   }
+  note_idle_old_clients(*this, traffic);
   sort_rows(notes, [](const HeaderNote& a, const HeaderNote& b) { return a.records > b.records; });
 }
 
-std::optional<std::uint64_t> HeaderUse::lacking(const ClientUse& client, std::string_view name) const {
-  const std::uint64_t records = client.row.records;
-  if (const auto found = client.headers.find(name); found != client.headers.end())
+std::optional<std::uint64_t> ClientUse::lacking(std::string_view name) const {
+  const std::uint64_t records = row.records;
+  if (const auto found = headers.find(name); found != headers.end())
     return records - std::min(records, found->second.records());
-  if (has_all_names || client.row.with_headers == 0) return records;
+  if (has_all_names) return records;
   return std::nullopt;
 }
 
@@ -149,7 +192,7 @@ RequiredHeader check_required(const Report& report, const std::string& name) {
       if (row.copy == Copy::replicated && topic.label.name.empty()) continue;
       // The broker removes the headers for an old Fetch version, so these copies say nothing of the records.
       const std::uint64_t stripped = row.copy == Copy::produced ? 0 : std::min(row.records, row.old_version_records);
-      const std::optional<std::uint64_t> lacking = use.lacking(client, name);
+      const std::optional<std::uint64_t> lacking = client.lacking(name);
       unknown = unknown || !lacking;
       if (!lacking) continue;
       required.checked += row.records - stripped;
@@ -161,12 +204,8 @@ RequiredHeader check_required(const Report& report, const std::string& name) {
   sort_rows(required.lacks, [](const RequiredHeader::Lack& a, const RequiredHeader::Lack& b) {
     return std::pair(a.client->row.copy, b.records) < std::pair(b.client->row.copy, a.records);
   });
-  if (unknown)
-    required.doubt = "a table was full, so not all records were checked (raise --memory-budget, or select topics)";
-  else if (const std::uint64_t unread = report.data.seen.batches_unread; unread > 0)
-    required.doubt = plural(unread, "batch", "batches") + " could not be read";
-  else if (required.checked == 0)
-    required.doubt = "there is no application's record to check";
+  required.doubt = unknown ? "a limit left out clients or header names" : why_records_were_missed(report);
+  if (required.doubt.empty() && required.checked == 0) required.doubt = "there is no application's record to check";
   return required;
 }
 

@@ -24,6 +24,10 @@ inline constexpr std::array<std::string_view, 3> acks_names = {"0", "1", "all"};
 struct ClientUse {
   TopicClientRow row;
   std::map<std::string, ClientHeaderRow, std::less<>> headers;  ///< By name.
+  bool has_all_names = true;  ///< False if a header without a row may have been sent all the same.
+
+  /// Its records without this header. Nothing if that is unknown.
+  [[nodiscard]] std::optional<std::uint64_t> lacking(std::string_view name) const;
 };
 
 struct TopicUse {
@@ -36,14 +40,16 @@ struct TopicUse {
   [[nodiscard]] Copy main_copy() const;
 };
 
-/// Its pointers lead into a HeaderUse.
+/// Its pointers lead into a HeaderUse and its Summary.
 struct HeaderNote {
-  std::string_view kind;  ///< omitted, caseOnly, oldVersion or oldFormat.
-  const TopicUse* topic = nullptr;
+  std::string_view kind;              ///< omitted, caseOnly, oldVersion or oldFormat.
+  const TopicUse* topic = nullptr;    ///< Null for a client with an old version and no records.
   const ClientUse* client = nullptr;  ///< Null for caseOnly.
   std::vector<std::string> names = {};
-  std::uint64_t records = 0;  ///< That lack the headers, or have the rarest spelling.
-  Stamp packet = {};          ///< 0 if no packet is known to show it.
+  std::uint64_t records = 0;               ///< That lack the headers, or have the rarest spelling.
+  Stamp packet = {};                       ///< 0 if no packet is known to show it.
+  const ClientRow* idle_client = nullptr;  ///< In place of `topic` and `client`.
+  std::uint32_t idle_api = 0;              ///< Its api_version().
 };
 
 struct HeaderUse {
@@ -54,10 +60,7 @@ struct HeaderUse {
   std::map<std::string, TopicUse> topics;  ///< By TopicLabel::shown().
   std::vector<HeaderNote> notes;           ///< The most records first.
   bool has_all_clients = true;             ///< False after a full table, and for a summary of an earlier release.
-  bool has_all_names = true;               ///< False if a header without a row may have been sent all the same.
-
-  /// The client's records without this header. Nothing if that is unknown.
-  [[nodiscard]] std::optional<std::uint64_t> lacking(const ClientUse& client, std::string_view name) const;
+  bool has_all_names = true;               ///< Of all clients.
 };
 
 /// Its pointers lead into a HeaderUse.

@@ -95,11 +95,12 @@ void describe_header_use(Fields& f, const Report& report) {
     });
   });
   f.rows("headerNotes", report.header_use.notes, [&](const HeaderNote& note) {
-    const TopicClientRow nobody;
+    TopicClientRow nobody;
+    nobody.client = note.idle_client != nullptr ? note.idle_client->identity.name : ClientName{true, {}};
     const TopicClientRow& row = note.client != nullptr ? note.client->row : nobody;
     f.text("kind", note.kind);
-    f.topic(note.topic->label);
-    f.text("clientId", row.client.id, note.client != nullptr && !row.client.null);
+    f.topic(note.topic != nullptr ? note.topic->label : TopicLabel());
+    f.text("clientId", row.client.id, !row.client.null);
     f.text_or_null("host", row.host);
     f.texts("names", note.names);
     f.count("records", note.records);

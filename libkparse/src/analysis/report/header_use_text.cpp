@@ -144,6 +144,9 @@ void compose_required(Page& page, const Report& report, const RequiredHeader& re
 }  // namespace
 
 std::string sentence_of(const Report& report, const HeaderNote& note) {
+  if (note.idle_client != nullptr)
+    return fmt::format("{} uses {} v{}, which cannot carry headers.", shown(note.idle_client->identity.name),
+                       api_name(key_of(note.idle_api)), version_of(note.idle_api));
   std::vector<std::string> names;
   names.reserve(note.names.size());
   for (const std::string& name : note.names) names.push_back(header_name_shown(name));
@@ -200,10 +203,13 @@ void compose_client_headers(Page& page, const Report& report) {
 
 void compose_header_view(Page& page, const Report& report, const std::vector<std::string>& required) {
   page.section("headers");
-  if (report.header_use.topics.empty()) {
-    page.line(0, "No records were seen.");
-  } else if (report.header_use.notes.empty()) {
-    page.line(0, "Nothing stands out among the headers of the records that were seen.");
+  const HeaderUse& use = report.header_use;
+  if (use.notes.empty() && (!use.has_all_clients || !use.has_all_names)) {
+    page.line(0, Style::yellow, "Some clients or header names were left out. Nothing stands out among the others.");
+  } else if (use.notes.empty()) {
+    page.line(0, Style::plain,
+              use.topics.empty() ? "No records were seen."
+                                 : "Nothing stands out among the headers of the records that were seen.");
   } else {
     page.heading(styled(Style::bold, "What stands out"));
     compose_header_notes(page, report, most_listed_notes);
@@ -252,6 +258,9 @@ void compose_producers(Page& page, const Report& report) {
   page.blank();
   page.table(table, 0);
   and_more(page, table.size(), all, "producers");
+  if (!report.header_use.has_all_clients)
+    page.line(2, Style::yellow,
+              "The tables by client lack records: a table was full, or an earlier release saved a summary.");
 }
 
 }  // namespace kparse::analysis::report
