@@ -78,15 +78,15 @@ Produce  v9   1.00ms  checkout  10.1.0.1:9092  02:41:07.000  10,230 – 10,240 o
 Error responses
   NOT_LEADER_OR_FOLLOWER  ×1  Produce  orders-2 · client checkout · first at packet 10,241 of node1-2.pcap
 
-API       requests  no response  errors     p50     p99     max  versions
-Produce          3            –       1  2.00ms  3.00ms  3.00ms  v9
-Metadata         1            1       –       –       –       –  v12
+API       requests  no response  errors     p50     p99     max     bytes  versions
+Produce          3            –       1  2.00ms  3.00ms  3.00ms  6.00 KiB  v9
+Metadata         1            1       –       –       –       –      24 B  v12
 
 Topic   partitions  produced  fetched  on the wire  codec  size p50   p99   max  per batch
 orders           1         6        –        450 B  none        1 B  71 B  71 B        2.0
-  orders  produced by checkout · 3 null values
+  orders  produced by checkout (6 records, 450 B, uncompressed, acks=all) · 3 null values
 
-Headers   share of each topic's records that have the header
+Headers   share of each topic's produced records, or else of its fetched ones; kparse headers has each client's
   orders  traceparent 50.0 %, all valid
 
 Client    software          host      conns  requests  APIs

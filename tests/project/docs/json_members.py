@@ -40,6 +40,7 @@ OTHERS = {
     f"report --separate --format json {PAIR}": ["report", "lint"],
     f"diff --format json {PAIR}": ["diff"],
     "decode --records samples/code/records.bin": ["decode and encode"],
+    f"headers --require tenant --format json {PAIR}": ["report"],
     "--version --format json": [],
 } | {
     f"{command} --format json": ["schema, rules and headers"]
@@ -47,7 +48,19 @@ OTHERS = {
 }
 # The keys inside these objects are data (names of topics, errors, releases) or Kafka's own field names.
 DATA = {
-    "report": {"versions", "errors", "codecs", "framings", "headers", "apis", "otherConversations", "sealed", "alerts"},
+    "report": {
+        "versions",
+        "errors",
+        "codecs",
+        "framings",
+        "headers",
+        "apis",
+        "otherConversations",
+        "sealed",
+        "alerts",
+        "acks",
+    },
+    "headers": {"codecs", "acks", "otherConversations"},
     "dump": {"body"},
     "records": {"keyDecoded", "valueDecoded", "fields"},
     "audit": {"releases"},
