@@ -45,7 +45,7 @@ struct RecordFilter {
   std::vector<std::string> values = {};   ///< A part of the value.
   std::vector<std::string> headers = {};  ///< "NAME" or "NAME=VALUE", with wildcards in both.
   std::vector<NumberRange> partitions = {};
-  std::vector<NumberRange> offsets = {};  ///< A produced record without a successful response has no offset.
+  std::vector<NumberRange> offsets = {};          ///< A produced record without a successful response has no offset.
   std::vector<std::string> without_headers = {};  ///< Like `headers`, but no entry may match.
 };
 
