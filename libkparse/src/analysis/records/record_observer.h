@@ -80,10 +80,10 @@ class RecordObserver final : public Observer, RoutineObserver {
   /// Of the request at hand.
   void hold(const TopicRef&, std::int32_t partition, Bytes records);
   [[nodiscard]] TopicRef named(const TopicRef& t) const { return {t.id ? cluster_.topic_name(t.id) : t.name, t.id}; }
-  /// Of the message at hand.
+  /// Of the current message.
   [[nodiscard]] RecordsPlace place_of(const RecordsSeen&) const;
   void take_field(const RecordsSeen&);
-  /// Takes the field if the message at hand, which is not whole, ends in it with a CutBatch.
+  /// Takes the field if the current message, which is not whole, ends in it with a CutBatch.
   [[gnu::cold, gnu::noinline]] bool take_cut_field(const RecordsSeen&);
   [[gnu::noinline]] void give(const RecordsPlace&, Bytes records, std::int64_t base_offset);
   /// The same for records that end in a CutBatch.
@@ -109,7 +109,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   const Request* request_ = nullptr;     ///< at hand
   const Response* response_ = nullptr;
   ProgramSet programs_{interest_in_records()};
-  std::optional<CutRecords> cut_;        ///< of the message at hand, once it has been searched
+  std::optional<CutRecords> cut_;        ///< of the current message, once it has been searched
   bool unverified_ = false;
   Unread unread_;
   std::uint64_t records_ = 0;
