@@ -306,8 +306,17 @@ constexpr std::uint64_t hooks_of() {
   return mask;
 }
 
+/// The least input from which a rule can report without guessing. Each value includes those before it.
+enum class Needs : std::uint8_t {
+  message,   ///< One request, response or set of record batches, as the check functions get it.
+  exchange,  ///< A request with its response, as `kparse decode` gets them.
+  traffic,   ///< Further messages, their times or their connection, as the Wireshark plugin gets them.
+  packets,   ///< TCP segments, TLS records, or how a connection began and ended.
+};
+
 struct RuleEntry {
   RuleInfo info;
+  Needs needs;
   std::uint64_t hooks;
   std::unique_ptr<Rule> (*make)(Desk&, const RuleInfo&, const double* options);
 };
@@ -317,8 +326,8 @@ std::unique_ptr<Rule> make_rule(Desk& desk, const RuleInfo& info, const double* 
   return std::make_unique<R>(desk, info, options);
 }
 
-#define KPARSE_RULE(Class, ...)      \
-  extern const RuleEntry rule_entry; \
-  const RuleEntry rule_entry { RuleInfo{__VA_ARGS__}, hooks_of<Class>(), &make_rule<Class> }
+#define KPARSE_RULE(Class, needs, ...) \
+  extern const RuleEntry rule_entry;   \
+  const RuleEntry rule_entry { RuleInfo{__VA_ARGS__}, needs, hooks_of<Class>(), &make_rule<Class> }
 
 }  // namespace kparse::lint

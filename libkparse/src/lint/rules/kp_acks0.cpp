@@ -48,7 +48,7 @@ class Acks0 final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Acks0, .id = "KP-ACKS0", .severity = Severity::info, .scope = RuleScope::client,
+KPARSE_RULE(Acks0, Needs::message, .id = "KP-ACKS0", .severity = Severity::info, .scope = RuleScope::client,
             .condition = "A Produce request has acks 0. Counted by client and topic.",
             .why = "The broker sends no response at all, so missing responses are expected and lost records go "
                    "unnoticed.",

@@ -44,7 +44,7 @@ class Acks0Reply final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Acks0Reply, .id = "KP-ACKS0-REPLY", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(Acks0Reply, Needs::exchange, .id = "KP-ACKS0-REPLY", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A response has the correlation id of a Produce request with acks=0.",
             .why = "The client no longer has that request in flight, so it disconnects.",
             .fix = "Fix the server or proxy: a Produce request with acks=0 must not get a response.",

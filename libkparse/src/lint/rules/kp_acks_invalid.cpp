@@ -21,7 +21,8 @@ class AcksInvalid final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(AcksInvalid, .id = "KP-ACKS-INVALID", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(AcksInvalid, Needs::message,
+            .id = "KP-ACKS-INVALID", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A Produce request of version 2 or later has an acks value other than -1, 0 or 1. Larger "
                          "values were legal before Kafka 0.9.",
             .why = "The broker returns INVALID_REQUIRED_ACKS (21).", .fix = "Set acks to all, 1 or 0.",

@@ -45,8 +45,8 @@ class Advertised final : public Rule {
     if (nowhere(b.host)) {
       say(c, r->frame.first, b, "clients cannot connect to that address");
     } else if (loopback(b.host)) {
-      // On the broker's own host loopback leads to it.
-      if (!loopback(server) && server != c.client_host())
+      // On the broker's own host loopback leads to it. Bytes without a connection have no addresses to compare.
+      if (server != c.server() && !loopback(server) && server != c.client_host())
         say(c, r->frame.first, b, "that is the client's own host, but the broker is at " + std::string(server));
     } else if (Told* const t = told_.get(endpoint(b.host, b.port), room_for_told_); t && t->witness.server.empty()) {
       t->witness = witness_of(c, r->frame.first);
@@ -139,7 +139,7 @@ class Advertised final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Advertised, .id = "KP-ADVERTISED", .severity = Severity::error, .scope = RuleScope::capture,
+KPARSE_RULE(Advertised, Needs::message, .id = "KP-ADVERTISED", .severity = Severity::error, .scope = RuleScope::capture,
             .condition = "A Metadata, FindCoordinator or DescribeCluster response advertises a broker at 0.0.0.0, :: "
                          "or an empty host name; or at localhost, 127.* or ::1 although the responding server is "
                          "neither on loopback nor on the client's host; or at an address to which every connection "

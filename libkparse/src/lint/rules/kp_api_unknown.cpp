@@ -24,7 +24,7 @@ class ApiUnknown final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(ApiUnknown, .id = "KP-API-UNKNOWN", .severity = Severity::notice, .scope = RuleScope::frame,
+KPARSE_RULE(ApiUnknown, Needs::message, .id = "KP-API-UNKNOWN", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition = "A request with a plausible header has an API key that kparse does not know.",
             .why = "The API is newer than this kparse, or is a private extension. Message boundaries and latencies "
                    "are still correct.",

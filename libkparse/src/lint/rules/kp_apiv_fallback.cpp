@@ -51,7 +51,7 @@ class Fallback final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Fallback, .id = "KP-APIV-FALLBACK", .severity = Severity::info,
+KPARSE_RULE(Fallback, Needs::exchange, .id = "KP-APIV-FALLBACK", .severity = Severity::info,
             .scope = RuleScope::connection,
             .condition = "An ApiVersions response has UNSUPPORTED_VERSION (35). Its body is then version 0, whatever "
                          "version was requested, and lists either no API or only ApiVersions.",

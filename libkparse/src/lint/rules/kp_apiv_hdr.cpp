@@ -4,7 +4,7 @@
 
 namespace kparse::lint::kp_apiv_hdr {
 
-KPARSE_RULE(Rule, .id = "KP-APIV-HDR", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(Rule, Needs::message, .id = "KP-APIV-HDR", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "An ApiVersions response of version 3 or later decodes to its exact end only if its header "
                          "has a tag buffer. ApiVersions responses must always use header version 0, which has none.",
             .why = "Clients read the error code one byte too early and fail to start.",

@@ -77,7 +77,7 @@ class NoReply final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(NoReply, .id = "KP-APIV-NOREPLY", .severity = Severity::warning,
+KPARSE_RULE(NoReply, Needs::packets, .id = "KP-APIV-NOREPLY", .severity = Severity::warning,
             .scope = RuleScope::connection,
             .condition = "An ApiVersions request gets no Kafka response: apiv-noreply-seconds passed on the open "
                          "connection, the server responded to later requests instead, it closed the connection, or "

@@ -124,7 +124,8 @@ class AssignNone final : public GroupPayloadRule {
 
 }  // namespace
 
-KPARSE_RULE(AssignNone, .id = "KP-ASSIGN-NONE", .severity = Severity::warning, .scope = RuleScope::group,
+KPARSE_RULE(AssignNone, Needs::traffic, .id = "KP-ASSIGN-NONE", .severity = Severity::warning,
+            .scope = RuleScope::group,
             .condition =
                 "The leader of a classic consumer group assigns a partition of a subscribed topic to no member, and a "
                 "Heartbeat at least 2 s later still succeeds in that generation. The capture must have the leader's "

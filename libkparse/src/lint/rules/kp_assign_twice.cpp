@@ -65,7 +65,7 @@ class AssignTwice final : public GroupPayloadRule {
 }  // namespace
 
 KPARSE_RULE(
-    AssignTwice, .id = "KP-ASSIGN-TWICE", .severity = Severity::error, .scope = RuleScope::group,
+    AssignTwice, Needs::message, .id = "KP-ASSIGN-TWICE", .severity = Severity::error, .scope = RuleScope::group,
     .condition = "In one generation of a classic consumer group, SyncGroup gives the same partition to two members.",
     .why =
         "Both members process its records, and they overwrite each other's committed offsets. The broker does not "

@@ -132,7 +132,7 @@ class AutoCreate final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    AutoCreate, .id = "KP-AUTO-CREATE", .severity = Severity::notice, .scope = RuleScope::client,
+    AutoCreate, Needs::traffic, .id = "KP-AUTO-CREATE", .severity = Severity::notice, .scope = RuleScope::client,
     .condition =
         "A client asks for a missing topic in a Metadata request that allows its creation, and no client sent "
         "CreateTopics for it. The broker returns LEADER_NOT_AVAILABLE (5) for the topic; or it returns "

@@ -35,7 +35,7 @@ class BatchCount final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(BatchCount, .id = "KP-BATCH-COUNT", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(BatchCount, Needs::message, .id = "KP-BATCH-COUNT", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
                 "A batch has fewer or more records than its header declares, has bytes left after the last record, or "
                 "declares a negative count. In a produced batch, a count of 0 is also invalid. Fetched batches that "

@@ -50,7 +50,7 @@ class BatchLen final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(BatchLen, .id = "KP-BATCH-LEN", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(BatchLen, Needs::message, .id = "KP-BATCH-LEN", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
                 "A batch's length is below the minimum for its format (49 for magic 2), or extends past the records "
                 "of its partition. The latter is normal at the end of fetched data; see KP-PARTIAL.",

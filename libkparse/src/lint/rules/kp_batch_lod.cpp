@@ -35,7 +35,7 @@ class BatchLod final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(BatchLod, .id = "KP-BATCH-LOD", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(BatchLod, Needs::message, .id = "KP-BATCH-LOD", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
                 "In a produced batch, lastOffsetDelta + 1 differs from the record count. In a fetched batch, a "
                 "record's offsetDelta exceeds lastOffsetDelta.",

@@ -39,7 +39,7 @@ class BatchMagic final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(BatchMagic, .id = "KP-BATCH-MAGIC", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(BatchMagic, Needs::message, .id = "KP-BATCH-MAGIC", .severity = Severity::error, .scope = RuleScope::batch,
             .condition = "The magic byte is not 0, 1 or 2, or the batches produced to one partition have different "
                          "magic bytes.",
             .why =

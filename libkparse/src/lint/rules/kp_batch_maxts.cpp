@@ -62,7 +62,7 @@ class BatchMaxts final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(BatchMaxts, .id = "KP-BATCH-MAXTS", .severity = Severity::warning,
+KPARSE_RULE(BatchMaxts, Needs::message, .id = "KP-BATCH-MAXTS", .severity = Severity::warning,
             .scope = RuleScope::batch,
             .condition =
                 "In a produced batch with magic 2 and CreateTime, maxTimestamp differs from the largest record "

@@ -35,7 +35,7 @@ class BatchTs final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(BatchTs, .id = "KP-BATCH-TS", .severity = Severity::warning, .scope = RuleScope::batch,
+KPARSE_RULE(BatchTs, Needs::message, .id = "KP-BATCH-TS", .severity = Severity::warning, .scope = RuleScope::batch,
             .condition =
                 "A Produce request of version 2 or later has a CreateTime record with a negative timestamp (base "
                 "timestamp plus delta; in magic 1, the message's timestamp).",

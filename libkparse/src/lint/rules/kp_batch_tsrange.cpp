@@ -66,7 +66,7 @@ class BatchTsrange final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(BatchTsrange, .id = "KP-BATCH-TSRANGE", .severity = Severity::warning,
+KPARSE_RULE(BatchTsrange, Needs::message, .id = "KP-BATCH-TSRANGE", .severity = Severity::warning,
             .scope = RuleScope::batch,
             .condition =
                 "A produced record's timestamp is more than ts-future-hours after the time of its packet, or is a "

@@ -70,7 +70,8 @@ class BrokerFloor final : public AdvertisedRule {
 
 }  // namespace
 
-KPARSE_RULE(BrokerFloor, .id = "KP-BROKER-FLOOR", .severity = Severity::info, .scope = RuleScope::capture,
+KPARSE_RULE(BrokerFloor, Needs::exchange,
+            .id = "KP-BROKER-FLOOR", .severity = Severity::info, .scope = RuleScope::capture,
             .condition =
                 "The version ranges in a successful ApiVersions response identify the broker's release. A lowest "
                 "Fetch version of 4 means 4.x; Produce v0 proves nothing, because 4.x lists it on purpose. Reported "

@@ -52,7 +52,7 @@ class ClientIdDefault final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(ClientIdDefault, .id = "KP-CLIENTID-DEFAULT", .severity = Severity::info,
+KPARSE_RULE(ClientIdDefault, Needs::message, .id = "KP-CLIENTID-DEFAULT", .severity = Severity::info,
             .scope = RuleScope::client,
             .condition = "The client id is a library's default: rdkafka, sarama, kafkajs, kgo, kafka-python-*, "
                          "aiokafka-*, producer-N, consumer-*-N, adminclient-N, pykafka or similar.",

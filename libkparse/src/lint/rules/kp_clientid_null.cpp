@@ -19,7 +19,7 @@ class ClientIdNull final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(ClientIdNull, .id = "KP-CLIENTID-NULL", .severity = Severity::notice,
+KPARSE_RULE(ClientIdNull, Needs::message, .id = "KP-CLIENTID-NULL", .severity = Severity::notice,
             .scope = RuleScope::connection,
             .condition = "The client id in a request header is null or empty (header version 1 or later), on a "
                          "connection not known to be between brokers.",

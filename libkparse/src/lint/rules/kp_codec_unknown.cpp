@@ -19,7 +19,7 @@ class CodecUnknown final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(CodecUnknown, .id = "KP-CODEC-UNKNOWN", .severity = Severity::error,
+KPARSE_RULE(CodecUnknown, Needs::message, .id = "KP-CODEC-UNKNOWN", .severity = Severity::error,
             .scope = RuleScope::batch, .condition = "The compression codec in a batch's attributes is 5, 6 or 7.",
             .why = "No reader can decompress the batch.",
             .fix = "Fix the codec in the attributes: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.",

@@ -56,7 +56,7 @@ class CommitBack final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    CommitBack, .id = "KP-COMMIT-BACK", .severity = Severity::notice, .scope = RuleScope::group,
+    CommitBack, Needs::traffic, .id = "KP-COMMIT-BACK", .severity = Severity::notice, .scope = RuleScope::group,
     .condition =
         "The coordinator accepts an OffsetCommit with a lower offset than the group's previous one for that partition. "
         "Transactional commits, and a first commit from outside the group (a tool that resets offsets), do not count.",

@@ -84,7 +84,7 @@ class CommitRate final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(CommitRate, .id = "KP-COMMIT-RATE", .severity = Severity::notice, .scope = RuleScope::group,
+KPARSE_RULE(CommitRate, Needs::traffic, .id = "KP-COMMIT-RATE", .severity = Severity::notice, .scope = RuleScope::group,
             .condition =
                 "A group member sends more than commit-rate OffsetCommit requests per second over 10 s; or it sends "
                 "at least 20 on a connection, and more than commit-same-share of them repeat offsets that are already "

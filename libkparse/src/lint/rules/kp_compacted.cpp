@@ -25,7 +25,7 @@ class Compacted final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(Compacted, .id = "KP-COMPACTED", .severity = Severity::info, .scope = RuleScope::batch,
+KPARSE_RULE(Compacted, Needs::message, .id = "KP-COMPACTED", .severity = Severity::info, .scope = RuleScope::batch,
             .condition =
                 "A fetched batch with magic 2 has fewer records than offsets, or none at all. Control batches are not "
                 "checked.",

@@ -85,7 +85,7 @@ class ComprOff final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    ComprOff, .id = "KP-COMPR-OFF", .severity = Severity::warning, .scope = RuleScope::client,
+    ComprOff, Needs::traffic, .id = "KP-COMPR-OFF", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
         "A client that sent compressed batches to a topic earlier in the capture (or any client, with "
         "expect-compression) sends it many consecutive uncompressed batches that are large and compress well with "

@@ -84,7 +84,7 @@ class Churn final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Churn, .id = "KP-CONN-CHURN", .severity = Severity::warning, .scope = RuleScope::client,
+KPARSE_RULE(Churn, Needs::packets, .id = "KP-CONN-CHURN", .severity = Severity::warning, .scope = RuleScope::client,
             .condition =
                 "One client (address and client id, if any) opens more than churn-per-minute connections to one "
                 "server within a minute, and gets fewer than churn-requests responses on each. Connections count only "

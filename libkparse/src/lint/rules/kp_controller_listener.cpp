@@ -84,7 +84,7 @@ class ControllerListener final : public AdvertisedRule {
 
 }  // namespace
 
-KPARSE_RULE(ControllerListener, .id = "KP-CONTROLLER-LISTENER", .severity = Severity::error,
+KPARSE_RULE(ControllerListener, Needs::traffic, .id = "KP-CONTROLLER-LISTENER", .severity = Severity::error,
             .scope = RuleScope::connection,
             .condition =
                 "A successful ApiVersions response lists BrokerRegistration or Vote but neither Produce nor Metadata. "

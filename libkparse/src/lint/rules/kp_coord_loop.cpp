@@ -78,7 +78,7 @@ class CoordLoop final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    CoordLoop, .id = "KP-COORD-LOOP", .severity = Severity::error, .scope = RuleScope::group,
+    CoordLoop, Needs::traffic, .id = "KP-COORD-LOOP", .severity = Severity::error, .scope = RuleScope::group,
     .condition =
         "For one client and one group or transactional id, FindCoordinator returns COORDINATOR_NOT_AVAILABLE (15) at "
         "least coord-loop-min times in a row, or just as often names the same broker again after that broker returned "

@@ -56,7 +56,7 @@ class Corr final : public OutOfTurnRule {
 
 }  // namespace
 
-KPARSE_RULE(Corr, .id = "KP-CORR", .severity = Severity::error, .scope = RuleScope::connection,
+KPARSE_RULE(Corr, Needs::traffic, .id = "KP-CORR", .severity = Severity::error, .scope = RuleScope::connection,
             .condition = "A response has the correlation id of a later request than the oldest pending one, whose "
                          "response arrives afterwards; or it matches no request, although the connection was captured "
                          "completely from its SYN. Not reported among raw SASL tokens, for a response to a Produce "

@@ -38,7 +38,7 @@ class Orphan final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Orphan, .id = "KP-CORR-ORPHAN", .severity = Severity::info, .scope = RuleScope::connection,
+KPARSE_RULE(Orphan, Needs::traffic, .id = "KP-CORR-ORPHAN", .severity = Severity::info, .scope = RuleScope::connection,
             .condition = "Responses have no matching request, because the capture started later or lost packets. "
                          "Reported once for each connection, with a count.",
             .why = "Without the request the API is unknown, so the response body cannot be decoded.",

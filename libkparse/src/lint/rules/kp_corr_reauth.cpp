@@ -55,7 +55,8 @@ class Reauth final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Reauth, .id = "KP-CORR-REAUTH", .severity = Severity::notice, .scope = RuleScope::connection,
+KPARSE_RULE(Reauth, Needs::traffic,
+            .id = "KP-CORR-REAUTH", .severity = Severity::notice, .scope = RuleScope::connection,
             .condition = "SaslHandshake or SaslAuthenticate follows other requests on a connection that is already "
                          "authenticated (KIP-368).",
             .why = "SASL requests have their own sequence of correlation ids, which may repeat other ids. A reader "

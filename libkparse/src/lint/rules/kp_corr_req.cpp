@@ -34,7 +34,7 @@ class SameId final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(SameId, .id = "KP-CORR-REQ", .severity = Severity::notice, .scope = RuleScope::connection,
+KPARSE_RULE(SameId, Needs::traffic, .id = "KP-CORR-REQ", .severity = Severity::notice, .scope = RuleScope::connection,
             .condition = "Two requests in flight on one connection have the same correlation id. Ids that only go "
                          "backwards or have gaps are normal.",
             .why = "Their responses can be matched only by order (pykafka and the old SimpleConsumer always send 0).",

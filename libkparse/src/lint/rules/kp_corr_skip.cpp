@@ -21,7 +21,7 @@ class Skip final : public OutOfTurnRule {
 
 }  // namespace
 
-KPARSE_RULE(Skip, .id = "KP-CORR-SKIP", .severity = Severity::warning, .scope = RuleScope::connection,
+KPARSE_RULE(Skip, Needs::traffic, .id = "KP-CORR-SKIP", .severity = Severity::warning, .scope = RuleScope::connection,
             .condition = "A response has the correlation id of a later request than the oldest pending one, and the "
                          "skipped request never gets a response. Not reported for Produce with acks=0, for "
                          "ApiVersions, or if bytes are missing.",

@@ -53,7 +53,7 @@ class Crc final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(Crc, .id = "KP-CRC", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(Crc, Needs::message, .id = "KP-CRC", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
                 "The stored checksum differs from the computed one. Magic 2 uses CRC-32C from the attributes to the "
                 "end. Magic 0 and 1 use CRC-32 from the magic byte to the end, also for the messages inside a "

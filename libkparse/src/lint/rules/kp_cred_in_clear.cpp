@@ -140,7 +140,8 @@ class CredInClear final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(CredInClear, .id = "KP-CRED-IN-CLEAR", .severity = Severity::warning, .scope = RuleScope::frame,
+KPARSE_RULE(CredInClear, Needs::traffic,
+            .id = "KP-CRED-IN-CLEAR", .severity = Severity::warning, .scope = RuleScope::frame,
             .condition =
                 "A connection without TLS carries a salted password in AlterUserScramCredentials, a delegation "
                 "token's HMAC, or the value of a config that kparse redacts. Config values that are null, hidden or a "

@@ -19,7 +19,7 @@ class CtrlClient final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(CtrlClient, .id = "KP-CTRL-CLIENT", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(CtrlClient, Needs::message, .id = "KP-CTRL-CLIENT", .severity = Severity::error, .scope = RuleScope::batch,
             .condition = "A produced batch has the control bit set.",
             .why = "Only brokers write control batches. The broker rejects this one with INVALID_RECORD (87).",
             .fix = "Clear bit 5 of the batch attributes: it is reserved for the broker.",

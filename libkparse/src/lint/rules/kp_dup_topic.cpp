@@ -132,7 +132,7 @@ class DupTopic final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(DupTopic, .id = "KP-DUP-TOPIC", .severity = Severity::notice, .scope = RuleScope::frame,
+KPARSE_RULE(DupTopic, Needs::message, .id = "KP-DUP-TOPIC", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition = "A Fetch or Produce request or response lists the same topic more than once. In a Fetch "
                          "this is only an info unless a partition is repeated too: Kafka's brokers and consumers "
                          "reorder partitions to serve them fairly.",

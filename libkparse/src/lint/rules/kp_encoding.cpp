@@ -15,7 +15,7 @@ class Encoding final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Encoding, .id = "KP-ENCODING", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(Encoding, Needs::message, .id = "KP-ENCODING", .severity = Severity::error, .scope = RuleScope::frame,
             .condition =
                 "A message or a batch does not decode as it is, but does exactly if one common mistake of "
                 "encoders is assumed, and no other rule describes that mistake or its symptom. Also a "

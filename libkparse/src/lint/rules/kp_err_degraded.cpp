@@ -8,7 +8,7 @@ using ErrDegraded = ErrorRule<Severity::warning>;
 
 }  // namespace
 
-KPARSE_RULE(ErrDegraded, .id = "KP-ERR-DEGRADED", .severity = Severity::warning,
+KPARSE_RULE(ErrDegraded, Needs::exchange, .id = "KP-ERR-DEGRADED", .severity = Severity::warning,
             .scope = RuleScope::frame,
             .condition =
                 "Like KP-ERR-REFUSED, for error codes that are a warning for that API, such as missing replicas, "

@@ -124,7 +124,7 @@ class ErrLoop final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    ErrLoop, .id = "KP-ERR-LOOP", .severity = Severity::warning, .scope = RuleScope::client,
+    ErrLoop, Needs::traffic, .id = "KP-ERR-LOOP", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
         "A client gets the same notice-level or info-level error code from the same API for the same topic or group "
         "at least err-loop-min times within err-loop-seconds. Clients that share an address, a client id and a broker "

@@ -8,7 +8,7 @@ using ErrNormal = ErrorRule<Severity::info>;
 
 }  // namespace
 
-KPARSE_RULE(ErrNormal, .id = "KP-ERR-NORMAL", .severity = Severity::info, .scope = RuleScope::frame,
+KPARSE_RULE(ErrNormal, Needs::exchange, .id = "KP-ERR-NORMAL", .severity = Severity::info, .scope = RuleScope::frame,
             .condition = "Like KP-ERR-REFUSED, for error codes that are part of normal operation.",
             .why = "The protocol uses these codes in normal operation.", .fix = "Nothing.",
             .example =

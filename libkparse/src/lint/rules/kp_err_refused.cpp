@@ -55,7 +55,7 @@ class ErrRefused final : public ErrorRule<Severity::error> {
 
 }  // namespace
 
-KPARSE_RULE(ErrRefused, .id = "KP-ERR-REFUSED", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(ErrRefused, Needs::exchange, .id = "KP-ERR-REFUSED", .severity = Severity::error, .scope = RuleScope::frame,
             .condition =
                 "A response has an error code that is serious for that API (configuration, authorization, invalid "
                 "data, a client bug or fencing), and no more specific rule applies. Findings are grouped by client, "

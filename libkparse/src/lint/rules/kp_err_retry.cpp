@@ -8,7 +8,7 @@ using ErrRetry = ErrorRule<Severity::notice>;
 
 }  // namespace
 
-KPARSE_RULE(ErrRetry, .id = "KP-ERR-RETRY", .severity = Severity::notice, .scope = RuleScope::frame,
+KPARSE_RULE(ErrRetry, Needs::exchange, .id = "KP-ERR-RETRY", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition = "Like KP-ERR-REFUSED, for error codes from which clients recover on their own. "
                          "CONCURRENT_TRANSACTIONS is only an info until retries have got it for a second.",
             .why = "Clients recover on their own, but frequent retries cost time (see KP-ERR-LOOP).",

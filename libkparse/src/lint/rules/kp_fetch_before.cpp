@@ -23,7 +23,7 @@ class FetchBefore final : public ChangeRule<model::EarlierBatchFetched> {
 
 }  // namespace
 
-KPARSE_RULE(FetchBefore, .id = "KP-FETCH-BEFORE", .severity = Severity::notice,
+KPARSE_RULE(FetchBefore, Needs::exchange, .id = "KP-FETCH-BEFORE", .severity = Severity::notice,
             .scope = RuleScope::frame,
             .condition =
                 "A Fetch response has a complete batch whose last offset is below the requested offset. A batch that "

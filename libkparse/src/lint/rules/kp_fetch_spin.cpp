@@ -55,7 +55,7 @@ class FetchSpin final : public ChangeRule<model::NothingFetched> {
 
 }  // namespace
 
-KPARSE_RULE(FetchSpin, .id = "KP-FETCH-SPIN", .severity = Severity::notice, .scope = RuleScope::client,
+KPARSE_RULE(FetchSpin, Needs::traffic, .id = "KP-FETCH-SPIN", .severity = Severity::notice, .scope = RuleScope::client,
             .condition =
                 "A consumer sends at least spin-min consecutive fetches on a connection, faster than spin-rate, and "
                 "none returns records, an error or a throttle time.",

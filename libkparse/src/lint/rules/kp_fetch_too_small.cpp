@@ -80,7 +80,8 @@ class FetchTooSmall final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(FetchTooSmall, .id = "KP-FETCH-TOO-SMALL", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(FetchTooSmall, Needs::exchange,
+            .id = "KP-FETCH-TOO-SMALL", .severity = Severity::error, .scope = RuleScope::frame,
             .condition =
                 "A Fetch response has only the start of a batch or message for a partition, because it is larger than "
                 "the request's limit for that partition. The consumer then repeats the fetch with the same offset and "

@@ -21,7 +21,7 @@ class Near final : public BigRequestRule {
 
 }  // namespace
 
-KPARSE_RULE(Near, .id = "KP-FRAME-BIG-REQ-NEAR", .severity = Severity::warning,
+KPARSE_RULE(Near, Needs::exchange, .id = "KP-FRAME-BIG-REQ-NEAR", .severity = Severity::warning,
             .scope = RuleScope::frame,
             .condition = "A request is larger than socket-request-max, and it gets a response or the connection stays "
                          "open.",

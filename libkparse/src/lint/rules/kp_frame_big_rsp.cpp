@@ -49,7 +49,7 @@ class BigResponse final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    BigResponse, .id = "KP-FRAME-BIG-RSP", .severity = Severity::warning, .scope = RuleScope::frame,
+    BigResponse, Needs::traffic, .id = "KP-FRAME-BIG-RSP", .severity = Severity::warning, .scope = RuleScope::frame,
     .condition =
         "A response is larger than receive-max, and the client closes or resets the connection before its last byte "
         "or within receive-grace-ms after it. Not reported if the server closes first or a later request gets a "

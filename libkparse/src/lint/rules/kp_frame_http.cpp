@@ -67,7 +67,7 @@ class Http final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    Http, .id = "KP-FRAME-HTTP", .severity = Severity::error, .scope = RuleScope::connection,
+    Http, Needs::traffic, .id = "KP-FRAME-HTTP", .severity = Severity::error, .scope = RuleScope::connection,
     .condition =
         "The first word of another protocol appears where a Kafka message should start: GET, POST, HEAD, PUT, HTTP, "
         "OPTIONS, DELETE, CONNECT, PRI, PATCH, TRACE or SSH-. Only Kafka ports are checked; the manual's page on "

@@ -57,7 +57,7 @@ class Short final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Short, .id = "KP-FRAME-SHORT", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(Short, Needs::traffic, .id = "KP-FRAME-SHORT", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "On a Kafka connection or port, a request has a size of 0 to 7 bytes, or a response a size "
                          "of 0 to 3. Not reported after SaslHandshake v0, where raw SASL tokens follow.",
             .why = "A request header has at least 8 bytes, and a response header at least 4. The broker closes the "

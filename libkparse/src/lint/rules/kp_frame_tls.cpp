@@ -49,7 +49,7 @@ class Tls final : public TlsHandshakeRule {
 
 }  // namespace
 
-KPARSE_RULE(Tls, .id = "KP-FRAME-TLS", .severity = Severity::error, .scope = RuleScope::connection,
+KPARSE_RULE(Tls, Needs::packets, .id = "KP-FRAME-TLS", .severity = Severity::error, .scope = RuleScope::connection,
             .condition = "The client sends a TLS ClientHello to a Kafka port and gets no TLS response before the "
                          "connection ends, and that address speaks TLS on no other connection; or the server's first "
                          "bytes after plaintext requests are a TLS record, usually an alert.",

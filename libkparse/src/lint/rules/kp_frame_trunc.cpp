@@ -40,7 +40,7 @@ class Trunc final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    Trunc, .id = "KP-FRAME-TRUNC", .severity = Severity::notice, .scope = RuleScope::frame,
+    Trunc, Needs::traffic, .id = "KP-FRAME-TRUNC", .severity = Severity::notice, .scope = RuleScope::frame,
     .condition =
         "A FIN, a RST or the end of the capture occurs inside a message, after its size field, and no earlier bytes "
         "in that direction are missing from the capture.",

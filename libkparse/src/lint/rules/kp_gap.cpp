@@ -40,7 +40,7 @@ class Missed final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Missed, .id = "KP-GAP", .severity = Severity::notice, .scope = RuleScope::connection,
+KPARSE_RULE(Missed, Needs::traffic, .id = "KP-GAP", .severity = Severity::notice, .scope = RuleScope::connection,
             .condition = "Bytes of a Kafka stream are missing from the capture, although later bytes, a FIN or the "
                          "peer's ACK prove that they were sent; or the snapshot length cut them off. Decoding resumes "
                          "at the next message header. A direction that is missing altogether is KP-ONE-WAY.",

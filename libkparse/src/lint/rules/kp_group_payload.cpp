@@ -63,7 +63,7 @@ class GroupPayload final : public GroupPayloadRule {
 }  // namespace
 
 KPARSE_RULE(
-    GroupPayload, .id = "KP-GROUP-PAYLOAD", .severity = Severity::error, .scope = RuleScope::group,
+    GroupPayload, Needs::message, .id = "KP-GROUP-PAYLOAD", .severity = Severity::error, .scope = RuleScope::group,
     .condition =
         "In a classic group with protocol type \"consumer\", a subscription in a JoinGroup request or response, or an "
         "assignment in SyncGroup, does not decode as a version followed by Kafka's consumer protocol. Empty bytes are "

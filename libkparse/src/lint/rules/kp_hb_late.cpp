@@ -83,7 +83,7 @@ class HbLate final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(HbLate, .id = "KP-HB-LATE", .severity = Severity::warning, .scope = RuleScope::group,
+KPARSE_RULE(HbLate, Needs::traffic, .id = "KP-HB-LATE", .severity = Severity::warning, .scope = RuleScope::group,
             .condition =
                 "The time between two requests from a member to its coordinator (Heartbeat, JoinGroup, SyncGroup or "
                 "OffsetCommit) exceeds the session timeout in its JoinGroup, on connections with no missing bytes. "

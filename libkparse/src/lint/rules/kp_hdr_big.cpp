@@ -71,7 +71,7 @@ class HdrBig final : public ContentRule {
 
 }  // namespace
 
-KPARSE_RULE(HdrBig, .id = "KP-HDR-BIG", .severity = Severity::warning, .scope = RuleScope::record,
+KPARSE_RULE(HdrBig, Needs::message, .id = "KP-HDR-BIG", .severity = Severity::warning, .scope = RuleScope::record,
             .condition =
                 "A record's headers take more than hdr-bytes; or they take at least hdr-min-bytes and more than "
                 "hdr-share of the record, not counting a dead letter's single stack trace.",

@@ -38,7 +38,7 @@ class HdrConnect final : public MarkedTopics<FirstFailure> {
 
 }  // namespace
 
-KPARSE_RULE(HdrConnect, .id = "KP-HDR-CONNECT", .severity = Severity::info, .scope = RuleScope::topic,
+KPARSE_RULE(HdrConnect, Needs::message, .id = "KP-HDR-CONNECT", .severity = Severity::info, .scope = RuleScope::topic,
             .condition = "Records have __connect.errors.* headers. Counted by topic.",
             .why = "These headers show what failed in Kafka Connect, and at which stage.",
             .fix = "See the header __connect.errors.exception.message.",

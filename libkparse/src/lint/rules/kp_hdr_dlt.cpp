@@ -42,7 +42,7 @@ class HdrDlt final : public MarkedTopics<FirstLetter> {
 
 }  // namespace
 
-KPARSE_RULE(HdrDlt, .id = "KP-HDR-DLT", .severity = Severity::info, .scope = RuleScope::topic,
+KPARSE_RULE(HdrDlt, Needs::message, .id = "KP-HDR-DLT", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "Records have kafka_dlt-*, kafka_original-*, dead-letter-*, x-original-*, "
                 "retry_topic-*, __streams.errors.* or __dlq.errors.* headers. Counted by topic.",

@@ -74,7 +74,7 @@ class HdrDltBig final : public ContentRule {
 
 }  // namespace
 
-KPARSE_RULE(HdrDltBig, .id = "KP-HDR-DLT-BIG", .severity = Severity::warning,
+KPARSE_RULE(HdrDltBig, Needs::message, .id = "KP-HDR-DLT-BIG", .severity = Severity::warning,
             .scope = RuleScope::record,
             .condition =
                 "The stack traces in a record's dead-letter headers take more than dlt-bytes, or one dead-letter "

@@ -33,7 +33,7 @@ class HdrDupkey final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(HdrDupkey, .id = "KP-HDR-DUPKEY", .severity = Severity::info, .scope = RuleScope::record,
+KPARSE_RULE(HdrDupkey, Needs::message, .id = "KP-HDR-DUPKEY", .severity = Severity::info, .scope = RuleScope::record,
             .condition = "A record has several headers with the same name. Counted by topic and name.",
             .why = "KIP-82 allows this, but readers that store headers in a map keep only one of them.",
             .fix = "Read headers as a list, or use the last one.",

@@ -34,7 +34,7 @@ class HdrNullval final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(HdrNullval, .id = "KP-HDR-NULLVAL", .severity = Severity::info, .scope = RuleScope::record,
+KPARSE_RULE(HdrNullval, Needs::message, .id = "KP-HDR-NULLVAL", .severity = Severity::info, .scope = RuleScope::record,
             .condition = "A record header has a null value. Counted by topic and name: in produced records, or in "
                          "fetched records if none was seen produced.",
             .why = "This is allowed, but some clients throw an exception or turn it into an empty value.",

@@ -67,7 +67,7 @@ class HdrSpring final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(HdrSpring, .id = "KP-HDR-SPRING", .severity = Severity::info, .scope = RuleScope::topic,
+KPARSE_RULE(HdrSpring, Needs::message, .id = "KP-HDR-SPRING", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "Records have headers that Spring for Apache Kafka writes: spring_json_header_types, "
                 "__TypeId__, __KeyTypeId__, __ContentTypeId__, and for keys __Key_TypeId__, __Key_ContentTypeId__ and "

@@ -73,7 +73,7 @@ class HdrTrace final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(HdrTrace, .id = "KP-HDR-TRACE", .severity = Severity::info, .scope = RuleScope::topic,
+KPARSE_RULE(HdrTrace, Needs::message, .id = "KP-HDR-TRACE", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "Records have a trace context header of W3C, B3, Jaeger, Elastic APM, Datadog, X-Ray or SkyWalking. "
                 "Counted by topic, with the share of records that have it.",

@@ -69,7 +69,7 @@ class HdrTraceBad final : public ContentRule {
 
 }  // namespace
 
-KPARSE_RULE(HdrTraceBad, .id = "KP-HDR-TRACE-BAD", .severity = Severity::warning,
+KPARSE_RULE(HdrTraceBad, Needs::message, .id = "KP-HDR-TRACE-BAD", .severity = Severity::warning,
             .scope = RuleScope::record,
             .condition =
                 "A traceparent header is not four dash-separated groups of 2, 32, 16 and 2 lower-case hex digits (55 "

@@ -68,7 +68,7 @@ class HotPartition final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(HotPartition, .id = "KP-HOT-PARTITION", .severity = Severity::notice,
+KPARSE_RULE(HotPartition, Needs::traffic, .id = "KP-HOT-PARTITION", .severity = Severity::notice,
             .scope = RuleScope::topic,
             .condition =
                 "At least 3 partitions of a topic are produced to, and one receives more than hot-min-bytes and more "

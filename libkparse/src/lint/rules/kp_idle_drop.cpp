@@ -37,7 +37,8 @@ class IdleDrop final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(IdleDrop, .id = "KP-IDLE-DROP", .severity = Severity::warning, .scope = RuleScope::connection,
+KPARSE_RULE(IdleDrop, Needs::packets,
+            .id = "KP-IDLE-DROP", .severity = Severity::warning, .scope = RuleScope::connection,
             .condition = "After at least idle-seconds without a segment in either direction, a request gets a RST, or "
                          "gets no response and is retransmitted at least idle-retrans times.",
             .why = "A load balancer or firewall silently dropped the idle connection. The next request then waits for "

@@ -49,7 +49,7 @@ class JoinLoop final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(JoinLoop, .id = "KP-JOIN-LOOP", .severity = Severity::warning, .scope = RuleScope::group,
+KPARSE_RULE(JoinLoop, Needs::traffic, .id = "KP-JOIN-LOOP", .severity = Severity::warning, .scope = RuleScope::group,
             .condition =
                 "After MEMBER_ID_REQUIRED (79), the client sends JoinGroup without a member id again on the same "
                 "connection, at least join-loop-min times in a row.",

@@ -46,7 +46,7 @@ class KeyNull final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(KeyNull, .id = "KP-KEY-NULL", .severity = Severity::notice, .scope = RuleScope::topic,
+KPARSE_RULE(KeyNull, Needs::message, .id = "KP-KEY-NULL", .severity = Severity::notice, .scope = RuleScope::topic,
             .condition =
                 "A client produces records both with and without a key to one topic, or produces null keys to a topic "
                 "that is known to be compacted.",

@@ -121,7 +121,7 @@ constexpr std::string_view instead[] = {"KP-NOTLEADER-LOOP"};
 }  // namespace
 
 KPARSE_RULE(
-    LeaderDenies, .id = "KP-LEADER-DENIES", .severity = Severity::warning, .scope = RuleScope::client,
+    LeaderDenies, Needs::traffic, .id = "KP-LEADER-DENIES", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
         "A Produce or Fetch gets NOT_LEADER_OR_FOLLOWER (6), the client is given the same leader and epoch again, and "
         "is refused again at "

@@ -30,7 +30,7 @@ class LegacyInner final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(LegacyInner, .id = "KP-LEGACY-INNER", .severity = Severity::warning,
+KPARSE_RULE(LegacyInner, Needs::message, .id = "KP-LEGACY-INNER", .severity = Severity::warning,
             .scope = RuleScope::batch,
             .condition =
                 "A produced compressed message with magic 1 contains several messages whose offsets are not 0, 1, 2 "

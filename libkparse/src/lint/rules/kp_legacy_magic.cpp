@@ -25,7 +25,7 @@ class LegacyMagic final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(LegacyMagic, .id = "KP-LEGACY-MAGIC", .severity = Severity::error,
+KPARSE_RULE(LegacyMagic, Needs::message, .id = "KP-LEGACY-MAGIC", .severity = Severity::error,
             .scope = RuleScope::batch,
             .condition = "A compressed message with magic 0 or 1 contains a message with a different magic.",
             .why = "Log cleaners and consumers fail on it.",

@@ -33,7 +33,8 @@ class LegacyStored final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(LegacyStored, .id = "KP-LEGACY-STORED", .severity = Severity::notice, .scope = RuleScope::topic,
+KPARSE_RULE(LegacyStored, Needs::message, .id = "KP-LEGACY-STORED", .severity = Severity::notice,
+            .scope = RuleScope::topic,
             .condition =
                 "A response to Fetch v4 or later has messages with magic 0 or 1. Brokers do not convert records for "
                 "these versions, so the log holds that format. Internal topics are not checked.",

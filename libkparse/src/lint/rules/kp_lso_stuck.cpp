@@ -97,7 +97,7 @@ class LsoStuck final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    LsoStuck, .id = "KP-LSO-STUCK", .severity = Severity::warning, .scope = RuleScope::topic,
+    LsoStuck, Needs::traffic, .id = "KP-LSO-STUCK", .severity = Severity::warning, .scope = RuleScope::topic,
     .condition =
         "A partition's last stable offset is below its high watermark and stays unchanged for lso-seconds, across at "
         "least 3 Fetch responses.",

@@ -89,7 +89,7 @@ class MetaStorm final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(MetaStorm, .id = "KP-META-STORM", .severity = Severity::warning, .scope = RuleScope::client,
+KPARSE_RULE(MetaStorm, Needs::traffic, .id = "KP-META-STORM", .severity = Severity::warning, .scope = RuleScope::client,
             .condition =
                 "A client sends more than meta-rate Metadata requests per second for longer than meta-seconds, with "
                 "no pause of more than 2 s. Clients that share an address, a client id and a broker are counted "

@@ -66,7 +66,7 @@ class Mtu final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Mtu, .id = "KP-MTU", .severity = Severity::error, .scope = RuleScope::client,
+KPARSE_RULE(Mtu, Needs::packets, .id = "KP-MTU", .severity = Severity::error, .scope = RuleScope::client,
             .condition =
                 "A segment of at least 1,000 bytes, larger than any that the connection has delivered, is "
                 "retransmitted three times and never acknowledged at that size. In a capture at the "

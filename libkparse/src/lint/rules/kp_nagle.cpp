@@ -53,7 +53,7 @@ class Nagle final : public SendRule {
 
 }  // namespace
 
-KPARSE_RULE(Nagle, .id = "KP-NAGLE", .severity = Severity::warning, .scope = RuleScope::connection,
+KPARSE_RULE(Nagle, Needs::packets, .id = "KP-NAGLE", .severity = Severity::warning, .scope = RuleScope::connection,
             .condition = "At least nagle-min times, the last segment of a message is shorter than the MSS and is sent "
                          "only after an ACK that arrived nagle-ms or more after the previous segment. TLS connections "
                          "are not checked.",

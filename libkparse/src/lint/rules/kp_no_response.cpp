@@ -105,7 +105,7 @@ class NoResponse final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    NoResponse, .id = "KP-NO-RESPONSE", .severity = Severity::warning, .scope = RuleScope::frame,
+    NoResponse, Needs::traffic, .id = "KP-NO-RESPONSE", .severity = Severity::warning, .scope = RuleScope::frame,
     .condition =
         "A request gets no response within no-response-seconds plus its own wait time (or that of an earlier request) "
         "on an open connection, or the server closes or resets the connection first. Not reported for Produce with "

@@ -49,7 +49,7 @@ class NoApiVersions final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(NoApiVersions, .id = "KP-NOAPIV", .severity = Severity::notice, .scope = RuleScope::client,
+KPARSE_RULE(NoApiVersions, Needs::traffic, .id = "KP-NOAPIV", .severity = Severity::notice, .scope = RuleScope::client,
             .condition = "A connection captured from its SYN has requests but no ApiVersions request, and no other "
                          "connection with the same client address and client id has one either.",
             .why = "The client assumes which versions the broker supports, so it breaks when old versions are "

@@ -100,7 +100,7 @@ class NotLeaderLoop final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(NotLeaderLoop, .id = "KP-NOTLEADER-LOOP", .severity = Severity::warning,
+KPARSE_RULE(NotLeaderLoop, Needs::traffic, .id = "KP-NOTLEADER-LOOP", .severity = Severity::warning,
             .scope = RuleScope::client,
             .condition =
                 "A broker returns NOT_LEADER_OR_FOLLOWER (6), FENCED_LEADER_EPOCH (74) or UNKNOWN_LEADER_EPOCH (75) "

@@ -22,7 +22,7 @@ class NullArray final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(NullArray, .id = "KP-NULL-ARRAY", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(NullArray, Needs::message, .id = "KP-NULL-ARRAY", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "An array's length means null (-1, or 0 in the compact form), but the array is not nullable "
                          "in that version.",
             .why = "Strict readers fail on it. The usual cause is writing 0 for an empty compact array.",

@@ -23,7 +23,7 @@ class NullEmpty final : public EmptyValues {
 
 }  // namespace
 
-KPARSE_RULE(NullEmpty, .id = "KP-NULL-EMPTY", .severity = Severity::notice, .scope = RuleScope::topic,
+KPARSE_RULE(NullEmpty, Needs::message, .id = "KP-NULL-EMPTY", .severity = Severity::notice, .scope = RuleScope::topic,
             .condition =
                 "A client produces records that have a key and an empty value (length 0, not null). Counted by client "
                 "and topic. Topics known to be compacted are reported as KP-NULL-EMPTY-COMPACTED.",

@@ -23,7 +23,7 @@ class NullEmptyCompacted final : public EmptyValues {
 
 }  // namespace
 
-KPARSE_RULE(NullEmptyCompacted, .id = "KP-NULL-EMPTY-COMPACTED", .severity = Severity::warning,
+KPARSE_RULE(NullEmptyCompacted, Needs::message, .id = "KP-NULL-EMPTY-COMPACTED", .severity = Severity::warning,
             .scope = RuleScope::topic,
             .condition =
                 "Like KP-NULL-EMPTY, for a topic that is named with --compacted, or whose cleanup.policy in "

@@ -79,7 +79,7 @@ class NullRecords final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(NullRecords, .id = "KP-NULL-RECORDS", .severity = Severity::warning,
+KPARSE_RULE(NullRecords, Needs::message, .id = "KP-NULL-RECORDS", .severity = Severity::warning,
             .scope = RuleScope::frame,
             .condition = "A partition in a Fetch response has null records and error code 0. The same applies to a "
                          "ShareFetch response that lists acquired records. Null is allowed for a partition with an "

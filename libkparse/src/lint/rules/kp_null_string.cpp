@@ -21,7 +21,7 @@ class NullString final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(NullString, .id = "KP-NULL-STRING", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(NullString, Needs::message, .id = "KP-NULL-STRING", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A string or bytes field is null, but it is not nullable in that version.",
             .why = "Strict readers fail on it.",
             .fix = "Write an empty value, or use a version in which the field is nullable.",

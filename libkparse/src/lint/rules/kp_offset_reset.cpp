@@ -36,7 +36,7 @@ class OffsetReset final : public ChangeRule<model::PositionReset> {
 }  // namespace
 
 KPARSE_RULE(
-    OffsetReset, .id = "KP-OFFSET-RESET", .severity = Severity::warning, .scope = RuleScope::client,
+    OffsetReset, Needs::traffic, .id = "KP-OFFSET-RESET", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
         "A consumer gets OFFSET_OUT_OF_RANGE (1) from Fetch, and within 60 s fetches that partition at another offset.",
     .why = "auto.offset.reset chose a new position. Going forward skips records; going back may process records again.",

@@ -31,7 +31,8 @@ class OffsetSkip final : public ChangeRule<model::OffsetsSkipped> {
 
 }  // namespace
 
-KPARSE_RULE(OffsetSkip, .id = "KP-OFFSET-SKIP", .severity = Severity::notice, .scope = RuleScope::client,
+KPARSE_RULE(OffsetSkip, Needs::traffic, .id = "KP-OFFSET-SKIP", .severity = Severity::notice,
+            .scope = RuleScope::client,
             .condition =
                 "Within 2 s of a Fetch response, a consumer fetches that partition on the same connection at an offset "
                 "beyond the records it was sent and up to the high watermark, without a ListOffsets or OffsetFetch "

@@ -21,7 +21,7 @@ class OldVersion final : public OldCallRule {
 
 }  // namespace
 
-KPARSE_RULE(OldVersion, .id = "KP-OLDVER", .severity = Severity::warning, .scope = RuleScope::client,
+KPARSE_RULE(OldVersion, Needs::message, .id = "KP-OLDVER", .severity = Severity::warning, .scope = RuleScope::client,
             .condition = "A request's version is older than Kafka 4 supports. This includes Produce v0 to v2, "
                          "although 4.x advertises them. Reported once for each client address, client id, API and "
                          "version. Traffic between brokers is not checked.",

@@ -18,7 +18,7 @@ class OldDeprecated final : public OldCallRule {
 
 }  // namespace
 
-KPARSE_RULE(OldDeprecated, .id = "KP-OLDVER-DEPR", .severity = Severity::notice,
+KPARSE_RULE(OldDeprecated, Needs::message, .id = "KP-OLDVER-DEPR", .severity = Severity::notice,
             .scope = RuleScope::client,
             .condition = "A request's version is marked as deprecated in Kafka 3.7 (no longer in 3.9.2), but Kafka 4 "
                          "still supports it: Produce 3 to 6, Metadata 0 to 3, FindCoordinator 0, JoinGroup 0 and 1, "

@@ -62,7 +62,7 @@ class OneWay final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(OneWay, .id = "KP-ONE-WAY", .severity = Severity::notice, .scope = RuleScope::connection,
+KPARSE_RULE(OneWay, Needs::packets, .id = "KP-ONE-WAY", .severity = Severity::notice, .scope = RuleScope::connection,
             .condition =
                 "The capture has no packet from one side of a connection, although the other side's packets "
                 "prove that it sent some: the handshake completes, the acknowledgement number advances, or "

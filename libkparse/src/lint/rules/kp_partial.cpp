@@ -29,7 +29,7 @@ class Partial final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(Partial, .id = "KP-PARTIAL", .severity = Severity::info, .scope = RuleScope::batch,
+KPARSE_RULE(Partial, Needs::message, .id = "KP-PARTIAL", .severity = Severity::info, .scope = RuleScope::batch,
             .condition =
                 "The last batch of a partition in a Fetch or ShareFetch response is truncated by the size limit, or "
                 "is the padding that a broker adds to down-converted responses (offset -1, magic 0, zeros).",

@@ -21,7 +21,7 @@ class ProduceMagic final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(ProduceMagic, .id = "KP-PRODUCE-MAGIC", .severity = Severity::error,
+KPARSE_RULE(ProduceMagic, Needs::message, .id = "KP-PRODUCE-MAGIC", .severity = Severity::error,
             .scope = RuleScope::batch,
             .condition = "A Produce request of version 3 or later contains messages with magic 0 or 1.",
             .why = "The broker rejects it with INVALID_RECORD (87) or UNSUPPORTED_FOR_MESSAGE_FORMAT (43).",

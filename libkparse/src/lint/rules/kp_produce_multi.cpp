@@ -56,7 +56,7 @@ class ProduceMulti final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(ProduceMulti, .id = "KP-PRODUCE-MULTI", .severity = Severity::error,
+KPARSE_RULE(ProduceMulti, Needs::message, .id = "KP-PRODUCE-MULTI", .severity = Severity::error,
             .scope = RuleScope::frame,
             .condition =
                 "A partition in a Produce request of version 3 or later has no batch or more than one. Batches with a "

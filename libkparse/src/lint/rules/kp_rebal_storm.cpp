@@ -64,7 +64,7 @@ class RebalStorm final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    RebalStorm, .id = "KP-REBAL-STORM", .severity = Severity::warning, .scope = RuleScope::group,
+    RebalStorm, Needs::traffic, .id = "KP-REBAL-STORM", .severity = Severity::warning, .scope = RuleScope::group,
     .condition =
         "After its first storm-grace-seconds in the capture, a group goes through more than storm-generations "
         "generations (or epochs) within a minute. With the cooperative protocol, two generations count as one "

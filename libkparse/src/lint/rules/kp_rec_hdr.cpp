@@ -27,7 +27,7 @@ class RecHdr final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(RecHdr, .id = "KP-REC-HDR", .severity = Severity::error, .scope = RuleScope::record,
+KPARSE_RULE(RecHdr, Needs::message, .id = "KP-REC-HDR", .severity = Severity::error, .scope = RuleScope::record,
             .condition =
                 "A record's header count is negative or larger than its bytes could hold, or a header name has a "
                 "length that is negative or extends past the end of the record.",

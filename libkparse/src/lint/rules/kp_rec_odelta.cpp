@@ -20,7 +20,7 @@ class RecOdelta final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(RecOdelta, .id = "KP-REC-ODELTA", .severity = Severity::error, .scope = RuleScope::record,
+KPARSE_RULE(RecOdelta, Needs::message, .id = "KP-REC-ODELTA", .severity = Severity::error, .scope = RuleScope::record,
             .condition = "In a produced batch, a record's offsetDelta differs from its index. Reported once for each "
                          "batch.",
             .why = "The broker rejects the batch or has to rewrite it, or the offsets come out wrong.",

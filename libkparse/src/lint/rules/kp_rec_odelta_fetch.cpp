@@ -30,7 +30,7 @@ class RecOdeltaFetch final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(RecOdeltaFetch, .id = "KP-REC-ODELTA-FETCH", .severity = Severity::notice,
+KPARSE_RULE(RecOdeltaFetch, Needs::message, .id = "KP-REC-ODELTA-FETCH", .severity = Severity::notice,
             .scope = RuleScope::record,
             .condition = "In a fetched batch with magic 2, offsetDelta does not increase from one record to the next.",
             .why = "Two records share an offset or are out of order, which breaks commits and seeks.",

@@ -21,7 +21,7 @@ class RecTrunc final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(RecTrunc, .id = "KP-REC-TRUNC", .severity = Severity::error, .scope = RuleScope::record,
+KPARSE_RULE(RecTrunc, Needs::message, .id = "KP-REC-TRUNC", .severity = Severity::error, .scope = RuleScope::record,
             .condition = "The decompressed data of a complete batch or message ends inside a record or inner message.",
             .why = "Consumers cannot get past this batch.",
             .fix = "Check the producer: it truncated the data before compressing it.",

@@ -142,7 +142,8 @@ constexpr std::string_view instead[] = {"KP-RESPONSE-VERSION", "KP-TAGBUF", "KP-
 }  // namespace
 
 KPARSE_RULE(
-    ResponseIncomplete, .id = "KP-RESPONSE-INCOMPLETE", .severity = Severity::error, .scope = RuleScope::frame,
+    ResponseIncomplete, Needs::exchange, .id = "KP-RESPONSE-INCOMPLETE", .severity = Severity::error,
+    .scope = RuleScope::frame,
     .condition =
         "A complete response has no entry for a partition that its request named, and no error for the whole request, "
         "group or topic. Checked for Produce, Fetch, ListOffsets, the offset and transaction APIs, DeleteRecords and "

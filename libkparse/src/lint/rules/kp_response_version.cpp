@@ -4,7 +4,7 @@
 
 namespace kparse::lint::kp_response_version {
 
-KPARSE_RULE(Rule, .id = "KP-RESPONSE-VERSION", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(Rule, Needs::message, .id = "KP-RESPONSE-VERSION", .severity = Severity::error, .scope = RuleScope::frame,
             .condition =
                 "A complete response does not fit the version of its request, but fits another version of the same API "
                 "to the last byte. For ApiVersions see KP-APIV-FALLBACK.",

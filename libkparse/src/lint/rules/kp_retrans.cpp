@@ -40,7 +40,7 @@ class Retrans final : public Rule {
 
 constexpr std::string_view instead[] = {"KP-MTU"};
 
-KPARSE_RULE(Retrans, .id = "KP-RETRANS", .severity = Severity::notice, .scope = RuleScope::connection,
+KPARSE_RULE(Retrans, Needs::packets, .id = "KP-RETRANS", .severity = Severity::notice, .scope = RuleScope::connection,
             .condition = "More than retrans-share of the data segments in one direction, and at least retrans-min, "
                          "are retransmissions. It is only an info if most of them are spurious and the rest stay "
                          "below these limits. The manual's page on incidents defines both terms.",

@@ -53,7 +53,7 @@ class Closed final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Closed, .id = "KP-SASL-CLOSED", .severity = Severity::error, .scope = RuleScope::connection,
+KPARSE_RULE(Closed, Needs::packets, .id = "KP-SASL-CLOSED", .severity = Severity::error, .scope = RuleScope::connection,
             .condition =
                 "The server closes or resets the connection after a client's SASL token, bare or in "
                 "SaslAuthenticate, without replying to it. Not reported if bytes are missing.",

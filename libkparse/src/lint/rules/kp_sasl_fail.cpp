@@ -41,7 +41,8 @@ class SaslFail final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(SaslFail, .id = "KP-SASL-FAIL", .severity = Severity::error, .scope = RuleScope::connection,
+KPARSE_RULE(SaslFail, Needs::exchange,
+            .id = "KP-SASL-FAIL", .severity = Severity::error, .scope = RuleScope::connection,
             .condition = "A SaslAuthenticate response has SASL_AUTHENTICATION_FAILED (58).",
             .why = "The user name, password or token is wrong. The broker then closes the connection.",
             .fix = "Check the credentials.",

@@ -49,7 +49,7 @@ class GssapiRaw final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(GssapiRaw, .id = "KP-SASL-GSSAPI-RAW", .severity = Severity::error,
+KPARSE_RULE(GssapiRaw, Needs::traffic, .id = "KP-SASL-GSSAPI-RAW", .severity = Severity::error,
             .scope = RuleScope::connection,
             .condition = "At the start of a connection or right after ApiVersions, and without a SaslHandshake, the "
                          "client sends a message that starts with the bytes 60 82, or with 60 and a matching DER "

@@ -43,7 +43,7 @@ class SaslMechanism final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(SaslMechanism, .id = "KP-SASL-MECH", .severity = Severity::error,
+KPARSE_RULE(SaslMechanism, Needs::exchange, .id = "KP-SASL-MECH", .severity = Severity::error,
             .scope = RuleScope::connection, .condition = "A SaslHandshake response has UNSUPPORTED_SASL_MECHANISM "
                                                          "(33).",
             .why = "Authentication cannot start.",

@@ -94,7 +94,7 @@ class SaslMissing final : public AdvertisedRule {
 }  // namespace
 
 KPARSE_RULE(
-    SaslMissing, .id = "KP-SASL-MISSING", .severity = Severity::error, .scope = RuleScope::connection,
+    SaslMissing, Needs::packets, .id = "KP-SASL-MISSING", .severity = Severity::error, .scope = RuleScope::connection,
     .condition =
         "On a connection captured from its SYN, the client sends a request other than ApiVersions without any SASL "
         "exchange, and the server closes the connection without responding. The server must advertise SaslHandshake "

@@ -59,7 +59,7 @@ class RawToken final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(RawToken, .id = "KP-SASL-RAW", .severity = Severity::error, .scope = RuleScope::connection,
+KPARSE_RULE(RawToken, Needs::packets, .id = "KP-SASL-RAW", .severity = Severity::error, .scope = RuleScope::connection,
             .condition =
                 "A client sends a PLAIN, SCRAM or OAUTHBEARER token without a Kafka header, either with no "
                 "SaslHandshake before it on a connection captured from its SYN, or after SaslHandshake v1. "

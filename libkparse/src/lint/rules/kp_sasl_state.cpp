@@ -29,7 +29,7 @@ class SaslState final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(SaslState, .id = "KP-SASL-STATE", .severity = Severity::error,
+KPARSE_RULE(SaslState, Needs::exchange, .id = "KP-SASL-STATE", .severity = Severity::error,
             .scope = RuleScope::connection,
             .condition = "A response has ILLEGAL_SASL_STATE (34), usually to SaslHandshake or SaslAuthenticate.",
             .why = "A SASL client connected to a listener without SASL, or the SASL steps came out of order.",

@@ -20,7 +20,7 @@ class SaslV0 final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(SaslV0, .id = "KP-SASL-V0", .severity = Severity::notice, .scope = RuleScope::connection,
+KPARSE_RULE(SaslV0, Needs::exchange, .id = "KP-SASL-V0", .severity = Severity::notice, .scope = RuleScope::connection,
             .condition = "A SaslHandshake v0 request succeeds. Each following SASL message is a size and a raw token, "
                          "without a Kafka header.",
             .why = "Decoders and proxies must read raw tokens until the next valid header. A wrong password closes "

@@ -30,7 +30,7 @@ class Stall final : public SendRule {
 
 }  // namespace
 
-KPARSE_RULE(Stall, .id = "KP-SEND-STALL", .severity = Severity::notice, .scope = RuleScope::frame,
+KPARSE_RULE(Stall, Needs::packets, .id = "KP-SEND-STALL", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition = "The sender pauses for longer than stall-ms between two segments of one message, although "
                          "the peer's window is open and all earlier data is acknowledged. TLS connections are not "
                          "checked.",

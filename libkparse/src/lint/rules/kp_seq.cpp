@@ -25,7 +25,7 @@ class Seq final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    Seq, .id = "KP-SEQ", .severity = Severity::error, .scope = RuleScope::batch,
+    Seq, Needs::traffic, .id = "KP-SEQ", .severity = Severity::error, .scope = RuleScope::batch,
     .condition =
         "An idempotent producer's batch does not continue the sequence of the previous batch (same producer id, epoch "
         "and partition, over all connections to the broker), although it is not a retry, no earlier batch was "

@@ -26,7 +26,7 @@ class SeqDup final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    SeqDup, .id = "KP-SEQ-DUP", .severity = Severity::notice, .scope = RuleScope::batch,
+    SeqDup, Needs::traffic, .id = "KP-SEQ-DUP", .severity = Severity::notice, .scope = RuleScope::batch,
     .condition =
         "A batch has the same producer id, epoch, partition, base sequence, count and records as an earlier one, so "
         "it is a retry. A retry after the broker refused the batch, as with CONCURRENT_TRANSACTIONS or "

@@ -21,7 +21,7 @@ class SeqNeg final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(SeqNeg, .id = "KP-SEQ-NEG", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(SeqNeg, Needs::message, .id = "KP-SEQ-NEG", .severity = Severity::error, .scope = RuleScope::batch,
             .condition = "A produced batch has a producer id but a negative base sequence.",
             .why = "The broker rejects the batch with INVALID_RECORD (87). Only its own transaction markers have "
                    "sequence -1.",

@@ -26,7 +26,7 @@ class SessionChurn final : public ChangeRule<model::FetchSessionChanged> {
 }  // namespace
 
 KPARSE_RULE(
-    SessionChurn, .id = "KP-SESSION-CHURN", .severity = Severity::warning, .scope = RuleScope::client,
+    SessionChurn, Needs::traffic, .id = "KP-SESSION-CHURN", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
         "At least session-churn-min consecutive Fetch requests on one connection have session id 0 and epoch 0, and "
         "each gets a different nonzero session id. Epoch -1 requests no session, and session id 0 in the response "

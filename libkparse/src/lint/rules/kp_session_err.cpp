@@ -42,7 +42,7 @@ class SessionErr final : public ChangeRule<model::FetchSessionChanged> {
 
 }  // namespace
 
-KPARSE_RULE(SessionErr, .id = "KP-SESSION-ERR", .severity = Severity::notice,
+KPARSE_RULE(SessionErr, Needs::exchange, .id = "KP-SESSION-ERR", .severity = Severity::notice,
             .scope = RuleScope::client,
             .condition =
                 "The top-level error code of a Fetch response is FETCH_SESSION_ID_NOT_FOUND (70), "

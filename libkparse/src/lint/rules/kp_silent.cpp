@@ -142,7 +142,7 @@ class Silent final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Silent, .id = "KP-SILENT", .severity = Severity::notice, .scope = RuleScope::client,
+KPARSE_RULE(Silent, Needs::traffic, .id = "KP-SILENT", .severity = Severity::notice, .scope = RuleScope::client,
             .condition = "A client that sent at least 10 fetches or heartbeats at a steady interval then sends "
                          "nothing on any connection for silent-factor times that interval and at least "
                          "silent-seconds. It has no request in flight, its connection stays open, and the capture "

@@ -26,7 +26,7 @@ class Slow final : public LatencyRule {
 
 }  // namespace
 
-KPARSE_RULE(Slow, .id = "KP-SLOW", .severity = Severity::warning, .scope = RuleScope::frame,
+KPARSE_RULE(Slow, Needs::traffic, .id = "KP-SLOW", .severity = Severity::warning, .scope = RuleScope::frame,
             .condition = "A request's latency exceeds slow-ms after subtracting expected waits: the max wait of Fetch "
                          "and ShareFetch, a rebalance in JoinGroup and SyncGroup, throttling, and the timeout of a "
                          "Produce request with acks=-1 that times out. Time queued behind earlier requests on the "

@@ -107,7 +107,7 @@ class Outlier final : public LatencyRule {
 
 }  // namespace
 
-KPARSE_RULE(Outlier, .id = "KP-SLOW-OUTLIER", .severity = Severity::notice, .scope = RuleScope::frame,
+KPARSE_RULE(Outlier, Needs::traffic, .id = "KP-SLOW-OUTLIER", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition = "A request's latency, without the expected waits listed under KP-SLOW, exceeds both 100 ms "
                          "and outlier-factor times the p99 of its API. The capture must have at least outlier-min "
                          "requests of that API.",

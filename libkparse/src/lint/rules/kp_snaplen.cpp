@@ -45,7 +45,7 @@ class Snaplen final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Snaplen, .id = "KP-SNAPLEN", .severity = Severity::notice, .scope = RuleScope::capture,
+KPARSE_RULE(Snaplen, Needs::packets, .id = "KP-SNAPLEN", .severity = Severity::notice, .scope = RuleScope::capture,
             .condition = "At least one packet of a Kafka connection was truncated during capture.",
             .why = "A snapshot length below the packet size loses payload.",
             .fix = "Capture whole packets (tcpdump -s 0).",

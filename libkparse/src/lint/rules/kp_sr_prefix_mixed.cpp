@@ -27,7 +27,8 @@ class SrPrefixMixed final : public SchemaTopics {
 
 }  // namespace
 
-KPARSE_RULE(SrPrefixMixed, .id = "KP-SR-PREFIX-MIXED", .severity = Severity::notice, .scope = RuleScope::topic,
+KPARSE_RULE(SrPrefixMixed, Needs::traffic,
+            .id = "KP-SR-PREFIX-MIXED", .severity = Severity::notice, .scope = RuleScope::topic,
             .condition =
                 "A topic has at least 10 non-null keys or values, 10 to 90 % of them have the prefix described under "
                 "KP-SR-PREFIX, and one schema id occurs at least 3 times.",

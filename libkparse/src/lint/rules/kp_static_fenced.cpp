@@ -59,7 +59,7 @@ class StaticFenced final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    StaticFenced, .id = "KP-STATIC-FENCED", .severity = Severity::error, .scope = RuleScope::group,
+    StaticFenced, Needs::exchange, .id = "KP-STATIC-FENCED", .severity = Severity::error, .scope = RuleScope::group,
     .condition =
         "A response has FENCED_INSTANCE_ID (82). A static member that rejoins while no other member uses its id does "
         "not get this error.",

@@ -85,7 +85,8 @@ constexpr std::string_view instead[] = {"KP-TAGBUF"};
 
 }  // namespace
 
-KPARSE_RULE(SoftwareInvalid, .id = "KP-SW-INVALID", .severity = Severity::error, .scope = RuleScope::client,
+KPARSE_RULE(SoftwareInvalid, Needs::message, .id = "KP-SW-INVALID", .severity = Severity::error,
+            .scope = RuleScope::client,
             .condition =
                 "The software name or version in an ApiVersions request is empty, has a character other than a letter, "
                 "digit, dot or hyphen, or begins or ends with a dot or hyphen. Not reported if the server accepts it.",

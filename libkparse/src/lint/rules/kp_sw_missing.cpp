@@ -47,7 +47,7 @@ class SoftwareMissing final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(SoftwareMissing, .id = "KP-SW-MISSING", .severity = Severity::notice,
+KPARSE_RULE(SoftwareMissing, Needs::traffic, .id = "KP-SW-MISSING", .severity = Severity::notice,
             .scope = RuleScope::client,
             .condition = "All ApiVersions requests with one client address and client id are below version 3. The "
                          "version 0 request that Java clients send before SASL is ignored. A fallback after "

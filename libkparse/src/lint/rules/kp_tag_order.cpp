@@ -47,7 +47,7 @@ class TagOrder final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(TagOrder, .id = "KP-TAG-ORDER", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(TagOrder, Needs::message, .id = "KP-TAG-ORDER", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "The tag numbers of a struct's tagged fields are not strictly ascending.",
             .why = "KIP-482 requires unique tags in ascending order, and strict readers reject anything else.",
             .fix = "Sort tagged fields by number when writing.",

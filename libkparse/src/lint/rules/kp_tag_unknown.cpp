@@ -44,7 +44,7 @@ class TagUnknown final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(TagUnknown, .id = "KP-TAG-UNKNOWN", .severity = Severity::info, .scope = RuleScope::frame,
+KPARSE_RULE(TagUnknown, Needs::message, .id = "KP-TAG-UNKNOWN", .severity = Severity::info, .scope = RuleScope::frame,
             .condition = "A tagged field's number is not in the schema of that version.",
             .why = "This is legal, and readers skip the field. The sender is newer than this kparse, or uses a "
                    "private extension.",

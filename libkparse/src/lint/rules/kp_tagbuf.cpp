@@ -4,7 +4,7 @@
 
 namespace kparse::lint::kp_tagbuf {
 
-KPARSE_RULE(Rule, .id = "KP-TAGBUF", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(Rule, Needs::message, .id = "KP-TAGBUF", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A message does not decode to its exact end as it is, but does if the header's tag buffer is "
                          "assumed missing (in a flexible version) or present (in other versions). ApiVersions "
                          "responses are not checked, because their header never has one.",

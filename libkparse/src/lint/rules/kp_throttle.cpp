@@ -52,7 +52,7 @@ class Throttle final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Throttle, .id = "KP-THROTTLE", .severity = Severity::warning, .scope = RuleScope::client,
+KPARSE_RULE(Throttle, Needs::exchange, .id = "KP-THROTTLE", .severity = Severity::warning, .scope = RuleScope::client,
             .condition = "Responses to a client have a throttle time of at least throttle-ms. Summed by client and "
                          "API.",
             .why = "The client exceeded a quota and is being slowed down on purpose.",

@@ -74,7 +74,7 @@ class ThrottleIgnored final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(ThrottleIgnored, .id = "KP-THROTTLE-IGNORED", .severity = Severity::notice,
+KPARSE_RULE(ThrottleIgnored, Needs::traffic, .id = "KP-THROTTLE-IGNORED", .severity = Severity::notice,
             .scope = RuleScope::client,
             .condition =
                 "The client sends another request (other than Heartbeat or ApiVersions) on the same connection within "

@@ -59,7 +59,7 @@ class TinyBatch final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(TinyBatch, .id = "KP-TINY-BATCH", .severity = Severity::notice, .scope = RuleScope::client,
+KPARSE_RULE(TinyBatch, Needs::traffic, .id = "KP-TINY-BATCH", .severity = Severity::notice, .scope = RuleScope::client,
             .condition =
                 "For at least tiny-seconds, a client sends more than tiny-rate batches (magic 2) per second to a "
                 "topic, and at least half of them have at most tiny-records records.",

@@ -46,7 +46,7 @@ class Sealed final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Sealed, .id = "KP-TLS", .severity = Severity::info, .scope = RuleScope::connection,
+KPARSE_RULE(Sealed, Needs::packets, .id = "KP-TLS", .severity = Severity::info, .scope = RuleScope::connection,
             .condition = "Both directions of a connection use TLS, and none of it can be decrypted: the secrets are "
                          "unknown or do not match.",
             .why = "The encrypted traffic is not counted anywhere else in the output.",

@@ -101,7 +101,7 @@ class Alert final : public TlsHandshakeRule {
 
 }  // namespace
 
-KPARSE_RULE(Alert, .id = "KP-TLS-ALERT", .severity = Severity::error, .scope = RuleScope::connection,
+KPARSE_RULE(Alert, Needs::packets, .id = "KP-TLS-ALERT", .severity = Severity::error, .scope = RuleScope::connection,
             .condition =
                 "Either side sends a fatal TLS alert before the server has sent application data. TLS 1.3 "
                 "encrypts the alerts after the ServerHello: without a key log they are recognised by their "

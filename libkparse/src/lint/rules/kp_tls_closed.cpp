@@ -23,7 +23,8 @@ class Closed final : public TlsHandshakeRule {
 
 }  // namespace
 
-KPARSE_RULE(Closed, .id = "KP-TLS-CLOSED", .severity = Severity::warning, .scope = RuleScope::connection,
+KPARSE_RULE(Closed, Needs::packets, .id = "KP-TLS-CLOSED", .severity = Severity::warning,
+            .scope = RuleScope::connection,
             .condition =
                 "A server closes or resets a connection after the ClientHello without any TLS response. The "
                 "address speaks TLS on another connection or has port 443, and a missing server name does "

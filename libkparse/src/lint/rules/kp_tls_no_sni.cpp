@@ -25,7 +25,8 @@ class NoServerName final : public TlsHandshakeRule {
 
 }  // namespace
 
-KPARSE_RULE(NoServerName, .id = "KP-TLS-NO-SNI", .severity = Severity::error, .scope = RuleScope::connection,
+KPARSE_RULE(NoServerName, Needs::packets, .id = "KP-TLS-NO-SNI", .severity = Severity::error,
+            .scope = RuleScope::connection,
             .condition =
                 "A server rejects a ClientHello without a server name by a reset, a close or an alert, and "
                 "accepts no such hello in the capture. The address must accept a hello with a name, "

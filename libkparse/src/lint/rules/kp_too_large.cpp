@@ -29,7 +29,7 @@ class TooLarge final : public TooLargeRule {
 
 }  // namespace
 
-KPARSE_RULE(TooLarge, .id = "KP-TOO-LARGE", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(TooLarge, Needs::traffic, .id = "KP-TOO-LARGE", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
                 "A Produce response has MESSAGE_TOO_LARGE (10) or RECORD_LIST_TOO_LARGE (18) for a partition, and the "
                 "client's next batch for it is no smaller, or none follows. A single record, which cannot be split, "

@@ -20,7 +20,7 @@ class TooLargeSplit final : public TooLargeRule {
 
 }  // namespace
 
-KPARSE_RULE(TooLargeSplit, .id = "KP-TOO-LARGE-SPLIT", .severity = Severity::notice,
+KPARSE_RULE(TooLargeSplit, Needs::traffic, .id = "KP-TOO-LARGE-SPLIT", .severity = Severity::notice,
             .scope = RuleScope::batch,
             .condition =
                 "A Produce response has MESSAGE_TOO_LARGE (10) or RECORD_LIST_TOO_LARGE (18) for a partition, and the "

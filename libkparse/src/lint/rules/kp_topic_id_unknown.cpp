@@ -48,7 +48,7 @@ class TopicIdUnknown final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(TopicIdUnknown, .id = "KP-TOPIC-ID-UNKNOWN", .severity = Severity::info,
+KPARSE_RULE(TopicIdUnknown, Needs::traffic, .id = "KP-TOPIC-ID-UNKNOWN", .severity = Severity::info,
             .scope = RuleScope::topic,
             .condition = "A topic id is used, but neither a message in the capture nor --topic-ids gives its name.",
             .why = "From version 13 on, Produce and Fetch identify topics only by id.",

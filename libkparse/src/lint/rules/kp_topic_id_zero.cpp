@@ -38,7 +38,7 @@ class TopicIdZero final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(TopicIdZero, .id = "KP-TOPIC-ID-ZERO", .severity = Severity::error,
+KPARSE_RULE(TopicIdZero, Needs::message, .id = "KP-TOPIC-ID-ZERO", .severity = Severity::error,
             .scope = RuleScope::frame,
             .condition = "A Fetch request of version 13 or later has an all-zero topic id among its topics or "
                          "forgotten topics, or a Produce request of version 13 or later has one.",

@@ -70,7 +70,7 @@ class TopicRecreated final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(TopicRecreated, .id = "KP-TOPIC-RECREATED", .severity = Severity::warning,
+KPARSE_RULE(TopicRecreated, Needs::traffic, .id = "KP-TOPIC-RECREATED", .severity = Severity::warning,
             .scope = RuleScope::topic,
             .condition = "A topic name has two different topic ids, one after the other, in the Metadata, "
                          "DescribeTopicPartitions or CreateTopics responses of one cluster.",

@@ -31,7 +31,7 @@ class TsLogappend final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(TsLogappend, .id = "KP-TS-LOGAPPEND", .severity = Severity::info,
+KPARSE_RULE(TsLogappend, Needs::message, .id = "KP-TS-LOGAPPEND", .severity = Severity::info,
             .scope = RuleScope::topic,
             .condition =
                 "Fetched batches or messages have attribute bit 3 set. A record's timestamp is then the batch's "

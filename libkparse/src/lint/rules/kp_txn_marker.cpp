@@ -60,7 +60,7 @@ class TxnMarker final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(TxnMarker, .id = "KP-TXN-MARKER", .severity = Severity::info, .scope = RuleScope::batch,
+KPARSE_RULE(TxnMarker, Needs::message, .id = "KP-TXN-MARKER", .severity = Severity::info, .scope = RuleScope::batch,
             .condition =
                 "Fetched control batches commit or abort a transaction. Counted by topic, each time that a consumer "
                 "fetches them. Fetches by followers do not count.",

@@ -27,7 +27,7 @@ class TxnNopid final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(TxnNopid, .id = "KP-TXN-NOPID", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(TxnNopid, Needs::message, .id = "KP-TXN-NOPID", .severity = Severity::error, .scope = RuleScope::batch,
             .condition =
                 "A produced batch has the transactional bit set but no producer id, or its request (v3 or later) has "
                 "no transactional id.",

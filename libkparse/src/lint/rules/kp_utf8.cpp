@@ -63,7 +63,7 @@ class Utf8 final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Utf8, .id = "KP-UTF8", .severity = Severity::warning, .scope = RuleScope::frame,
+KPARSE_RULE(Utf8, Needs::message, .id = "KP-UTF8", .severity = Severity::warning, .scope = RuleScope::frame,
             .condition = "A string field or a record header name is not valid UTF-8. Bytes fields, record keys and "
                          "values are not checked.",
             .why = "Java substitutes replacement characters and other clients throw an exception, so names no longer "

@@ -47,7 +47,7 @@ class VarintOverlong final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(VarintOverlong, .id = "KP-VARINT-OVERLONG", .severity = Severity::notice,
+KPARSE_RULE(VarintOverlong, Needs::message, .id = "KP-VARINT-OVERLONG", .severity = Severity::notice,
             .scope = RuleScope::frame,
             .condition = "A varint has more bytes than it needs: it has several bytes, and the last is 0. In batches, "
                          "only the first two records are checked, and after 4096 batches only one batch in 16.",

@@ -72,7 +72,8 @@ class VarintRange final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(VarintRange, .id = "KP-VARINT-RANGE", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(VarintRange, Needs::message,
+            .id = "KP-VARINT-RANGE", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A varint takes more than 5 bytes for a 32-bit field or more than 10 for a 64-bit field "
                          "(timestamp deltas), or its value is out of range. In batches, the range is checked only in "
                          "the first two records, and after 4096 batches only in one batch in 16.",

@@ -50,7 +50,7 @@ class Dropped final : public AdvertisedRule {
 
 }  // namespace
 
-KPARSE_RULE(Dropped, .id = "KP-VER-DROPPED", .severity = Severity::error,
+KPARSE_RULE(Dropped, Needs::packets, .id = "KP-VER-DROPPED", .severity = Severity::error,
             .scope = RuleScope::connection,
             .condition = "The last request before the server's FIN or RST gets no response and is not ApiVersions. "
                          "Its API or version is unknown to kparse, or its version is older than Kafka 4 supports or "

@@ -121,7 +121,7 @@ class Mixed final : public AdvertisedRule {
 
 }  // namespace
 
-KPARSE_RULE(Mixed, .id = "KP-VER-MIXED", .severity = Severity::notice, .scope = RuleScope::capture,
+KPARSE_RULE(Mixed, Needs::traffic, .id = "KP-VER-MIXED", .severity = Severity::notice, .scope = RuleScope::capture,
             .condition = "Two brokers listed in one Metadata response advertise different version ranges for an API "
                          "on their client listeners.",
             .why = "A client that negotiates versions only once sends unsupported versions to some brokers.",

@@ -39,7 +39,7 @@ class VersionRange final : public AdvertisedRule {
 
 }  // namespace
 
-KPARSE_RULE(VersionRange, .id = "KP-VER-RANGE", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(VersionRange, Needs::traffic, .id = "KP-VER-RANGE", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A request other than ApiVersions has a version outside the range in that server's latest "
                          "successful ApiVersions response, on any earlier connection in the capture or on this one.",
             .why = "The broker closes the connection or does not respond. The client ignored the advertised range, or "

@@ -22,7 +22,8 @@ class VersionUnknown final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(VersionUnknown, .id = "KP-VER-UNKNOWN", .severity = Severity::notice, .scope = RuleScope::frame,
+KPARSE_RULE(VersionUnknown, Needs::message,
+            .id = "KP-VER-UNKNOWN", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition =
                 "A request has a known API, but a newer version than kparse supports. A connection that started "
                 "before the capture is decoded from its first request of a known version.",

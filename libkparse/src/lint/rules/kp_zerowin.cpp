@@ -81,7 +81,8 @@ class ZeroWindow final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(ZeroWindow, .id = "KP-ZEROWIN", .severity = Severity::warning, .scope = RuleScope::connection,
+KPARSE_RULE(ZeroWindow, Needs::packets,
+            .id = "KP-ZEROWIN", .severity = Severity::warning, .scope = RuleScope::connection,
             .condition = "While a message is in transit, its receiver advertises a zero window at least zerowin-min "
                          "times, or once for longer than zerowin-ms.",
             .why = "Throughput is limited by a small receive buffer or a slow reader, not by the broker or the "

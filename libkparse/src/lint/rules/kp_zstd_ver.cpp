@@ -29,7 +29,7 @@ class ZstdVer final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(ZstdVer, .id = "KP-ZSTD-VER", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(ZstdVer, Needs::message, .id = "KP-ZSTD-VER", .severity = Severity::error, .scope = RuleScope::frame,
             .condition =
                 "A Produce request before v7 contains zstd, or a Fetch request before v10 gets "
                 "UNSUPPORTED_COMPRESSION_TYPE (76). zstd data that is returned to an old Fetch version without an "
