@@ -145,9 +145,12 @@ Habit habit_of(const Message& message, int version, Bytes body, std::size_t surp
       load_be<std::int32_t>(rest.data()) == 0)
     return Habit::api_versions_zeros;
   // To ask for all topics, librdkafka writes four zero bytes where a flexible version has a one-byte array length.
-  const bool all_topics = message.api_key == api_key::metadata && message.flexible.has(version) && surplus == 3 &&
-                          body.size() >= 7 && load_be<std::int32_t>(body.data()) == 0 && rest[0] <= 1 && rest[1] <= 1 &&
-                          rest[2] == 0;
+  // Its flags and an empty tag buffer follow. In v9 and v10 the first flag is read as the number of tagged fields, so
+  // the number of surplus bytes varies. Source: rd_kafka_MetadataRequest0 in rdkafka_request.c.
+  const std::size_t flags = version <= 10 ? 3 : 2;
+  const bool all_topics = message.api_key == api_key::metadata && message.flexible.has(version) &&
+                          body.size() == 4 + flags + 1 && load_be<std::int32_t>(body.data()) == 0 && body.back() == 0 &&
+                          std::ranges::all_of(body.subspan(4, flags), [](std::uint8_t flag) { return flag <= 1; });
   return all_topics ? Habit::all_topics : Habit::none;
 }
 
@@ -196,6 +199,9 @@ Diagnosis Diagnoser::message(const MessageBytes& input) {
     result.version = subject.version();
     result.size = fit.reading.end;
   }
+  result.fields_are_doubtful =
+      !result.only_surplus ||
+      (result.mistakes.empty() ? result.error.have > 8 : result.mistakes.front().offset < result.error.offset);
   if (!result.mistakes.empty()) return result;
   if (input.extent != Extent::whole) return {};
 

@@ -55,6 +55,13 @@ struct Diagnosis {
   /// How the decoder fails, if the header is whole. Null where it is not allowed is Code::badValue.
   Error error = {};
   bool only_surplus = false;  ///< Its only complaint is that bytes are left.
+  /// The decoded values of a message must not be trusted: the decoder fails, or leaves bytes after fields that were
+  /// probably shifted. False if bytes are merely appended to plausible fields, which Kafka accepts.
+  bool fields_are_doubtful = false;
+  /// Further mistakes that fit, whose correction is that of one in `mistakes`. The message of that one names them too.
+  std::vector<Mistake> equivalent = {};
+  /// After Diagnoser::keep_corrected(): the whole message or batch with each of the explained `mistakes` corrected.
+  std::vector<std::string> corrected = {};
 
   [[nodiscard]] bool is_explained() const noexcept { return !mistakes.empty() && mistakes[0].kind != "unexplained"; }
   /// "Produce v9", "Fetch v12 response" or the name of another message.
@@ -78,6 +85,8 @@ class Diagnoser {
   void begin_message() noexcept;
   /// MessageBytes::followed for request() and response().
   void set_followed(bool followed) noexcept { followed_ = followed; }
+  /// Fills Diagnosis::corrected, which costs a copy of the bytes for each mistake.
+  void keep_corrected() noexcept { keeps_corrected_ = true; }
   /// How often the search was cut short or left out for lack of steps.
   [[nodiscard]] std::uint64_t cut_short() const noexcept { return cut_short_; }
 
@@ -105,7 +114,7 @@ class Diagnoser {
 
   ProgramSet programs_;
   Scratch scratch_;
-  bool followed_ = true;
+  bool followed_ = true, keeps_corrected_ = false;
   std::uint64_t run_steps_ = steps_of_run, message_steps_ = steps_of_message, cut_short_ = 0;
 };
 
