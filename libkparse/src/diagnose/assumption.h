@@ -52,6 +52,9 @@ struct Site {
   bool integer = true;             ///< False for booleans, floating-point numbers and UUIDs.
   bool in_other_version = true;    ///< The assumed version has the field.
   std::int64_t default_value = 0;  ///< It stands for a field that is missing.
+  std::int8_t null_value = -1;
+  bool counts_records = false;   ///< The number in a batch's header, which is a value in all other respects.
+  bool null_is_foreign = false;  ///< Only the assumed version allows null here.
 };
 
 /// If several forms fit equally well, the earlier one is the likelier.
@@ -71,17 +74,35 @@ enum class Form : std::uint8_t {
   compact,  ///< parameter: the bias.
   little_endian,
   extra_field,
+  null_marker,  ///< parameter: a WrongNull.
+  swapped,      ///< A field follows its successor. Assumption::where is its id.
+  /// parameter: at one occurrence, the true count or `open_count`. In a field, the amount that is added to each count.
+  wrong_count,
   missing,
   width,        ///< parameter: the width.
   extra_bytes,  ///< parameter: their number, or 0 for a string.
   any_size,
 };
 
+/// What an encoder writes for null.
+enum WrongNull : std::uint8_t {
+  null_as_zero,
+  null_as_int8,
+  null_as_int16,
+  null_as_int32,
+  null_as_varint,
+  null_as_varlong,
+  null_before_struct,  ///< The right marker for null, although the struct follows.
+};
+
+/// Elements are read until one fails, which finds how many there can be.
+inline constexpr std::int32_t open_count = INT32_MAX;
+
 struct Assumption {
   enum class Scope : std::uint8_t { groups, field, occurrence };
 
   Form form = Form::none;
-  std::int16_t parameter = 0;
+  std::int32_t parameter = 0;
   Scope scope = Scope::groups;
   std::uint32_t where = group::all;  ///< The groups, the field_key() or the number of the occurrence.
   bool other_header = false;         ///< With other_version: the header is that version's too.

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 // Reads a record batch of format 2. Source: Kafka's documentation, "Record Batch".
 #include <algorithm>
+#include <array>
 
 #include "diagnose/layout.h"
+#include "diagnose/verify.h"
 #include "kparse/crc.h"
 
 namespace kparse::diagnose {
@@ -35,6 +37,35 @@ enum class BatchField : std::uint8_t {
   end,
 };
 
+/// Those up to `headers`, in the same order.
+constexpr std::string_view batch_field_names[] = {
+    "baseOffset",      "batchLength",   "partitionLeaderEpoch", "magic",          "crc",           "attributes",
+    "lastOffsetDelta", "baseTimestamp", "maxTimestamp",         "producerId",     "producerEpoch", "baseSequence",
+    "count",           "length",        "attributes",           "timestampDelta", "offsetDelta",   "key",
+    "value",           "headers"};
+
+/// Calls `read(id)` for the fields from `first` to `last`, in the order in which they are assumed to be written.
+template <class F>
+void read_in_order(Probe& probe, BatchField first, BatchField last, const F& read) {
+  const auto named = [&](std::uint32_t id) {
+    const Probe::Step step(probe, batch_field_names[id]);
+    read(static_cast<BatchField>(id));
+  };
+  const auto last_id = static_cast<std::uint32_t>(last);
+  for (auto id = static_cast<std::uint32_t>(first); id <= last_id; ++id) {
+    if (id == last_id || !probe.swaps(id)) {
+      named(id);
+      continue;
+    }
+    const std::size_t start = probe.position();
+    named(id + 1);
+    const std::size_t middle = probe.position();
+    named(id);
+    probe.edit_order(batch_field_names[id], batch_field_names[id + 1], start, middle);
+    ++id;
+  }
+}
+
 Site fixed_site(BatchField id, std::uint8_t width, std::int64_t default_value = 0) noexcept {
   return {.id = static_cast<std::uint32_t>(id),
           .group = group::header,
@@ -63,11 +94,11 @@ void named_bytes(Probe& probe, std::string_view name, const Site& site) {
 }
 
 void read_headers(Probe& probe) {
-  const Probe::Step step(probe, "headers");
   const std::int64_t count = probe.number(varint_site(BatchField::headers, Role::count, group::counts));
-  probe.require(count >= 0 && count <= static_cast<std::int64_t>(probe.rest().size()));
+  probe.require(count >= 0 && probe.has_room_for(count));
   for (std::int64_t index = 0; index < count && probe.ok(); ++index) {
     const Probe::Step element(probe, {}, index);
+    probe.begin_element(static_cast<std::uint32_t>(BatchField::headers));
     Site key = varint_site(BatchField::header_key, Role::string_length, group::strings);
     {
       const Probe::Step name(probe, "key");
@@ -85,20 +116,66 @@ std::int64_t read_record(Probe& probe, std::int64_t index) {
     const Probe::Step name(probe, "length");
     region = probe.begin_region(varint_site(BatchField::length, Role::size, group::values));
   }
-  Site attributes = fixed_site(BatchField::record_attributes, 1);
-  attributes.group = 0;
-  probe.expect(named_number(probe, "attributes", attributes) == 0);
-  named_number(probe, "timestampDelta", varint_site(BatchField::timestamp_delta, Role::value, group::values, 8));
-  Site delta = varint_site(BatchField::offset_delta, Role::value, group::values);
-  delta.default_value = index;
-  const std::int64_t offset_delta = named_number(probe, "offsetDelta", delta);
-  named_bytes(probe, "key", varint_site(BatchField::key, Role::bytes_length, group::bytes));
-  named_bytes(probe, "value", varint_site(BatchField::value, Role::bytes_length, group::bytes));
-  read_headers(probe);
+  std::int64_t offset_delta = 0;
+  read_in_order(probe, BatchField::record_attributes, BatchField::headers, [&](BatchField id) {
+    if (id == BatchField::record_attributes) {
+      Site attributes = fixed_site(id, 1);
+      attributes.group = 0;
+      probe.expect(probe.number(attributes) == 0);
+    } else if (id == BatchField::timestamp_delta) {
+      probe.number(varint_site(id, Role::value, group::values, 8));
+    } else if (id == BatchField::offset_delta) {
+      Site delta = varint_site(id, Role::value, group::values);
+      delta.default_value = index;
+      offset_delta = probe.number(delta);
+    } else if (id == BatchField::headers) {
+      read_headers(probe);
+    } else {
+      (void)probe.counted(varint_site(id, Role::bytes_length, group::bytes));
+    }
+  });
   probe.enter({.id = static_cast<std::uint32_t>(BatchField::end), .role = Role::end});
   probe.end_region(region);
   return offset_delta;
 }
+
+/// The fields of a batch between its length and its records.
+class BatchHeader {
+ public:
+  explicit BatchHeader(Probe& probe) {
+    read_in_order(probe, BatchField::leader_epoch, BatchField::count, [&](BatchField id) { read(probe, id); });
+    using enum BatchField;
+    constexpr std::int64_t year_2500 = 16'725'225'600'000;
+    probe.doubt(get(leader_epoch) < -1);
+    for (const BatchField time : {base_timestamp, max_timestamp}) probe.doubt(get(time) < -1 || get(time) > year_2500);
+    probe.doubt(get(last_offset_delta) + 1 != get(count));
+    probe.doubt(std::min({get(producer_id), get(producer_epoch), get(base_sequence)}) < -1 ||
+                (get(producer_id) < 0) != (get(producer_epoch) < 0));
+  }
+
+  [[nodiscard]] std::int64_t get(BatchField id) const noexcept { return values_[static_cast<std::size_t>(id)]; }
+  [[nodiscard]] Codec codec() const noexcept { return static_cast<Codec>(get(BatchField::attributes) & 7); }
+  /// Where the bytes that the checksum covers begin.
+  [[nodiscard]] std::size_t checked_from() const noexcept { return checked_from_; }
+
+ private:
+  static constexpr std::size_t field_count = static_cast<std::size_t>(BatchField::count) + 1;
+
+  void read(Probe& probe, BatchField id) {
+    static constexpr std::array<std::uint8_t, field_count> widths = {8, 4, 4, 1, 4, 2, 4, 8, 8, 8, 2, 4, 4};
+    static constexpr std::array<std::int16_t, field_count> defaults = {0, 0, -1, 2, 0, 0, 0, -1, -1, -1, -1, -1, 0};
+    const auto index = static_cast<std::size_t>(id);
+    Site site = fixed_site(id, widths[index], defaults[index]);
+    site.counts_records = id == BatchField::count;
+    const std::int64_t value = values_[index] = probe.number(site);
+    if (id == BatchField::magic) probe.require(value == 2);
+    if (id == BatchField::crc) checked_from_ = probe.position();
+    if (id == BatchField::attributes && probe.require(codec() <= Codec::zstd)) probe.expect(value >= 0 && value < 128);
+  }
+
+  std::array<std::int64_t, field_count> values_ = {};
+  std::size_t checked_from_ = 0;
+};
 
 /// Whether these bytes are empty or can be the start of a batch.
 bool may_follow_batch(Bytes rest) noexcept {
@@ -109,12 +186,16 @@ bool may_follow_batch(Bytes rest) noexcept {
 }  // namespace
 
 void read_record_list(Probe& probe, std::int64_t count) {
-  probe.require(count >= 0 && count <= static_cast<std::int64_t>(probe.rest().size()));
-  // Compaction leaves gaps, so other offsets are possible.
-  for (std::int64_t index = 0; index < count && probe.ok(); ++index) probe.doubt(read_record(probe, index) != index);
+  probe.require(count >= 0 && probe.has_room_for(count));
+  for (std::int64_t index = 0; index < count && probe.ok(); ++index) {
+    probe.begin_element(static_cast<std::uint32_t>(BatchField::count));
+    // Compaction leaves gaps, so other offsets are possible.
+    probe.doubt(read_record(probe, index) != index);
+  }
 }
 
 void BatchSubject::read_payload(Probe& probe, Codec codec, std::int64_t count) {
+  const std::size_t start = probe.position();
   const Bytes payload = probe.take(probe.rest().size());
   if (payload.data() != payload_.data() || payload.size() != payload_.size() || codec != codec_) {
     payload_ = payload;
@@ -128,7 +209,7 @@ void BatchSubject::read_payload(Probe& probe, Codec codec, std::int64_t count) {
     probe.require(false);
     return;
   }
-  probe.inside(*opened_, [&] { read_record_list(probe, count); });
+  probe.inside(start, *opened_, [&] { read_record_list(probe, count); });
 }
 
 void BatchSubject::read(Probe& probe) {
@@ -143,25 +224,11 @@ void BatchSubject::read(Probe& probe) {
     length.mark = Mark::offset;  // It may count the offset before it.
     region = probe.begin_region(length);
   }
-  probe.doubt(named_number(probe, "partitionLeaderEpoch", fixed_site(BatchField::leader_epoch, 4, -1)) < -1);
-  probe.require(named_number(probe, "magic", fixed_site(BatchField::magic, 1, 2)) == 2);
-  const auto crc = static_cast<std::uint32_t>(named_number(probe, "crc", fixed_site(BatchField::crc, 4)));
-  const std::size_t checked_from = probe.position();
-  const std::int64_t attributes = named_number(probe, "attributes", fixed_site(BatchField::attributes, 2));
-  const auto codec = static_cast<Codec>(attributes & 7);
-  probe.require(codec <= Codec::zstd);
-  probe.expect(attributes >= 0 && attributes < 128);
-  const std::int64_t last = named_number(probe, "lastOffsetDelta", fixed_site(BatchField::last_offset_delta, 4));
-  const std::int64_t base_time = named_number(probe, "baseTimestamp", fixed_site(BatchField::base_timestamp, 8, -1));
-  const std::int64_t max_time = named_number(probe, "maxTimestamp", fixed_site(BatchField::max_timestamp, 8, -1));
-  const std::int64_t producer = named_number(probe, "producerId", fixed_site(BatchField::producer_id, 8, -1));
-  const std::int64_t epoch = named_number(probe, "producerEpoch", fixed_site(BatchField::producer_epoch, 2, -1));
-  const std::int64_t sequence = named_number(probe, "baseSequence", fixed_site(BatchField::base_sequence, 4, -1));
-  const std::int64_t count = named_number(probe, "count", fixed_site(BatchField::count, 4));
-  constexpr std::int64_t year_2500 = 16'725'225'600'000;
-  for (const std::int64_t time : {base_time, max_time}) probe.doubt(time < -1 || time > year_2500);
-  probe.doubt(last + 1 != count);
-  probe.doubt(std::min({producer, epoch, sequence}) < -1 || (producer < 0) != (epoch < 0));
+  const BatchHeader header(probe);
+  const auto crc = static_cast<std::uint32_t>(header.get(BatchField::crc));
+  const std::size_t checked_from = header.checked_from();
+  const std::int64_t count = header.get(BatchField::count);
+  const Codec codec = header.codec();
   if (!probe.expect(count > 0)) return;
   codec == Codec::none ? read_record_list(probe, count) : read_payload(probe, codec, count);
   probe.end_region(region);
@@ -176,6 +243,12 @@ void BatchSubject::read(Probe& probe) {
   const bool confirmed = probe.spend(checked.size() / 256) && crc32c(checked) == crc;
   probe.doubt(!confirmed);
   reading.fits = (confirmed || before_checksum) && (confirmed || may_follow_batch(probe.rest()));
+}
+
+bool BatchSubject::is_corrected_by(std::string& corrected, const Reading& reading) {
+  // The corrected records are not compressed again.
+  if (reading.edits_decompressed) set_codec(corrected, Codec::none);
+  return corrects_batch(bytes_, corrected);
 }
 
 }  // namespace kparse::diagnose

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "diagnose/layout.h"
+#include "diagnose/verify.h"
 #include "kparse/framing.h"
 
 namespace kparse::diagnose {
@@ -33,29 +34,55 @@ class Containers {
  public:
   Containers(const Batch& batch, Bytes bytes, Scratch& scratch, std::uint64_t& steps) noexcept
       : batch_(batch),
+        bytes_(bytes),
         payload_(batch.payload),
         payload_at_(static_cast<std::size_t>(batch.payload.data() - bytes.data())),
         scratch_(scratch),
         steps_(steps) {}
 
   std::optional<ContainerMistake> find() {
-    for (const Codec codec : {Codec::none, Codec::gzip, Codec::snappy, Codec::lz4, Codec::zstd})
-      if (codec != batch_.codec && are_records(open(codec, payload_))) return other_codec(codec);
-    if (payload_.size() > 2 && (payload_[0] & 15) == 8 && are_records(inflated(payload_.subspan(2))))
-      return container("a zlib stream", "Kafka has only gzip, which has another header and trailer");
-    if (batch_.codec == Codec::gzip && are_records(inflated(payload_)))
-      return container("a raw deflate stream", "gzip has its own header and trailer");
-    // Some libraries put the uncompressed size before a block.
-    for (const std::size_t prefix : {0U, 4U})
-      if (batch_.codec == Codec::lz4 && payload_.size() > prefix && are_records(lz4_block(payload_.subspan(prefix))))
-        return container("a bare LZ4 block", "Kafka needs the LZ4 frame format");
-    if (are_records(snappy_chunks()))
-      return container("in Snappy's own framing format (sNaPpY)", "Kafka needs xerial framing or one raw block");
-    return framing_of(Codec::snappy, payload_) == Framing::xerial ? block_length() : std::nullopt;
+    std::optional<ContainerMistake> found = search();
+    if (found) found->corrected = std::move(corrected_);
+    return found;
   }
 
  private:
   using Content = std::optional<Bytes>;
+
+  std::optional<ContainerMistake> search() {
+    for (const Codec codec : {Codec::none, Codec::gzip, Codec::snappy, Codec::lz4, Codec::zstd})
+      if (codec != batch_.codec && are_records(open(codec, payload_)) && decodes_with(codec, payload_))
+        return other_codec(codec);
+    if (payload_.size() > 2 && (payload_[0] & 15) == 8 && can_repack(inflated(payload_.subspan(2))))
+      return container("a zlib stream", "Kafka has only gzip, which has another header and trailer");
+    if (batch_.codec == Codec::gzip && can_repack(inflated(payload_)))
+      return container("a raw deflate stream", "gzip has its own header and trailer");
+    // Some libraries put the uncompressed size before a block.
+    for (const std::size_t prefix : {0U, 4U})
+      if (batch_.codec == Codec::lz4 && payload_.size() > prefix && can_repack(lz4_block(payload_.subspan(prefix))))
+        return container("a bare LZ4 block", "Kafka needs the LZ4 frame format");
+    if (can_repack(snappy_chunks()))
+      return container("in Snappy's own framing format (sNaPpY)", "Kafka needs xerial framing or one raw block");
+    return framing_of(Codec::snappy, payload_) == Framing::xerial ? block_length() : std::nullopt;
+  }
+
+  bool decodes_with(Codec codec, Bytes payload) {
+    corrected_ = text(bytes_.first(payload_at_));
+    // In the older formats the payload is the value of a message, which has a length of its own.
+    if (batch_.magic < 2) corrected_.replace(payload_at_ - 4, 4, encoded(std::ssize(payload), {}));
+    set_codec(corrected_, codec);
+    return corrects_batch(bytes_, corrected_ += text(payload));
+  }
+
+  /// Whether the batch decodes with this content in a container of Kafka's. Snappy is quick, and all formats have it.
+  bool can_repack(Content content) {
+    if (!content || !are_records(content)) return false;
+    Scratch scratch;  // The content may be in the other one.
+    Writer packed;
+    const Error error = compress(Codec::snappy, *content, scratch, packed);
+    throw_if_no_memory(error);
+    return !error && decodes_with(Codec::snappy, packed.view());
+  }
 
   Decompressed run(Codec codec, Bytes bytes) {
     if (steps_ == 0) return {.data = {}, .error = {.code = Code::tooLarge}};
@@ -99,14 +126,17 @@ class Containers {
     return joined_;
   }
 
-  /// `length_of(rest)` gives the size of the block after the length field that `rest` starts with.
+  /// `length_of(rest)` gives the size of the block after the length field that `rest` starts with. The payload
+  /// with the right lengths is left in `reframed_`.
   template <class F>
   Content xerial_blocks(std::size_t width, const F& length_of) {
     joined_.clear();
+    reframed_ = text(payload_).substr(0, xerial_header);
     for (Bytes rest = payload_.subspan(std::min(xerial_header, payload_.size())); !rest.empty();) {
       const std::size_t size = rest.size() < 4 ? SIZE_MAX : length_of(rest);
       if (size > rest.size() - width || size == 0 || !append(open(Codec::snappy, rest.subspan(width, size))))
         return std::nullopt;
+      reframed_.append(encoded(static_cast<std::int64_t>(size), {})).append(text(rest.subspan(width, size)));
       rest = rest.subspan(width + size);
     }
     return joined_;
@@ -117,6 +147,7 @@ class Containers {
     std::optional<ContainerMistake> found;
     const auto attempt = [&](std::string_view what, std::size_t width, const auto& length_of) {
       if (found || !are_records(xerial_blocks(width, length_of))) return;
+      if (!decodes_with(batch_.codec, bytes_in(reframed_))) return;
       const auto right = static_cast<std::int64_t>(length_of(payload_.subspan(xerial_header)));
       found = {"block-length",
                "records",
@@ -165,11 +196,12 @@ class Containers {
   }
 
   const Batch& batch_;
-  Bytes payload_;
+  Bytes bytes_, payload_;
   std::size_t payload_at_;
   Scratch& scratch_;
   std::uint64_t& steps_;
   Buffer joined_;
+  std::string reframed_, corrected_;
 };
 
 }  // namespace

@@ -16,9 +16,11 @@ struct ContainerMistake {
   std::string message;
   std::size_t offset = 0, length = 0;  ///< From the start of the batch.
   std::string right = {};
+  std::string corrected = {};  ///< The whole batch.
 };
 
-/// Nothing unless another codec or container gives exactly the batch's records. `bytes` are those of the whole batch.
+/// Nothing unless another codec or container gives exactly the batch's records, and the corrected batch decodes.
+/// `bytes` are those of the whole batch.
 [[nodiscard]] std::optional<ContainerMistake> find_container_mistake(const Batch& batch, Bytes bytes, Scratch& scratch,
                                                                      std::uint64_t& steps);
 

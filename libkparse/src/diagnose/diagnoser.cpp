@@ -2,10 +2,12 @@
 #include "diagnose/diagnoser.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "diagnose/containers.h"
 #include "diagnose/crc_explanation.h"
+#include "diagnose/verify.h"
 #include "diagnose/wording.h"
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
@@ -24,16 +26,16 @@ struct Source {
 
 /// `offset` counts in the source's bytes.
 void locate(Mistake& mistake, const Source& source, std::size_t offset, std::size_t length, std::string_view right) {
-  constexpr std::size_t before = 8, most = 20;
+  constexpr std::size_t before = 8, most = 20, longest_correction = 64;
   const std::size_t from = offset - std::min(offset, before);
   for (std::size_t at = from; at < std::min(from + most, source.bytes.size()); ++at)
     mistake.excerpt += at < source.secret_from ? to_hex(source.bytes.subspan(at, 1)) : "**";
   mistake.excerpt_offset = source.hidden + from;
   mistake.offset = source.hidden + offset;
   mistake.length = length;
-  // The right bytes of a field would reveal its wrong ones.
-  if (length == 0 || offset + length <= source.secret_from)
-    mistake.expected = to_hex({reinterpret_cast<const std::uint8_t*>(right.data()), right.size()});
+  // The right bytes of a field would reveal its wrong ones. Swapped fields may have any size.
+  if ((length == 0 || offset + length <= source.secret_from) && right.size() <= longest_correction)
+    mistake.expected = to_hex(bytes_in(right));
 }
 
 /// Reading again with paths costs no more than the search did, so it has steps of its own.
@@ -74,33 +76,45 @@ Mistake unexplained(const Edit& stop, const Error& error, bool secret, bool sear
   return mistake;
 }
 
-/// The decoder's complaints that Kafka's readers share.
-struct Complaints : Sink {
-  Error first;
-  std::uint64_t surplus = 0;
-  bool only_surplus = false;
-
-  void note(const Note& n) noexcept {
-    const bool null = n.rule == Note::Rule::nullNotAllowed && field(n.node).type != Type::records;
-    if (n.rule == Note::Rule::surplusBytes) {
-      surplus = n.have;
-      only_surplus = !first;
-      first = {.code = Code::surplus, .node = n.node, .offset = n.offset, .have = n.have};
-    } else if (n.rule == Note::Rule::tagSize || (null && !first)) {
-      first = {.code = null ? Code::badValue : Code::badLength, .node = n.node, .offset = n.offset};
-    }
+/// Adds the mistake, unless an earlier one has the same correction. Returns whether it did.
+bool add_once(Diagnosis& diagnosis, Mistake mistake) {
+  const auto same = std::ranges::find_if(diagnosis.mistakes, [&](const Mistake& m) {
+    const auto correction = [](const Mistake& of) { return std::tie(of.offset, of.length, of.expected); };
+    return m.decompressed == mistake.decompressed && correction(m) == correction(mistake);
+  });
+  if (same == diagnosis.mistakes.end()) {
+    diagnosis.mistakes.push_back(std::move(mistake));
+    return true;
   }
-};
+  same->message += ", or " + mistake.message;
+  diagnosis.equivalent.push_back(std::move(mistake));
+  return false;
+}
 
-/// The size of the header, or nothing if it does not decode.
-std::optional<std::size_t> header_size(const Message& message, int version, Bytes bytes) noexcept {
-  if (message.kind == Kind::request) {
-    const RequestHeader header = decode_request_header(bytes);
-    return header.error ? std::nullopt : std::optional<std::size_t>(header.size);
-  }
-  const ResponseHeader header =
-      decode_response_header(bytes, response_header_version(*find_api(message.api_key), version));
-  return header.error ? std::nullopt : std::optional<std::size_t>(header.size);
+void keep_correction(Diagnosis& diagnosis, Subject& subject, const Fit& fit) {
+  std::uint64_t steps = 2 * Diagnoser::steps_of_message;
+  diagnosis.corrected.push_back(corrected_by(subject, fit.assumption, steps).value_or(""));
+}
+
+/// Whether the bytes after the last field are more than padding or one number, so that fields were probably shifted.
+bool holds_data(Bytes surplus) noexcept {
+  return std::ranges::count_if(surplus, [](std::uint8_t byte) { return byte != 0 && byte != 0xff; }) > 4;
+}
+
+bool reads_plausibly(Subject& subject) {
+  std::uint64_t steps = 2 * Diagnoser::steps_of_message;
+  return read_with(subject, {}, steps, {.lenient = true}).oddities == 0;
+}
+
+/// A request that Kafka accepts may work as intended, so a correction must not change what Kafka reads.
+void drop_changes_of_values(std::vector<Candidate>& candidates) {
+  // If a likelier mistake is withheld, the bytes do not show that an extra field was appended either.
+  const bool withheld = !candidates.empty() && !candidates.front().front().only_trims;
+  for (Candidate& candidate : candidates)
+    std::erase_if(candidate, [withheld](const Fit& fit) {
+      return !fit.only_trims || (withheld && fit.assumption.form >= Form::missing);
+    });
+  std::erase_if(candidates, [](const Candidate& candidate) { return candidate.empty(); });
 }
 
 Source source_of(const MessageBytes& input, const Message* message) noexcept {
@@ -112,6 +126,48 @@ Source source_of(const MessageBytes& input, const Message* message) noexcept {
   if (request && input.bytes.size() >= header + 2 && load_be<std::int16_t>(&input.bytes[header]) != message->api_key)
     return {input.bytes, 0, header};
   return {input.bytes, 0, input.start == Start::body ? 0 : header + (request ? 8 : 4)};
+}
+
+void add_message_mistake(Diagnosis& result, const MessageBytes& input, MessageSubject& subject, Candidate& candidate,
+                         bool keeps_corrected) {
+  Mistake mistake = mistake_of(subject, candidate);
+  const Fit& fit = candidate.front();
+  const Edit& edit = fit.reading.first;
+  mistake.message = clause_of(candidate, subject.message(), subject.version());
+  locate(mistake, source_of(input, subject.message()), edit.offset, edit.length, edit.right);
+  if (result.only_surplus && fit.assumption.form == Form::extra_bytes && edit.offset == result.error.offset) {
+    // Several structures may end there. The outermost is the one that people think of.
+    mistake.field = "body";
+    mistake.message = clause_of_stop({}, result.error, false);
+    std::erase(mistake.other_fields, mistake.field);
+  }
+  if (fit.assumption.form == Form::other_version) result.other_version = fit.assumption.parameter;
+  if (result.mistakes.empty()) {
+    result.message = subject.message();
+    result.version = subject.version();
+    result.size = fit.reading.end;
+  }
+  if (add_once(result, std::move(mistake)) && keeps_corrected) keep_correction(result, subject, fit);
+}
+
+/// Empty if the bytes are no known message, or a right one.
+Diagnosis unexplained_message(Diagnosis result, const MessageBytes& input, MessageSubject& subject, bool searched) {
+  // The decoder reads past a null that is not allowed, and then only the strict reading stops there.
+  Reading reading = trace(subject, {}, result.error.code != Code::badValue);
+  if (subject.message() == nullptr || (reading.fits && input.message == nullptr)) return {};
+  result.message = subject.message();
+  result.version = subject.version();
+  if (result.error.code == Code::surplus) {
+    reading.stop = {};
+    reading.stop.offset = static_cast<std::size_t>(result.error.offset);
+    reading.stop.length = static_cast<std::size_t>(result.error.have);
+  }
+  const Source source = source_of(input, subject.message());
+  Mistake& stop =
+      result.mistakes.emplace_back(unexplained(reading.stop, result.error, source.secret_from != SIZE_MAX, searched));
+  stop.message += clause_of_oddity(reading, subject.message());
+  locate(stop, source, reading.stop.offset, reading.stop.length, {});
+  return result;
 }
 
 }  // namespace
@@ -159,67 +215,38 @@ Diagnoser::Diagnoser() : programs_(Interest::everything()) {}
 void Diagnoser::begin_message() noexcept { message_steps_ = steps_of_message; }
 
 bool Diagnoser::fails(const Message& message, int version, Bytes body, Diagnosis& result) {
-  Error& error = result.error;
-  const Layout layout = layout_for(message, version, body);
-  Complaints complaints;
-  error = walk(programs_.require(layout), body, complaints);
-  if (!error) error = complaints.first;
-  result.only_surplus = complaints.only_surplus;
-  if (error.code == Code::surplus && habit_of(message, version, body, complaints.surplus) != Habit::none) return false;
-  return error || layout.version != version;
+  const Verdict verdict = verdict_on(programs_, message, version, body);
+  const Error& error = result.error = verdict.error;
+  result.only_surplus = verdict.only_surplus;
+  if (error.code == Code::surplus && habit_of(message, version, body, error.have) != Habit::none) return false;
+  return error || verdict.other_layout;
 }
 
 Diagnosis Diagnoser::message(const MessageBytes& input) {
   Diagnosis result{.mistakes = {}, .message = input.message, .version = input.version};
   const std::size_t header_at = input.start == Start::size ? size_field : 0;
+  bool decodes = false, sized = false;
   if (input.extent == Extent::whole && input.message != nullptr && input.bytes.size() >= header_at) {
     const Bytes content = input.bytes.subspan(header_at);
     const auto header = input.start == Start::body ? 0 : header_size(*input.message, input.version, content);
-    const bool sized = header_at == 0 || load_be<std::uint32_t>(input.bytes.data()) == content.size();
+    sized = header_at == 0 || load_be<std::uint32_t>(input.bytes.data()) == content.size();
     if (header && !fails(*input.message, input.version, content.subspan(*header), result) && sized) return {};
     if (header) result.error.offset += header_at + *header;
+    decodes = header && !result.error;
   }
   Steps steps(*this);
-  MessageSubject subject(input);
-  for (Candidate& candidate : search(subject, steps.left)) {
-    Mistake& mistake = result.mistakes.emplace_back(mistake_of(subject, candidate));
-    const Fit& fit = candidate.front();
-    const Edit& edit = fit.reading.first;
-    mistake.message = clause_of(candidate, subject.message(), subject.version());
-    locate(mistake, source_of(input, subject.message()), edit.offset, edit.length, edit.right);
-    if (result.only_surplus && fit.assumption.form == Form::extra_bytes && edit.offset == result.error.offset) {
-      // Several structures may end there. The outermost is the one that people think of.
-      mistake.field = "body";
-      mistake.message = clause_of_stop({}, result.error, false);
-      std::erase(mistake.other_fields, mistake.field);
-    }
-    if (fit.assumption.form == Form::other_version) result.other_version = fit.assumption.parameter;
-    if (result.mistakes.size() > 1) continue;
-    result.message = subject.message();
-    result.version = subject.version();
-    result.size = fit.reading.end;
-  }
-  result.fields_are_doubtful =
-      !result.only_surplus ||
-      (result.mistakes.empty() ? result.error.have > 8 : result.mistakes.front().offset < result.error.offset);
+  MessageSubject subject(input, programs_);
+  const bool plausible = result.only_surplus && reads_plausibly(subject);
+  const bool merely_padded = plausible && !holds_data(input.bytes.last(static_cast<std::size_t>(result.error.have)));
+  std::vector<Candidate> candidates = search(subject, steps.left);
+  const bool appended = candidates.empty() ? merely_padded : plausible && candidates.front().front().only_trims;
+  const bool accepted = (appended || merely_padded) && sized && input.message->kind == Kind::request;
+  if (accepted) drop_changes_of_values(candidates);
+  result.fields_are_doubtful = !decodes && !appended && !accepted;
+  for (Candidate& candidate : candidates) add_message_mistake(result, input, subject, candidate, keeps_corrected_);
   if (!result.mistakes.empty()) return result;
   if (input.extent != Extent::whole) return {};
-
-  // The decoder reads past a null that is not allowed, and then only the strict reading stops there.
-  Reading reading = trace(subject, {}, result.error.code != Code::badValue);
-  if (subject.message() == nullptr || (reading.fits && input.message == nullptr)) return {};
-  result.message = subject.message();
-  result.version = subject.version();
-  if (result.error.code == Code::surplus) {
-    reading.stop = {};
-    reading.stop.offset = static_cast<std::size_t>(result.error.offset);
-    reading.stop.length = static_cast<std::size_t>(result.error.have);
-  }
-  const Source source = source_of(input, subject.message());
-  Mistake& stop = result.mistakes.emplace_back(
-      unexplained(reading.stop, result.error, source.secret_from != SIZE_MAX, steps.left > 0));
-  locate(stop, source, reading.stop.offset, reading.stop.length, {});
-  return result;
+  return unexplained_message(std::move(result), input, subject, steps.left > 0);
 }
 
 Diagnosis Diagnoser::frame(const Frame& frame, MessageBytes input, Bytes body, bool header_whole, bool lossy) {
@@ -280,6 +307,7 @@ Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Er
     mistake.field = "batches[" + std::to_string(input.index) + "]." + std::string(found->field);
     mistake.count = 1;
     locate(mistake, outer, batch_at + found->offset, found->length, found->right);
+    if (keeps_corrected_) result.corrected.push_back(found->corrected);
     return result;
   }
   if (sound && batch->magic < 2) return {};
@@ -290,9 +318,10 @@ Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Er
            edit.offset + (edit.decompressed ? 0 : batch_at), edit.length, edit.right);
   };
   for (Candidate& candidate : search(subject, steps.left)) {
-    Mistake& mistake = result.mistakes.emplace_back(mistake_of(subject, candidate));
+    Mistake mistake = mistake_of(subject, candidate);
     mistake.message = clause_of(candidate, nullptr, 2);
     locate_edit(mistake, candidate.front().reading.first);
+    if (add_once(result, std::move(mistake)) && keeps_corrected_) keep_correction(result, subject, candidate.front());
   }
   if (!result.mistakes.empty() || !sound) return result;
   Edit stop = trace(subject, {}, true).stop;
@@ -310,15 +339,17 @@ Diagnosis Diagnoser::checksum(const BatchBytes& input, const Batch& batch, std::
   CrcExplanation explanation(input.records, size, batch.magic < 2, largest_time);
   Diagnosis result;
   Mistake& mistake = result.mistakes.emplace_back();
-  std::string why;
+  std::string why, right;
   if (Steps steps(*this); !steps.had_none()) {
     steps.left -= std::min<std::uint64_t>(steps.left, 64 + size);
     why = explanation.text();
+    // Another checksum does not correct a batch whose records are damaged too.
+    if (std::string corrected(text(input.records.first(size))); corrects_batch(input.records, corrected)) {
+      right = encoded(explanation.computed(), {});
+      if (keeps_corrected_) result.corrected.push_back(std::move(corrected));
+    }
   }
-  const auto hex = [](std::uint32_t crc) {
-    const std::string bytes = encoded(crc, {});
-    return "0x" + to_hex({reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()});
-  };
+  const auto hex = [](std::uint32_t crc) { return "0x" + to_hex(bytes_in(encoded(crc, {}))); };
   mistake.message = "the checksum is " + hex(batch.crc) + ", but the computed value is " + hex(explanation.computed()) +
                     (why.empty() ? "" : " (" + why + ')');
   mistake.kind = "crc";
@@ -326,8 +357,7 @@ Diagnosis Diagnoser::checksum(const BatchBytes& input, const Batch& batch, std::
   mistake.count = 1;
   const auto crc_at =
       static_cast<std::size_t>(input.records.data() - input.message.data()) + (batch.magic < 2 ? 12 : 17);
-  locate(mistake, {input.message, input.hidden, input.secret ? 0 : SIZE_MAX}, crc_at, 4,
-         encoded(explanation.computed(), {}));
+  locate(mistake, {input.message, input.hidden, input.secret ? 0 : SIZE_MAX}, crc_at, 4, right);
   return result;
 }
 

@@ -21,16 +21,22 @@ class Subject {
   [[nodiscard]] virtual Bytes bytes() const noexcept = 0;
   /// Sets Reading::fits and Reading::end.
   virtual void read(Probe& probe) = 0;
+  /// Whether the decoder accepts the corrected bytes of the last reading. It may complete them, as with a checksum.
+  [[nodiscard]] virtual bool is_corrected_by(std::string& corrected, const Reading& reading) = 0;
+  /// Whether these corrected bytes only lack the end of the original, so that every field keeps its value.
+  [[nodiscard]] virtual bool is_only_trimmed(std::string_view /*corrected*/) const noexcept { return false; }
   /// The assumptions about the whole layout that are worth trying.
   [[nodiscard]] virtual std::vector<Assumption> other_layouts() const { return {}; }
 };
 
 class MessageSubject final : public Subject {
  public:
-  explicit MessageSubject(const MessageBytes& input) noexcept : input_(input) {}
+  MessageSubject(const MessageBytes& input, ProgramSet& programs) noexcept : input_(input), programs_(programs) {}
 
   [[nodiscard]] Bytes bytes() const noexcept override { return input_.bytes; }
   void read(Probe& probe) override;
+  [[nodiscard]] bool is_corrected_by(std::string& corrected, const Reading& reading) override;
+  [[nodiscard]] bool is_only_trimmed(std::string_view corrected) const noexcept override;
   [[nodiscard]] std::vector<Assumption> other_layouts() const override;
 
   /// Those of the last reading. Null if its header names no message.
@@ -44,6 +50,7 @@ class MessageSubject final : public Subject {
   [[nodiscard]] bool ends_well(const Probe& probe, bool sized) const noexcept;
 
   const MessageBytes& input_;
+  ProgramSet& programs_;
   const Message* message_ = nullptr;
   int version_ = -1;
   std::size_t body_at_ = 0;
@@ -58,6 +65,7 @@ class BatchSubject final : public Subject {
 
   [[nodiscard]] Bytes bytes() const noexcept override { return bytes_; }
   void read(Probe& probe) override;
+  [[nodiscard]] bool is_corrected_by(std::string& corrected, const Reading& reading) override;
 
   /// The records of the last reading, if they were compressed. They live until the scratch is used again.
   [[nodiscard]] Bytes decompressed() const noexcept { return opened_.value_or(Bytes()); }

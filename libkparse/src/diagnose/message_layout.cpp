@@ -6,6 +6,7 @@
 
 #include "decode/fixed_size.h"
 #include "diagnose/layout.h"
+#include "diagnose/verify.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
 #include "schema/defaults.h"
@@ -22,6 +23,28 @@ NodeId next_sibling(NodeId node) noexcept { return static_cast<NodeId>(node + fi
 
 bool is_inline(const Field& f, int version) noexcept { return f.versions.has(version) && !f.tagged.has(version); }
 
+std::int64_t default_number(const Field& f) noexcept {
+  if (f.type == Type::float64) return 0;
+  return default_boolean(f) ? 1 : default_integer(f);
+}
+
+/// The shortest encoding of a struct, with the default values of its numbers.
+std::string default_struct(NodeId node, int version, bool flexible) {
+  std::string bytes;
+  for (NodeId child = node + 1; child <= node + field(node).below; child = next_sibling(child)) {
+    const Field& f = field(child);
+    if (!is_inline(f, version)) continue;
+    if (f.array || f.type == Type::string || f.type == Type::bytes || f.type == Type::records) {
+      bytes += flexible ? "\1" : std::string(f.type == Type::string && !f.array ? 2 : 4, '\0');
+    } else if (f.type == Type::structure) {
+      bytes += f.nullable.has(version) ? "\xff" : default_struct(child, version, flexible);
+    } else {
+      bytes += encoded(default_number(f), {.width = static_cast<std::uint8_t>(fixed_size(f.type))});
+    }
+  }
+  return bytes.append(flexible ? 1 : 0, '\0');
+}
+
 /// The fields of a body or a header.
 class StructReader {
  public:
@@ -34,9 +57,24 @@ class StructReader {
         flexible_(message.flexible.has(version)),
         header_(message.kind == Kind::header) {}
 
-  void structure(NodeId node) {
-    for (NodeId child = node + 1; child <= node + field(node).below && probe_.ok(); child = next_sibling(child))
+  void structure(NodeId node) { rest_of(node, node + 1); }
+
+  /// The fields of a struct from `child` on, and its tag buffer.
+  void rest_of(NodeId node, NodeId child) {
+    const int last = node + field(node).below;
+    for (; child <= last && probe_.ok(); child = next_sibling(child)) {
+      const NodeId neighbour = probe_.swaps(child) ? successor(child, last) : no_node;
+      if (neighbour == no_node) {
+        member(child);
+        continue;
+      }
+      const std::size_t start = probe_.position();
+      member(neighbour);
+      const std::size_t middle = probe_.position();
       member(child);
+      probe_.edit_order(field(child).name, field(neighbour).name, start, middle);
+      child = neighbour;
+    }
     tag_buffer(node);
   }
 
@@ -64,9 +102,7 @@ class StructReader {
                                               .mark = f.type == Type::uint16 ? Mark::none : f.mark,
                                               .integer = integer,
                                               .in_other_version = written,
-                                              .default_value = f.type == Type::float64 ? 0
-                                                               : default_boolean(f)    ? 1
-                                                                                       : default_integer(f)});
+                                              .default_value = default_number(f)});
     if (f.type == Type::boolean) probe_.expect(value == 0 || value == 1);
     return value;
   }
@@ -88,6 +124,13 @@ class StructReader {
   }
 
  private:
+  [[nodiscard]] NodeId successor(NodeId node, int last) const noexcept {
+    if (!is_inline(field(node), version_)) return no_node;
+    for (NodeId next = next_sibling(node); next <= last; next = next_sibling(next))
+      if (is_inline(field(next), version_)) return next;
+    return no_node;
+  }
+
   [[nodiscard]] Site length_site(NodeId node, Role role, bool written) const noexcept {
     const Field& f = field(node);
     const bool is_element = f.array && role != Role::count;
@@ -104,7 +147,8 @@ class StructReader {
                             : Encoding{.width = static_cast<std::uint8_t>(role == Role::string_length ? 2 : 4)},
             .nullable = nullable || !written,
             .in_other_version = written,
-            .default_value = f.default_value == "null" && f.nullable.has(version_) && !is_element ? -1 : 0};
+            .default_value = f.default_value == "null" && f.nullable.has(version_) && !is_element ? -1 : 0,
+            .null_is_foreign = nullable && !f.nullable.has(version_) && f.type != Type::records};
   }
 
   void any_field(NodeId node, bool written) {
@@ -114,14 +158,16 @@ class StructReader {
     const bool nullable = f.nullable.has(version_);
     const Site whole{.id = node, .role = Role::structure, .in_other_version = written};
     if (probe_.enter(whole) == Form::missing)
-      return probe_.edit(whole, Form::missing, probe_.position(), nullable ? "\xff" : "");
+      return probe_.edit(whole, Form::missing, probe_.position(),
+                         nullable ? "\xff" : default_struct(node, version_, flexible_));
     if (nullable) {
+      const std::int8_t null = f.tagged.has(written_) ? 0 : -1;
       const std::int64_t marker = probe_.number({.id = node,
                                                  .role = Role::null_marker,
                                                  .group = group::values,
                                                  .encoding = {.width = 1},
-                                                 .default_value = 1});
-      const std::int64_t null = f.tagged.has(written_) ? 0 : -1;
+                                                 .default_value = 1,
+                                                 .null_value = null});
       if (!probe_.expect(marker == 1 || marker == null) || marker <= null) return;
     }
     structure(node);
@@ -144,9 +190,10 @@ class StructReader {
     const Site site = length_site(node, Role::count, written);
     const std::int64_t count = probe_.number(site);
     probe_.expect(count >= (site.nullable ? -1 : 0));
-    if (count > static_cast<std::int64_t>(probe_.rest().size())) probe_.take(static_cast<std::uint64_t>(count));
+    if (!probe_.has_room_for(count)) probe_.take(static_cast<std::uint64_t>(count));
     for (std::int64_t index = 0; index < count && probe_.ok(); ++index) {
       const Probe::Step step(probe_, {}, index);
+      probe_.begin_element(node);
       field(node).type == Type::structure ? structure(node) : value(node, Role::element, true);
     }
   }
@@ -246,8 +293,7 @@ void MessageSubject::read_header(Probe& probe) {
     const std::int64_t id = rest.scalar(next++, Role::value, true);
     probe.require(!input_.correlation_id || (*input_.correlation_id == id && probe.position() > before));
   }
-  for (; next <= header.root + field(header.root).below; ++next) rest.member(next);
-  rest.tag_buffer(header.root);
+  rest.rest_of(header.root, next);
 }
 
 bool MessageSubject::ends_well(const Probe& probe, bool sized) const noexcept {
@@ -317,6 +363,19 @@ void MessageSubject::read(Probe& probe) {
     judge_start(reading, frame, probe.position());
 }
 
+bool MessageSubject::is_corrected_by(std::string& corrected, const Reading& reading) {
+  MessageBytes original = input_;
+  original.message = message_;
+  original.version = version_;
+  return corrects_message(programs_, original, bytes_in(corrected), reading.ran_out);
+}
+
+bool MessageSubject::is_only_trimmed(std::string_view corrected) const noexcept {
+  const std::size_t size_bytes = input_.start == Start::size ? 4 : 0;
+  return corrected.size() < input_.bytes.size() &&
+         text(input_.bytes).substr(size_bytes).starts_with(corrected.substr(size_bytes));
+}
+
 std::vector<Assumption> MessageSubject::other_layouts() const {
   std::vector<Assumption> all;
   if (message_ == nullptr) return all;
@@ -326,7 +385,7 @@ std::vector<Assumption> MessageSubject::other_layouts() const {
   for (int distance = 1; distance <= versions.hi - versions.lo; ++distance) {
     for (const int other : {version_ - distance, version_ + distance}) {
       if (!versions.has(other)) continue;
-      all.push_back({.form = Form::other_version, .parameter = static_cast<std::int16_t>(other)});
+      all.push_back({.form = Form::other_version, .parameter = other});
       if (has_header && header_version_of(*message_, other) != header_version_of(*message_, version_))
         all.emplace_back(all.back()).other_header = true;
     }

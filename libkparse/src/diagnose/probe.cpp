@@ -68,6 +68,11 @@ bool can_occur(Form form, int parameter, const Site& site) noexcept {
       return is_number && e.format == Format::fixed && e.width > 1;
     case Form::extra_field:
       return role == Role::absent;
+    case Form::null_marker:
+      return role == Role::null_marker ||
+             (is_length(role) && site.nullable && parameter != null_as_zero && parameter != null_before_struct);
+    case Form::wrong_count:
+      return role == Role::count || site.counts_records;
     case Form::missing:
       return role != Role::element && role != Role::end && role != Role::absent && !in_tags;
     case Form::width:
@@ -104,6 +109,17 @@ Probe::Step::Step(Probe& probe, std::string_view name, std::int64_t index) noexc
 bool Probe::require(bool condition) noexcept {
   failed_ = failed_ || !condition;
   return ok();
+}
+
+bool Probe::expect(bool condition) {
+  if (!options_.lenient) return require(condition);
+  doubt(!condition);
+  return ok();
+}
+
+void Probe::doubt(bool odd) {
+  if (!odd) return;
+  if (++reading_.oddities == 1 && options_.trace && ok()) reading_.first_oddity = reading_.stop;
 }
 
 bool Probe::spend(std::uint64_t steps) noexcept {
@@ -218,10 +234,52 @@ std::int64_t Probe::read(const Encoding& encoding) noexcept {
                                            : 0;
 }
 
+std::optional<std::int64_t> Probe::wrong_null(const Site& site) noexcept {
+  using namespace std::string_view_literals;
+  const std::string_view right_marker = site.null_value == 0 ? "\0"sv : "\xff"sv;
+  const std::array forms = {"\0"sv,
+                            "\xff"sv,
+                            "\xff\xff"sv,
+                            "\xff\xff\xff\xff"sv,
+                            "\xff\xff\xff\xff\x0f"sv,
+                            "\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01"sv,
+                            right_marker};
+  const std::string_view written = forms[static_cast<std::size_t>(assumption_.parameter)];
+  if (!text(rest()).starts_with(written)) return std::nullopt;
+  take(written.size());
+  return assumption_.parameter == null_before_struct ? 1 : site.null_value;
+}
+
+std::int64_t Probe::true_count(const Site& site, std::int64_t written) {
+  if (assumption_.scope != Assumption::Scope::occurrence) {
+    require(written < 0 || written >= assumption_.parameter);
+    return written < 0 ? written : written - assumption_.parameter;
+  }
+  if (assumption_.parameter == open_count) open_array_ = site.id;
+  // Null for an empty array is no miscount.
+  require(written >= 0 || assumption_.parameter > 0);
+  // Such a number is more likely another field.
+  doubt(written < -1 || written > UINT16_MAX);
+  return assumption_.parameter;
+}
+
+void Probe::correct_number(const Site& site, Form form, std::size_t start, std::int64_t value) {
+  const bool foreign_null = site.null_is_foreign && value < 0;
+  if (form == Form::any_size || (form == Form::none && !foreign_null)) return;
+  const std::string right = encoded(foreign_null ? 0 : value, site.encoding);
+  if (form == Form::none) {
+    if (options_.splices != nullptr) options_.splices->replace(start, at_ - start, right);
+  } else if (right != text(bytes_.subspan(start, at_ - start))) {
+    edit(site, form, start, right);
+  }
+}
+
 std::int64_t Probe::number(const Site& site, Form form) {
   const std::size_t start = at_;
   std::int64_t value = site.default_value;
-  if (form != Form::missing && form != Form::missing_tags) {
+  if (const auto meant = form == Form::null_marker ? wrong_null(site) : std::nullopt) {
+    value = *meant;
+  } else if (form != Form::missing && form != Form::missing_tags) {
     const Encoding encoding = written_as(site, form);
     value = read(encoding);
     // Whatever an encoder does to a compact length, it has a branch of its own for null.
@@ -235,11 +293,12 @@ std::int64_t Probe::number(const Site& site, Form form) {
     if (form == Form::characters && value > 0) value = bytes_of_characters(value);
     require(fits_in(value, site.encoding));
   }
+  const std::int64_t written = value;
+  if (form == Form::wrong_count) value = true_count(site, written);
   if (!ok()) return 0;
-  if (form != Form::none && form != Form::any_size) {
-    const std::string right = encoded(value, site.encoding);
-    if (right != text(bytes_.subspan(start, at_ - start))) edit(site, form, start, right);
-  }
+  const bool is_first = reading_.edits == 0;
+  correct_number(site, form, start, value);
+  if (form == Form::wrong_count && is_first) reading_.first.written = written, reading_.first.value = value;
   if (site.integer) {
     doubt(!is_plausible(site.mark, value));
     reading_.magnitude += (std::bit_width(static_cast<std::uint64_t>(value < 0 ? ~value : value)) + 7U) / 8U;
@@ -286,6 +345,8 @@ Probe::Region Probe::begin_region(const Site& site) {
   region.edit.length = at_ - region.edit.offset;
   region.edit.written = size;
   region.start = at_;
+  if (options_.splices != nullptr && ok())
+    region.splice = options_.splices->replace(region.edit.offset, region.edit.length, encoded(size, site.encoding));
   if (form == Form::missing || form == Form::any_size) return region;
   region.size = size;
   const bool available = size >= 0 && static_cast<std::uint64_t>(size) <= end_ - at_;
@@ -300,6 +361,8 @@ void Probe::end_region(Region& region) {
   if (!ok()) return;
   const auto used = static_cast<std::int64_t>(at_ - region.start);
   Edit& edit = region.edit;
+  if (Splices* const splices = options_.splices)
+    splices->revise(region.splice, encoded(used + splices->growth_after(region.splice), edit.site.encoding));
   if (region.size) {
     if (!require(*region.size == used || *region.size + static_cast<std::int64_t>(deficit_ - region.deficit) == used) &&
         options_.trace)
@@ -329,6 +392,7 @@ Edit Probe::edit_at(const Site& site, Form form, std::size_t offset) const {
 
 void Probe::edit(const Site& site, Form form, std::size_t offset, std::string_view right) {
   if (!ok()) return;
+  if (options_.splices != nullptr) options_.splices->replace(offset, at_ - offset, std::string(right));
   if (reading_.edits > 0 && reading_.first.offset <= offset) {
     ++reading_.edits;
     return;
@@ -336,6 +400,16 @@ void Probe::edit(const Site& site, Form form, std::size_t offset, std::string_vi
   Edit made = edit_at(site, form, offset);
   made.right = right;
   add(std::move(made));
+}
+
+void Probe::edit_order(std::string_view name, std::string_view neighbour, std::size_t start, std::size_t middle) {
+  if (!spend((at_ - start) / 64)) return;
+  const std::string_view written = text(bytes_.subspan(start, at_ - start));
+  const std::string right = std::string(written.substr(middle - start)).append(written.substr(0, middle - start));
+  if (right == written) return;
+  const Step step(*this, name);
+  edit({.id = assumption_.where}, Form::swapped, start, right);
+  reading_.first.neighbour = neighbour;
 }
 
 void Probe::add(Edit edit) {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "diagnose/assumption.h"
+#include "diagnose/splices.h"
 #include "kparse/bytes.h"
 
 namespace kparse::diagnose {
@@ -22,21 +23,26 @@ struct Edit {
   std::string path;
   std::size_t offset = 0, length = 0;
   std::string right;
-  std::int64_t written = 0, value = 0;  ///< Of a size: what it says, and what it should.
+  std::int64_t written = 0, value = 0;  ///< Of a size or a count: what it says, and what it should.
   bool decompressed = false;
+  std::string_view neighbour = {};  ///< The name of the field that this one is swapped with.
 };
 
 /// What one reading has found.
 struct Reading {
   bool fits = false;
-  bool decodes = false;         ///< Nothing is wrong with its structure, whether or not it fits.
-  bool ran_out = false;         ///< It failed only because the bytes end before the message does.
-  std::uint64_t edits = 0;      ///< The places that have the mistake.
-  std::uint64_t oddities = 0;   ///< Implausible values.
-  std::uint64_t magnitude = 0;  ///< The significant bytes of all numbers. Misaligned numbers are large.
+  bool decodes = false;             ///< Nothing is wrong with its structure, whether or not it fits.
+  bool ran_out = false;             ///< It failed only because the bytes end before the message does.
+  bool edits_decompressed = false;  ///< Decompressed bytes have the mistake.
+  std::uint64_t edits = 0;          ///< The places that have the mistake.
+  std::uint64_t oddities = 0;       ///< Implausible values.
+  std::uint64_t magnitude = 0;      ///< The significant bytes of all numbers. Misaligned numbers are large.
   std::size_t end = 0;
-  Edit first;  ///< Its path and right bytes are set only when tracing.
-  Edit stop;   ///< Likewise: the last site that was read.
+  std::size_t position = 0;          ///< The bytes that were read.
+  std::int32_t elements = 0;         ///< Under `open_count`: the elements that were begun.
+  Edit first;                        ///< Its path and right bytes are set only when tracing.
+  Edit stop;                         ///< Likewise: the last site that was read.
+  std::optional<Edit> first_oddity;  ///< Only when tracing.
 };
 
 class Probe {
@@ -45,11 +51,12 @@ class Probe {
     bool trace = false;
     bool lenient = false;                ///< Accept what the decoder accepts.
     std::vector<Site>* sites = nullptr;  ///< It gets every site that is reached.
+    Splices* splices = nullptr;          ///< It gets every edit, and the sizes that change with them.
   };
   /// A part whose size is stated before it.
   struct Region {
     Edit edit;
-    std::size_t start = 0, outer_end = 0, deficit = 0;
+    std::size_t start = 0, outer_end = 0, deficit = 0, splice = 0;
     std::optional<std::int64_t> size;  ///< Nothing if the assumption is that it is missing or arbitrary.
   };
   /// Names a field or an element while it is read.
@@ -77,9 +84,9 @@ class Probe {
   /// These return whether reading goes on.
   bool require(bool condition) noexcept;
   /// For what the decoder tolerates, and no correct encoder writes.
-  bool expect(bool condition) noexcept { return require(condition || options_.lenient); }
+  bool expect(bool condition);
   bool spend(std::uint64_t steps) noexcept;
-  void doubt(bool odd) noexcept { reading_.oddities += odd ? 1 : 0; }
+  void doubt(bool odd);
 
   /// Begins a site, and returns the mistake that is assumed there. The functions below do that themselves.
   Form enter(const Site& site);
@@ -93,15 +100,38 @@ class Probe {
   /// Records that the bytes from `offset` to the current position should be `right`.
   void edit(const Site& site, Form form, std::size_t offset, std::string_view right = {});
 
-  /// Reads `inner`, which is decompressed, with `read()`, and requires all of it to be used.
+  /// Whether `count` elements, of at least one byte each, can follow.
+  [[nodiscard]] bool has_room_for(std::int64_t count) const noexcept {
+    return count <= std::ssize(rest()) || (open_array_ && count == open_count);
+  }
+  /// `id` is that of the site of the array's count.
+  void begin_element(std::uint32_t id) noexcept { reading_.elements += open_array_ == id ? 1 : 0; }
+
+  /// Whether this field is assumed to follow its successor.
+  [[nodiscard]] bool swaps(std::uint32_t id) const noexcept {
+    return assumption_.form == Form::swapped && assumption_.where == id;
+  }
+  /// Records that the field `name`, from `middle` to the current position, belongs before `neighbour`, at `start`.
+  void edit_order(std::string_view name, std::string_view neighbour, std::size_t start, std::size_t middle);
+
+  /// Reads `inner` with `read()`, and requires all of it to be used. It is the decompressed form of the bytes from
+  /// `start` to the current position, and takes their place in the corrected bytes if it has a mistake.
   template <class F>
-  void inside(Bytes inner, const F& read) {
+  void inside(std::size_t start, Bytes inner, const F& read) {
     const Bytes outer = bytes_;
     const std::size_t at = at_, end = end_;
+    const std::uint64_t outer_edits = reading_.edits;
+    Splices inner_splices;
+    Splices* const splices = options_.splices;
+    if (splices != nullptr) options_.splices = &inner_splices;
     bytes_ = inner, at_ = 0, end_ = inner.size(), decompressed_ = true;
     read();
     require(at_ == end_);
     bytes_ = outer, at_ = at, end_ = end, decompressed_ = false;
+    options_.splices = splices;
+    reading_.edits_decompressed = reading_.edits > outer_edits;
+    if (splices != nullptr && ok() && reading_.edits_decompressed)
+      splices->replace(start, at - start, inner_splices.applied_to(inner));
   }
 
   /// Under other_version and other_flexibility: how the lengths and tag buffers that follow differ.
@@ -121,6 +151,9 @@ class Probe {
   [[nodiscard]] Edit edit_at(const Site& site, Form form, std::size_t offset) const;
   std::int64_t read(const Encoding& encoding) noexcept;
   std::int64_t number(const Site& site, Form form);
+  std::optional<std::int64_t> wrong_null(const Site& site) noexcept;
+  std::int64_t true_count(const Site& site, std::int64_t written);
+  void correct_number(const Site& site, Form form, std::size_t start, std::int64_t value);
   void skip_extra_bytes(const Site& site);
   std::int64_t bytes_of_characters(std::int64_t count) noexcept;
   void add(Edit edit);
@@ -129,10 +162,11 @@ class Probe {
   std::size_t at_ = 0, end_;
   const Assumption assumption_;
   std::uint64_t& steps_;
-  const Options options_;
+  Options options_;
   Reading reading_;
   std::uint32_t occurrence_ = 0;
   std::size_t deficit_ = 0;  ///< The bytes that lengths in characters have not counted.
+  std::optional<std::uint32_t> open_array_;
   std::array<Name, 32> path_;
   std::size_t depth_ = 0;
   Shift shift_ = Shift::none;

@@ -37,6 +37,13 @@ constexpr Variant variants[] = {{Form::missing_tags},
                                 {Form::compact, 0},
                                 {Form::little_endian},
                                 {Form::extra_field, 0, false},
+                                {Form::null_marker, null_as_zero},
+                                {Form::null_marker, null_as_int8},
+                                {Form::null_marker, null_as_int16},
+                                {Form::null_marker, null_as_int32},
+                                {Form::null_marker, null_as_varint},
+                                {Form::null_marker, null_as_varlong},
+                                {Form::null_marker, null_before_struct, false},
                                 {Form::missing, 0, false},
                                 {Form::width, 4},
                                 {Form::width, 2},
@@ -65,6 +72,15 @@ constexpr Groups group_sets[] = {group::all,
                                  group::nested_tags,
                                  group::tag_parts};
 
+/// Whether the mistake prescribes both the place and the bytes, so that it seldom fits by chance.
+bool is_exact(const Fit& fit) noexcept { return fit.assumption.form < Form::extra_field; }
+
+/// A single count that is about twice too large may be a zigzag varint, or just wrong.
+bool rules_out_count(const Fit& fit) noexcept {
+  const bool one_count = fit.reading.edits == 1 && fit.reading.first.site.role == Role::count;
+  return is_exact(fit) && !(one_count && fit.assumption.form == Form::zigzag);
+}
+
 class Search {
  public:
   Search(Subject& subject, std::uint64_t& steps) : subject_(subject), steps_(steps) {}
@@ -84,6 +100,10 @@ class Search {
     if (std::ranges::none_of(fits_, [](const Fit& f) { return f.reading.edits > 2 && f.reading.oddities == 0; }))
       for (std::size_t n = sites_.size(); n-- > 0 && sites_.size() - n <= max_occurrences;)
         try_at(sites_[n], Scope::occurrence, static_cast<std::uint32_t>(n));
+    try_swaps(fields);
+    // The counts come last, because they take the most steps.
+    if (std::ranges::none_of(fits_, [](const Fit& f) { return rules_out_count(f) && f.reading.oddities == 0; }))
+      try_counts(fields);
     return std::move(fits_);
   }
 
@@ -103,6 +123,37 @@ class Search {
       if (can_occur(variant.form, variant.parameter, site)) attempt({variant.form, variant.parameter, scope, where});
   }
 
+  void try_swaps(const std::vector<Site>& fields) {
+    std::set<std::uint32_t> ids;
+    for (const Site& site : fields)
+      if (site.role != Role::absent && ids.insert(site.id).second) attempt({Form::swapped, 0, Scope::field, site.id});
+  }
+
+  void try_counts(const std::vector<Site>& fields) {
+    for (const Site& site : fields)
+      for (const int added : {1, -1})
+        if (can_occur(Form::wrong_count, 0, site)) attempt({Form::wrong_count, added, Scope::field, field_key(site)});
+    // The count of a long array may lie far before the failure, so the last one of each field is always tried.
+    std::set<std::uint32_t> keys;
+    for (std::size_t n = sites_.size(); n-- > 0;)
+      if (can_occur(Form::wrong_count, 0, sites_[n]) &&
+          (keys.insert(field_key(sites_[n])).second || sites_.size() - n <= max_occurrences))
+        try_count(static_cast<std::uint32_t>(n));
+  }
+
+  /// The true count is small, near the written one, or near the number of elements that can be read.
+  void try_count(std::uint32_t occurrence) {
+    constexpr std::int64_t reach = 8;
+    const Reading open = read_with(subject_, {Form::wrong_count, open_count, Scope::occurrence, occurrence}, steps_);
+    const std::int64_t most = open.elements;
+    std::set<std::int64_t> counts;
+    for (const std::int64_t centre : {reach, open.first.written, most - reach})
+      for (auto count = std::max<std::int64_t>(centre - reach, 0); count <= std::min(centre + reach, most); ++count)
+        if (count != open.first.written) counts.insert(count);
+    for (const std::int64_t count : counts)
+      attempt({Form::wrong_count, static_cast<std::int32_t>(count), Scope::occurrence, occurrence});
+  }
+
   void attempt(const Assumption& assumption) {
     if (steps_ == 0 || fits_.size() == max_fits) return;
     Reading reading = read_with(subject_, assumption, steps_);
@@ -120,6 +171,12 @@ bool has_same_edits(const Fit& a, const Fit& b) noexcept {
   return key(a.reading) == key(b.reading);
 }
 
+/// Few encoders write a single byte for a wider number, or a wide tag buffer, but those often fit by chance.
+bool is_far_fetched(const Fit& fit) noexcept {
+  return fit.assumption.form == Form::width &&
+         (fit.assumption.parameter == 1 || fit.reading.first.site.role == Role::tag_count);
+}
+
 /// Whether `fit` says no more than `other` does.
 bool restates(const Fit& fit, const Fit& other) noexcept {
   const Form form = fit.assumption.form, other_form = other.assumption.form;
@@ -128,16 +185,12 @@ bool restates(const Fit& fit, const Fit& other) noexcept {
   if (form == Form::any_size) return other.reading.first.site.role == Role::size || other_form == Form::characters;
   if (!has_same_edits(fit, other)) return false;
   if (form == Form::extra_bytes) return other_form < Form::missing;
+  if (form == Form::wrong_count) return rules_out_count(other);
+  if (form == Form::null_marker) return is_exact(other) || (other_form == Form::width && !is_far_fetched(other));
   if (field_key(fit.reading.first.site) != field_key(other.reading.first.site)) return false;
   const bool same_form = fit.reading.first.form == other.reading.first.form;
   if (form == Form::other_version || form == Form::other_flexibility) return same_form && other_form < form;
   return same_form && other_form == Form::other_version && form > other_form;
-}
-
-/// Few encoders write a single byte for a wider number, or a wide tag buffer, but those often fit by chance.
-bool is_far_fetched(const Fit& fit) noexcept {
-  return fit.assumption.form == Form::width &&
-         (fit.assumption.parameter == 1 || fit.reading.first.site.role == Role::tag_count);
 }
 
 /// Any run of numbers fits one of these somewhere.
@@ -163,21 +216,48 @@ auto rank_of(const Fit& fit) noexcept {
                     a.form == Form::extra_bytes ? SIZE_MAX - fit.reading.first.offset : 0);
 }
 
+/// Drops the fits whose correction fails, and sorts the others by rank.
+void keep_verified(Subject& subject, std::vector<Fit>& fits, std::uint64_t& steps) {
+  std::ranges::stable_sort(fits, {}, rank_of);
+  // What was found before the steps ran out must still be verified.
+  std::uint64_t own_steps = 2 * Diagnoser::steps_of_message;
+  std::vector<Fit> verified;
+  for (Fit& fit : fits) {
+    const auto corrected = corrected_by(subject, fit.assumption, own_steps);
+    if (!corrected) continue;
+    fit.only_trims = subject.is_only_trimmed(*corrected);
+    verified.push_back(std::move(fit));
+  }
+  steps -= std::min(steps, 2 * Diagnoser::steps_of_message - own_steps);
+  fits = std::move(verified);
+}
+
 }  // namespace
 
 Reading read_with(Subject& subject, const Assumption& assumption, std::uint64_t& steps, const Probe::Options& options) {
   Probe probe(subject.bytes(), assumption, steps, options);
   probe.spend(4);
   subject.read(probe);
+  probe.reading().position = probe.position();
   return std::move(probe.reading());
 }
 
+std::optional<std::string> corrected_by(Subject& subject, const Assumption& assumption, std::uint64_t& steps) {
+  Splices splices;
+  const Reading reading = read_with(subject, assumption, steps, {.splices = &splices});
+  if (!reading.fits) return std::nullopt;
+  std::string corrected = splices.applied_to(subject.bytes().first(reading.position));
+  steps -= std::min<std::uint64_t>(steps, corrected.size() / 64);
+  if (!subject.is_corrected_by(corrected, reading)) return std::nullopt;
+  return corrected;
+}
+
 std::vector<Candidate> search(Subject& subject, std::uint64_t& steps) {
-  const std::vector<Fit> all = Search(subject, steps).run();
+  std::vector<Fit> all = Search(subject, steps).run();
+  keep_verified(subject, all, steps);
   std::vector<const Fit*> fits;
   for (const Fit& fit : all)
     if (std::ranges::none_of(all, [&](const Fit& other) { return restates(fit, other); })) fits.push_back(&fit);
-  std::ranges::stable_sort(fits, {}, [](const Fit* fit) { return rank_of(*fit); });
   std::vector<Candidate> candidates;
   for (const Fit* fit : fits) {
     if (is_accident(*fit, *fits.front())) continue;
@@ -221,6 +301,12 @@ std::string_view kind_of(const Fit& fit) noexcept {
       return "compact-length";
     case Form::little_endian:
       return "byte-order";
+    case Form::null_marker:
+      return "null-marker";
+    case Form::swapped:
+      return "swapped-fields";
+    case Form::wrong_count:
+      return "wrong-count";
     case Form::missing:
       return site.role == Role::size ? "missing-size" : "missing-field";
     case Form::width:

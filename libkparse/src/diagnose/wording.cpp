@@ -3,6 +3,9 @@
 
 #include <algorithm>
 
+#include "diagnose/verify.h"
+#include "kparse/convert.h"
+
 namespace kparse::diagnose {
 namespace {
 
@@ -73,6 +76,24 @@ std::string version_text(const Candidate& candidate, const Message& message, int
   return text + (edit.form == Form::missing ? ", without " : ", with ") + edit.path;
 }
 
+std::string null_text(const Edit& edit, int parameter) {
+  if (parameter == null_before_struct)
+    return "the null marker of " + edit.path + " says null, but the structure follows";
+  constexpr std::string_view forms[] = {
+      "00", "ff", "ff ff", "ff ff ff ff", "the unsigned varint of -1", "the unsigned varlong of -1"};
+  std::string text = edit.path + " is null, which is written as " + std::string(forms[parameter]) + " but should be";
+  for (const char byte : edit.right) text += ' ' + to_hex(bytes_in({&byte, 1}));
+  return edit.site.role == Role::null_marker && edit.site.null_value < 0 ? text + " for a structure (KIP-893)" : text;
+}
+
+/// The written count is left out where it may be the bytes of a secret.
+std::string count_text(const Edit& edit, const Message* message) {
+  const std::string name = edit.site.counts_records ? edit.path : site_name(edit, message);
+  if (message != nullptr && may_hold_secrets(*message)) return name + " is not the number of elements that follow";
+  return name + " is " + std::to_string(edit.written) + ", but " + std::to_string(edit.value) +
+         (edit.site.counts_records ? " record" : " element") + (edit.value == 1 ? " follows" : "s follow");
+}
+
 std::string single_clause(const Fit& fit, const Message* message, int version) {
   const Edit& edit = fit.reading.first;
   const std::string name = site_name(edit, message), right = type_name(edit.site.encoding);
@@ -110,6 +131,12 @@ std::string single_clause(const Fit& fit, const Message* message, int version) {
       return name + " is little-endian instead of big-endian";
     case Form::extra_field:
       return edit.path + " does not belong there in " + declared;
+    case Form::null_marker:
+      return null_text(edit, parameter);
+    case Form::swapped:
+      return edit.path + " and " + std::string(edit.neighbour) + " are swapped";
+    case Form::wrong_count:
+      return count_text(edit, message);
     case Form::missing:
       return missing_text(edit, message);
     case Form::width:
@@ -153,6 +180,12 @@ std::string clause_of_stop(const Edit& stop, const Error& error, bool secret) {
            bytes_text(error.have) + (error.have == 1 ? " is left" : " are left");
   if (error.code == Code::truncated && error.limit == Limit::frame) return "the message ends within " + name;
   return "decoding stopped at " + name;
+}
+
+std::string clause_of_oddity(const Reading& reading, const Message* message) {
+  const std::optional<Edit>& odd = reading.first_oddity;
+  if (!odd || odd->offset >= reading.stop.offset) return {};
+  return "; the first implausible value is " + site_name(*odd, message) + ", at byte " + std::to_string(odd->offset);
 }
 
 }  // namespace kparse::diagnose

@@ -15,6 +15,9 @@ namespace kparse::diagnose {
 /// The same for a reading that no mistake explains. `error` is the decoder's.
 [[nodiscard]] std::string clause_of_stop(const Edit& stop, const Error& error, bool secret);
 
+/// What is added to that if a value before the stop is implausible, and otherwise nothing.
+[[nodiscard]] std::string clause_of_oddity(const Reading& reading, const Message* message);
+
 /// Mistake::field.
 [[nodiscard]] std::string field_of(const Edit& edit);
 

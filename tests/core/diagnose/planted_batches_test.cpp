@@ -60,6 +60,9 @@ class NaiveEncoder {
                                       {"baseSequence", 4U},
                                       {"count", 4U}})
       checked += fixed(name, b.header.substr(std::exchange(at, at + width), width));
+    if (is("wrong-count", "count"))
+      checked.replace(36, 4, big_endian(std::ssize(b.records) + (records.size() % 2 == 0 ? 3 : -1), 4));
+    if (is("swapped-fields", "baseSequence")) std::rotate(checked.begin() + 32, checked.begin() + 36, checked.end());
     checked += payload(b.codec, records);
     const std::string rest =
         fixed("partitionLeaderEpoch", b.header.substr(12, 4)) + '\2' + big_endian(crc32c(view(checked)), 4) + checked;
@@ -87,21 +90,26 @@ class NaiveEncoder {
   }
 
   [[nodiscard]] std::string data(std::string_view name, const OptionalText& bytes) const {
-    if (!bytes) return number(name, -1);
+    if (!bytes) return is("null-marker", name) ? "\xff" : number(name, -1);
     return number(name, is("characters", name) ? code_points(*bytes) : std::ssize(*bytes)) + *bytes;
+  }
+
+  [[nodiscard]] std::string headers(const GoldenRecord& r) const {
+    if (is("missing-field", "records.headers")) return "";
+    std::string bytes =
+        number("records.headers", std::ssize(r.headers) + (is("wrong-count", "records.headers") ? 1 : 0));
+    for (const auto& [key, content] : r.headers)
+      bytes += data("records.headers.key", key) + data("records.headers.value", content);
+    return bytes;
   }
 
   [[nodiscard]] std::string record(const GoldenRecord& r) const {
     const OptionalText value = kind_ == "characters" ? "Z\xc3\xbcrich" : r.value;
     std::string fields = std::string(is("missing-field", "records.attributes") ? 0 : 1, '\0') +
                          number("records.timestampDelta", r.time_delta) +
-                         number("records.offsetDelta", r.offset_delta) + data("records.key", r.key) +
-                         data("records.value", value);
-    if (!is("missing-field", "records.headers")) {
-      fields += number("records.headers", std::ssize(r.headers));
-      for (const auto& [key, content] : r.headers)
-        fields += data("records.headers.key", key) + data("records.headers.value", content);
-    }
+                         number("records.offsetDelta", r.offset_delta) + data("records.key", r.key);
+    const std::string content = data("records.value", value);
+    fields += is("swapped-fields", "records.value") ? headers(r) + content : content + headers(r);
     std::int64_t length = std::ssize(fields);
     if (is("counts-itself", "records.length"))
       length += std::ssize(signed_varint(length + std::ssize(signed_varint(length))));
@@ -129,10 +137,48 @@ class NaiveEncoder {
 
 std::vector<diagnose::Diagnosis> diagnoses_of(const std::string& records) {
   diagnose::Diagnoser diagnoser;
+  diagnoser.keep_corrected();
   // A Produce v3 body without a transactional id, with one topic and one partition.
   const std::string body = big_endian(-1, 4) + big_endian(1000, 4) + big_endian(1, 4) + big_endian(1, 2) + 't' +
                            big_endian(1, 4) + big_endian(0, 4) + big_endian(std::ssize(records), 4) + records;
   return diagnoser.batches_in(*find_message("ProduceRequest"), 3, view(body), view(body), {});
+}
+
+bool is_one_valid_batch(const std::string& bytes) {
+  struct Outcomes : RecordSink {
+    std::vector<bool> valid = {};
+    void end_batch(const Batch& b, const Error& error) { valid.push_back(!error && b.crc_valid); }
+    void partial(std::uint64_t /*bytes*/, std::uint64_t /*need*/) { valid.push_back(false); }
+  } outcomes;
+  Scratch scratch;
+  read_records(view(bytes), {}, scratch, outcomes);
+  return outcomes.valid == std::vector{true};
+}
+
+/// A message set of format 0 with one message, which has no key.
+std::string legacy_message(Codec codec, const std::string& content) {
+  Scratch scratch;
+  Writer value;
+  EXPECT_FALSE(compress(codec, view(content), scratch, value));
+  const std::string checked = big_endian(static_cast<int>(codec), 2) + big_endian(-1, 4) +
+                              big_endian(std::ssize(value.view()), 4) + std::string(text(value.view()));
+  return big_endian(0, 8) + big_endian(std::ssize(checked) + 4, 4) + big_endian(crc32(view(checked)), 4) + checked;
+}
+
+TEST(Diagnosis, AMessageThatIsCompressedTwiceGetsNoCorrection) {
+  const std::string once = legacy_message(Codec::snappy, legacy_message(Codec::none, "value"));
+  ASSERT_TRUE(is_one_valid_batch(once));
+  const std::string twice = legacy_message(Codec::snappy, once);
+  ASSERT_FALSE(is_one_valid_batch(twice));
+  EXPECT_TRUE(diagnoses_of(twice).empty());
+}
+
+TEST(Diagnosis, CorrectsTheBlockLengthOfALegacyMessage) {
+  std::string bytes = legacy_message(Codec::snappy, legacy_message(Codec::none, "value"));
+  const std::string right = bytes;
+  bytes.replace(42, 4, reversed(bytes.substr(42, 4)));
+  bytes.replace(12, 4, big_endian(crc32(view(bytes).subspan(16)), 4));
+  EXPECT_EQ(diagnoses_of(bytes).at(0).corrected, std::vector{right});
 }
 
 TEST(PlantedMistakes, AreNamedInBatches) {
@@ -153,6 +199,9 @@ TEST(PlantedMistakes, AreNamedInBatches) {
       {"byte-order", {"batchLength", "count"}},
       {"counts-itself", {"batchLength", "records.length"}},
       {"characters", {"records.value"}},
+      {"wrong-count", {"count", "records.headers"}},
+      {"swapped-fields", {"baseSequence", "records.value"}},
+      {"null-marker", {"records.key", "records.value"}},
       {"codec", {"attributes"}},
       {"container", {"records"}},
       {"block-length", {"records"}}};
@@ -161,8 +210,11 @@ TEST(PlantedMistakes, AreNamedInBatches) {
   for (const GoldenBatch& batch : batches) {
     for (const auto& [kind, fields] : fields_by_kind) {
       const std::string& field = fields[random() % fields.size()];
-      const auto found = diagnoses_of(NaiveEncoder(kind, field).batch(batch));
-      if (!found.empty()) score.add(kind, field == "*" ? "" : "batches." + field, found[0]);
+      const std::string bytes = NaiveEncoder(kind, field).batch(batch);
+      const auto found = diagnoses_of(bytes);
+      if (found.empty()) continue;
+      score.add(kind, field == "*" ? "" : "batches." + field, found[0]);
+      check_corrections(found[0], bytes, is_one_valid_batch);
     }
   }
   score.check(fields_by_kind.size());

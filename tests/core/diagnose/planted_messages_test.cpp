@@ -1,257 +1,105 @@
 // SPDX-License-Identifier: MIT
-// Plants each kind of mistake in the messages that Kafka's own classes wrote.
-#include <functional>
-#include <optional>
-#include <random>
-#include <set>
+// The diagnosis of messages with planted mistakes.
+#include "planted_messages.h"
 
-#include "kparse/tree.h"
-#include "planting.h"
+#include <set>
 
 namespace kparse::planting {
 namespace {
 
-using diagnose::Diagnoser;
-using What = TreeNode::What;
-
-constexpr std::int32_t correlation_id = 177'001;
-
-struct Vector {
-  const Message* message;
-  int version;
-  std::string body;
-};
-
-const std::vector<Vector>& golden_messages() {
-  static const std::vector<Vector> all = [] {
-    std::vector<Vector> found;
-    for (const char* release : {"4.4.0", "3.9.1"}) {
-      each_vector("messages-" + std::string(release) + "-clients.jsonl.gz", [&](const auto& line, const auto& bytes) {
-        const Message* const message = find_message(line["message"].GetString());
-        if (message != nullptr && (message->kind == Kind::request || message->kind == Kind::response) &&
-            !line.HasMember("layout"))
-          found.push_back({message, line["version"].GetInt(), bytes});
-      });
-    }
-    return found;
-  }();
-  return all;
-}
-
-bool has_header_tags(const Message& message, int version) {
-  return message.flexible.has(version) && message.name != "ApiVersionsResponse";
-}
-
-std::string header(const Message& message, int version, bool tags) {
-  std::string bytes = big_endian(correlation_id, 4);
-  if (message.kind == Kind::request) {
-    bytes = big_endian(message.api_key, 2) + big_endian(version, 2) + bytes;
-    if (message.name != "ControlledShutdownRequest" || version > 0) bytes += big_endian(4, 2) + "test";
-  }
-  return bytes + std::string(tags ? 1 : 0, '\0');
-}
-
-std::string framed(const std::string& content) { return big_endian(std::ssize(content), 4) + content; }
-
-std::string message_bytes(const Vector& v, const std::string& body) {
-  return framed(header(*v.message, v.version, has_header_tags(*v.message, v.version)) + body);
-}
-
 diagnose::Diagnosis diagnosis_of(const Vector& v, const std::string& bytes,
                                  diagnose::Extent extent = diagnose::Extent::whole) {
-  return Diagnoser().message({.bytes = view(bytes),
-                              .extent = extent,
-                              .message = v.message,
-                              .version = v.version,
-                              .correlation_id = correlation_id});
+  static diagnose::Diagnoser diagnoser;
+  diagnoser.keep_corrected();
+  diagnoser.begin_run();
+  diagnoser.begin_message();
+  return diagnoser.message({.bytes = view(bytes),
+                            .extent = extent,
+                            .message = v.message,
+                            .version = v.version,
+                            .correlation_id = correlation_id});
 }
 
-/// A field, or a tag buffer, outside tagged fields.
-struct Spot {
-  const TreeNode* row;
-  bool element, flexible;
-  std::string_view bytes;
-  std::size_t prefix = 0;  ///< The size of its length.
-  std::optional<std::int64_t> length = {};
-
-  [[nodiscard]] bool is_text() const {
-    return field(row->node).type == Type::string && (element || !field(row->node).array);
-  }
-  [[nodiscard]] bool is_field() const { return !element && row->what != What::framing && row->what != What::structure; }
-  [[nodiscard]] bool is_tag_buffer() const { return row->what == What::framing; }
-};
-
-struct Change {
-  std::size_t skip, erase;
-  std::string insert;
-};
-using Planted = std::optional<Change>;
-
-std::vector<Spot> spots_of(const Vector& v, const Tree& tree) {
-  std::vector<Spot> spots;
-  const auto rows = tree.nodes();
-  const bool flexible = v.message->flexible.has(v.version);
-  for (std::size_t i = 0; i < rows.size(); i = rows[i].tagged ? std::max<std::size_t>(rows[i].end, i + 1) : i + 1) {
-    const TreeNode& row = rows[i];
-    if (row.tagged || row.what == What::unknown_tag) continue;
-    const TreeNode* const parent = row.parent == TreeNode::none ? nullptr : &rows[row.parent];
-    Spot spot{&row, parent != nullptr && parent->what == What::array, flexible,
-              std::string_view(v.body).substr(row.offset, row.length)};
-    if (row.what == What::framing &&
-        (spot.element || spot.bytes != std::string(1, '\0') || row.offset + 1 != parent->offset + parent->length))
-      continue;
-    if (row.what == What::array) {
-      spot.prefix = rows[i + 1].length;
-      spot.length = row.integer;
-    } else if (row.what == What::string || row.what == What::bytes || row.what == What::records) {
-      spot.prefix = row.length - row.value_length;
-      spot.length = row.value_length;
-    } else if (row.what == What::null && (field(row.node).array || field(row.node).type != Type::structure)) {
-      spot.prefix = row.length;
-      spot.length = -1;
-    }
-    spots.push_back(spot);
-  }
-  return spots;
-}
-
-Planted new_length(const Spot& s, bool possible, const std::function<std::string(std::int64_t)>& write) {
-  return possible && s.length ? Planted({0, s.prefix, write(*s.length)}) : std::nullopt;
-}
-
-std::string right_length(const Spot& s, std::int64_t n) { return s.flexible ? varint(n + 1) : big_endian(n, s.prefix); }
-
-struct FieldMistake {
-  std::string kind;
-  bool throughout;
-  std::function<Planted(const Spot&, unsigned random)> plant;
-};
-
-std::vector<FieldMistake> field_mistakes() {
-  using N = std::int64_t;
-  return {
-      {"zigzag", true,
-       [](auto& s, auto) { return new_length(s, s.flexible, [](N n) { return signed_varint(n + 1); }); }},
-      {"off-by-one", true,
-       [](auto& s, auto) { return new_length(s, s.flexible, [](N n) { return varint(std::max<N>(n, 0)); }); }},
-      {"classic-length", true,
-       [](auto& s, auto) {
-         return new_length(s, s.flexible, [&](N n) { return big_endian(n, s.is_text() ? 2 : 4); });
-       }},
-      {"compact-length", true,
-       [](auto& s, auto) { return new_length(s, !s.flexible, [](N n) { return varint(n + 1); }); }},
-      {"byte-order", true,
-       [](auto& s, auto) {
-         return new_length(s, !s.flexible, [&](N n) { return reversed(big_endian(n, s.prefix)); });
-       }},
-      {"characters", true,
-       [](auto& s, auto) {
-         return new_length(s, s.row->what == What::string,
-                           [&](N) { return right_length(s, code_points(s.bytes.substr(s.prefix))); });
-       }},
-      {"counts-itself", false,
-       [](auto& s, auto) {
-         return new_length(s, !s.flexible && (s.row->what == What::bytes || s.row->what == What::records),
-                           [&](N n) { return right_length(s, n + 4); });
-       }},
-      {"width", false,
-       [](const Spot& s, unsigned random) -> Planted {
-         if (s.length) return new_length(s, !s.flexible, [&](N n) { return big_endian(n, 6 - s.prefix); });
-         const std::size_t size = s.bytes.size(),
-                           width = size == 8 || (size > 1 && random % 2 == 0) ? size / 2 : 2 * size;
-         return s.row->what == What::integer ? Planted({0, size, big_endian(s.row->integer, width)}) : std::nullopt;
-       }},
-      {"missing-field", false,
-       [](auto& s, auto) {
-         return s.is_field() ? Planted({0, s.bytes.size(), ""}) : std::nullopt;
-       }},
-      {"extra-field", false,
-       [](auto& s, unsigned random) {
-         return s.is_field() ? Planted({0, 0, big_endian(N{random / 4 % 5} - 1, 1U << random % 4)}) : std::nullopt;
-       }},
-      {"missing-tag-buffer", true,
-       [](auto& s, auto) {
-         return s.is_tag_buffer() ? Planted({0, 1, ""}) : std::nullopt;
-       }},
-      {"extra-tag-buffer", true,
-       [](auto& s, auto) {
-         return s.row->what == What::structure && !s.flexible ? Planted({s.bytes.size(), 0, std::string(1, '\0')})
-                                                              : std::nullopt;
-       }},
+bool decodes_exactly(const Message& message, int version, const std::string& bytes) {
+  static ProgramSet programs(Interest::everything());
+  if (bytes != framed(bytes.substr(4))) return false;
+  const Bytes content = view(bytes).subspan(4);
+  const std::size_t header_size = message.kind == Kind::request
+                                      ? decode_request_header(content).size
+                                      : decode_response_header(content, has_header_tags(message, version) ? 1 : 0).size;
+  const Bytes body = content.subspan(header_size);
+  Tree tree;
+  const auto is_complaint = [](const Note& n) {
+    return n.rule == Note::Rule::surplusBytes || n.rule == Note::Rule::tagSize ||
+           (n.rule == Note::Rule::nullNotAllowed && field(n.node).type != Type::records);
   };
-}
-
-std::string path_without_indexes(NodeId node) {
-  std::array<char, 256> room{};
-  const std::string_view path = path_of(node, room);
-  return std::string(path.empty() ? "body" : path);
-}
-
-/// At one place, in one field wherever it occurs, or throughout.
-void plant_in_fields(const Vector& v, const std::vector<Spot>& spots, const FieldMistake& mistake, std::mt19937& random,
-                     Score& score) {
-  const auto choice = static_cast<unsigned>(random());
-  std::vector<std::pair<const Spot*, Change>> changes;
-  for (const Spot& spot : spots)
-    if (const Planted c = mistake.plant(spot, choice); c && spot.bytes.substr(c->skip, c->erase) != c->insert)
-      changes.emplace_back(&spot, *c);
-  if (changes.empty()) return;
-  const Spot* const chosen = changes[random() % changes.size()].first;
-  const auto scope = random() % (mistake.throughout ? 3 : 2);
-  std::erase_if(changes, [&](const auto& c) {
-    const bool same_field = c.first->row->node == chosen->row->node && c.first->element == chosen->element;
-    return scope == 0 ? c.first != chosen : scope == 1 && !same_field;
-  });
-  // Tagged fields would need the mistake too.
-  if (scope == 2 && v.message->flexible.has(v.version) &&
-      std::count_if(spots.begin(), spots.end(), [](const Spot& s) { return s.is_tag_buffer(); }) !=
-          std::count_if(spots.begin(), spots.end(), [](const Spot& s) { return s.row->what == What::structure; }))
-    return;
-  const auto position = [](const auto& c) { return c.first->row->offset + c.second.skip; };
-  std::stable_sort(changes.begin(), changes.end(), [&](auto& a, auto& b) { return position(a) > position(b); });
-  std::string body = v.body;
-  for (const auto& c : changes) body.replace(position(c), c.second.erase, c.second.insert);
-  const diagnose::Diagnosis diagnosis = diagnosis_of(v, message_bytes(v, body));
-  if (!diagnosis.mistakes.empty())
-    score.add(mistake.kind, scope == 2 ? "" : path_without_indexes(chosen->row->node), diagnosis);
-}
-
-void plant_around_body(const Vector& v, std::mt19937& random, Score& score) {
-  const bool tags = has_header_tags(*v.message, v.version);
-  const std::string whole = message_bytes(v, v.body), content = whole.substr(4);
-  const auto add = [&](const char* kind, const char* field, const Vector& as, const std::string& bytes) {
-    if (const auto diagnosis = diagnosis_of(as, bytes); !diagnosis.mistakes.empty()) score.add(kind, field, diagnosis);
-  };
-  add(tags ? "missing-tag-buffer" : "extra-tag-buffer", "header", v,
-      framed(header(*v.message, v.version, !tags) + v.body));
-  Vector other = v;
-  other.version += random() % 2 == 0 ? 1 : -1;
-  if (v.message->versions.has(other.version)) add("other-version", "", other, message_bytes(other, v.body));
-  if (const auto choice = random() % 3; choice == 0) {
-    add("counts-itself", "size", v, big_endian(std::ssize(whole), 4) + content);
-  } else {
-    add(choice == 1 ? "byte-order" : "missing-size", "size", v,
-        (choice == 1 ? reversed(whole.substr(0, 4)) : "") + content);
-  }
+  return !tree.fill(programs, layout_for(message, version, body), body) &&
+         std::none_of(tree.notes().begin(), tree.notes().end(), is_complaint);
 }
 
 TEST(PlantedMistakes, AreNamedInMessages) {
-  std::mt19937 random(55);  // NOLINT(cert-*): the test must be repeatable.
-  ProgramSet programs(Interest::everything());
-  Tree tree;
   Score score;
   std::set<int> planted_apis;
-  const std::vector<FieldMistake> mistakes = field_mistakes();
-  for (const Vector& v : golden_messages()) {
-    if (v.body.size() > 2000 || random() % 5 != 0) continue;
-    ASSERT_FALSE(tree.fill(programs, {.message = v.message, .version = v.version}, view(v.body)));
-    const std::vector<Spot> spots = spots_of(v, tree);
-    for (const FieldMistake& mistake : mistakes) plant_in_fields(v, spots, mistake, random, score);
-    plant_around_body(v, random, score);
-    planted_apis.insert(v.message->api_key);
-  }
-  score.check(14);
+  each_planted_message(5, [&](const PlantedMessage& planted) {
+    planted_apis.insert(planted.message->api_key);
+    const diagnose::Diagnosis diagnosis = diagnosis_of({planted.message, planted.version, ""}, planted.bytes);
+    if (diagnosis.mistakes.empty()) return;
+    score.add(planted.kind, planted.field, diagnosis);
+    check_corrections(diagnosis, planted.bytes, [&](const std::string& corrected) {
+      return decodes_exactly(*planted.message, planted.version, corrected);
+    });
+  });
+  score.check(17);
   EXPECT_EQ(planted_apis.size(), apis().size());
+}
+
+diagnose::Diagnosis diagnosis_of(std::string_view name, int version, std::string hex) {
+  std::erase(hex, ' ');
+  std::string body(hex.size() / 2, '\0');
+  EXPECT_TRUE(read_hex(hex, reinterpret_cast<std::uint8_t*>(body.data())));
+  const Vector v{find_message(name), version, body};
+  return diagnosis_of(v, message_bytes(v, body));
+}
+
+TEST(Diagnosis, NamesACountThatIsFarTooSmall) {
+  std::string hex = "0000 03";
+  for (int key = 0; key < 73; ++key) hex += to_hex(view(big_endian(key, 2))) + "0000 0001 00";
+  const auto diagnosis = diagnosis_of("ApiVersionsResponse", 4, hex + "00000000 00");
+  EXPECT_EQ(diagnosis.text(), "the count of apiKeys is 2, but 73 elements follow.");
+  EXPECT_EQ(diagnosis.mistakes.at(0).expected, "4a");
+  EXPECT_TRUE(diagnosis.fields_are_doubtful);
+}
+
+TEST(Diagnosis, ANullStructureIsMinusOne) {  // KIP-893
+  const auto diagnosis = diagnosis_of("DescribeTopicPartitionsResponse", 0, "00000000 01 00 00");
+  EXPECT_EQ(diagnosis.mistakes.at(0).kind, "null-marker");
+  EXPECT_EQ(diagnosis.mistakes.at(0).field, "nextCursor");
+  EXPECT_EQ(diagnosis.mistakes.at(0).expected, "ff");
+}
+
+TEST(Diagnosis, LibrdkafkasRequestForAllTopicsIsNoMistake) {
+  for (int version = 9; version <= 13; ++version)
+    for (const std::string flags : {"0000", "0001", "0100", "0101"})
+      EXPECT_EQ(diagnosis_of("MetadataRequest", version, "00000000" + flags + (version <= 10 ? "0000" : "00")).text(),
+                ".")
+          << version << ' ' << flags;
+}
+
+TEST(Diagnosis, KeepsTheValuesOfARequestThatKafkaAccepts) {
+  // Kafka reads generation 0 and an empty member id. A generation of eight bytes would fit too, and be 7.
+  const auto ambiguous = diagnosis_of("HeartbeatRequest", 0, "0001 67 00000000 0000 0007 0000");
+  EXPECT_EQ(ambiguous.text(), "4 bytes follow the last field.");
+  EXPECT_FALSE(ambiguous.is_explained());
+  EXPECT_FALSE(ambiguous.fields_are_doubtful);
+  const auto appended = diagnosis_of("HeartbeatRequest", 2, "0001 67 00000007 0001 6d ffff");
+  EXPECT_EQ(appended.other_version, 3);
+  EXPECT_FALSE(appended.fields_are_doubtful);
+}
+
+TEST(Diagnosis, WithoutAnExplanationGivesTheFirstImplausibleValue) {
+  const auto diagnosis = diagnosis_of("HeartbeatResponse", 1, "00000000 7777 0102030405060708090a0b");
+  EXPECT_EQ(diagnosis.text(), "11 bytes follow the last field; the first implausible value is errorCode, at byte 12.");
+  EXPECT_TRUE(diagnosis.fields_are_doubtful);
 }
 
 TEST(PlantedMistakes, NoValidMessageHasOneEvenIfItIsCut) {

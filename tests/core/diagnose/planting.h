@@ -9,8 +9,10 @@
 #include <cstdio>
 #include <fstream>
 #include <map>
+#include <set>
 #include <sstream>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "diagnose/diagnoser.h"
@@ -71,6 +73,27 @@ inline std::string without_indexes(std::string path) {
   return path;
 }
 
+/// Each correction must be printed once, change the bytes, and give bytes for which `decodes` holds.
+template <class F>
+void check_corrections(const diagnose::Diagnosis& diagnosis, const std::string& bytes, const F& decodes) {
+  if (!diagnosis.is_explained()) return;
+  SCOPED_TRACE(diagnosis.sentence());
+  ASSERT_EQ(diagnosis.corrected.size(), diagnosis.mistakes.size());
+  std::set<std::tuple<std::uint64_t, std::uint64_t, std::string>> printed;
+  for (std::size_t i = 0; i < diagnosis.mistakes.size(); ++i) {
+    const Mistake& m = diagnosis.mistakes[i];
+    const std::string& corrected = diagnosis.corrected[i];
+    EXPECT_TRUE(printed.emplace(m.offset, m.length, m.expected).second);
+    EXPECT_TRUE(corrected != bytes && decodes(corrected));
+    if (m.expected.empty()) continue;
+    EXPECT_NE(m.excerpt.substr(2 * (m.offset - m.excerpt_offset), 2 * m.length), m.expected);
+    // A size also changes with the repetitions of the mistake within its content.
+    if (m.count == 1) {
+      EXPECT_NE(to_hex(view(corrected)).find(m.expected), std::string::npos);
+    }
+  }
+}
+
 class Score {
  public:
   /// `field` is a path without indexes, or empty if the mistake is in no one field.
@@ -83,9 +106,10 @@ class Score {
                                 std::any_of(m.other_fields.begin(), m.other_fields.end(), is_field));
     };
     ASSERT_LE(diagnosis.mistakes.size(), 3U);
-    const bool named = std::any_of(diagnosis.mistakes.begin(), diagnosis.mistakes.end(), names_it);
+    const bool named = std::any_of(diagnosis.mistakes.begin(), diagnosis.mistakes.end(), names_it) ||
+                       std::any_of(diagnosis.equivalent.begin(), diagnosis.equivalent.end(), names_it);
     const bool wrong = !named && diagnosis.is_explained() && diagnosis.mistakes.size() == 1 &&
-                       diagnosis.mistakes[0].other_fields.empty();
+                       diagnosis.mistakes[0].other_fields.empty() && diagnosis.equivalent.empty();
     for (Counts* counts : {&all_, &by_kind_[kind]}) {
       ++counts->planted;
       counts->named += named ? 1 : 0;

@@ -16,6 +16,9 @@ void check_mistake(const Mistake& mistake, Bytes bytes) {
   KPARSE_HOLDS(!mistake.kind.empty() && !mistake.message.empty());
   const std::string text = mistake.message + excerpt_text(mistake);
   KPARSE_HOLDS(std::ranges::all_of(text, [](char c) { return c == '\n' || (c >= ' ' && c <= '~'); }));
+  if (!mistake.expected.empty() && mistake.length <= 12)
+    KPARSE_HOLDS(mistake.excerpt.substr(2 * (mistake.offset - mistake.excerpt_offset), 2 * mistake.length) !=
+                 mistake.expected);
   if (mistake.decompressed) return;
   KPARSE_HOLDS(mistake.offset + mistake.length <= bytes.size());
   KPARSE_HOLDS(mistake.excerpt_offset + mistake.excerpt.size() / 2 <= bytes.size());
@@ -37,9 +40,16 @@ Buffer sized(std::string_view before, Bytes content) {
 /// The search alone, which is much quicker to set up than lint.
 std::vector<diagnose::Diagnosis> search(const diagnose::MessageBytes& input, const RecordOptions& options) {
   static diagnose::Diagnoser diagnoser;
+  diagnoser.keep_corrected();
   diagnoser.begin_run();
   diagnoser.begin_message();
   diagnose::Diagnosis diagnosis = diagnoser.message(input);
+  for (const std::string& corrected : diagnosis.corrected) {
+    diagnose::MessageBytes again = input;
+    again.bytes = {reinterpret_cast<const std::uint8_t*>(corrected.data()), corrected.size()};
+    if (input.extent == diagnose::Extent::whole && input.message != nullptr)
+      KPARSE_HOLDS(diagnoser.message(again).mistakes.empty());
+  }
   if (!diagnosis.mistakes.empty() || input.message != nullptr || input.bytes.size() < 4) return {std::move(diagnosis)};
   const Bytes content = input.bytes.subspan(4);
   const RequestHeader header = decode_request_header(content);
