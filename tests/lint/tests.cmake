@@ -2,7 +2,7 @@
 # Lint: a fixture for each rule, traffic that must stay quiet, the model-labelled findings of real captures, the catalogue page.
 kparse_test(lint_tables_test SOURCES check_test.cpp limits_test.cpp readers_test.cpp tables_test.cpp USES kparse_lint)
 if(KPARSE_TOOLS)
-  kparse_test(lint_fixtures_test SOURCES fixtures_test.cpp quiet_test.cpp rates_test.cpp routine_test.cpp variants_test.cpp support.cpp
+  kparse_test(lint_fixtures_test SOURCES broker_messages_test.cpp fixtures_test.cpp quiet_test.cpp rates_test.cpp routine_test.cpp variants_test.cpp support.cpp
     USES kparse_tool_craft kparse_analysis_private kparse_serde)
   # Tests are listed when the program is linked: a new fixture is a new test.
   file(GLOB fixtures CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/fixtures/*.yaml ${CMAKE_CURRENT_LIST_DIR}/quiet/*.yaml
@@ -16,7 +16,11 @@ if(KPARSE_TOOLS)
   foreach(script reviewed audit)
     kparse_script_test(lint_${script} ${script}.py ${shared}/captures/real)
   endforeach()
+  set(folders real incidents outages busy mangled)
+  list(TRANSFORM folders PREPEND ${shared}/captures/)
+  kparse_script_test(lint_real_brokers real_brokers.py ${folders})
   kparse_script_test(lint_audit_traps audit_traps.py)
+  kparse_script_test(lint_one_verdict one_verdict.py)
   kparse_script_test(lint_late_names late_names.py ${PROJECT_SOURCE_DIR}/samples)
   foreach(script command sarif)
     kparse_script_test(lint_${script} ${script}.py ${PROJECT_SOURCE_DIR}/samples/captures)

@@ -9,9 +9,10 @@ endforeach()
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/generated-lint/lint_rules.inc CONTENT "${lint_rules_text}" @ONLY)
 
 kparse_layer(lint
-  SOURCES passes/body_pass.cpp engine/check.cpp engine/checker.cpp common/compaction.cpp passes/diagnoses.cpp engine/engine.cpp engine/injected.cpp
+  SOURCES passes/body_pass.cpp engine/check.cpp engine/checker.cpp common/compaction.cpp passes/diagnoses.cpp passes/diagnosis_rules.cpp engine/engine.cpp engine/injected.cpp
           engine/finding_table.cpp passes/header_pass.cpp engine/linter.cpp passes/odd_varints.cpp
           common/partitioners.cpp passes/record_pass.cpp engine/registry.cpp engine/roster.cpp engine/rule.cpp engine/text.cpp common/tls_handshakes.cpp
+          common/broker_messages.cpp common/message_secrets.cpp common/cluster_responses.cpp common/group_responses.cpp common/joined_streams.cpp common/requested_partitions.cpp
           common/stuck_fetches.cpp common/tallies.cpp ${lint_rule_files}
   USES model headers diagnose
 )

@@ -19,5 +19,5 @@ hit:
 also: [KP-CRC]
 message: >-
   Produce to 10.0.0.9:9092 returned UNKNOWN_SERVER_ERROR (-1) for orders-0: The broker hit an unexpected exception;
-  see its log. For Produce, possible causes are a payload that it cannot read, and record headers on a topic with an
-  old message format.
+  see its log. Possible causes include a request that it cannot process, such as an unreadable batch, and record
+  headers on a topic with an old message format.

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/audit/clients.h"
 #include "kparse/releases.h"
 #include "render/human.h"
 #include "render/sort_rows.h"
@@ -25,6 +26,8 @@ JudgedClient judge_one(const Client& client, std::size_t target) {
   for (const std::size_t release : judged_releases()) j.releases.push_back(verdict_of(client, release));
   const bool old = std::any_of(j.calls.begin(), j.calls.end(), [](const auto& c) { return c.second.reason == Reason::too_old; });
   if (old && !client.who.inter_broker) j.fix = fix_for(j.library);
+  const bool too_new = std::ranges::any_of(j.calls, [](const auto& c) { return c.second.reason == Reason::too_new; });
+  if (too_new && !old && !client.who.inter_broker) j.fix = "make the client use lower versions, or use a newer broker";
   return j;
 }
 
@@ -55,7 +58,7 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
   if (u.lost_bytes)
     add("lost", u.lost_bytes, fmt::format("{} are missing from the capture and may have held requests.",
                                           human_bytes(u.lost_bytes)));
-  std::uint64_t nameless = 0, limited = 0, too_new = 0;
+  std::uint64_t nameless = 0, limited = 0, too_new = 0, ignoring = 0;
   for (const JudgedClient& j : audit.clients) {
     if (j.client->who.inter_broker) continue;
     nameless += j.client->who.software.empty();
@@ -68,6 +71,7 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
     }
     limited += limit;
     too_new += later;
+    ignoring += ignores_versions(*j.client);
   }
   if (nameless)
     add("software", nameless, fmt::format("The software of {} is unknown: only ApiVersions v3 and later report it (KIP-511).",
@@ -76,6 +80,11 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
     add("brokersLimit", limited,
         fmt::format("{} the newest version that the current broker supports, and may use a later one with a newer broker.",
                     plural(limited, "client uses", "clients use")));
+  if (ignoring)
+    add("ignoresVersions", ignoring,
+        fmt::format("{} newer versions than the server in this capture offers (see KP-VER-RANGE in kparse lint). "
+                    "Use lower versions, or upgrade that server. The verdicts are about Kafka {} only.",
+                    plural(ignoring, "client sends", "clients send"), line_of(audit.target)));
   if (too_new)
     add("negotiated", too_new,
         fmt::format("{} newer versions than Kafka {} supports, but negotiated them and should fall back to older ones. "

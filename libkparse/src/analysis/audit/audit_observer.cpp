@@ -52,6 +52,7 @@ void AuditObserver::begin_request(const ConversationInfo& c, const Request& r) {
   // What the broker told by the time of the call: answers come before what they lead to.
   const Cluster::Advertised* range = model_.cluster().advertised(c.server, r.api_key);
   call.brokers_limit = range && r.version >= range->highest;
+  if (range && r.version > range->highest && r.api_key != kparse::api_key::api_versions) says_->sent_too_new = true;
   add(says_->calls, call, unseen_.calls_left_out);
 }
 
@@ -87,9 +88,11 @@ void AuditObserver::merge(const model::Connection& c, Open& open) {
       }
       at = clients_.emplace(std::pair(who, host), Client{.who = who, .hosts = {host}, .negotiates = false, .calls = {}}).first;
     }
-    at->second.negotiates = at->second.negotiates || s.asked_versions;
     at->second.fell_back |= s.asked_versions && !open.past_versions && (open.failed || c.responses == 0);
-    for (const auto& [key, call] : s.calls) add(at->second.calls, call, unseen_.calls_left_out);
+    Client seen;
+    seen.negotiates = s.asked_versions && !s.sent_too_new;
+    seen.calls = s.calls;
+    add_requests(at->second, seen, unseen_.calls_left_out);
   }
 }
 

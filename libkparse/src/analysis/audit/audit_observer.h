@@ -35,6 +35,7 @@ class AuditObserver final : public Analyzer {
     std::string software, software_version;
     Calls calls;
     bool asked_versions = false;
+    bool sent_too_new = false;  ///< It sent a version above those that the server had offered.
   };
   struct Open {
     std::map<std::pair<bool, std::string>, Speaker> speakers;   ///< by client id (null first)

@@ -26,8 +26,7 @@ bool may_be_of(const Client& nameless, const Client& named) {
 void join(Client& row, const Client& more, Unseen& unseen) {
   for (const std::string& host : more.hosts)
     if (row.hosts.size() < max_hosts) row.hosts.insert(host);
-  row.negotiates = row.negotiates || more.negotiates;
-  for (const auto& [key, call] : more.calls) add(row.calls, call, unseen.calls_left_out);
+  add_requests(row, more, unseen.calls_left_out);
 }
 
 // What a client didn't tell on some connections is what it told on its others, if these agree.
@@ -38,7 +37,7 @@ void complete_identities(ClientsByHost& clients, Unseen& unseen) {
   };
   std::map<std::pair<std::string, std::string>, Told> told;  // by host and client id
   for (const auto& [key, c] : clients) {
-    if (!c.negotiates) continue;
+    if (!c.negotiates && !ignores_versions(c)) continue;
     Told& t = told[{key.second, c.who.client_id}];
     const auto agree = [](std::string& so_far, const std::string& more) {
       if (so_far.empty()) so_far = more;
@@ -48,12 +47,13 @@ void complete_identities(ClientsByHost& clients, Unseen& unseen) {
         agree(t.by.who.software, c.who.software) && agree(t.by.who.software_version, c.who.software_version);
     t.one_user &= agree(t.by.who.principal, c.who.principal);
     t.by.fell_back |= c.fell_back;
+    t.by.negotiates |= c.negotiates;
   }
   for (auto& [key, c] : std::exchange(clients, {})) {
     const auto at = c.who.software.empty() ? told.find({key.second, c.who.client_id}) : told.end();
     if (at != told.end() && at->second.one_software && may_be_of(c, at->second.by)) {
       const Identity& who = at->second.by.who;
-      c.negotiates = true;
+      c.negotiates = c.negotiates || (at->second.by.negotiates && !ignores_versions(c));
       c.who.software = who.software;
       c.who.software_version = who.software_version;
       if (c.who.principal.empty() && at->second.one_user && !start_seen(c)) c.who.principal = who.principal;
@@ -87,6 +87,17 @@ void add(Calls& to, const Call& from, std::uint64_t& left_out) {
   if (earlier(c.last, from.last)) c.last = from.last;
   c.brokers_limit = c.brokers_limit && from.brokers_limit;
   c.start_seen = c.start_seen || from.start_seen;
+}
+
+bool ignores_versions(const Client& client) noexcept {
+  return !client.negotiates && std::ranges::any_of(client.calls, [](const auto& call) {
+    return call.second.api_key == api_key::api_versions;
+  });
+}
+
+void add_requests(Client& row, const Client& more, std::uint64_t& left_out) {
+  row.negotiates = (row.negotiates || more.negotiates) && !ignores_versions(row) && !ignores_versions(more);
+  for (const auto& [key, call] : more.calls) add(row.calls, call, left_out);
 }
 
 void Seen::merge(const Seen& other) {

@@ -20,6 +20,11 @@ using ClientsByHost = std::map<std::pair<Identity, std::string>, Client>;
 /// Adds the requests of `from`, or counts them in `left_out`.
 void add(Calls& to, const Call& from, std::uint64_t& left_out);
 
+/// Whether the client asks for the broker's versions, but has sent a newer one than was offered.
+[[nodiscard]] bool ignores_versions(const Client& client) noexcept;
+/// Adds `more`'s requests to `row`. A client that ignores the offered versions even once does not negotiate.
+void add_requests(Client& row, const Client& more, std::uint64_t& left_out);
+
 /// One row for the hosts that have the same identity and the same verdicts. Missing software names are filled in from
 /// other connections of the same client.
 [[nodiscard]] Seen consolidate(const Seen& observed);

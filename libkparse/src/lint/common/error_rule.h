@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "kparse/api_key.h"
+#include "lint/common/broker_messages.h"
 #include "lint/common/error_severity.h"
 #include "lint/engine/rule.h"
 #include "lint/common/subject.h"
@@ -35,12 +36,13 @@ inline constexpr ErrorAdvice unknown_error{0,
                                            "unknown",
                                            "",
                                            {},
-                                           "Kafka up to 4.4 does not define this code. See the server's documentation."};
+                                           "Kafka up to 4.4 does not define this code. See the server's documentation.",
+                                           "Kafka up to 4.4 does not define this code."};
 
 /// The table's advice, unless the API allows more exact advice.
-[[nodiscard]] inline std::string_view advice_for(const ErrorAdvice& a, std::string_view api) noexcept {
+[[nodiscard]] inline std::string_view advice_for(const ErrorAdvice& a, std::string_view api, bool quoted) noexcept {
   constexpr std::int16_t group_max_size_reached = 81;
-  if (a.code != group_max_size_reached) return a.advice;
+  if (a.code != group_max_size_reached) return quoted ? a.without_guess : a.advice;
   if (api == "JoinGroup") return "The group is full. Raise group.max.size or use fewer members.";
   if (api == "ConsumerGroupHeartbeat") return "The group is full. Raise group.consumer.max.size or use fewer members.";
   if (api == "ShareGroupHeartbeat") return "The group is full. Raise group.share.max.size or use fewer members.";
@@ -52,6 +54,10 @@ template <Severity severity>
 class ErrorRule : public Rule {
  public:
   using Rule::Rule;
+
+  Hooks skips(Routine) const noexcept override { return these(Hook::begin_request); }
+
+  void begin_request(const Conn&, const Request& r) override { messages_.remember_secrets(r); }
 
   void on_coordinator(const CoordinatorTold& c) override {
     if (c.error == 0 || !frames().response) return;
@@ -96,7 +102,10 @@ class ErrorRule : public Rule {
           } else {
             t << About{name, e.partition, group};
           }
-          t << ": " << advice(e, advice_for(a, api));
+          ErrorSeen place = e;
+          if (r->api_key == api_key::find_coordinator) place.group = key.key;
+          const std::string quote = messages_.quote(place);
+          t << (quote.empty() ? ":" : ".") << quote << " " << advice(e, advice_for(a, api, !quote.empty()));
         });
   }
 
@@ -121,6 +130,7 @@ class ErrorRule : public Rule {
   }
 
   const model::Producers& producers_ = model().template part<model::Producers>();
+  BrokerMessages messages_{desk_};
   std::vector<LookedFor> looked_for_;
   std::uint64_t serial_ = 0, conn_ = 0;   ///< of the answer that they are in
   std::string of_transaction_;

@@ -18,6 +18,7 @@ struct ErrorAdvice {
   std::string_view but;                       ///< "Api=severity " for each API where it is another one
   std::span<const std::string_view> instead;  ///< rules that say it more exactly
   std::string_view advice;
+  std::string_view without_guess;             ///< The advice for a finding that quotes the broker's own message.
 
   /// In an answer to this API.
   [[nodiscard]] Severity in(std::string_view api) const noexcept;

@@ -10,6 +10,12 @@
 
 namespace kparse::lint {
 
+/// What to do about a version outside the advertised range.
+[[nodiscard]] inline std::string_view advice_for_version(std::int16_t version, const VersionsTold& range) noexcept {
+  return version > range.highest ? "Use a lower version, or upgrade the broker."
+                                 : "Use a higher version: update the client, or raise its protocol version setting.";
+}
+
 /// Brokers close the connection on a request whose version they don't serve, without a word. What they said and
 /// answered tells whether that is likely.
 class Refusals {

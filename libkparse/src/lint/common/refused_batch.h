@@ -2,6 +2,7 @@
 // KP-TOO-LARGE, KP-TOO-LARGE-SPLIT: a batch that was refused for its size, and what the client sent next.
 #pragma once
 
+#include "lint/common/broker_messages.h"
 #include "lint/common/family.h"
 #include "lint/common/keys.h"
 #include "lint/engine/rule.h"
@@ -19,6 +20,7 @@ struct RefusedBatches : SentBatches {
   std::string topic;
   model::Ref<model::Partition> partition;
   std::int16_t code = 0;
+  std::string quote;             ///< Of the broker's message in the first refusal.
   Witness first;                 ///< refusal
   std::uint64_t times = 0;       ///< refused, with those that were under way
   std::uint64_t retries = 0;     ///< refused, without getting smaller
@@ -98,6 +100,7 @@ class TooLargeRule : public Rule {
     refused->topic = topic(a.partition.topic->ref());
     refused->partition = &a.partition;
     refused->code = a.error;
+    refused->quote = messages_.quote({a.error, no_node, a.partition.topic->ref(), a.partition.number, {}});
     refused->times = 1;
     refused->first = witness_of(conn(), desk_.traffic().first);
   }
@@ -139,6 +142,7 @@ class TooLargeRule : public Rule {
   std::map<Key, RefusedBatches> refused_;
   Bounded<std::uint64_t, Stamp> split_;
   SentBatches field_;
+  BrokerMessages messages_{desk_};
 };
 
 }  // namespace kparse::lint

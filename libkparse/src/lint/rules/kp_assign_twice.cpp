@@ -70,7 +70,7 @@ KPARSE_RULE(
     .why =
         "Both members process its records, and they overwrite each other's committed offsets. The broker does not "
         "check assignments.",
-    .fix = "Fix or change the assignor of the group's leader (partition.assignment.strategy), and update its library.",
+    .fix = "Fix, update or change the assignor of the group's leader (partition.assignment.strategy).",
     .example = "g: orders-2 is assigned to both m-1 and m-2 in generation 4.", .sources = "ConsumerPartitionAssignor");
 
 }  // namespace kparse::lint::kp_assign_twice

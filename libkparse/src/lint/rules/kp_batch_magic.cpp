@@ -45,7 +45,7 @@ KPARSE_RULE(BatchMagic, Needs::message, .id = "KP-BATCH-MAGIC", .severity = Seve
             .why =
                 "This is not a Kafka record format: either the writer is wrong, or the reader is at the wrong "
                 "position.",
-            .fix = "Check that the length of the preceding batch is correct.",
+            .fix = "Write magic 2 at byte 16 of each batch, and check the length of any preceding batch.",
             .example = "Batch at orders-0 has magic 3: only 0, 1 and 2 are valid.",
             .sources = "LegacyRecord; DefaultRecordBatch");
 

@@ -76,8 +76,8 @@ KPARSE_RULE(BatchTsrange, Needs::message, .id = "KP-BATCH-TSRANGE", .severity = 
                 "log.message.timestamp.after.max.ms. Where it is accepted, retention keeps its segment until that "
                 "time has passed. Common causes are local time written as UTC, nanoseconds written as milliseconds, "
                 "and deltas added twice. Records with timestamps in seconds date from 1970, so retention deletes them at once.",
-            .fix = "Check the producer's clock and time zone, and that it writes milliseconds. By default, Kafka 4 "
-                   "rejects records that are more than 1 hour ahead.",
+            .fix = "Check the producer's clock and time zone, that it writes milliseconds, and that each delta is "
+                   "relative to the batch's base timestamp.",
             .example =
                 "10.0.0.2:50000 (\"billing\") writes records to orders dated 2026-01-03 00:00:00Z, 2 days ahead of "
                 "the capture's clock.",

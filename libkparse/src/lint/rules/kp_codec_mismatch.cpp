@@ -77,9 +77,9 @@ KPARSE_RULE(CodecMismatch, Needs::message, .id = "KP-CODEC-MISMATCH", .severity 
             .condition =
                 "A batch is marked as compressed and its CRC is correct, but it cannot be decompressed: it contains "
                 "another codec's data, uncompressed records, or no valid stream.",
-            .why = "Consumers cannot get past this batch. For example, a faulty zstd plugin for kafkajs wrote only "
-                   "zeros.",
-            .fix = "Check the producer's compression library and the batch attributes that it writes.",
+            .why = "Consumers cannot get past this batch.",
+            .fix = "In the producer, compress only the records, which follow the record count, with the codec that "
+                   "the attributes name.",
             .example = "Batch at orders-0 offset 0 is marked as zstd but contains zeros only.",
             .sources = "kafkajs#911; kafkajs#971");
 

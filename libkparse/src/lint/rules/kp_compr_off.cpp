@@ -91,9 +91,10 @@ KPARSE_RULE(
         "expect-compression) sends it many consecutive uncompressed batches that are large and compress well with "
         "zstd. Occasional uncompressed batches are normal (kafka-python, franz-go). After the finding, one batch in "
         "64 is tested, and its result applies until the next test.",
-    .why = "Compression was silently turned off. For example, librdkafka does this if a broker's lowest Produce "
-           "version is 3.",
-    .fix = "Update the client (librdkafka#4956); check compression.type.",
+    .why = "Uncompressed batches take more bandwidth and storage. A setting may have changed, or the client may have "
+           "turned compression off, as librdkafka does if a broker's lowest Produce version is 3.",
+    .fix = "Check compression.type and when the client skips compression. If it is librdkafka, update it "
+           "(librdkafka#4956).",
     .example =
         "10.0.0.1:50000 (\"billing\") sends uncompressed batches to orders that would compress by a factor of 15.2.",
     .sources = "librdkafka#4956; KAFKA-18659; kafka#18727", .options = options);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "lint/common/broker_messages.h"
 #include "lint/common/keys.h"
 #include "lint/engine/rule.h"
 #include "lint/common/subject.h"
@@ -64,7 +65,10 @@ class CoordLoop final : public Rule {
   void speak(State& s, std::uint64_t tries, std::string_view key, std::int16_t code, std::string_view detail) {
     if (static_cast<double>(tries) < option(0)) return;
     hit({.group = key, .count = s.spoke ? 1 : tries, .peak = static_cast<double>(tries), .error_code = code},
-        [&](Text& t) { t << Quoted{key} << ": no coordinator after " << tries << " attempts (" << detail << ")."; });
+        [&](Text& t) {
+          t << Quoted{key} << ": no coordinator after " << tries << " attempts (" << detail << ")."
+            << messages_.quote({code, no_node, {}, -1, key});
+        });
     s.spoke = true;
   }
 
@@ -73,6 +77,7 @@ class CoordLoop final : public Rule {
   model::PerInstance<Bounded<std::string, State>> states_{
       model(), model::Scope::cluster, "clients that look for a coordinator"};
   Bounded<std::string, Named> named_;
+  BrokerMessages messages_{desk_};
 };
 
 }  // namespace
@@ -83,8 +88,11 @@ KPARSE_RULE(
         "For one client and one group or transactional id, FindCoordinator returns COORDINATOR_NOT_AVAILABLE (15) at "
         "least coord-loop-min times in a row, or just as often names the same broker again after that broker returned "
         "NOT_COORDINATOR (16).",
-    .why = "The offsets topic (or the transaction state topic) is unavailable, so the client never starts.",
-    .fix = "Check __consumer_offsets: its replication factor must not exceed the number of brokers.",
+    .why = "The client cannot start without a coordinator. The offsets or transaction state topic may be unavailable, "
+           "or the client may send its requests to the wrong broker.",
+    .fix = "Check that __consumer_offsets or __transaction_state exists and has leaders: its replication factor must "
+           "not exceed the number of brokers. For NOT_COORDINATOR, check that requests reach the broker that "
+           "FindCoordinator names.",
     .example = "g: no coordinator after 5 attempts (FindCoordinator returns COORDINATOR_NOT_AVAILABLE (15)).",
     .sources = "librdkafka#2086; librdkafka#2275", .options = options);
 

@@ -63,8 +63,8 @@ KPARSE_RULE(Corr, Needs::traffic, .id = "KP-CORR", .severity = Severity::error, 
                          "request with acks=0, or if bytes are missing.",
             .why = "Kafka responds strictly in order on a connection. A client that sees an unexpected id closes the "
                    "connection and fails every request in flight.",
-            .fix = "If two threads wrote requests out of order, fix the client; otherwise the server or a proxy broke the "
-                   "order.",
+            .fix = "In a server or proxy, respond in the order of the requests and copy each correlation id "
+                   "unchanged.",
             .example = "Response has correlation id 11, expected 10: 10.0.0.9:9092 responds out of order; the "
                        "response to Heartbeat follows in packet 10.",
             .sources = "redpanda#25636; kop#199; kafka-python#1748", .instead = instead);

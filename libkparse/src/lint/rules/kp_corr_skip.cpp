@@ -27,8 +27,8 @@ KPARSE_RULE(Skip, Needs::traffic, .id = "KP-CORR-SKIP", .severity = Severity::wa
                          "ApiVersions, or if bytes are missing.",
             .why = "Either the server ignores that API, or a response was lost. A client that matches responses by "
                    "order mismatches all later ones.",
-            .fix = "Check that the server supports the API. In the client, match responses by correlation id and fail "
-                   "the skipped request.",
+            .fix = "In a server or proxy, respond to every request or close the connection. In the client, check each "
+                   "response's correlation id and fail the skipped request.",
             .example = "The Metadata request with correlation id 10 got no response, but later requests did.",
             .sources = "KAFKA-4669; allegro/hermes#819; Kafka 0.9 ignores unknown APIs");
 

@@ -62,9 +62,9 @@ KPARSE_RULE(Crc, Needs::message, .id = "KP-CRC", .severity = Severity::error, .s
             .why =
                 "The bytes changed after the checksum was computed, or it was computed incorrectly. Brokers reject "
                 "the batch with CORRUPT_MESSAGE (2), and consumers stop at its offset.",
-            .fix =
-                "If the finding gives an explanation, check the software that computes the checksum or edits that "
-                "field. Otherwise look for failing memory or disks along the path.",
+            .fix = "In the writer, compute CRC-32C (CRC-32 for magic 0 and 1) last, over everything after the "
+                   "checksum field. If the writer is known to be correct, look for a proxy that edits batches, or "
+                   "failing memory or disks.",
             .example =
                 "Batch at orders-0 offset 100: the checksum is 0xd97c4a65, but the computed value is 0x83db2e23 (it "
                 "matches if attribute bit 3 (LogAppendTime) is flipped: the header was edited after the checksum was "

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "kparse/api_key.h"
+#include "lint/common/broker_messages.h"
 #include "lint/common/error_severity.h"
 #include "lint/common/keys.h"
 #include "lint/engine/rule.h"
@@ -49,7 +50,7 @@ class ErrLoop final : public Rule {
     if (!r || !r->matched || !r->api || !by_client(r->api_key) || conn().inter_broker) return;
     if (e.code == rebalance_in_progress && r->api_key == api_key::heartbeat) return;  // on_group_answer
     const bool has_topic = !e.topic.name.empty() || e.topic.id;
-    count(e.code, has_topic ? topic(e.topic) : std::string(), e.group, *r);
+    count(e, has_topic ? topic(e.topic) : std::string(), *r);
   }
 
   // A member hears of a rebalance with each Heartbeat until it joins: one for each generation counts.
@@ -59,7 +60,7 @@ class ErrLoop final : public Rule {
     std::int32_t* const told = generations_[conn()].get(joined({asked.group, asked.member}), room_for_members_);
     if (!told || *told == asked.generation) return;
     *told = asked.generation;
-    count(a.error, {}, asked.group, *r);
+    count({a.error, no_node, {}, -1, asked.group}, {}, *r);
   }
 
  private:
@@ -74,7 +75,9 @@ class ErrLoop final : public Rule {
     bool first = false;  ///< the finding's message is about this
   };
 
-  void count(std::int16_t code, const std::string& topic_name, std::string_view group, const Response& r) {
+  void count(const ErrorSeen& e, const std::string& topic_name, const Response& r) {
+    const std::int16_t code = e.code;
+    const std::string_view group = e.group;
     const ErrorAdvice* const a = error_advice(code);
     if (!a || !heals(*a, r.api->name)) return;
     const std::string cause = std::string(r.api->name) + ' ' + std::to_string(code);
@@ -107,12 +110,13 @@ class ErrLoop final : public Rule {
     const bool told = hit(place, [&](Text& t) {
       t << s->who << " got " << a->name << " (" << code << ") from " << r.api->name << " for "
         << About{topic_name, -1, group} << " " << s->at.size() << " times in "
-        << Decimal{seconds_between(s->at.front(), now)} << " s.";
+        << Decimal{seconds_between(s->at.front(), now)} << " s." << messages_.quote(e);
     });
     s->first = s->first || told;
     if (told) s->told = s->at.size();
   }
 
+  BrokerMessages messages_{desk_};
   ExpiringRoom room_for_errors_{*this, "a client's errors"};
   ExpiringRoom room_for_members_{*this, "a client's group members"};
   model::PerInstance<Bounded<std::string, Seen>> seen_{
@@ -132,8 +136,8 @@ KPARSE_RULE(
         "member's MEMBER_ID_REQUIRED do not count. CONCURRENT_TRANSACTIONS is reported only if retries get it for a "
         "second without a success.",
     .why = "This error is normally transient, but here it persists.",
-    .fix = "See the advice for this error code under KP-ERR-RETRY, and check the state of the topic or group in the "
-           "cluster.",
+    .fix = "Check the state of the topic or group, and that the client corrects its request before it retries. "
+           "KP-ERR-RETRY has the advice for this error code.",
     .example = "10.0.0.1:50000 (\"t1\") got UNSTABLE_OFFSET_COMMIT (88) from OffsetFetch for group g 4 times in 1.5 s.",
     .sources = "redpanda#6423", .options = options, .instead = instead);
 

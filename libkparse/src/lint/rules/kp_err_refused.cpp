@@ -12,7 +12,9 @@ class ErrRefused final : public ErrorRule<Severity::error> {
  public:
   using ErrorRule::ErrorRule;
 
-  Hooks skips(Routine r) const noexcept override { return r == Routine::fetch ? these(Hook::end_batch) : no_hooks; }
+  Hooks skips(Routine r) const noexcept override {
+    return ErrorRule::skips(r) | (r == Routine::fetch ? these(Hook::end_batch) : no_hooks);
+  }
 
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     const model::Write* const write = r.via == Via::produce ? partitions_.write(r.topic, r.partition) : nullptr;

@@ -11,11 +11,10 @@ using ErrRetry = ErrorRule<Severity::notice>;
 KPARSE_RULE(ErrRetry, Needs::exchange, .id = "KP-ERR-RETRY", .severity = Severity::notice, .scope = RuleScope::frame,
             .condition = "Like KP-ERR-REFUSED, for error codes from which clients recover on their own. "
                          "CONCURRENT_TRANSACTIONS is only an info until retries have got it for a second.",
-            .why = "Clients recover on their own, but frequent retries cost time (see KP-ERR-LOOP).",
+            .why = "A correct client recovers on its own, but frequent retries cost time (see KP-ERR-LOOP).",
             .fix = "No action is needed if this is rare.",
-            .example =
-                "Produce to 10.0.0.2:9092 returned NOT_LEADER_OR_FOLLOWER (6) for orders-0: The leader has moved, and "
-                "the client refreshes its metadata.",
+            .example = "Produce to 10.0.0.2:9092 returned NOT_LEADER_OR_FOLLOWER (6) for orders-0: The leader has "
+                       "moved, or the client chose the wrong broker. It must refresh its metadata and use the leader.",
             .sources = "Kafka's Errors; kafka#22617", .healthy = true, .instead = error_rules_instead);
 
 }  // namespace kparse::lint::kp_err_retry

@@ -54,8 +54,7 @@ KPARSE_RULE(
         "A response is larger than receive-max, and the client closes or resets the connection before its last byte "
         "or within receive-grace-ms after it. Not reported if the server closes first or a later request gets a "
         "response.",
-    .why =
-        "The client fetches more at once than it accepts, so it reconnects forever and never gets the data.",
+    .why = "If the response exceeds the client's own limit, the client reconnects forever and never gets the data.",
     .fix =
         "Raise the client's receive.message.max.bytes above fetch.max.bytes plus 512 bytes, or lower "
         "fetch.max.bytes.",

@@ -65,8 +65,8 @@ KPARSE_RULE(Desync, Needs::traffic, .id = "KP-FRAME-DESYNC", .severity = Severit
                          "characters that KP-FRAME-HTTP does not recognize.",
             .why = "There is payload where a size should be: the sender wrote fewer or more bytes than it declared, "
                    "or two threads wrote at once.",
-            .fix = "Inspect the last valid message: its declared size differs from its real size. Report this to the "
-                   "maintainers of the sender's library.",
+            .fix = "In the sender, check that each size field counts exactly the bytes after it, starting with the "
+                   "last valid message, and that only one thread writes at a time.",
             .example = "The message boundary in data from client 10.0.0.1:50000 is lost at stream offset 24: the size "
                        "field is 1819239265 (\"loca\"); the last valid message is Metadata v4 in packet 4.",
             .sources = "librdkafka#1955", .options = options, .instead = instead);

@@ -89,7 +89,8 @@ KPARSE_RULE(HbLate, Needs::traffic, .id = "KP-HB-LATE", .severity = Severity::wa
                 "OffsetCommit) exceeds the session timeout in its JoinGroup, on connections with no missing bytes. "
                 "Time spent waiting for a JoinGroup or SyncGroup response does not count.",
             .why = "The coordinator removes the member from the group, and a rebalance follows.",
-            .fix = "Look for pauses in the client, or raise session.timeout.ms.",
+            .fix = "Send heartbeats independently of record processing. Look for pauses in the client, or raise "
+                   "session.timeout.ms.",
             .example = "g: m-1 sent no heartbeat for 12001 ms; the session timeout is 10000 ms.", .sources = "KIP-62");
 
 }  // namespace kparse::lint::kp_hb_late

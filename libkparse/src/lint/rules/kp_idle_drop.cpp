@@ -41,9 +41,10 @@ KPARSE_RULE(IdleDrop, Needs::packets,
             .id = "KP-IDLE-DROP", .severity = Severity::warning, .scope = RuleScope::connection,
             .condition = "After at least idle-seconds without a segment in either direction, a request gets a RST, or "
                          "gets no response and is retransmitted at least idle-retrans times.",
-            .why = "A load balancer or firewall silently dropped the idle connection. The next request then waits for "
-                   "a timeout.",
-            .fix = "Set connections.max.idle.ms (or socket keep-alives) below the middlebox's idle timeout.",
+            .why = "A load balancer or firewall may have dropped the idle connection, or the server's host may have "
+                   "restarted. The next request fails or waits for a timeout.",
+            .fix = "If the server stayed up, set connections.max.idle.ms (or socket keep-alives) below the idle "
+                   "timeout of whatever is in between.",
             .example = "After 240 s idle, the next request from 10.0.0.1:50000 to 10.0.0.9:9092 got a reset.",
             .sources = "librdkafka#3109; azure-event-hubs-for-kafka#105", .options = options);
 

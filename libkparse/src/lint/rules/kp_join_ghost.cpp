@@ -101,7 +101,8 @@ KPARSE_RULE(
         "the same connection, or on two connections of which one is closed. Two consumers that each use their id are "
         "not reported.",
     .why = "If the coordinator counts the unused id as a member, the whole group waits for the rebalance timeout.",
-    .fix = "Update the client (librdkafka#5570).",
+    .fix = "Send one JoinGroup at a time, and repeat it with the member id from the response. If the client is "
+           "librdkafka, update it (librdkafka#5570).",
     .example = "g: member id m-aaaa was issued but never used; the group waited 45 s for it.",
     .sources = "librdkafka#5570; kafka-python#2598; KIP-394", .options = options);
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "kparse/api_key.h"
+#include "lint/common/broker_messages.h"
 #include "lint/common/keys.h"
 #include "lint/common/subject.h"
 #include "lint/common/telling.h"
@@ -46,7 +47,7 @@ class LeaderDenies final : public Rule {
     if (!run->named_again || response->request_first.time_ns < run->named_ns) return;
     run->named_again = false;
     if (brokers().is_another_broker(run->leader, conn().server())) return;
-    ++run->refusals;
+    if (++run->refusals == 1) run->quote = messages_.quote(error);
     run->seconds = seconds_between(run->first.at, response->frame.first);
     if (run->seconds >= option(1)) report(*run);
   }
@@ -82,7 +83,7 @@ class LeaderDenies final : public Rule {
   /// Refusals of one client and partition by one server, while the named leader and its epoch stay the same.
   struct Run {
     Witness first;
-    std::string topic, api;
+    std::string topic, api, quote;
     std::int32_t partition = -1, leader = -1, epoch = -1;
     bool named_again = false;
     std::int64_t named_ns = 0;
@@ -108,11 +109,13 @@ class LeaderDenies final : public Rule {
             << " returned NOT_LEADER_OR_FOLLOWER (6): "
             << (brokers().serves(run.leader, run.first.server) == model::Brokers::Serves::yes
                     ? "that address is probably routed to another broker."
-                    : "that address is routed to another broker, or the client still uses the old leader.");
+                    : "that address is routed to another broker, or the client still uses the old leader.")
+            << run.quote;
         });
   }
 
   model::Partitions& partitions_ = model().part<model::Partitions>();
+  BrokerMessages messages_{desk_};
   model::PartitionMap<Run> runs_{model(), "partitions that a leader denies"};
 };
 
@@ -127,11 +130,10 @@ KPARSE_RULE(
         "is refused again at "
         "the same address, at least denies-min times. Reported if this lasts denies-seconds, or at least 0.5 s without "
         "a success or a new leader afterwards. Not reported if the address is advertised for another broker.",
-    .why = "The client follows its metadata and still cannot reach the partition, so retries do not help.",
-    .fix =
-        "Give each broker its own address in advertised.listeners, and make sure that no load balancer, service mesh "
-        "or port forward sends it to another broker. If the route is right, see that broker's log: it has not taken "
-        "over the partition.",
+    .why = "Retries do not help: the address leads to another broker, the client uses the wrong connection, or the "
+           "leader has not taken over the partition.",
+    .fix = "Give each broker its own address in advertised.listeners, and check that no load balancer, service mesh "
+           "or port forward redirects it. Then check the client's choice of connection, and that broker's log.",
     .example =
         "Metadata named broker 1 as the leader of orders-0 4 times in 2 s, and each time 10.0.0.2:9092 returned "
         "NOT_LEADER_OR_FOLLOWER (6): that address is probably routed to another broker.",

@@ -102,7 +102,8 @@ KPARSE_RULE(
         "A partition's last stable offset is below its high watermark and stays unchanged for lso-seconds, across at "
         "least 3 Fetch responses.",
     .why = "An open transaction blocks every read_committed consumer.",
-    .fix = "Find the transaction (kafka-transactions.sh find-hanging) and end it; shorten transaction.timeout.ms.",
+    .fix = "Check that the producer ends every transaction with EndTxn. Find the open one (kafka-transactions.sh "
+           "find-hanging) and end it; shorten transaction.timeout.ms.",
     .example = "orders-0: last stable offset stays at 5 while the high watermark is 9 (60 s).",
     .sources = "brod#659; redpanda#6423; KIP-664", .options = options);
 

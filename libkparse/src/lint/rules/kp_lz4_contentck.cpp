@@ -28,8 +28,8 @@ KPARSE_RULE(Lz4Contentck, Needs::message, .id = "KP-LZ4-CONTENTCK", .severity = 
             .condition =
                 "An LZ4 frame has a content checksum or block checksums, and one of them does not match the data.",
             .why = "The Java client does not verify the content checksum, so the corruption goes unnoticed.",
-            .fix =
-                "Check the producer: the batch's CRC is correct, so the data was corrupted before it was sent.",
+            .fix = "Check how the producer computes the LZ4 checksums (xxHash32), or leave them out. The batch's CRC "
+                   "is correct, so the frame did not change on the way.",
             .example = "orders-0 offset 0: LZ4 content checksum is wrong.", .sources = "KAFKA-20528; kafka#22162");
 
 }  // namespace kparse::lint::kp_lz4_contentck

@@ -111,9 +111,8 @@ KPARSE_RULE(
         "on an open connection, or the server closes or resets the connection first. Not reported for Produce with "
         "acks=0 or ControlledShutdown, if the client closes or the capture ends earlier, or if bytes are missing.",
     .why = "The client waits for request.timeout.ms, then drops the connection and every request in flight.",
-    .fix =
-        "Check the broker's log at that time. A broker that closes the connection without responding usually could "
-        "not parse the request. If the request was never acknowledged, check the network and the broker's host.",
+    .fix = "Check the broker's log at that time: it may have stopped, stalled or failed to parse the request. If the "
+           "request was never acknowledged, check the network and the broker's host.",
     .example = "Metadata v4 (correlation id 1) got no response: the server closed the connection.",
     .sources = "Kafka's NetworkClient: request.timeout.ms", .options = options, .instead = instead);
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "lint/common/broker_messages.h"
 #include "lint/engine/rule.h"
 #include "lint/common/subject.h"
 #include "lint/common/telling.h"
@@ -59,6 +60,7 @@ class NotLeaderLoop final : public Rule {
           } else {
             t << ", although the leader is broker " << told->leader << ".";
           }
+          t << messages_.quote(e);
         });
     n->spoke = true;
   }
@@ -92,6 +94,7 @@ class NotLeaderLoop final : public Rule {
   using Serves = model::Brokers::Serves;
 
   model::Partitions& partitions_ = model().part<model::Partitions>();
+  BrokerMessages messages_{desk_};
   Room room_for_refusers_{*this, "brokers that reject a partition", 32};
   model::InstanceNumbers instances_{model(), model::Scope::server, "clients of a server"};
   model::PartitionMap<Refusers> told_{model(), "partitions with a leader error"};
@@ -107,7 +110,8 @@ KPARSE_RULE(NotLeaderLoop, Needs::traffic, .id = "KP-NOTLEADER-LOOP", .severity 
                 "for a partition at least notleader-min times, to requests that the client sent after it learned of "
                 "another leader or a newer epoch.",
             .why = "The client is not using the new metadata that it received.",
-            .fix = "Update the client; restart it to recover.",
+            .fix = "Fix or update the client: it must use the leader and epoch from its latest metadata. A restart "
+                   "may help meanwhile.",
             .example = "10.0.0.1:50000 (\"t1\") keeps sending requests to 10.0.0.2:9092 for orders-0, although the "
                        "leader is broker 2.",
             .sources = "KIP-320; KIP-951", .options = options);

@@ -69,8 +69,8 @@ KPARSE_RULE(
         "After its first storm-grace-seconds in the capture, a group goes through more than storm-generations "
         "generations (or epochs) within a minute. With the cooperative protocol, two generations count as one "
         "rebalance.",
-    .why = "Consumers pause during each rebalance. Common causes are an exceeded max.poll.interval.ms and a session "
-           "timeout that is too short.",
+    .why = "Consumers pause during each rebalance. Possible causes are members that restart, an exceeded "
+           "max.poll.interval.ms, a short session timeout, and a client that misses heartbeats or rejoins needlessly.",
     .fix =
         "Check the reasons in the LeaveGroup and JoinGroup requests. Use static membership, the cooperative protocol "
         "or the KIP-848 protocol.",

@@ -24,7 +24,7 @@ class RecTrunc final : public BatchRule {
 KPARSE_RULE(RecTrunc, Needs::message, .id = "KP-REC-TRUNC", .severity = Severity::error, .scope = RuleScope::record,
             .condition = "The decompressed data of a complete batch or message ends inside a record or inner message.",
             .why = "Consumers cannot get past this batch.",
-            .fix = "Check the producer: it truncated the data before compressing it.",
+            .fix = "In the producer, check the record lengths, and finish the compressor before taking its output.",
             .example = "The records in the batch at orders-0 offset 100 end in the middle of record 1.",
             .sources = "kafka-python#710; kafka-python#713");
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
+#include "lint/common/broker_messages.h"
 #include "lint/common/telling.h"
 
 namespace kparse::lint::kp_sasl_state {
@@ -10,6 +11,10 @@ constexpr std::int16_t illegal_sasl_state = 34;
 class SaslState final : public Rule {
  public:
   using Rule::Rule;
+
+  Hooks skips(Routine) const noexcept override { return all_hooks; }
+
+  void begin_request(const Conn&, const Request& r) override { messages_.remember_secrets(r); }
 
   void on_error(const ErrorSeen& e) override {
     if (e.code != illegal_sasl_state || !desk_.conn()) return;
@@ -23,8 +28,12 @@ class SaslState final : public Rule {
       } else {
         t << "the request was " << s.text() << ".";
       }
+      t << messages_.quote(e);
     });
   }
+
+ private:
+  BrokerMessages messages_{desk_};
 };
 
 }  // namespace
@@ -33,7 +42,8 @@ KPARSE_RULE(SaslState, Needs::exchange, .id = "KP-SASL-STATE", .severity = Sever
             .scope = RuleScope::connection,
             .condition = "A response has ILLEGAL_SASL_STATE (34), usually to SaslHandshake or SaslAuthenticate.",
             .why = "A SASL client connected to a listener without SASL, or the SASL steps came out of order.",
-            .fix = "Set the client's security.protocol to match the listener.",
+            .fix = "Set the client's security.protocol to match the listener. In the client, send SaslHandshake once, "
+                   "and then SaslAuthenticate until the login ends.",
             .example = "10.0.0.9:9092 returned ILLEGAL_SASL_STATE to 10.0.0.1:50000 (\"billing\"): this listener does "
                        "not use SASL, or does not expect it at this point.",
             .sources = "KIP-152; Kafka's KafkaApis.handleSaslHandshakeRequest");

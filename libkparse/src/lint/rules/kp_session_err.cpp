@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/node.h"
+#include "lint/common/broker_messages.h"
 #include "lint/common/change_rule.h"
 #include "lint/common/error_severity.h"
 #include "lint/common/subject.h"
@@ -35,9 +36,11 @@ class SessionErr final : public ChangeRule<model::FetchSessionChanged> {
       } else {
         t << ": the share session";
       }
-      t << " is no longer valid (" << a->name << ").";
+      t << " is no longer valid (" << a->name << ")." << messages_.quote({code, no_node, {}, -1, {}});
     });
   }
+
+  BrokerMessages messages_{desk_};
 };
 
 }  // namespace
@@ -50,7 +53,8 @@ KPARSE_RULE(SessionErr, Needs::exchange, .id = "KP-SESSION-ERR", .severity = Sev
                 "or that of a ShareFetch or ShareAcknowledge response is SHARE_SESSION_NOT_FOUND (122), "
                 "INVALID_SHARE_SESSION_EPOCH (123) or 103.",
             .why = "The client recovers with a full fetch, which costs one round trip.",
-            .fix = "If this happens often, raise max.incremental.fetch.session.cache.slots.",
+            .fix = "If this happens often, raise max.incremental.fetch.session.cache.slots, or check the session ids "
+                   "and epochs that the client sends.",
             .example = "10.0.0.1:50000 (\"t1\"): fetch session 7 is no longer valid (FETCH_SESSION_ID_NOT_FOUND).",
             .sources = "sarama#1644; KIP-227", .healthy = true);
 

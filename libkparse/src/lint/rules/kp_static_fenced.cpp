@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "lint/common/broker_messages.h"
 #include "lint/engine/rule.h"
 
 namespace kparse::lint::kp_static_fenced {
@@ -15,6 +16,7 @@ class StaticFenced final : public Rule {
   void on_error(const ErrorSeen& e) override {
     if (e.code != fenced_instance_id) return;
     forget_older();
+    if (!fenced_) quote_ = messages_.quote(e);
     fenced_ = true;
     if (group_.empty()) group_ = e.group;
   }
@@ -38,7 +40,7 @@ class StaticFenced final : public Rule {
     fenced_ = false;
     hit({.group = group_, .cause = instance_}, [&](Text& t) {
       t << Quoted{group_} << ": static member " << Quoted{instance_.empty() ? "?" : std::string_view(instance_)}
-        << " was fenced: another member uses its group.instance.id.";
+        << " was fenced: its group.instance.id belongs to another member id." << quote_;
     });
   }
 
@@ -53,7 +55,8 @@ class StaticFenced final : public Rule {
 
   std::uint64_t response_ = 0;  ///< that the following is of
   bool fenced_ = false;
-  std::string group_, instance_;
+  std::string group_, instance_, quote_;
+  BrokerMessages messages_{desk_};
 };
 
 }  // namespace
@@ -63,7 +66,11 @@ KPARSE_RULE(
     .condition =
         "A response has FENCED_INSTANCE_ID (82). A static member that rejoins while no other member uses its id does "
         "not get this error.",
-    .why = "Two processes run with the same group.instance.id.", .fix = "Give each process its own group.instance.id.",
-    .example = "g: static member i-1 was fenced: another member uses its group.instance.id.", .sources = "KIP-345");
+    .why = "A second process joined with the same group.instance.id, or the client sent a member id that it had "
+           "replaced.",
+    .fix = "Give each process its own group.instance.id. In the client, send the member id from the latest JoinGroup "
+           "response.",
+    .example = "g: static member i-1 was fenced: its group.instance.id belongs to another member id.",
+    .sources = "KIP-345");
 
 }  // namespace kparse::lint::kp_static_fenced

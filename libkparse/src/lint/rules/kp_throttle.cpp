@@ -55,8 +55,9 @@ class Throttle final : public Rule {
 KPARSE_RULE(Throttle, Needs::exchange, .id = "KP-THROTTLE", .severity = Severity::warning, .scope = RuleScope::client,
             .condition = "Responses to a client have a throttle time of at least throttle-ms. Summed by client and "
                          "API.",
-            .why = "The client exceeded a quota and is being slowed down on purpose.",
-            .fix = "Raise the quota, or produce and fetch less.",
+            .why = "The server asks the client to slow down. Kafka does so when a quota is exceeded.",
+            .fix = "Raise the quota, or send less. If no quota applies, check what the server or proxy writes in "
+                   "throttleTimeMs.",
             .example = "10.0.0.1:50000 (\"t1\") is throttled by 10.0.0.2:9092: 3850 ms in 1 response (Fetch).",
             .sources = "librdkafka#5592; KIP-219", .options = options);
 

@@ -23,6 +23,7 @@ class TooLarge final : public TooLargeRule {
           } else {
             t << (b.records == 1 ? ", and a single record cannot be split." : ", and no smaller batch follows.");
           }
+          t << b.quote;
         });
   }
 };

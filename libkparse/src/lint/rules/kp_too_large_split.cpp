@@ -13,7 +13,7 @@ class TooLargeSplit final : public TooLargeRule {
   void splits(const RefusedBatches& b) override {
     hit({.topic = b.topic, .partition = b.partition->number, .api = "Produce", .witness = &b.first}, [&](Text& t) {
       t << who(b.first) << " splits a batch of " << b.bytes << " bytes for " << Quoted{b.topic, 249}
-        << " that was too large.";
+        << " that was too large." << b.quote;
     });
   }
 };

@@ -74,8 +74,9 @@ KPARSE_RULE(TopicRecreated, Needs::traffic, .id = "KP-TOPIC-RECREATED", .severit
             .scope = RuleScope::topic,
             .condition = "A topic name has two different topic ids, one after the other, in the Metadata, "
                          "DescribeTopicPartitions or CreateTopics responses of one cluster.",
-            .why = "Clients keep retrying with the old id, or commit the old topic's offsets to the new topic.",
-            .fix = "Restart the topic's consumers and reset their offsets.",
+            .why = "Clients may keep retrying with the old id, or commit the old topic's offsets to the new topic.",
+            .fix = "Restart the topic's consumers and reset their offsets. If nobody recreated the topic, fix the "
+                   "server or proxy: a topic's id must not change.",
             .example = "orders was deleted and recreated: its id changed from QK0VpgQ5RyGbxMXwWqPxbA to "
                        "9bX3m5tcQpOq8w1Xnc3l7A.",
             .sources = "KIP-516; franz-go#1426; KAFKA-12257");

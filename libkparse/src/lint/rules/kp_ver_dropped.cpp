@@ -33,13 +33,28 @@ class Dropped final : public AdvertisedRule {
       const Asked& a = u->asked;
       const std::string what = api_text(a.api, a.api_key) + " v" + std::to_string(a.version);
       hit({.api = a.api ? a.api->name : std::string_view{}, .cause = what, .conn = &c, .at = &a.first}, [&](Text& t) {
-        t << c.server() << " closed the connection on " << what << " from " << who(c)
-          << " without responding: it does not support this version.";
+        t << c.server() << " closed the connection on " << what << " from " << who(c) << " without responding: ";
+        explain(t, c.server(), a);
       });
     }
   }
 
  private:
+  void explain(Text& t, std::string_view server, const Asked& a) const {
+    const Ranges* const offered = refusals_.servers().find(server);
+    const VersionsTold* const range = offered ? find_range(*offered, a.api_key) : nullptr;
+    if (range && (a.version < range->lowest || a.version > range->highest)) {
+      t << "it offers only v" << range->lowest << " to v" << range->highest << ". "
+        << advice_for_version(a.version, *range);
+    } else if (offered && !range) {
+      t << "it does not offer this API. Do without it, or use a server that offers it.";
+    } else if (!a.api || !a.known) {
+      t << "kparse does not know this request, which may be too new for the server or have a wrong header.";
+    } else {
+      t << "Kafka 4 does not support this version. Update the client, or raise its protocol version setting.";
+    }
+  }
+
   struct Unanswered {
     Asked asked;
     std::uint64_t responses = 0;
@@ -58,9 +73,10 @@ KPARSE_RULE(Dropped, Needs::packets, .id = "KP-VER-DROPPED", .severity = Severit
                          "a request elsewhere in the capture.",
             .why = "A broker that cannot parse a request closes the connection without an error code, so the client "
                    "sees only \"disconnected\".",
-            .fix = "Update the client.",
+            .fix = "Send only APIs and versions that the server lists in its ApiVersions response.",
             .example = "10.0.0.9:9092 closed the connection on OffsetCommit v1 from 10.0.0.1:50000 (\"legacy-agent\") "
-                       "without responding: it does not support this version.",
+                       "without responding: Kafka 4 does not support this version. Update the client, or raise its "
+                       "protocol version setting.",
             .sources = "KIP-896; kafka#18291; kafka-proxy#221", .instead = instead);
 
 }  // namespace kparse::lint::kp_ver_dropped

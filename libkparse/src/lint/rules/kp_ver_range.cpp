@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
-#include "lint/common/advertised.h"
+#include "lint/common/refusal.h"
 #include "lint/common/telling.h"
 
 namespace kparse::lint::kp_ver_range {
@@ -29,7 +29,7 @@ class VersionRange final : public AdvertisedRule {
     const std::string what = subject(frames()).text();
     hit({.cause = what}, [&](Text& t) {
       t << what << " was sent to " << c.server() << ", which advertised only v" << told->lowest << " to v"
-        << told->highest << ".";
+        << told->highest << ". " << advice_for_version(r.version, *told);
     });
   }
 
@@ -42,11 +42,12 @@ class VersionRange final : public AdvertisedRule {
 KPARSE_RULE(VersionRange, Needs::traffic, .id = "KP-VER-RANGE", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A request other than ApiVersions has a version outside the range in that server's latest "
                          "successful ApiVersions response, on any earlier connection in the capture or on this one.",
-            .why = "The broker closes the connection or does not respond. The client ignored the advertised range, or "
-                   "used another broker's.",
-            .fix = "Negotiate versions with each broker and after every reconnect. Update the client; kparse "
-                   "audit names the release.",
-            .example = "Fetch v12 was sent to 10.0.0.9:9092, which advertised only v4 to v11.",
+            .why = "The broker closes the connection or does not respond. The client did not ask for the range, "
+                   "ignored it, or used another broker's.",
+            .fix = "Choose each version from the ApiVersions response of that connection. If a setting fixes the "
+                   "client's protocol version, such as Config.Version in Sarama, match it to the broker.",
+            .example = "Fetch v12 was sent to 10.0.0.9:9092, which advertised only v4 to v11. Use a lower version, or "
+                       "upgrade the broker.",
             .sources = "KIP-35; librdkafka#4887; librdkafka#4870; kafkajs#1656; kroxylicious#441");
 
 }  // namespace kparse::lint::kp_ver_range

@@ -85,9 +85,9 @@ KPARSE_RULE(ZeroWindow, Needs::packets,
             .id = "KP-ZEROWIN", .severity = Severity::warning, .scope = RuleScope::connection,
             .condition = "While a message is in transit, its receiver advertises a zero window at least zerowin-min "
                          "times, or once for longer than zerowin-ms.",
-            .why = "Throughput is limited by a small receive buffer or a slow reader, not by the broker or the "
-                   "network.",
-            .fix = "Raise receive.buffer.bytes, or make the application read faster.",
+            .why = "Throughput is limited by the receiver's small buffer or slow reading, not by the network.",
+            .fix = "Make the receiver read faster, or enlarge its buffer: receive.buffer.bytes in a client, "
+                   "socket.receive.buffer.bytes in a broker.",
             .example = "client 10.0.0.1:50000 advertised a zero receive window once (300 ms in total): it reads more "
                        "slowly than data arrives.",
             .sources = "logstash-integration-kafka#209; RFC 9293", .options = options);

@@ -36,7 +36,7 @@ KPARSE_RULE(ZstdVer, Needs::message, .id = "KP-ZSTD-VER", .severity = Severity::
                 "error is not reported.",
             .why = "The producer is rejected with UNSUPPORTED_COMPRESSION_TYPE (76), and the consumer receives "
                    "nothing.",
-            .fix = "Update the client, or use another codec for that topic.",
+            .fix = "Use Produce v7 and Fetch v10 or later, or another codec for that topic.",
             .example = "Produce v3 with zstd on orders-0: zstd requires Produce v7 and Fetch v10.",
             .sources = "librdkafka#4951; KIP-110");
 

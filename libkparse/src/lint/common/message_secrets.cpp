@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: MIT
+#include "lint/common/message_secrets.h"
+
+#include <algorithm>
+
+#include "schema/secrets.h"
+
+namespace kparse::lint {
+namespace {
+
+constexpr std::size_t not_in_message = std::string_view::npos;
+
+bool is_word_character(char c) noexcept {
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+}
+
+bool is_config_character(char c) noexcept { return is_word_character(c) || c == '.' || c == '_' || c == '-'; }
+
+std::string_view config_name_at(std::string_view message, std::size_t at) noexcept {
+  const std::string_view rest = message.substr(at);
+  return rest.substr(0, static_cast<std::size_t>(std::ranges::find_if_not(rest, is_config_character) - rest.begin()));
+}
+
+void add_words(std::string_view text, std::size_t min_size, std::vector<std::string>& words) {
+  while (!text.empty()) {
+    const std::string_view word = text.substr(0, text.find_first_of(" \t\r\n\x01\"'=;,"));
+    text.remove_prefix(std::min(text.size(), word.size() + 1));
+    if (word.size() >= min_size && word != "username" && word != "required") words.emplace_back(word);
+  }
+}
+
+/// The bytes at the start of a message that must not be shown.
+class SecretMask {
+ public:
+  SecretMask(std::string_view message, std::size_t limit)
+      : message_(message), hidden_(std::min(message.size(), limit)) {}
+
+  void hide_word(std::string_view word) {
+    // Messages have this word anyway, so hiding it would give such a password away.
+    if (word.empty() || word == "password") return;
+    // A short word is part of other words by chance.
+    constexpr std::size_t distinctive_size = 6;
+    const std::string_view start = message_.substr(0, hidden_.size() + word.size());
+    for (std::size_t at = start.find(word); at < hidden_.size(); at = start.find(word, at + 1)) {
+      const std::size_t end = at + word.size();
+      const bool inside_word = (at > 0 && is_word_character(message_[at - 1])) ||
+                               (end < message_.size() && is_word_character(message_[end]));
+      if (word.size() >= distinctive_size || !inside_word) hide(at, end);
+    }
+  }
+
+  /// The wording of Kafka's ConfigException: "Invalid value VALUE for configuration NAME: REASON".
+  void hide_invalid_values() {
+    constexpr std::string_view before = "nvalid value ";
+    constexpr std::string_view after = " for configuration ";
+    const std::size_t value = message_.find(before);
+    if (value == not_in_message) return;
+    constexpr std::size_t max_name = 250;
+    for (std::size_t at = message_.find(after, value); at != not_in_message; at = message_.find(after, at + 1)) {
+      if (is_secret_config(config_name_at(message_.substr(at + after.size(), max_name), 0), {}))
+        hide(value + before.size(), at);
+    }
+  }
+
+  /// Nothing reliably marks the end of an assigned value, so the rest of the message is hidden too.
+  void hide_assigned_values() {
+    for (std::size_t at = 0; at < hidden_.size(); ++at) {
+      const std::string_view name = config_name_at(message_.substr(0, hidden_.size()), at);
+      at += name.size();
+      const std::size_t value = is_secret_config(name, {}) ? assigned_value(at) : not_in_message;
+      if (value != not_in_message) return hide(value, message_.size());
+    }
+  }
+
+  [[nodiscard]] std::string shown() const {
+    std::string result;
+    for (std::size_t i = 0; i < hidden_.size(); ++i) {
+      if (!hidden_[i])
+        result += message_[i];
+      else if (i == 0 || !hidden_[i - 1])
+        result += "(redacted)";
+    }
+    return hidden_.size() < message_.size() ? result + "..." : result;
+  }
+
+ private:
+  /// Where the value starts if the name that ends at `at` is given one. Prose has colons too, so a colon counts only
+  /// next to a quotation mark.
+  [[nodiscard]] std::size_t assigned_value(std::size_t at) const {
+    const std::size_t sign = message_.find_first_not_of("\"' ", at);
+    if (sign == not_in_message) return not_in_message;
+    const std::string_view rest = message_.substr(sign);
+    if (rest.starts_with('=')) return sign + 1;
+    if (rest.starts_with("->")) return sign + 2;
+    if (rest.starts_with(":\"") || rest.starts_with(": \"") || rest.starts_with(":'") || rest.starts_with(": '"))
+      return sign + 1;
+    return not_in_message;
+  }
+
+  void hide(std::size_t from, std::size_t to) {
+    for (std::size_t i = from; i < std::min(to, hidden_.size()); ++i) hidden_[i] = true;
+  }
+
+  std::string_view message_;
+  std::vector<bool> hidden_;
+};
+
+}  // namespace
+
+void add_secret_words(std::string_view value, std::vector<std::string>& words) {
+  words.emplace_back(value);
+  add_words(value, 1, words);
+}
+
+void add_token_words(std::string_view token, std::vector<std::string>& words) {
+  // Shorter values are attribute names and user names.
+  constexpr std::size_t min_value = 12;
+  const std::size_t last_zero = token.rfind('\0');
+  if (last_zero != not_in_message) return void(words.emplace_back(token.substr(last_zero + 1)));
+  constexpr std::string_view bearer = "auth=Bearer ";
+  if (const std::size_t at = token.find(bearer); at != not_in_message) {
+    const std::string_view rest = token.substr(at + bearer.size());
+    words.emplace_back(rest.substr(0, rest.find('\x01')));
+  }
+  add_words(token, min_value, words);
+}
+
+std::string without_secrets(std::string_view message, std::span<const std::string> words, std::size_t limit) {
+  SecretMask mask(message, limit);
+  for (const std::string& word : words) mask.hide_word(word);
+  mask.hide_invalid_values();
+  mask.hide_assigned_values();
+  return mask.shown();
+}
+
+}  // namespace kparse::lint
