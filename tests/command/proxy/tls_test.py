@@ -17,6 +17,7 @@ from harness import TIMEOUT, ProxyTest, need, receive, wait_until
 need("openssl")
 PASSWORD = "pa=sé#7"
 KEYS = tempfile.TemporaryDirectory()
+STORES = Path(__file__).resolve().parents[2] / "data/stores"
 
 
 def certificate(name, alternative_name):
@@ -133,7 +134,7 @@ class Tls(ProxyTest):
         (self.folder / "old.jks").write_bytes(bytes.fromhex("feedfeed00000002"))
         for text, status, message in (
             ("ssl.truststore.location=trust.p12\nssl.truststore.password=hunter2", 3, "password of this PKCS#12"),
-            ("ssl.truststore.location=old.jks\nssl.truststore.password=hunter2", 3, "keytool -importkeystore -src"),
+            ("ssl.truststore.location=old.jks\nssl.truststore.password=hunter2", 3, "truncated or damaged"),
             ("ssl.keystore.location=trust.p12\nssl.keystore.password=" + PASSWORD, 3, "it has no private key"),
             (
                 f"ssl.certificate.location={CLIENT[0]}\nssl.key.location=locked.key\nssl.key.password=hunter2",
@@ -149,6 +150,61 @@ class Tls(ProxyTest):
             self.assertEqual(done.returncode, status, done.stderr)
             self.assertIn(message, done.stderr)
             self.assertNotRegex(done.stdout + done.stderr, "hunter2|" + PASSWORD)
+
+    def java_store(self, kind, name, password, more=""):
+        text = f"ssl.{kind}.location={STORES / name}\n{more}\n"
+        return text if password is None else f"{text}ssl.{kind}.password={password}\n"
+
+    def test_trust_stores_that_java_reads(self):
+        pem = (STORES / "ca.pem").read_text()
+        (self.folder / "one-line.pem").write_text(pem.replace("\n", " "))
+        with_password = "t.p12 t-nomac.p12 t-clear.p12 t-nopw.p12 t-rc2.p12 t-rc2-nomac.p12 t-3des.p12 t-secret.p12"
+        with_password += " t.jks t.jceks t-leaf.jks k-keypw.p12 k-keypw.jks"
+        for name, password in (
+            *((name, "changeit") for name in with_password.split()),
+            *((name, None) for name in ("t-clear.p12", "t-nopw.p12", "t.jks", "t.jceks", self.folder / "one-line.pem")),
+            ("t-emptypw.p12", ""),
+            ("t-rc2-emptypw.p12", ""),
+            ("t-uni.jks", "p\\u00e4ss\\ud83d\\ude00"),
+            ("t-uni.jks", "p\u00e4ss\U0001f600"),
+        ):
+            with self.subTest(name, password=password):
+                self.serve((STORES / "server.pem", STORES / "server.key"), "127.0.0.1")
+                self.start(*self.properties(self.java_store("truststore", name, password)))
+                self.stop()
+
+    def test_key_stores_that_java_reads(self):
+        for name in "k.jks k.p12 k-nomac.p12 k-old.p12 k-keypw.jks k-keypw.jceks k-keypw.p12".split():
+            with self.subTest(name):
+                self.serve((STORES / "server.pem", STORES / "server.key"), "127.0.0.1")
+                self.context.verify_mode = ssl.CERT_REQUIRED
+                self.context.load_verify_locations(STORES / "ca.pem")
+                text = self.java_store("keystore", name, "changeit", "ssl.key.password=keysecret" * ("keypw" in name))
+                self.start(*self.properties(text + self.java_store("truststore", name, "changeit")))
+                self.assertEqual(self.connect()[1].getpeercert()["subject"], ((("commonName", "client"),),))
+                self.stop()
+
+    def test_an_unusable_store_gets_its_reason(self):
+        for name in ("t.p12", "t.jks", "ca.pem"):
+            (self.folder / name).write_bytes((STORES / name).read_bytes()[:300])
+        (self.folder / "empty").touch()
+        for kind, names, password, reason in (
+            ("truststore", ["t.p12", "t-nomac.p12", "t-rc2-nomac.p12", "t.jks", "t.jceks"], "hunter2", "is wrong"),
+            ("truststore", ["t.p12", "t-nomac.p12"], None, "needs its password"),
+            ("truststore", ["t-empty.p12", "t-empty.jks"], "changeit", "this store has no certificate"),
+            ("truststore", [self.folder / name for name in ("t.p12", "t.jks", "ca.pem")], "changeit", "truncated"),
+            ("truststore", [self.folder / "empty"], "changeit", "is empty"),
+            ("truststore", ["t-secret.jceks"], "changeit", "keytool -importkeystore"),
+            ("keystore", ["k-keypw.p12", "k-keypw.jks", "k-keypw.jceks"], "changeit", "ssl.key.password"),
+            ("keystore", ["k.p12", "k.jks"], None, "needs its password"),
+            ("keystore", ["t.p12", "t.jks"], "changeit", "no private key"),
+        ):
+            for name in names:
+                with self.subTest(name, reason=reason):
+                    done = self.run_proxy(*self.properties(self.java_store(kind, name, password)))
+                    self.assertEqual(done.returncode, 3, done.stderr)
+                    self.assertIn(reason, done.stderr)
+                    self.assertNotRegex(done.stderr, "hunter2|changeit")
 
     def test_the_name_to_verify(self):
         self.serve(BY_NAME, "127.0.0.1")

@@ -71,7 +71,7 @@ while read -r hit; do fault "$hit: Abseil's containers are not exception-safe; u
   grep -rnE '^ *# *include +[<"]absl/container' --exclude=hash_table.h libkparse/src)
 while read -r hit; do fault "$hit: OpenSSL belongs to the layer tls and to the proxy's channel"; done < <(
   grep -rnE '^ *# *include +[<"]openssl/' --include='*.h' --include='*.cpp' libkparse dissector tools |
-    grep -vE '^(libkparse/src/tls/|tools/command/proxy/(channel|tls_stores).cpp:)')
+    grep -vE '^(libkparse/src/tls/|tools/command/proxy/((channel|tls_stores|pkcs12_store|java_keys).cpp|key_stores.h):)')
 while read -r hit; do fault "$hit: the library neither prints nor ends the program nor throws"; done < <(
   grep -rnE '\b(std::(cout|cerr|printf|abort|exit|terminate)|printf *\(|throw |abort *\()' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
     grep -vE 'wire/error.cpp:.*throw std::bad_alloc|serde/schema.h:.*throw Failure|^[^:]*:[0-9]+: *(//|\*)|//.*(throw|abort|print)|"[^"]*(throw|abort|print)[^"]*"')

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "command/conform/judge.h"
+#include "command/proxy/java_store.h"
 #include "command/proxy/properties.h"
 #include "command/proxy/relay.h"
 #include "input.h"
@@ -85,6 +86,8 @@ void broker_settings(Bytes input) {
   proxy::TlsOptions tls;
   const std::string wrong = proxy::read_tls_properties(proxy::parse_properties(text(input)), "", tls);
   KPARSE_HOLDS(wrong.size() < 200);
+  const proxy::JavaStore store = proxy::parse_java_store(text(input));
+  KPARSE_HOLDS(store.damaged || store.has_secret_key || store.content.size() + 20 <= input.size());
   std::vector<proxy::ListedBroker> brokers;
   if (!proxy::parse_broker_list(text(input), brokers).empty()) brokers.clear();
   for (const proxy::ListedBroker& broker : brokers)

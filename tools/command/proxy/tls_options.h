@@ -6,7 +6,7 @@
 
 namespace kparse::proxy {
 
-/// Certificates or a key: a PEM or PKCS#12 file, or PEM text.
+/// Certificates or a key: a PEM, PKCS#12, JKS or JCEKS file, or PEM text.
 struct TlsSource {
   std::string setting = {};  ///< The option or property that gave it, for messages.
   std::string file = {}, text = {};
@@ -20,7 +20,7 @@ struct TlsOptions {
   bool checks_name = true;
   TlsSource authorities{"--ca"};  ///< Empty: the system's.
   TlsSource certificate{"--cert"};
-  TlsSource key{"--key"};  ///< Empty: it is with the certificate. Its password is then that of the key in a PEM file.
+  TlsSource key{"--key"};  ///< Empty: it is with the certificate. Its password is then that of the key in that file.
 };
 
 }  // namespace kparse::proxy

@@ -5,25 +5,19 @@
 #include <filesystem>
 #include <fstream>
 #include <memory>
-#include <vector>
+#include <utility>
 
 #include <fmt/format.h>
 #include <openssl/err.h>
-#include <openssl/pkcs12.h>
-#include <openssl/provider.h>
 #include <openssl/ssl.h>
 
+#include "command/proxy/java_store.h"
+#include "command/proxy/key_stores.h"
 #include "common/process/words.h"
+#include "support/utf8_of.h"
 
 namespace kparse::proxy {
 namespace {
-
-using Certificate = std::shared_ptr<X509>;
-
-struct Store {
-  std::vector<Certificate> certificates;  ///< That of the key comes first.
-  std::shared_ptr<EVP_PKEY> key;
-};
 
 std::shared_ptr<BIO> reader_of(const std::string& bytes) {
   return {BIO_new_mem_buf(bytes.data(), static_cast<int>(bytes.size())), BIO_free};
@@ -49,50 +43,30 @@ std::string with_pem_lines(std::string_view text) {
   return pem;
 }
 
-std::string read_pkcs12(PKCS12* file, const TlsSource& source, Store& store) {
-  EVP_PKEY* key = nullptr;
-  X509* own = nullptr;
-  STACK_OF(X509)* others = nullptr;
-  const auto parse = [&] { return PKCS12_parse(file, source.password.c_str(), &key, &own, &others) == 1; };
-  if (!parse()) {
-    if (ERR_GET_REASON(ERR_peek_last_error()) == PKCS12_R_MAC_VERIFY_FAILURE)
-      return source.password.empty() ? "this PKCS#12 store needs its password, from the file of --properties"
-                                     : "the password of this PKCS#12 store is wrong";
-    // Java 8 encrypts certificates with RC2.
-    if (OSSL_PROVIDER_try_load(nullptr, "legacy", 1) == nullptr || !parse())
-      return "cannot be used as a PKCS#12 store: " + take_openssl_error();
-  }
-  store.key.reset(key, EVP_PKEY_free);
-  if (own != nullptr) store.certificates.emplace_back(own, X509_free);
-  while (X509* const next = sk_X509_shift(others)) store.certificates.emplace_back(next, X509_free);
-  sk_X509_free(others);
-  return "";
+/// Java reads a properties file as ISO 8859-1, whatever the editor has saved.
+std::string as_latin_1(std::string_view bytes) {
+  std::string text;
+  for (const char byte : bytes) text += utf8_of(static_cast<unsigned char>(byte));
+  return text;
 }
 
-/// A PEM key is read only if there is a `key_password`, which may be empty.
-std::string read_content(const TlsSource& source, const std::string* key_password, Store& store) {
-  constexpr std::streamsize largest = 16 << 20;
-  std::string bytes = with_pem_lines(source.text);
-  if (!source.file.empty()) {
-    std::ifstream file(source.file, std::ios::binary);
-    bytes.resize(largest);
-    bytes.resize(static_cast<std::size_t>(file.read(bytes.data(), largest).gcount()));
-    if (!file.eof()) return fmt::format("cannot be read: {}", file ? "it is too large" : std::strerror(errno));
-  }
-  if (bytes.starts_with("\xfe\xed\xfe\xed") || bytes.starts_with("\xce\xce\xce\xce"))
-    return fmt::format(
-        "this is a JKS store, which only Java reads. Convert it, and name the result instead: keytool -importkeystore "
-        "-srckeystore '{}' -destkeystore '{}' -deststoretype PKCS12",
-        source.file,
-        std::filesystem::path(source.file).replace_extension(source.file.ends_with(".p12") ? "pfx" : "p12").string());
-  const std::shared_ptr<PKCS12> pkcs12(d2i_PKCS12_bio(reader_of(bytes).get(), nullptr), PKCS12_free);
+std::string read_binary_store(std::string_view bytes, const StorePasswords& passwords, Store& store) {
+  const auto read = is_java_store(bytes) ? read_java_store : read_pkcs12;
+  const std::string wrong = read(bytes, passwords, store);
+  const StorePasswords other{as_latin_1(passwords.store), as_latin_1(passwords.key), passwords.wants_key};
+  if (wrong.empty() || (other.store == passwords.store && other.key == passwords.key)) return wrong;
+  store = {};
+  const std::string still_wrong = read(bytes, other, store);
+  return still_wrong.empty() || still_wrong == needs_key_password ? still_wrong : wrong;
+}
+
+std::string read_pem(const std::string& bytes, const std::string* key_password, Store& store) {
   ERR_clear_error();
-  if (pkcs12) return read_pkcs12(pkcs12.get(), source, store);
   const std::shared_ptr<BIO> reader = reader_of(bytes);
   while (X509* const next = PEM_read_bio_X509_AUX(reader.get(), nullptr, nullptr, nullptr))
     store.certificates.emplace_back(next, X509_free);
   if (ERR_GET_REASON(ERR_peek_last_error()) != PEM_R_NO_START_LINE)
-    return "cannot be used as a PEM file: " + take_openssl_error();
+    return "cannot be used as a PEM file, and may be truncated: " + take_openssl_error();
   ERR_clear_error();
   if (key_password == nullptr || !cli::contains(bytes, "PRIVATE KEY-----")) return "";
   // Without a password, OpenSSL asks for one on the terminal.
@@ -101,8 +75,36 @@ std::string read_content(const TlsSource& source, const std::string* key_passwor
       PEM_read_bio_PrivateKey(reader_of(bytes).get(), nullptr, nullptr, password.empty() ? nullptr : password.data()),
       EVP_PKEY_free);
   if (store.key) return "";
-  return cli::contains(bytes, "ENCRYPTED") ? "its key needs the right ssl.key.password, from the file of --properties"
+  return cli::contains(bytes, "ENCRYPTED") ? std::string(needs_key_password)
                                            : "cannot be used as a PEM key: " + take_openssl_error();
+}
+
+/// A key is read only if there is a `key_password`, which may be empty.
+std::string read_content(const TlsSource& source, const std::string* key_password, Store& store) {
+  constexpr std::streamsize largest = 16 << 20;
+  if (source.file.empty()) return read_pem(with_pem_lines(source.text), key_password, store);
+  std::ifstream file(source.file, std::ios::binary);
+  std::string bytes(largest, '\0');
+  bytes.resize(static_cast<std::size_t>(file.read(bytes.data(), largest).gcount()));
+  if (!file.eof()) return fmt::format("cannot be read: {}", file ? "it is too large" : std::strerror(errno));
+  if (bytes.empty()) return "the file is empty";
+  if (is_java_store(bytes) || is_pkcs12(bytes)) {
+    const bool wants_key = key_password != nullptr;
+    const std::string wrong =
+        read_binary_store(bytes, {source.password, wants_key ? *key_password : "", wants_key}, store);
+    return wrong.empty() && store.certificates.empty() && !store.key ? "this store has no certificate" : wrong;
+  }
+  if (bytes.starts_with("\x30\x82"))
+    return "this is DER, or a damaged PKCS#12 store. Convert a certificate with openssl x509 -inform DER";
+  const std::string wrong = read_pem(bytes, key_password, store);
+  if (wrong.empty() && (store.key || !store.certificates.empty())) return "";
+  if (wrong == needs_key_password) return wrong;
+  // Kafka also reads PEM that is indented, or all on one line.
+  Store reflowed;
+  if (!read_pem(with_pem_lines(bytes), key_password, reflowed).empty()) return wrong;
+  if (!reflowed.key && reflowed.certificates.empty()) return wrong;
+  store = std::move(reflowed);
+  return "";
 }
 
 std::string name_of(const TlsSource& source) {
@@ -112,7 +114,7 @@ std::string name_of(const TlsSource& source) {
 std::string read_store(const TlsSource& source, const std::string* key_password, bool needs_certificate, Store& store) {
   std::string wrong = read_content(source, key_password, store);
   if (wrong.empty() && needs_certificate && store.certificates.empty())
-    wrong = "cannot be used as a PEM file or a PKCS#12 store: it has no certificate";
+    wrong = "cannot be used as a PEM file or a PKCS#12, JKS or JCEKS store: it has no certificate";
   ERR_clear_error();
   return wrong.empty() ? "" : name_of(source) + ": " + wrong;
 }
