@@ -82,13 +82,15 @@ class ConformCommand final : public Command {
     if (std::error_code ignored; !junit_.empty())
       std::filesystem::create_directories(std::filesystem::path(junit_).parent_path(), ignored);
     FileOutput junit(context.diagnostics);
-    if (!junit_.empty() && !junit.open(junit_)) return status_input;
-    const conform::Run result = conform::run(options_, context.diagnostics);
+    const bool can_report = junit_.empty() || junit.open(junit_);
+    const conform::Run result = can_report ? conform::run(options_, context.diagnostics)
+                                           : conform::not_started(options_, "cannot write the file " + junit_);
     if (context.options.format == Format::json) {
       write_document(context.out, [&result](JsonWriter& json) { write_json(result, json); });
     } else if (result.outcomes.front().ran) {
       write_text(result, context.out, context.color());
     }
+    if (!can_report) return status_input;
     if (!junit_.empty()) write_junit(result, junit);
     if (!junit_.empty() && !junit.commit()) return status_input;
     const conform::Verdict verdict = result.verdict();

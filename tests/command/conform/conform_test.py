@@ -178,6 +178,36 @@ class Conform(unittest.TestCase):
         self.finish(self.start(["./absent"]), 3)
         self.assertIn("cannot run './absent': command not found", self.said)
 
+    def expect_reason(self, command, reason):
+        result = json.loads(self.finish(self.start(command, "--format", "json", "--junit", "out.xml"), 3))
+        self.assertEqual((result["verdict"], len(result["scenarios"])), ("inconclusive", 7))
+        self.assertRegex(result["errors"][0], reason)
+        for scenario in result["scenarios"]:
+            self.assertEqual(scenario["doubts"][0]["kind"], "not-run")
+            self.assertRegex(scenario["doubts"][0]["message"], reason)
+        suite = xml.parse(self.folder / "out.xml").getroot()
+        self.assertEqual(suite.get("errors"), "7")
+        self.assertRegex(suite.find("system-err").text, reason)
+        for case in suite.iter("testcase"):
+            self.assertRegex(case.find("error").get("message"), reason)
+
+    def test_documents_say_why_nothing_ran(self):
+        self.expect_reason(["./absent"], "cannot run './absent': command not found")
+        self.broker.refusals = {CREATE_TOPICS: AUTHORIZATION_FAILED}
+        self.expect_reason(producer(), "cannot create the topic .*: TOPIC_AUTHORIZATION_FAILED")
+        self.broker.server_address = ("127.0.0.1", free_port())
+        self.expect_reason(producer(), "refused")
+
+    def test_a_reason_stays_text(self):
+        process = self.start([b'./<a&"\x01\xff'], "--format", "json", "--junit", "out.xml")
+        self.assertIn('<a&"', json.loads(self.finish(process, 3))["errors"][0])
+        self.assertIn('<a&"', xml.parse(self.folder / "out.xml").find("system-err").text)
+
+    def test_json_says_that_the_xml_cannot_be_written(self):
+        (self.folder / "file").touch()
+        process = self.start(producer(), "--format", "json", "--junit", "file/out.xml")
+        self.assertIn("file/out.xml", json.loads(self.finish(process, 3))["errors"][0])
+
 
 if __name__ == "__main__":
     unittest.main()

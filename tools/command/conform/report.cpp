@@ -117,6 +117,10 @@ void write_json(const Run& run, JsonWriter& json) {
     text.empty() ? json.null() : void(json.string(text));
   };
   write_text_member("verdict", name_of(run.verdict()));
+  json.key("errors");
+  json.begin_array();
+  for (const std::string& error : run.errors) json.string(error);
+  json.end_array();
   json.key("scenarios");
   json.begin_array();
   for (const Outcome& outcome : run.outcomes) {
@@ -159,6 +163,9 @@ void write_junit(const Run& run, cli::FileOutput& out) {
     if (!lines.empty()) out.print("    <system-out>{}</system-out>\n", lines);
     out.write("  </testcase>\n");
   }
+  std::string errors;
+  for (const std::string& error : run.errors) errors += xml_text(error) + '\n';
+  if (!errors.empty()) out.print("  <system-err>{}</system-err>\n", errors);
   out.write("</testsuite>\n");
 }
 

@@ -44,6 +44,15 @@ struct RecordingSink final : cli::PacketSink {
   }
 };
 
+std::string because_of(const std::string& error) { return "kparse had an error: " + error; }
+
+void add_not_run(const RunOptions& options, const std::string& why, Run& result) {
+  const std::string message =
+      fmt::format("Not run, because {}{}", why, why.ends_with('?') || why.ends_with('.') ? "" : ".");
+  for (std::size_t i = result.outcomes.size(); i < options.scenarios.size(); ++i)
+    result.outcomes.push_back({.scenario = options.scenarios[i], .doubts = {{"not-run", message}}});
+}
+
 class Runner {
  public:
   Runner(const RunOptions& options, cli::Diagnostics& diagnostics)
@@ -52,25 +61,23 @@ class Runner {
         topics_(fmt::format("{}{:08x}-", options.topic_prefix, std::random_device()())) {}
 
   void run(Run& result) {
-    std::string why_not = "kparse had an error";
+    std::string why_not;
     std::error_code ignored;
     const bool had_folder = fs::exists(options_.folder, ignored);
     const auto attempt = [&](const auto& action) {
       try {
         action();
       } catch (const Obstacle& obstacle) {
-        result.obstructed = true;
+        result.errors.emplace_back(obstacle.what());
         diagnostics_.error("", obstacle.what());
       }
     };
     attempt([&] { why_not = run_scenarios(result); });
+    if (!result.errors.empty()) why_not = because_of(result.errors.front());
     attempt([&] { admin_ ? admin_->delete_created() : void(); });
     fs::remove(folder_, ignored);  // Only if it is empty.
     if (!had_folder) fs::remove(options_.folder, ignored);
-    for (std::size_t i = result.outcomes.size(); i < options_.scenarios.size(); ++i)
-      result.outcomes.push_back(
-          {.scenario = options_.scenarios[i],
-           .doubts = {{"not-run", fmt::format("Not run, because {}.", interrupted ? "of an interrupt" : why_not)}}});
+    add_not_run(options_, interrupted ? "of an interrupt" : why_not, result);
   }
 
  private:
@@ -188,7 +195,7 @@ class Runner {
 }  // namespace
 
 Verdict Run::verdict() const noexcept {
-  Verdict worst = obstructed ? Verdict::inconclusive : Verdict::pass;
+  Verdict worst = errors.empty() ? Verdict::pass : Verdict::inconclusive;
   for (const Outcome& outcome : outcomes) worst = std::max(worst, outcome.verdict());
   return worst;
 }
@@ -197,6 +204,12 @@ Run run(const RunOptions& options, cli::Diagnostics& diagnostics) {
   take_over_signals();
   Run result;
   Runner(options, diagnostics).run(result);
+  return result;
+}
+
+Run not_started(const RunOptions& options, const std::string& error) {
+  Run result{.outcomes = {}, .errors = {error}};
+  add_not_run(options, because_of(error), result);
   return result;
 }
 

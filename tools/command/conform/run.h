@@ -24,13 +24,16 @@ struct RunOptions {
 };
 
 struct Run {
-  std::vector<Outcome> outcomes;  ///< One for each scenario. Those that could not run are inconclusive.
-  bool obstructed = false;        ///< An error was printed.
+  std::vector<Outcome> outcomes;    ///< One for each scenario. Those that could not run are inconclusive.
+  std::vector<std::string> errors;  ///< What stopped kparse itself, as it was printed.
 
   [[nodiscard]] Verdict verdict() const noexcept;
 };
 
 /// Prints its progress and errors. It takes over SIGINT, SIGTERM and SIGHUP, and cleans up after them.
 [[nodiscard]] Run run(const RunOptions& options, cli::Diagnostics& diagnostics);
+
+/// The result of a run that `error` kept from starting.
+[[nodiscard]] Run not_started(const RunOptions& options, const std::string& error);
 
 }  // namespace kparse::conform
