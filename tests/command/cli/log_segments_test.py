@@ -45,6 +45,28 @@ class LogSegments(KparseCase):
         row = next(csv.DictReader(self.run_kparse("records", "--format", "csv", DATA / "orders-0").splitlines()))
         self.assertEqual((row["packet"], row["time"], row["key"]), ("", record["time"], "none-0"))
 
+    def test_the_sample_for_consumers_agrees_with_java(self):
+        def hexed(data):
+            if data is None:
+                return None
+            return (base64.b64decode(data["base64"]) if isinstance(data, dict) else data.encode()).hex()
+
+        sample = SAMPLES.parent / "consumer-edges"
+        records = self.records(sample / "consumer-edges.log")
+        # With read_committed, a record of a transaction counts if its producer's next marker is a commit.
+        markers, found = {}, []
+        for record in reversed(records):
+            if record["control"]:
+                markers[record["producerId"]] = record["control"]
+            elif not record["transactional"] or markers[record["producerId"]] == "COMMIT":
+                found.append(
+                    {name: record[name] for name in ("offset", "timestamp")}
+                    | {name: hexed(record[name]) for name in ("key", "value")}
+                    | {"headers": [[hexed(name), hexed(value)] for name, value in record["headers"]]}
+                )
+        java = (sample / "consumer-edges.ndjson").read_text(encoding="utf-8").splitlines()
+        self.assertEqual(found[::-1], list(map(json.loads, java)))
+
     def test_filters(self):
         folder = DATA / "orders-0"
         self.assertEqual(self.offsets("--header", "tenant=south", "--offset", "5-", "-c", "3", folder), [5, 9, 13])
