@@ -6,13 +6,13 @@
 #include "fields.h"
 #include "items.h"
 #include "legacy.h"
+#include "mistake_items.h"
 #include "no_memory.h"
 #include "schema_fields.h"
 
 namespace kparse::dissector {
 
 Experts experts;
-bool decoding_trouble = false;
 
 namespace {
 
@@ -226,8 +226,10 @@ const char* text_of(const Note& n, packet_info* pinfo) {
 void add_error(const Error& e, packet_info* pinfo, proto_item* item, tvbuff_t* tvb, int at, int length, const char* text) {
   if (!e) return;
   if (e.code == Code::noMemory) return note_no_memory();
-  decoding_trouble = true;
-  expert_add_info_format(pinfo, item, expert_of(e), "%s", text ? text : text_of(e, pinfo));
+  expert_field* const expert = expert_of(e);
+  const bool in_batch = expert == &experts.records || expert == &experts.unknown_magic;
+  if (!hide_if_explained(in_batch ? Trouble::batch : Trouble::field, expert, item))
+    expert_add_info_format(pinfo, item, expert, "%s", text ? text : text_of(e, pinfo));
   if (!item) return;
   add_rule(name_of(e.code), item, tvb, at, length);
   if (const int old = old_name(e); old >= 0) {
@@ -243,8 +245,8 @@ void add_capture_end(const Error& e, Code why, packet_info* pinfo, proto_item* i
 }
 
 void add_note(const Note& n, packet_info* pinfo, proto_item* item, tvbuff_t* tvb, int at) {
-  decoding_trouble = true;
-  expert_add_info_format(pinfo, item, expert_of(n), "%s", text_of(n, pinfo));
+  if (!hide_if_explained(Trouble::field, expert_of(n), item))
+    expert_add_info_format(pinfo, item, expert_of(n), "%s", text_of(n, pinfo));
   if (!item) return;
   add_rule(name_of(n.rule), item, tvb, at, 0);
   if (n.rule == Note::Rule::surplusBytes) {

@@ -35,8 +35,6 @@ struct Experts {
   expert_field no_memory = EI_INIT;        ///< kparse.noMemory: memory ran out                       error
 };
 extern Experts experts;
-/// Set by each item about bytes that do not decode, so that only such messages are diagnosed.
-extern bool decoding_trouble;
 
 void register_experts(int proto);
 /// kafka.bad_varint or one of its like is asked for.

@@ -6,6 +6,7 @@
 #include "fields.h"
 #include "kparse/crc.h"
 #include "message_items.h"
+#include "mistake_items.h"
 #include "record_names.h"
 
 namespace kparse::dissector {
@@ -22,7 +23,7 @@ void add_crc(const ItemWriter& out, const Batch& b, Bytes entry, int at) {
   out.unseen(fields.batch.crc_status, at, 4, b.crc_valid ? PROTO_CHECKSUM_E_GOOD : PROTO_CHECKSUM_E_BAD);
   out.unseen(fields.batch.crc_good, at, 4, b.crc_valid);
   if (b.crc_valid) return;
-  decoding_trouble = true;
+  if (hide_if_explained(Trouble::checksum, &experts.bad_crc, item ? item : out.tree)) return;
   const std::uint32_t computed = b.magic == 2 && !b.draft ? crc32c(entry.subspan(21)) : crc32(entry.subspan(16));
   expert_add_info_format(out.pinfo, item ? item : out.tree, &experts.bad_crc,
                          "The CRC is 0x%08x, not 0x%08x as it says", computed, b.crc);

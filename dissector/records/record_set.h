@@ -21,6 +21,7 @@ struct RecordSet {
   const Pdu* message = nullptr;
   std::uint32_t position = 0;  ///< of `bytes` in the message, from its size field; 0 in an embedded message
   bool cut = false;            ///< the capture lacks its end
+  bool first = false;          ///< No earlier set of the message has any bytes.
   std::uint64_t size = 0;      ///< with what the capture lacks
 
   [[nodiscard]] bool produced() const noexcept { return message->kind == Pdu::Kind::request; }

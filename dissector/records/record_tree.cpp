@@ -9,11 +9,13 @@
 #include "experts.h"
 #include "fields.h"
 #include "item_writer.h"
+#include "kparse/api_key.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
 #include "link_items.h"
 #include "listeners.h"
 #include "message_items.h"
+#include "mistake_items.h"
 #include "preferences.h"
 #include "record_filter.h"
 #include "record_items.h"
@@ -164,6 +166,16 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index, bool 
 
 bool hides_partial_batch(const RecordSet& set) noexcept { return set.name == metadata_log_name && !preferences.show_secrets; }
 
+/// Null where a set may end inside a batch.
+const char* fault_of_partial(const RecordSet& set, const BatchPlaces& places) noexcept {
+  if (set.cut) return nullptr;
+  if (set.produced()) return "The request's last batch is incomplete";
+  // KIP-74: the first batch is returned whole even if it exceeds the limits.
+  const bool must_be_whole = set.first && set.message->api_key == api_key::fetch && set.message->version >= 3;
+  if (!must_be_whole || !places.batches.empty()) return nullptr;
+  return "The first batch is incomplete, so the consumer cannot make progress. Since Fetch v3 it must be whole";
+}
+
 /// `shown`: add_batch() has had it.
 void add_partial(const SetItems& s, const BatchPlaces& p, const CutBatch& cut, bool shown) {
   if (p.partial == 0) return;
@@ -176,9 +188,10 @@ void add_partial(const SetItems& s, const BatchPlaces& p, const CutBatch& cut, b
   if (item && out.all) inside.tree = proto_item_add_subtree(item, subtrees.batch);
   if (p.need > 0) (void)inside.made_up(fields.batch.partial_need, at, 0, static_cast<std::int64_t>(p.need));
   if (!hides) out.twin_bytes(old_record_names().truncated_content, at, size, s.set.bytes.subspan(p.partial_at));
-  if (s.set.produced() && !s.set.cut) {
-    decoding_trouble = true;
-    expert_add_info_format(s.pinfo, item ? item : s.tree, &experts.records, "The request's last batch is incomplete");
+  if (const char* const fault = fault_of_partial(s.set, p)) {
+    if (!hide_if_explained(Trouble::batch, &experts.records, item ? item : s.tree))
+      expert_add_info_format(s.pinfo, item ? item : s.tree, &experts.records, "%s", fault);
+    return add_hidden_expert(&experts.partial_batch, s.tvb, item ? item : s.tree);
   }
   if (cut.is_old_wrapper())
     expert_add_info_format(s.pinfo, item ? item : s.tree, &experts.partial_batch, "The capture has cut this batch: %s",

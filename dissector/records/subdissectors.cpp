@@ -53,6 +53,7 @@ bool call_and_catch(const SubdissectorCall& call, tvbuff_t* tvb, packet_info* pi
 #pragma GCC diagnostic ignored "-Wpragmas"
 #pragma GCC diagnostic ignored "-Wunknown-warning-option"
 #pragma GCC diagnostic ignored "-Wvolatile"
+#pragma GCC diagnostic ignored "-Wdeprecated-volatile"
   TRY {
     heur_dtbl_entry_t* entry = nullptr;
     if (call.handle)

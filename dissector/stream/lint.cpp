@@ -2,12 +2,12 @@
 #include "lint.h"
 
 #include <algorithm>
-#include <iterator>
 #include <memory>
 #include <new>
 
 #include "decoded_values.h"
 #include "draft_items.h"
+#include "lint/engine/registry.h"
 #include "listeners.h"
 #include "no_memory.h"
 #include "preferences.h"
@@ -21,14 +21,6 @@ std::unique_ptr<Lint>& open() {
   return lint;
 }
 
-/// What they judge by are packets of TCP and how connections end, which a dissector isn't told of: half of it could make
-/// them speak where they mustn't.
-constexpr const char* of_tcp[] = {"KP-ADVERTISED",   "KP-APIV-NOREPLY", "KP-CONN-CHURN", "KP-FRAME-TLS", "KP-IDLE-DROP",
-                                  "KP-NAGLE",        "KP-RETRANS",      "KP-SASL-MISSING", "KP-SEND-STALL",
-                                  "KP-SNAPLEN",      "KP-TLS",          "KP-VER-DROPPED", "KP-ZEROWIN",
-                                  "KP-MTU",          "KP-ONE-WAY",      "KP-SASL-CLOSED", "KP-SASL-RAW",
-                                  "KP-TLS-ALERT",    "KP-TLS-CLOSED",   "KP-TLS-NO-SNI"};
-
 /// The linter may outlive a change of the schema folder.
 struct CurrentSchemas final : ValueDecoder {
   DecodedValue decode(std::string_view topic, const Record& record, RecordPart part) override {
@@ -38,7 +30,9 @@ struct CurrentSchemas final : ValueDecoder {
 
 LintOptions options() {
   LintOptions o;
-  o.ignore.assign(std::begin(of_tcp), std::end(of_tcp));
+  // A dissector sees neither TCP's own packets nor how connections end.
+  for (const kparse::lint::RuleEntry* rule : kparse::lint::entries())
+    if (rule->needs > kparse::lint::Needs::traffic) o.ignore.emplace_back(rule->info.id);
   o.records = record_options();
   if (value_decoder() != nullptr) o.records.values = &current_schemas;
   o.records.verify_crc = true;  // what the preference is about is another item

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "body_records.h"
 
+#include <utility>
+
 #include "body_values.h"
 #include "decode/cut_records.h"
 #include "items.h"
@@ -17,6 +19,7 @@ const RecordSet* RecordSetFinder::next(const Body& body, const TreeNode& row) no
     set_.bytes = set_.cut ? cut.bytes : value;
     set_.size = set_.cut ? cut.size : value.size();
     if (set_.bytes.empty() || inside_batch_) return nullptr;
+    set_.first = !std::exchange(had_bytes_, true);
     set_.message = body.pdu;
     set_.position =
         body.depth > 0 ? 0 : body.pdu->body_at + static_cast<std::uint32_t>(set_.bytes.data() - body.bytes.data());

@@ -15,7 +15,7 @@ class RecordSetFinder {
 
  private:
   RecordSet set_;
-  bool inside_batch_ = false;
+  bool inside_batch_ = false, had_bytes_ = false;
 };
 
 /// Calls `visit(with, set)` for each record set that is not empty.

@@ -12,6 +12,7 @@
 #include "kparse/text.h"
 #include "kparse/varint.h"
 #include "legacy.h"
+#include "mistake_items.h"
 #include "payload_tree.h"
 #include "preferences.h"
 #include "record_tree.h"
@@ -90,6 +91,7 @@ void add_error_code(const BodyItems& b, const TreeNode& t, proto_tree* tree, pro
     hidden(proto_tree_add_int(tree, fields.error_code, b.tvb, p.at, p.length, static_cast<gint32>(t.integer)));
   if (!name.empty() && wants_twin(fields.error_name, tree))
     hidden(proto_tree_add_string(tree, fields.error_name, b.tvb, p.at, p.length, text_for_item(name, b.pinfo)));
+  if (is_misread(p.at + p.length)) return;
   const Api* const api = find_api(b.body.message->api_key);
   expert_field* const expert = expert_of(severity_of_error(static_cast<int>(t.integer), api ? api->name : ""));
   if (name.empty())

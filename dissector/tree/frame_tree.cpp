@@ -176,7 +176,8 @@ void add_what_is_wrong(const Pdu& p, packet_info* pinfo, proto_item* top) {
     expert_add_info(pinfo, top, &experts.no_request);
     return;
   }
-  if (p.malformed_header()) expert_add_info_format(pinfo, top, &experts.malformed, "The message's header is malformed");
+  if (p.malformed_header() && !hide_if_explained(Trouble::field, &experts.malformed, top))
+    expert_add_info_format(pinfo, top, &experts.malformed, "The message's header is malformed");
   if (!p.header_whole || p.kind == Pdu::Kind::sasl) return;
   if (!p.api())
     expert_add_info_format(pinfo, top, &experts.unknown_api, "API key %d is newer than this plugin", p.api_key);
@@ -238,6 +239,7 @@ void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, cons
   }
   const bool request = p.kind == Pdu::Kind::request;
   if (own_fields) add_header(p, tvb, pinfo, sub);
+  begin_mistakes(p, tvb, pinfo, sub);
   if (p.header_whole && p.body_at > 4 && p.bytes >= p.body_at)
     add_header_tags({request, p.header_version, bytes_at(tvb, 4).first(p.body_at - 4)}, p, 0, tvb, 4, pinfo, sub);
   if (own_fields) {
@@ -245,15 +247,16 @@ void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, cons
     add_context(p, tvb, pinfo, sub);
     add_links(p, tvb, pinfo, sub);
   }
+  const bool shows_body = message && wants_body(tree, *message);
+  const Body body = !shows_body ? Body() : decoded ? *decoded : decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0);
+  if (body.tree && (body.error || !body.tree->notes().empty())) add_mistakes();
   add_what_is_wrong(p, pinfo, top);
   add_lint(p, tvb, pinfo, sub);
-  decoding_trouble = false;
   if (!message)
     add_undecoded(p, tvb, p.header_whole ? body_at : 4, pinfo, sub);
-  else if (wants_body(tree, *message))
-    add_body(decoded ? *decoded : decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0), tvb,
-             static_cast<int>(body_at), pinfo, sub, top);
-  add_mistakes(p, decoding_trouble, tvb, pinfo, sub);
+  else if (shows_body)
+    add_body(body, tvb, static_cast<int>(body_at), pinfo, sub, top);
+  end_mistakes();
   budget.report(pinfo, top);
 }
 
@@ -385,8 +388,10 @@ void show_frames(const PacketContent& content, tvbuff_t* tvb, packet_info* pinfo
   if (content.shown.malformed) {
     col_append_str(pinfo->cinfo, COL_INFO, " [Malformed]");
     proto_item* const item = proto_tree_add_protocol_format(tree, proto_kparse, tvb, 0, 0, "Kafka (kparse), [malformed message]");
-    expert_add_info_format(pinfo, item, &experts.malformed, "A message should begin in this packet, but its size or header is invalid");
-    if (content.sender == Side::client && content.shown.begins_message) add_mistakes_of_packet(tvb, pinfo, item);
+    if (content.sender == Side::client && content.shown.begins_message && add_mistakes_of_packet(tvb, pinfo, item))
+      add_hidden_expert(&experts.malformed, tvb, item);
+    else
+      expert_add_info_format(pinfo, item, &experts.malformed, "A message should begin in this packet, but its size or header is invalid");
   }
   col_set_fence(pinfo->cinfo, COL_INFO);
 }

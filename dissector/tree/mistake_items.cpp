@@ -3,9 +3,11 @@
 
 #include <algorithm>
 #include <new>
+#include <utility>
 #include <vector>
 
 #include "diagnose/diagnoser.h"
+#include "experts.h"
 #include "fields.h"
 #include "items.h"
 #include "listeners.h"
@@ -22,6 +24,40 @@ expert_field mistake_expert = EI_INIT;
 struct MistakeFields {
   int kind = -1, field = -1, offset = -1, expected = -1;
 } mistake_fields;
+
+/// What the diagnoses of a message mean for its other expert items.
+struct Verdict {
+  bool explains_fields = false, explains_batches = false, explains_checksums = false;
+  std::uint64_t misread_from = UINT64_MAX;
+};
+
+struct CurrentMessage {
+  const Pdu* pending = nullptr;  ///< Null once it is diagnosed, or if it cannot be.
+  tvbuff_t* tvb = nullptr;
+  packet_info* pinfo = nullptr;
+  proto_tree* tree = nullptr;
+  Verdict verdict = {};
+} current_message;
+
+Verdict verdict_of(const std::vector<Diagnosis>& diagnoses) noexcept {
+  if (diagnoses.empty()) return {};
+  const Diagnosis& first = diagnoses.front();
+  if (first.message == nullptr) {  // They are of batches.
+    const bool explained = std::ranges::all_of(diagnoses, &Diagnosis::is_explained);
+    const auto is_checksum = [](const Diagnosis& d) { return d.mistakes.front().kind == "crc"; };
+    // A checksum's diagnosis does not explain why another batch is unreadable.
+    return {.explains_batches = explained && !std::ranges::all_of(diagnoses, is_checksum),
+            .explains_checksums = explained && std::ranges::none_of(diagnoses, is_checksum)};
+  }
+  // Without an explanation, the mistake may be anywhere before the place where decoding stopped.
+  if (!first.is_explained()) return {.misread_from = first.error && !first.only_surplus ? 0 : UINT64_MAX};
+  Verdict verdict{.explains_fields = true};
+  // The decoder itself reads some responses in the layout of an older version.
+  if (!first.error && first.other_version >= 0) return verdict;
+  verdict.explains_batches = verdict.explains_checksums = !first.only_surplus;
+  verdict.misread_from = std::ranges::min_element(first.mistakes, {}, &Mistake::offset)->offset;
+  return verdict;
+}
 
 diagnose::Diagnoser& shared_diagnoser() {
   static auto& diagnoser = *new diagnose::Diagnoser;
@@ -130,20 +166,53 @@ static bool mistakes_asked_for() {
          asked_for(f.expected);
 }
 
-void add_mistakes(const Pdu& pdu, bool trouble, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
+void begin_mistakes(const Pdu& pdu, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {
   const bool named = pdu.known && pdu.api() != nullptr && (pdu.kind == Pdu::Kind::request || pdu.matched);
-  if (!named || pdu.error == Code::lost || (!trouble && pdu.header_whole && pdu.whole() && !mistakes_asked_for()))
-    return;
-  const RecordOptions options = record_options();
-  const Bytes bytes = captured_bytes(tvb);
-  if (options.draft != nullptr && pdu.version != pdu.request_version) return;  // A draft's Produce v3 is read as v2.
-  diagnose_bytes(&pdu, bytes, options);
-  add_diagnoses(tvb, pinfo, tree);
+  current_message = {
+      .pending = named && pdu.error != Code::lost ? &pdu : nullptr, .tvb = tvb, .pinfo = pinfo, .tree = tree};
+  if (!pdu.header_whole || !pdu.whole()) add_mistakes();
 }
 
-void add_mistakes_of_packet(tvbuff_t* tvb, packet_info* pinfo, proto_item* item) {
+void add_mistakes() {
+  const Pdu* const pdu = std::exchange(current_message.pending, nullptr);
+  if (pdu == nullptr) return;
+  const RecordOptions options = record_options();
+  const Bytes bytes = captured_bytes(current_message.tvb);
+  if (options.draft != nullptr && pdu->version != pdu->request_version) return;  // A draft's Produce v3 is read as v2.
+  diagnose_bytes(pdu, bytes, options);
+  current_message.verdict = verdict_of(current_diagnoses());
+  add_diagnoses(current_message.tvb, current_message.pinfo, current_message.tree);
+}
+
+void end_mistakes() {
+  if (mistakes_asked_for()) add_mistakes();
+  current_message = {};
+}
+
+void add_hidden_expert(expert_field* expert, tvbuff_t* tvb, proto_item* item) {
+  if (item == nullptr) return;
+  hidden(proto_tree_add_item(item, expert->hf, tvb, 0, 0, ENC_NA));
+  // Wireshark adds this field to each expert item of the group Malformed.
+  if (expert == &experts.malformed || expert == &experts.records || expert == &experts.unknown_magic)
+    hidden(proto_tree_add_item(item, proto_get_id_by_filter_name("_ws.malformed"), tvb, 0, 0, ENC_NA));
+}
+
+bool hide_if_explained(Trouble trouble, expert_field* expert, proto_item* item) {
+  add_mistakes();
+  const Verdict& verdict = current_message.verdict;
+  const bool explained = trouble == Trouble::field   ? verdict.explains_fields
+                         : trouble == Trouble::batch ? verdict.explains_batches
+                                                     : verdict.explains_checksums;
+  if (explained) add_hidden_expert(expert, current_message.tvb, item);
+  return explained;
+}
+
+bool is_misread(int end) { return static_cast<std::uint64_t>(end) > current_message.verdict.misread_from; }
+
+bool add_mistakes_of_packet(tvbuff_t* tvb, packet_info* pinfo, proto_item* item) {
   diagnose_bytes(nullptr, captured_bytes(tvb), {});
   add_diagnoses(tvb, pinfo, proto_item_add_subtree(item, subtrees.frame));
+  return std::ranges::any_of(current_diagnoses(), &Diagnosis::is_explained);
 }
 
 void add_mistake_in_size(bool begins_stream, tvbuff_t* tvb, packet_info* pinfo, proto_item* item) {

@@ -2,6 +2,8 @@
 // Expert items that name the mistake in a message or a batch that does not decode.
 #pragma once
 
+#include <cstdint>
+
 #include "compat.h"
 #include "pdu.h"
 
@@ -9,10 +11,24 @@ namespace kparse::dissector {
 
 void register_mistake_items(int proto);
 
-/// `tvb` holds the message from its size field on. `trouble`: an expert item about its decoding was added.
-void add_mistakes(const Pdu& pdu, bool trouble, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree);
-/// For a client's packet in which a request should begin, and none does.
-void add_mistakes_of_packet(tvbuff_t* tvb, packet_info* pinfo, proto_item* item);
+/// Call it before the items of a message, and end_mistakes() after them. `tvb` holds it from its size field on. Only a
+/// message with trouble is diagnosed, and its mistakes go to `tree` before any item about that trouble.
+void begin_mistakes(const Pdu& pdu, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree);
+/// The current message has trouble. Only the first call has an effect.
+void add_mistakes();
+void end_mistakes();
+
+enum class Trouble : std::uint8_t { field, batch, checksum };
+
+/// For the consequence of a named mistake: filters on the expert item match, but it is not listed.
+void add_hidden_expert(expert_field* expert, tvbuff_t* tvb, proto_item* item);
+/// Calls add_mistakes(), and add_hidden_expert() if one explains the trouble. The caller must then add no expert item.
+[[nodiscard]] bool hide_if_explained(Trouble trouble, expert_field* expert, proto_item* item);
+/// Whether a field of the current message that ends at this offset may have been read at a wrong position.
+[[nodiscard]] bool is_misread(int end);
+
+/// For a client's packet in which a request should begin, and none does. Returns whether it named a mistake.
+[[nodiscard]] bool add_mistakes_of_packet(tvbuff_t* tvb, packet_info* pinfo, proto_item* item);
 /// For a client's packet that belongs to no known frame: it may be one request with a wrong size field. Only at the
 /// start of a stream is it certain that no earlier packet had that field.
 void add_mistake_in_size(bool begins_stream, tvbuff_t* tvb, packet_info* pinfo, proto_item* item);

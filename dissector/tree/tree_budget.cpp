@@ -17,8 +17,8 @@ TreeBudget budget;
 void TreeBudget::begin_packet() noexcept {
   *this = {};
   // Wireshark abandons the packet at its limit. The margin is for expert items and other protocols.
-  const std::int64_t most = prefs.gui_max_tree_items;
-  ceiling_ = limit_ = most - std::max<std::int64_t>(most / 20, 200);
+  const std::int64_t max_items = prefs.gui_max_tree_items;
+  ceiling_ = limit_ = max_items - std::max<std::int64_t>(max_items / 20, 200);
   record_share_ = limit_ / 10 * 9;
 }
 

@@ -10,7 +10,7 @@ import zlib
 import coverage_tests
 from big import varint
 from craft import Pcap, request, text
-from traffic import capture, contains, equal, produce, run, values
+from traffic import capture, contains, equal, fetch, produce, run, values
 
 
 def sized(data):
@@ -74,7 +74,10 @@ def test_broken_records(c):
         path = produced(c, [batch(GOOD + sized(START + rest) + GOOD, 3, codec) for rest in MISTAKES.values()])
         expected = [f"Record [1] is malformed: {what}. The rest of the batch is not read" for what in MISTAKES]
         shown = values(c, path, "_ws.expert.message", "-Y", "kparse.request")
+        equal(len(shown), len(MISTAKES))
+        expected = [symptom for symptom, text in zip(expected, shown, strict=True) if not text.startswith("Batch: ")]
         equal([text for text in shown if not text.startswith("Batch: ")], expected)
+        contains(run(c, path, "-V").stdout, *MISTAKES)
         equal(values(c, path, "kparse.record.key.text"), ["good", "broken-key"] * len(MISTAKES))
         equal(values(c, path, "kparse.record.header"), ["tenant: acme"] * 5)
         equal(values(c, path, "kparse.record.header", "-o", "kparse.only_topic:orders"), ["tenant: acme"] * 5)
@@ -83,7 +86,7 @@ def test_broken_records(c):
         equal(run(c, path).stdout.count("[Malformed]"), len(MISTAKES))
         equal(coverage_tests.check(c, path, collections.Counter()), [])
         c.compare([path])
-    contains(run(c, produced(c, [batch(GOOD, 2, 0)]), "-V").stdout, "Record [1] is missing")
+    contains(run(c, produced(c, [batch(GOOD, 2, 0)]), "-V").stdout, "count is 2, but 1 record follows")
 
 
 def test_broken_messages(c):
@@ -102,6 +105,45 @@ def test_broken_messages(c):
     equal([text for text in values(c, path, "_ws.expert.message", *DRAFT) if "Record" in text], expected * 2)
     equal(values(c, path, "kparse.record.key.text", *DRAFT), ["broken-key"] * 6)
     equal(coverage_tests.check(c, path, collections.Counter(), *DRAFT), [])
+
+
+def expert_items(c, path, *options):
+    return values(c, path, "_ws.expert.message", "-2", "-Y", "kparse.response || kparse.mistake", *options)
+
+
+def test_a_named_mistake_replaces_its_consequences(c):
+    # Heartbeat v4 without the tag buffer of the response header: the error code is read from shifted bytes.
+    heartbeat = {"request": "Heartbeat", "version": 4, "body": {"groupId": "g"}}
+    response = {"frame": "00000000 00000000 0019 00", "from": "server"}
+    path = capture(c, heartbeat, response)
+    [item] = expert_items(c, path)
+    contains(item, "tag buffer")
+    equal([c.count(path, name) for name in ("kparse.malformed", "kparse.errorCode")], [1, 0])
+    contains(run(c, path, "-V", "-Y", "_ws.malformed").stdout, item)
+    with_lint = expert_items(c, path, "-o", "kparse.lint:TRUE")
+    equal([text.split(":")[0] for text in with_lint], [item.split(":")[0], "KP-TAGBUF"])
+
+    # A batchLength that is 4 too small also gives a wrong CRC, a broken record and an incomplete last batch.
+    whole = batch(GOOD * 2, 2, 0)
+    path = produced(c, [whole[:8] + struct.pack(">i", len(whole) - 16) + whole[12:]])
+    [item] = expert_items(c, path)
+    contains(item, "batchLength")
+    equal(c.count(path, "kparse.batch.unreadable"), 1)
+
+
+def test_a_fetch_response_without_progress(c):
+    """KIP-74: since Fetch v3, only the first batch of a response is sure to be whole."""
+    whole = batch(GOOD, 1, 0)
+    cut = {"hex": whole[:-3].hex()}
+    later = [{"topic": "other", "partitions": [{"partitionIndex": 0, "records": cut}]}]
+    [item] = expert_items(c, capture(c, fetch(cut)))
+    contains(item, "cannot make progress")
+    for step in (
+        fetch({"hex": (whole + whole[:-3]).hex()}),
+        fetch({"hex": whole.hex()}, later=later),
+        {**fetch(cut), "version": 2},
+    ):
+        equal(expert_items(c, capture(c, step)), ["The last batch is cut off: normal in a Fetch response"])
 
 
 def test_mutated_records(c):

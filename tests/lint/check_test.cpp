@@ -80,6 +80,40 @@ TEST(Check, RulesThatNeedNoMistake) {
   EXPECT_EQ(summary(check_request(request, options)), "");
 }
 
+TEST(Check, RulesThatReportWhenTheConnectionEnds) {
+  // ApiVersions v3 with the software name "a b". Brokers refuse a space there (KIP-511).
+  EXPECT_EQ(summary(check_request(bytes_of("00000013 0012 0003 00000007 0001 63 00 04612062 0231 00"))),
+            "KP-SW-INVALID");
+}
+
+TEST(Check, CorrectBytesPassWhateverTheySay) {
+  // A throttle time of 500 ms and GROUP_AUTHORIZATION_FAILED.
+  EXPECT_EQ(summary(check_response(bytes_of("0000000a 00000007 000001f4 001e"), heartbeat, 1)), "");
+  // Produce v2, which Kafka 4 no longer supports.
+  EXPECT_EQ(summary(check_request(bytes_of("00000015 0000 0002 00000007 0001 63 0001 000003e8 00000000"))), "");
+  // Metadata v0 with a broker at localhost:9092. Only the addresses of a connection could make that wrong.
+  const auto metadata = bytes_of("0000001f 00000007 00000001 00000001 0009 6c6f63616c686f7374 00002384 00000000");
+  EXPECT_EQ(summary(check_response(metadata, 3, 0)), "");
+}
+
+TEST(Check, ASubscriptionThatEndsEarly) {
+  // JoinGroup v2. The subscription says version 1, which has ownedPartitions after its user data.
+  const std::string start =
+      "000b 0002 00000007 0001 63 0001 67 0000afc8 0000ea60 0000 0008 636f6e73756d6572 00000001 0001 72";
+  const std::string subscription = "0001 00000001 0001 74 ffffffff";
+  EXPECT_EQ(summary(check_request(bytes_of("0000003a" + start + "0000000d" + subscription))), "KP-GROUP-PAYLOAD");
+  EXPECT_EQ(summary(check_request(bytes_of("0000003e" + start + "00000011" + subscription + "00000000"))), "");
+}
+
+TEST(Check, AnAssignmentWithoutItsGroup) {
+  // SyncGroup v0. The assignment lacks its version.
+  const auto response =
+      bytes_of("00000022 00000007 0000 00000018 00000001 0006 6f7264657273 00000001 00000000 ffffffff");
+  const std::vector<Finding> findings = check_response(response, 14, 0);
+  ASSERT_EQ(summary(findings), "KP-GROUP-PAYLOAD");
+  EXPECT_TRUE(findings[0].message.starts_with("The assignment that ")) << findings[0].message;
+}
+
 TEST(Check, RecordsWithAWrongChecksum) {
   const auto batch = bytes_of(
       "0000000000000000 00000039 ffffffff 02 00000000 0000 00000000 0000018bcfe56800 0000018bcfe56800"

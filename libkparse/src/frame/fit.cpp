@@ -135,6 +135,16 @@ Fit fit_response(const Api& api, int request_version, Bytes after_id, std::size_
   return asked;
 }
 
+std::int16_t response_layout(const Api& api, int request_version, Bytes after_id, std::size_t total) {
+  int layout = request_version;
+  if (api.key == api_key::api_versions && refuses_version(after_id)) {
+    const bool has = api.request->versions.has(request_version);
+    const Fit fits = has ? fit_response(api, request_version, after_id, total, layout) : Fit::bad;
+    if (fits == Fit::bad || fits == Fit::so_far) layout = 0;
+  }
+  return static_cast<std::int16_t>(layout);
+}
+
 bool fits_some_response(Bytes after_id) {
   for (const Api& api : apis()) {
     if (!api.response) continue;

@@ -28,6 +28,9 @@ enum class Fit : std::uint8_t {
 [[nodiscard]] Fit fit_response(const Api&, int request_version, Bytes after_id, std::size_t total, int& layout,
                                std::size_t* sound = nullptr);
 
+/// The version in which a response to that request is read: 0 for an ApiVersions refusal that does not fit the request's.
+[[nodiscard]] std::int16_t response_layout(const Api& api, int request_version, Bytes after_id, std::size_t total);
+
 /// Could these be an answer of any API in any version? Some 500 walks, most of which end at once.
 [[nodiscard]] bool fits_some_response(Bytes after_id);
 

@@ -4,7 +4,6 @@
 #include <new>
 #include <string>
 
-#include "decode/plausible.h"
 #include "frame/fit.h"
 #include "frame/head.h"
 #include "frame/pending.h"
@@ -216,13 +215,7 @@ Tracker::Got Tracker::client(const Frame& f, Request& r, SaslToken& t) {
   r.api = p.api();
   const Bytes after_id = f.data.subspan(std::min<std::size_t>(f.data.size(), 4));
   if (!r.api) return;
-  if (p.key == api_key::api_versions && refuses_version(after_id)) {
-    int layout = 0;
-    const bool has = r.api->request->versions.has(p.version);
-    const Fit fits = has ? frame::fit_response(*r.api, p.version, after_id, f.size - 4, layout) : Fit::bad;
-    if (fits == Fit::bad || fits == Fit::so_far) layout = 0;
-    r.version = static_cast<std::int16_t>(layout);
-  }
+  if (p.key == api_key::api_versions) r.version = frame::response_layout(*r.api, p.version, after_id, f.size - 4);
   r.known = r.api->response->versions.has(r.version);
   r.header_version = static_cast<std::int8_t>(p.version >= 0 ? response_header_version(*r.api, r.version) : 0);
   r.body = after_id;

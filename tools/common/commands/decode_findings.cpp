@@ -11,7 +11,6 @@ namespace {
 LintOptions lint_options(const RecordOptions& records) {
   LintOptions options;
   options.records = records;
-  options.records.values = nullptr;
   return options;
 }
 
@@ -19,6 +18,19 @@ LintOptions lint_options(const RecordOptions& records) {
 
 DecodeFindings::DecodeFindings(const RecordOptions& records, std::optional<Severity> fail_on)
     : checker_(lint_options(records)), fail_on_(fail_on) {}
+
+void DecodeFindings::prepare(const std::vector<FoundMessage>& messages) {
+  std::vector<diagnose::MessageBytes> inputs;
+  for (const FoundMessage& found : messages)
+    if (found.message != nullptr) inputs.push_back(found.for_diagnosis());
+  std::vector<std::vector<Finding>> lists = checker_.messages(inputs);
+  auto next = lists.begin();
+  prepared_.clear();
+  for (const FoundMessage& found : messages)
+    prepared_.push_back(found.message != nullptr ? std::move(*next++) : std::vector<Finding>());
+}
+
+void DecodeFindings::select(std::size_t index) { keep(std::move(prepared_[index])); }
 
 void DecodeFindings::check(const FoundMessage& found) { keep(checker_.message(found.for_diagnosis())); }
 
@@ -52,7 +64,8 @@ void DecodeFindings::print(Diagnostics& out, const std::string& label, bool fata
   for (const Finding& finding : findings_) {
     std::string excerpts;
     for (const Mistake& mistake : finding.mistakes) excerpts += excerpt_text(mistake);
-    out.illustrated(fails(finding) || (fatal && finding.severity() == Severity::error), label,
+    const bool explains_failure = fatal && finding.severity() == Severity::error && lint::is_fault_of_bytes(finding);
+    out.illustrated(fails(finding) || explains_failure, label,
                     fmt::format("{} {}: {}", name_of(finding.severity()), finding.rule->id, finding.message), excerpts);
   }
 }

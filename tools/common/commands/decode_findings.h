@@ -18,7 +18,12 @@ class DecodeFindings {
   /// `fail_on` is the least severity that fails the command, if any does.
   DecodeFindings(const RecordOptions& records, std::optional<Severity> fail_on);
 
-  /// Each replaces the findings of the last call.
+  /// Checks the identified messages together, so that a response is judged with its request.
+  void prepare(const std::vector<FoundMessage>& messages);
+
+  // Each replaces the findings of the last call.
+  /// `index` is that of a message in the last prepare().
+  void select(std::size_t index);
   void check(const FoundMessage& found);
   void check_records(Bytes bytes);
   void clear() noexcept { findings_.clear(); }
@@ -38,11 +43,12 @@ class DecodeFindings {
  private:
   void keep(std::vector<Finding> findings);
   [[nodiscard]] bool fails(const Finding& finding) const noexcept {
-    return fail_on_ && finding.severity() >= *fail_on_;
+    return fail_on_ && finding.severity() >= *fail_on_ && lint::is_fault_of_bytes(finding);
   }
 
   lint::Checker checker_;
   std::optional<Severity> fail_on_;
+  std::vector<std::vector<Finding>> prepared_;
   std::vector<Finding> findings_;
   bool failed_ = false;
 };

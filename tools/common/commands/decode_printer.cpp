@@ -90,7 +90,9 @@ int DecodePrinter::print(const Interpretation& reading, const MessageHints& hint
         "", fmt::format("the bytes start with {}, so they are decoded as with {}",
                         first.size ? "a size prefix and a header" : "a header", first.size ? "--frame" : "--header"));
   int status = status_done;
+  findings_.prepare(reading.messages);
   for (const FoundMessage& found : reading.messages) {
+    findings_.select(static_cast<std::size_t>(&found - &first));
     std::string label = several ? fmt::format("message {}", &found - &first + 1) : "";
     if (found.message != nullptr) label += fmt::format("{}{}", several ? ", " : "", found.message->name);
     if (annotate_ && &found != &first) context_.out.write('\n');
@@ -116,12 +118,10 @@ int DecodePrinter::print(const Interpretation& reading, const MessageHints& hint
 
 int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::string& label) {
   const bool redacts = !context_.options.show_secrets;
-  findings_.clear();
   if (found.message == nullptr) {
     if (annotate_) view_.message(found, redacts);  // It may be a SASL token.
     return status_findings;
   }
-  findings_.check(found);
   JsonWriter json;
   const DecodeJob job{.name = std::string(found.message->name),
                       .version = found.version,

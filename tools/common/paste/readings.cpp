@@ -12,6 +12,7 @@
 #include "capture/file/head.h"
 #include "capture/net/decoder.h"
 #include "capture/net/segment_writer.h"
+#include "decode/plausible.h"
 #include "kparse/tree.h"
 
 namespace kparse::cli {
@@ -182,7 +183,8 @@ class MessageFinder {
     int version = request->second.second;
     bool exact = decodes(message, version, bytes, true);
     // A broker refuses an ApiVersions request that is too new for it in version 0.
-    if (!exact && message.name == "ApiVersionsResponse" && (exact = decodes(message, 0, bytes, true))) version = 0;
+    const bool refuses = message.name == "ApiVersionsResponse" && refuses_version(bytes.subspan(4));
+    if (!exact && refuses && (exact = decodes(message, 0, bytes, true))) version = 0;
     return {{.message = &message, .version = version, .header = true, .bytes = bytes},
             exact ? Fit::exact : Fit::likely};
   }

@@ -3,29 +3,31 @@
 
 #include <ostream>
 
-#include "decode/plausible.h"
-#include "kparse/api_key.h"
 #include "lint/engine/checker.h"
 
 namespace kparse {
+namespace {
+
+std::vector<Finding> faults_among(std::vector<Finding> findings) {
+  std::erase_if(findings, [](const Finding& finding) { return !lint::is_fault_of_bytes(finding); });
+  return findings;
+}
+
+}  // namespace
 
 std::vector<Finding> check_request(Bytes bytes, const LintOptions& options) {
-  return lint::Checker(options).message({.bytes = bytes});
+  return faults_among(lint::Checker(options).message({.bytes = bytes}));
 }
 
 std::vector<Finding> check_response(Bytes bytes, int api_key, int version, const LintOptions& options) {
   lint::Checker checker(options);
   const Api* const api = find_api(api_key);
   if (api == nullptr || !api->response->versions.has(version)) return checker.unknown(bytes, api_key, version);
-  // A broker refuses an ApiVersions request that is too new for it in version 0.
-  const bool refuses =
-      api_key == kparse::api_key::api_versions && bytes.size() >= 8 && refuses_version(bytes.subspan(8));
-  if (refuses && checker.message({.bytes = bytes, .message = api->response, .version = 0}).empty()) return {};
-  return checker.message({.bytes = bytes, .message = api->response, .version = version});
+  return faults_among(checker.message({.bytes = bytes, .message = api->response, .version = version}));
 }
 
 std::vector<Finding> check_records(Bytes bytes, const LintOptions& options) {
-  return lint::Checker(options).records(bytes, Via::produce);
+  return faults_among(lint::Checker(options).records(bytes, Via::produce));
 }
 
 std::string to_string(const Finding& finding) {

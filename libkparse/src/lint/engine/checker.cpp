@@ -3,34 +3,22 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
+#include <map>
 
+#include "frame/fit.h"
+#include "frame/produce_acks.h"
 #include "kparse/api_key.h"
 #include "kparse/check.h"
 #include "kparse/convert.h"
-#include "kparse/interpreter.h"
+#include "lint/common/strictness.h"
 #include "lint/engine/engine.h"
 
 namespace kparse::lint {
 namespace {
 
+using diagnose::MessageBytes;
 using diagnose::Start;
-
-/// The rules that need nothing but one message.
-constexpr const char* single_message_rules[] = {
-    "KP-ACKS-INVALID",  "KP-APIV-HDR",    "KP-BATCH-*",       "KP-CODEC-*",          "KP-COMPRESSED-TWICE",
-    "KP-CRC",           "KP-CTRL-CLIENT", "KP-ENCODING",      "KP-FRAME-TRAIL",      "KP-FRAME-UNDER",
-    "KP-GROUP-PAYLOAD", "KP-LEGACY-*",    "KP-LZ4-*",         "KP-NULL-ARRAY",       "KP-NULL-RECORDS",
-    "KP-NULL-STRING",   "KP-PRODUCE-*",   "KP-REC-*",         "KP-RESPONSE-VERSION", "KP-SEQ-NEG",
-    "KP-SW-INVALID",    "KP-TAG*",        "KP-TOPIC-ID-ZERO", "KP-TXN-NOPID",        "KP-UTF8",
-    "KP-VARINT-*",      "KP-ZSTD-*"};
-
-LintOptions for_single_messages(const LintOptions& given) {
-  LintOptions options = given, usable;
-  usable.select.assign(std::begin(single_message_rules), std::end(single_message_rules));
-  for (const RuleInfo* rule : rule_catalogue())
-    if (!chosen(usable, rule->id)) options.ignore.emplace_back(rule->id);
-  return options;
-}
 
 constexpr std::size_t size_key_and_version = 8;
 
@@ -46,24 +34,58 @@ diagnose::Diagnosis unexplained(Bytes bytes, const char* field, std::size_t offs
   return diagnosis;
 }
 
-}  // namespace
+bool is_response(const MessageBytes& input) noexcept {
+  return input.message != nullptr && input.message->kind == Kind::response;
+}
 
-struct Checker::Impl {
-  explicit Impl(const LintOptions& options)
-      : model(cluster),
-        engine(model, for_single_messages(options), nullptr),
-        interpreter(info, cluster, programs, model.events(), {}) {}
+LintOptions for_checks(LintOptions options) {
+  options.short_cuts = true;  // Otherwise the rules would not share Strictness.
+  return options;
+}
 
-  Frame frame_of(Side from, Bytes content) {
-    const auto now = std::chrono::system_clock::now().time_since_epoch();
-    const Stamp at{.time_ns = std::chrono::nanoseconds(now).count(), .packet = ++packets};
+/// Plays messages to the rules as one connection. Message n is in packet n + 1, which tells whose a finding is.
+class Playback {
+ public:
+  Playback(const LintOptions& options, Needs available, InterpreterPrograms& programs)
+      : engine_(model_, for_checks(options), nullptr, available),
+        interpreter_(info_, cluster_, programs, model_.events(), {}) {
+    engine_.shared<Strictness>().judges_encoder = true;
+    engine_.diagnoses().search_every_partial_batch();
+  }
+
+  // Each of these adds one message.
+  void message(const MessageBytes& input) {
+    played_.emplace_back();
+    play(input);
+    collect(true);
+  }
+  void unknown(Bytes bytes, int api_key, int version) {
+    played_.emplace_back();
+    report_unknown(bytes, api_key, version);
+    collect(true);
+  }
+  void records(Bytes bytes, Via via);
+
+  std::vector<std::vector<Finding>> finish();
+
+ private:
+  static constexpr std::uint32_t stand_in_file = 1;
+
+  struct Played {
+    std::vector<Finding> findings;
+    std::optional<std::size_t> partner;  ///< The other message of its exchange.
+  };
+
+  [[nodiscard]] Stamp now() const noexcept { return {.time_ns = time_ns_, .packet = played_.size()}; }
+
+  [[nodiscard]] Frame frame_of(Side from, Bytes content) const noexcept {
     return {.from = from,
             .size = static_cast<std::uint32_t>(content.size()),
             .data = content,
             .error = {},
-            .first = at,
-            .last = at,
-            .completed = at};
+            .first = now(),
+            .last = now(),
+            .completed = now()};
   }
 
   /// One whose body is not read.
@@ -73,87 +95,56 @@ struct Checker::Impl {
     request.api = &api;
     request.api_key = api.key;
     request.version = static_cast<std::int16_t>(version);
-    request.serial = requests++;
+    request.serial = requests_++;
     return request;
   }
 
-  /// Likewise. Its request is sent first.
-  Response response_of(const Api& api, int version, Bytes content) {
-    const Request request = request_of(api, version, {});
-    interpreter.on_request(request);
+  /// Sends a request for a response that came without one. Findings about it are dropped.
+  Request stand_in(const Api& api, int version) {
+    Request request = request_of(api, version, {});
+    request.frame.first.file = request.frame.last.file = request.frame.completed.file = stand_in_file;
+    interpreter_.on_request(request);
+    return request;
+  }
+
+  /// One whose body is not read.
+  [[nodiscard]] Response response_to(const Request& request, Bytes content) const noexcept {
     Response response;
     response.frame = frame_of(Side::server, content);
     response.matched = true;
-    response.api = &api;
-    response.api_key = api.key;
+    response.expected = request.answer_expected;
+    response.request_whole = request.frame.first.file != stand_in_file;  // Rules must not compare it with a stand-in.
+    response.api = request.api;
+    response.api_key = request.api_key;
     response.version = response.request_version = request.version;
     response.serial = request.serial;
     response.request_first = response.request_last = response.request_completed = request.frame.first;
     return response;
   }
 
-  /// False if the header does not decode.
-  bool send_request(const Api& api, int version, Bytes content, bool has_header) {
-    const RequestHeader header = has_header ? decode_request_header(content) : RequestHeader();
-    if (header.error) return false;
-    Request request = request_of(api, version, content);
-    request.known = true;
-    request.answer_expected = false;
-    request.header_version = header.header_version;
-    request.client_id = header.client_id;
-    request.client_id_null = header.client_id_null;
-    request.body = content.subspan(header.size);
-    request.draft_produce =
-        engine.options().records.draft != nullptr && draft_body_version(*api.request, version, request.body) != version;
-    interpreter.on_request(request);
-    return true;
-  }
+  void play(const MessageBytes& input);
+  // False if the header does not decode.
+  bool send_request(const Api& api, int version, Bytes content, bool has_header);
+  bool send_response(const Api& api, int version, Bytes content, bool has_header);
+  std::optional<Request> take_request(const Api& api, std::int32_t correlation_id);
+  void report(const diagnose::Diagnosis& diagnosis);
+  void report_unknown(Bytes bytes, int api_key, int version);
+  void collect(bool adds_counts);
+  [[nodiscard]] bool is_superseded(const Finding& finding, const Played& message) const;
 
-  bool send_response(const Api& api, int version, Bytes content, bool has_header) {
-    const int header_version = has_header ? response_header_version(api, version) : 0;
-    const ResponseHeader header = has_header ? decode_response_header(content, header_version) : ResponseHeader();
-    if (header.error) return false;
-    Response response = response_of(api, version, content);
-    response.known = true;
-    response.header_version = static_cast<std::int8_t>(header_version);
-    response.correlation_id = header.correlation_id;
-    response.body = content.subspan(header.size);
-    interpreter.on_response(response);
-    return true;
-  }
-
-  std::vector<Finding> report(const diagnose::Diagnosis& diagnosis) {
-    model.events().on_conversation(info);
-    engine.diagnoses().report_unframed(diagnosis, frame_of(Side::client, {}).first);
-    return take();
-  }
-
-  std::vector<Finding> take() {
-    throw_if_no_memory(engine.error());
-    std::vector<Finding> findings = engine.take_findings();
-    std::erase_if(findings, [](const Finding& f) { return f.severity() < Severity::warning; });
-    for (Finding& finding : findings)
-      if (finding.count > 1) finding.message += " This occurs " + std::to_string(finding.count) + " times.";
-    return findings;
-  }
-
-  const ConversationInfo info{.client = "the client", .server = "the broker", .proxied = {}, .client_direction = 0};
-  Cluster cluster;
-  model::Model model;
-  Engine engine;
-  InterpreterPrograms programs;
-  Interpreter interpreter;
-  std::uint64_t packets = 0, requests = 0;
+  const ConversationInfo info_{.client = "the client", .server = "the broker", .proxied = {}, .client_direction = 0};
+  const std::int64_t time_ns_ = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
+  Cluster cluster_;
+  model::Model model_{cluster_};
+  Engine engine_;
+  Interpreter interpreter_;
+  std::vector<Played> played_;
+  std::map<std::int32_t, Request> awaiting_;  ///< By correlation id.
+  std::uint64_t requests_ = 0;
 };
 
-Checker::Checker(const LintOptions& options) : impl_(std::make_unique<Impl>(options)) {
-  impl_->engine.diagnoses().search_every_partial_batch();
-}
-
-Checker::~Checker() = default;
-
-std::vector<Finding> Checker::message(const diagnose::MessageBytes& input) {
-  Diagnoses& diagnoses = impl_->engine.diagnoses();
+void Playback::play(const MessageBytes& input) {
+  Diagnoses& diagnoses = engine_.diagnoses();
   diagnoses.set_start(input.start);
   diagnoses.diagnoser().set_followed(input.followed);
   const bool sized = input.start == Start::size;
@@ -163,57 +154,175 @@ std::vector<Finding> Checker::message(const diagnose::MessageBytes& input) {
                                  : header.known           ? header.api->request
                                                           : nullptr;
   const int version = input.message != nullptr ? input.version : header.version;
-  if (sized && input.bytes.size() < 4) return unknown(input.bytes, -1, -1);
+  if (sized && input.bytes.size() < 4) return report_unknown(input.bytes, -1, -1);
   const std::int64_t size = sized ? load_be<std::int32_t>(input.bytes.data()) : std::ssize(content);
   const Api* const api = message != nullptr ? diagnose::api_of(*message) : nullptr;
   if (api != nullptr && size == std::ssize(content)) {
-    const auto send = message->kind == Kind::request ? &Impl::send_request : &Impl::send_response;
-    if ((*impl_.*send)(*api, version, content, input.start != Start::body)) return impl_->take();
+    const auto send = message->kind == Kind::request ? &Playback::send_request : &Playback::send_response;
+    if ((this->*send)(*api, version, content, input.start != Start::body)) return;
   }
   diagnoses.diagnoser().begin_message();
   const diagnose::Diagnosis diagnosis = diagnoses.diagnoser().message(input);
   if (!diagnosis.is_explained() && size != std::ssize(content))
-    return impl_->report(unexplained(
+    return report(unexplained(
         input.bytes, "size", 0,
         "the size field says " + std::to_string(size) + " bytes, but " + std::to_string(content.size()) + " follow"));
-  if (!diagnosis.mistakes.empty()) return impl_->report(diagnosis);
-  return message == nullptr ? unknown(input.bytes, header.api_key, header.version) : std::vector<Finding>();
+  if (!diagnosis.mistakes.empty()) return report(diagnosis);
+  if (message == nullptr) report_unknown(input.bytes, header.api_key, header.version);
 }
 
-std::vector<Finding> Checker::unknown(Bytes bytes, int api_key, int version) {
-  return impl_->report(unexplained(bytes, "header", 4,
-                                   bytes.size() < size_key_and_version
-                                       ? "the bytes are too few for a size field and a header"
-                                       : api_text(find_api(api_key), static_cast<std::int16_t>(api_key)) + " v" +
-                                             std::to_string(version) +
-                                             " is not in kparse's schema, so it cannot be checked"));
+bool Playback::send_request(const Api& api, int version, Bytes content, bool has_header) {
+  const RequestHeader header = has_header ? decode_request_header(content) : RequestHeader();
+  if (header.error) return false;
+  Request request = request_of(api, version, content);
+  request.known = true;
+  request.header_version = header.header_version;
+  request.correlation_id = header.correlation_id;
+  request.client_id = header.client_id;
+  request.client_id_null = header.client_id_null;
+  request.body = content.subspan(header.size);
+  request.draft_produce =
+      engine_.options().records.draft != nullptr && draft_body_version(*api.request, version, request.body) != version;
+  request.answer_expected = api.key != api_key::produce ||
+                            acks_of(request.body_version(), api.request->flexible.has(version), request.body) != 0;
+  interpreter_.on_request(request);
+  if (has_header) awaiting_.insert_or_assign(header.correlation_id, request);
+  return true;
 }
 
-std::vector<Finding> Checker::records(Bytes bytes, Via via) {
+std::optional<Request> Playback::take_request(const Api& api, std::int32_t correlation_id) {
+  const auto found = awaiting_.find(correlation_id);
+  if (found == awaiting_.end() || found->second.api != &api) return std::nullopt;
+  const std::size_t index = found->second.frame.first.packet - 1;
+  played_[index].partner = played_.size() - 1;
+  played_.back().partner = index;
+  return awaiting_.extract(found).mapped();
+}
+
+bool Playback::send_response(const Api& api, int version, Bytes content, bool has_header) {
+  const int header_version = has_header ? response_header_version(api, version) : 0;
+  const ResponseHeader header = has_header ? decode_response_header(content, header_version) : ResponseHeader();
+  if (header.error) return false;
+  const std::optional<Request> request = has_header ? take_request(api, header.correlation_id) : std::nullopt;
+  Response response = response_to(request ? *request : stand_in(api, version), content);
+  response.known = true;
+  response.header_version = static_cast<std::int8_t>(header_version);
+  response.correlation_id = header.correlation_id;
+  response.body = content.subspan(header.size);
+  // The caller may know better than the request, as with `decode --version`.
+  const int asked = api.key == api_key::api_versions ? response.request_version : version;
+  response.version = frame::response_layout(api, asked, response.body, response.body.size());
+  interpreter_.on_response(response);
+  return true;
+}
+
+void Playback::report(const diagnose::Diagnosis& diagnosis) {
+  model_.events().on_conversation(info_);
+  engine_.diagnoses().report_unframed(diagnosis, now());
+}
+
+void Playback::report_unknown(Bytes bytes, int api_key, int version) {
+  report(unexplained(bytes, "header", 4,
+                     bytes.size() < size_key_and_version
+                         ? "the bytes are too few for a size field and a header"
+                         : api_text(find_api(api_key), static_cast<std::int16_t>(api_key)) + " v" +
+                               std::to_string(version) + " is not in kparse's schema, so it cannot be checked"));
+}
+
+void Playback::records(Bytes bytes, Via via) {
   constexpr std::size_t magic_at = 16;
   // The last versions that allow the older formats, and versions that allow zstd and still name their topics.
   const bool legacy =
       bytes.size() > magic_at && bytes[magic_at] < 2 && load_be<std::uint32_t>(&bytes[8]) <= bytes.size();
   const int version = via != Via::produce ? 12 : legacy ? 2 : 9;
-  Observer& events = impl_->model.events();
-  const ConversationInfo& info = impl_->info;
+  Observer& events = model_.events();
   const RecordsSeen field{.via = via, .topic = {.name = "input"}, .partition = 0, .records = bytes};
-  impl_->engine.diagnoses().set_start(Start::body);
-  events.on_conversation(info);
+  played_.emplace_back();
+  engine_.diagnoses().set_start(Start::body);
+  events.on_conversation(info_);
   if (via == Via::produce) {
-    Request request = impl_->request_of(*find_api(api_key::produce), version, bytes);
+    Request request = request_of(*find_api(api_key::produce), version, bytes);
     request.answer_expected = false;
-    events.begin_request(info, request);
+    events.begin_request(info_, request);
     events.on_transactional_id("any");
     events.on_records(field);
-    events.end_request(info, request, {});
+    events.end_request(info_, request, {});
   } else {
-    const Response response = impl_->response_of(*find_api(api_key::fetch), version, bytes);
-    events.begin_response(info, response);
+    const Response response = response_to(stand_in(*find_api(api_key::fetch), version), bytes);
+    events.begin_response(info_, response);
     events.on_records(field);
-    events.end_response(info, response, {});
+    events.end_response(info_, response, {});
   }
-  return impl_->take();
+  collect(true);
+}
+
+/// Called after each message, because the engine would fold equal findings of several messages into one. Rules that
+/// report at the end state their counts themselves.
+void Playback::collect(bool adds_counts) {
+  throw_if_no_memory(engine_.error());
+  for (Finding& finding : adds_counts ? engine_.take_findings() : engine_.finish(now())) {
+    const Stamp& at = finding.places.front();
+    if (at.file == stand_in_file || played_.empty()) continue;
+    if (adds_counts && finding.count > 1)
+      finding.message += " This occurs " + std::to_string(finding.count) + " times.";
+    played_[std::clamp<std::uint64_t>(at.packet, 1, played_.size()) - 1].findings.push_back(std::move(finding));
+  }
+}
+
+/// Applies RuleInfo::instead to findings that the engine did not have at the same time.
+bool Playback::is_superseded(const Finding& finding, const Played& message) const {
+  if (finding.folding.settled || !finding.mistakes.empty()) return false;
+  const auto is_better = [&finding](const Finding& other) {
+    return std::ranges::count(finding.rule->instead, other.rule->id) > 0 &&
+           (other.topic.empty() || finding.topic.empty() || other.topic == finding.topic);
+  };
+  return std::ranges::any_of(message.findings, is_better) ||
+         (message.partner && std::ranges::any_of(played_[*message.partner].findings, is_better));
+}
+
+std::vector<std::vector<Finding>> Playback::finish() {
+  if (!played_.empty()) interpreter_.on_close(now());
+  collect(false);
+  std::vector<std::vector<Finding>> lists;
+  for (const Played& message : played_) {
+    std::vector<Finding>& list = lists.emplace_back();
+    for (const Finding& finding : message.findings)
+      if (finding.severity() >= Severity::warning && !is_superseded(finding, message)) list.push_back(finding);
+    std::ranges::stable_sort(list, std::greater{}, &Finding::severity);
+  }
+  return lists;
+}
+
+}  // namespace
+
+std::vector<std::vector<Finding>> Checker::messages(std::span<const MessageBytes> inputs) {
+  const bool has_exchange = std::ranges::any_of(inputs, is_response) && !std::ranges::all_of(inputs, is_response);
+  const auto playback =
+      std::make_unique<Playback>(options_, has_exchange ? Needs::exchange : Needs::message, programs_);
+  for (const MessageBytes& input : inputs) playback->message(input);
+  return playback->finish();
+}
+
+std::vector<Finding> Checker::message(const MessageBytes& input) { return std::move(messages({&input, 1}).front()); }
+
+std::vector<Finding> Checker::records(Bytes bytes, Via via) {
+  const auto playback = std::make_unique<Playback>(options_, Needs::message, programs_);
+  playback->records(bytes, via);
+  return std::move(playback->finish().front());
+}
+
+std::vector<Finding> Checker::unknown(Bytes bytes, int api_key, int version) {
+  const auto playback = std::make_unique<Playback>(options_, Needs::message, programs_);
+  playback->unknown(bytes, api_key, version);
+  return std::move(playback->finish().front());
+}
+
+bool is_fault_of_bytes(const Finding& finding) noexcept {
+  const RuleInfo& rule = *finding.rule;
+  if (entries()[static_cast<std::size_t>(rule_number(rule.id))]->needs == Needs::message)
+    return !rule.healthy || rule.scope != RuleScope::client;
+  // With a wider scope, the finding is about the state of a connection, a client or a group.
+  return finding.error_code == 0 && (rule.scope == RuleScope::frame || rule.scope == RuleScope::batch);
 }
 
 void write_findings(JsonWriter& out, const std::vector<Finding>& findings) {

@@ -2,23 +2,23 @@
 // Lints messages that come without a connection. It stands behind kparse/check.h and `kparse decode`.
 #pragma once
 
-#include <memory>
+#include <span>
 #include <vector>
 
 #include "diagnose/diagnoser.h"
+#include "kparse/interpreter.h"
 #include "kparse/lint.h"
 
 namespace kparse::lint {
 
-/// Each call returns the warnings and errors of its own bytes, and may throw std::bad_alloc.
+/// Each call returns the warnings and errors of its own bytes, the worst first, and may throw std::bad_alloc.
 class Checker {
  public:
-  explicit Checker(const LintOptions& options);
-  Checker(const Checker&) = delete;
-  Checker& operator=(const Checker&) = delete;
-  ~Checker();
+  explicit Checker(LintOptions options) : options_(std::move(options)) {}
 
-  /// The message is a request or a response, or null for a request that its header names.
+  /// Messages of one connection, in their order. Each is a request or a response, or null for a request that its
+  /// header names. A response belongs to the earlier request with its correlation id. Returns a list for each message.
+  [[nodiscard]] std::vector<std::vector<Finding>> messages(std::span<const diagnose::MessageBytes> inputs);
   [[nodiscard]] std::vector<Finding> message(const diagnose::MessageBytes& input);
   /// `via` decides whether they are judged as a producer's or as stored records.
   [[nodiscard]] std::vector<Finding> records(Bytes bytes, Via via);
@@ -26,9 +26,13 @@ class Checker {
   [[nodiscard]] std::vector<Finding> unknown(Bytes bytes, int api_key, int version);
 
  private:
-  struct Impl;
-  std::unique_ptr<Impl> impl_;
+  LintOptions options_;
+  InterpreterPrograms programs_;
 };
+
+/// False if the finding only describes what correct bytes say: the broker's error code or throttle time, or the
+/// client's choice of an old version. An encoder must be able to write these, so they fail no check.
+[[nodiscard]] bool is_fault_of_bytes(const Finding& finding) noexcept;
 
 /// Writes the array that `decode`, C and Python give.
 void write_findings(JsonWriter& out, const std::vector<Finding>& findings);

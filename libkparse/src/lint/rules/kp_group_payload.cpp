@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "lint/common/group_payloads.h"
+#include "lint/common/strictness.h"
 #include "lint/common/telling.h"
 
 namespace kparse::lint::kp_group_payload {
@@ -38,8 +39,11 @@ class GroupPayload final : public GroupPayloadRule {
     const std::string_view what = payload == Payload::assignment ? "assignment" : "subscription";
     if (!received) (payload == Payload::assignment ? reported_ : senders_).get(group_key(call), room_);
     const bool ends_early = !no_version && ConsumerProtocol::only_ends_early(error);
-    hit({.group = call.group, .cause = what, .harmless = ends_early}, [&](Text& t) {
-      t << Quoted{call.group} << ": the " << what << " that " << who(conn()) << (received ? " receives" : " sends");
+    hit({.group = call.group, .cause = what, .harmless = ends_early && !strictness_.judges_encoder}, [&](Text& t) {
+      // A response without its request names no group.
+      if (!call.group.empty()) t << Quoted{call.group} << ": ";
+      t << (call.group.empty() ? "The " : "the ") << what << " that " << who(conn())
+        << (received ? " receives" : " sends");
       if (ends_early) {
         t << " ends before " << path(error.node) << "; members that use another library may reject it.";
         return;
@@ -55,6 +59,7 @@ class GroupPayload final : public GroupPayloadRule {
     });
   }
 
+  const Strictness& strictness_ = desk_.shared<Strictness>();
   ExpiringRoom room_{*this, "groups"};
   Bounded<std::string, bool> reported_;  ///< Groups whose leader was seen to send such an assignment.
   Bounded<std::string, bool> senders_;   ///< Groups of which a member was seen to send such a subscription.
@@ -70,7 +75,7 @@ KPARSE_RULE(
         "accepted. If the protocol "
         "type was not captured, only missing version bytes are reported. A message that lacks only fields after its "
         "topics "
-        "or partitions is info.",
+        "or partitions is info, except in kparse decode and the check functions.",
     .why = "The broker passes these bytes on unchecked. Members that use another library fail or consume nothing.",
     .fix = "Fix or update the library that wrote the bytes. The group leader writes all assignments.",
     .example =
