@@ -3,7 +3,7 @@ miss:
   clientId: billing
   steps:
     - {request: ApiVersions, version: 3, body: {clientSoftwareName: demo, clientSoftwareVersion: '1'}, answer: {apiKeys: [{apiKey: 0, maxVersion: 13}, {apiKey: 1, minVersion: 4, maxVersion: 18}, {apiKey: 3, maxVersion: 13}, {apiKey: 18, maxVersion: 5}]}}
-    - {request: Metadata, version: 9, answer: {brokers: [{nodeId: 1, host: 10.0.0.9, port: 9092}], topics: [{name: orders, partitions: [{partitionIndex: 0, leaderId: 1, leaderEpoch: 0, replicaNodes: [1], isrNodes: [1]}]}]}}
+    - {request: Metadata, version: 9, body: {topics: null}, answer: {brokers: [{nodeId: 1, host: 10.0.0.9, port: 9092}], topics: [{name: orders, partitions: [{partitionIndex: 0, leaderId: 1, leaderEpoch: 0, replicaNodes: [1], isrNodes: [1]}]}]}}
     - request: Produce
       version: 8
       body: {acks: -1, timeoutMs: 30000, topicData: [{name: orders, partitionData: [{index: 0, records: [{producerId: 7, producerEpoch: 0, baseSequence: 0, records: [{key: k0, value: {text: "0123456789", times: 400}}]}]}]}]}

@@ -10,4 +10,4 @@ hit:
         - {request: "Produce", version: 9, body: {acks: -1, timeoutMs: 30000, topicData: [{name: "orders", partitionData: [{index: 0, records: [{timestamp: 1767225600000, records: [{value: "v0"}, {value: "v1"}]}]}]}]}, answer: {responses: [{name: "orders", partitionResponses: [{index: 0, errorCode: 0}]}]}}
 message: "10.0.0.1:50001 (\"t1\") produced the same 2 records to orders-0 again after REQUEST_TIMED_OUT (7)."
 count: 1
-also: [KP-ERR-DEGRADED]
+also: [KP-ERR-DEGRADED, KP-RESPONSE-IMPOSSIBLE]

@@ -9,4 +9,4 @@ hit:
       server: "10.0.0.3:9092"
       steps:
         - {"request": "Produce", "version": 12, "body": {"acks": -1, "timeoutMs": 30000, "topicData": [{"name": "orders", "partitionData": [{"index": 0, "records": [{"timestamp": 1767225600000, "records": [{"value": "v0"}, {"value": "v1"}]}]}]}]}, "answer": {"responses": [{"name": "orders", "partitionResponses": [{"index": 0, "errorCode": 0}]}]}}
-also: [KP-ERR-DEGRADED]
+also: [KP-ERR-DEGRADED, KP-RESPONSE-IMPOSSIBLE]

@@ -12,3 +12,4 @@ hit:
         - {request: "Fetch", version: 13, body: {maxWaitMs: 500, minBytes: 1, topics: [{topicId: "AAAAAAAAAAAAAAAAAAAABw", partitions: [{partition: 0, fetchOffset: 5, partitionMaxBytes: 1048576}]}]}, answer: {responses: [{topicId: "AAAAAAAAAAAAAAAAAAAABw", partitions: [{partitionIndex: 0, highWatermark: 999, records: [{baseOffset: 5, timestamp: 1767225600000, records: [{value: "v"}]}]}]}]}}
         - {request: "Fetch", version: 13, body: {maxWaitMs: 500, minBytes: 1, topics: [{topicId: "AAAAAAAAAAAAAAAAAAAABw", partitions: [{partition: 0, fetchOffset: 5, partitionMaxBytes: 1048576}]}]}, answer: {responses: [{topicId: "AAAAAAAAAAAAAAAAAAAABw", partitions: [{partitionIndex: 0, highWatermark: 999, records: [{baseOffset: 5, timestamp: 1767225600000, records: [{value: "v"}]}]}]}]}}
 count: 8
+also: [KP-RESPONSE-IMPOSSIBLE]

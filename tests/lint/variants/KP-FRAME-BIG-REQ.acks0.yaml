@@ -8,3 +8,4 @@ hit:
         - {frame: "0000 0009 00000001 0002 7431 00 00 0000 00007530 02 026f 02 00000000", size: 209715200}
 message: "The Produce request of 209715200 bytes exceeds the broker's socket.request.max.bytes (104857600); the broker closed the connection."
 count: 1
+also: [KP-RESPONSE-IMPOSSIBLE]

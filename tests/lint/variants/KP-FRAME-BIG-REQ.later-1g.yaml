@@ -8,3 +8,4 @@ hit:
         - {frame: "0000 0009 00000001 0002 7431 00 00 ffff 00007530 02 026f 02 00000000", size: 1073741824}
 message: "The Produce request of 1073741824 bytes exceeds the broker's socket.request.max.bytes (104857600); the broker closed the connection."
 count: 1
+also: [KP-RESPONSE-IMPOSSIBLE]

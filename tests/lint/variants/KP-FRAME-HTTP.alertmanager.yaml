@@ -7,3 +7,4 @@ miss:
       steps:
         - {bytes: {text: "GET /metrics HTTP/1.1\r\n\r\n"}}
         - {bytes: {text: "HTTP/1.1 200 OK\r\n\r\n"}, from: "server"}
+also: [KP-RESPONSE-IMPOSSIBLE]

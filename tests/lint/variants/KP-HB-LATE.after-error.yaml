@@ -7,3 +7,4 @@ hit:
         - {request: "Heartbeat", version: 3, body: {groupId: "g", generationId: 1, memberId: "m"}, answer: {errorCode: 14}}
         - {request: "Heartbeat", version: 3, body: {groupId: "g", generationId: 1, memberId: "m"}, answer: {errorCode: 0}, pause: "3s"}
         - {request: "Heartbeat", version: 3, body: {groupId: "g", generationId: 1, memberId: "m"}, answer: {errorCode: 25}, pause: "15s"}
+also: [KP-RESPONSE-IMPOSSIBLE]

@@ -8,3 +8,4 @@ hit:
         - {request: "OffsetCommit", version: 9, body: {groupId: "g", memberId: "m", generationIdOrMemberEpoch: 1, topics: [{name: "o", partitions: [{committedOffset: 1}]}]}, answer: {topics: [{name: "o", partitions: [{errorCode: 25}]}]}, pause: "15s"}
         - {request: "Heartbeat", version: 3, body: {groupId: "g", generationId: 1, memberId: "m"}, answer: {errorCode: 25}}
 count: 1
+also: [KP-RESPONSE-IMPOSSIBLE]

@@ -8,3 +8,4 @@ hit:
         - {request: OffsetCommit, version: 7, body: {groupId: g, memberId: m, generationIdOrMemberEpoch: 1, topics: [{name: o, partitions: [{}]}]}, answer: {topics: [{name: o, partitions: [{errorCode: 25}]}]}, pause: 30s}
         - {request: OffsetCommit, version: 7, body: {groupId: g, memberId: m, generationIdOrMemberEpoch: 1, topics: [{name: o, partitions: [{}]}]}, answer: {topics: [{name: o, partitions: [{errorCode: 25}]}]}, pause: 30s}
 count: 1
+also: [KP-RESPONSE-IMPOSSIBLE]

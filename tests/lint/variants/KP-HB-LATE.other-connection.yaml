@@ -33,3 +33,4 @@ miss:
         - {request: Heartbeat, version: 3, body: {groupId: g, generationId: 1, memberId: m-1, groupInstanceId: null}, answer: {errorCode: 0}, pause: 1ms}
 message: "g: m-1 sent no heartbeat for 12001 ms; the session timeout is 10000 ms."
 count: 1
+also: [KP-RESPONSE-IMPOSSIBLE]

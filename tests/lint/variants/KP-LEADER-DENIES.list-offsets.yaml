@@ -15,4 +15,4 @@ miss:
     - {request: ListOffsets, version: 5, body: {replicaId: -1, topics: [{name: orders, partitions: [{partitionIndex: 0, timestamp: -1}]}]}, answer: {topics: [{name: orders, partitions: [{partitionIndex: 0, errorCode: 0}]}]}}
     - {request: ListOffsets, version: 5, body: {replicaId: -1, topics: [{name: orders, partitions: [{partitionIndex: 0, timestamp: -1}]}]}, pause: 30s, answer: {topics: [{name: orders, partitions: [{partitionIndex: 0, errorCode: 0}]}]}}
   server: "10.0.0.2:9092"
-also: [KP-ERR-LOOP, KP-NOTLEADER-LOOP]
+also: [KP-ERR-LOOP, KP-NOTLEADER-LOOP, KP-RESPONSE-IMPOSSIBLE]

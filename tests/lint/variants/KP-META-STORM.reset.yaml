@@ -507,4 +507,4 @@ miss:
       close: reset
       steps:
         - {request: Metadata, version: 4, body: {topics: [{name: o}]}, answer: {topics: [{name: o}]}}
-also: [KP-CONN-CHURN]
+also: [KP-CONN-CHURN, KP-RESPONSE-IMPOSSIBLE]

@@ -9,3 +9,4 @@ hit:
         - {window: 60000, pause: 120s}
 message: "Fetch v11 (correlation id 2) got no response: the client gave up after 120 s."
 count: 1
+also: [KP-RESPONSE-IMPOSSIBLE]

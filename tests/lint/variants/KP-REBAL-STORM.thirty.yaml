@@ -37,4 +37,4 @@ hit:
         - {request: "JoinGroup", version: 5, body: {groupId: "g", sessionTimeoutMs: 10000, rebalanceTimeoutMs: 300000, memberId: "m", protocolType: "consumer"}, pause: "1s", answer: {errorCode: 0, generationId: 31, protocolName: "range", memberId: "m"}}
 message: "g: 30 rebalances in one minute (31 joins and 0 leaves since the group was first seen)."
 count: 25
-also: [KP-HB-LATE]
+also: [KP-HB-LATE, KP-RESPONSE-IMPOSSIBLE]

@@ -7,4 +7,4 @@ hit:
         - {"request": "Produce", "version": 13, "body": {"acks": -1, "timeoutMs": 30000, "topicData": [{"topicId": "AAAAAAAAAAAAAAAAAAAABw", "partitionData": [{"index": 0, "records": [{"timestamp": 1767225600000, "records": [{"value": "v5"}], "producerId": 7, "producerEpoch": 0, "baseSequence": 5}]}]}]}, "answer": {"responses": [{"topicId": "AAAAAAAAAAAAAAAAAAAABw", "partitionResponses": [{"index": 0, "errorCode": 7}]}]}}
         - {"request": "Metadata", "version": 12, "body": {"topics": [{"name": "orders"}]}, "answer": {"topics": [{"name": "orders", "topicId": "AAAAAAAAAAAAAAAAAAAABw"}]}}
         - {"request": "Produce", "version": 13, "body": {"acks": -1, "timeoutMs": 30000, "topicData": [{"topicId": "AAAAAAAAAAAAAAAAAAAABw", "partitionData": [{"index": 0, "records": [{"timestamp": 1767225600000, "records": [{"value": "v5"}], "producerId": 7, "producerEpoch": 0, "baseSequence": 5}]}]}]}, "answer": {"responses": [{"topicId": "AAAAAAAAAAAAAAAAAAAABw", "partitionResponses": [{"index": 0, "errorCode": 0}]}]}}
-also: [KP-ERR-DEGRADED]
+also: [KP-ERR-DEGRADED, KP-RESPONSE-IMPOSSIBLE]

@@ -16,3 +16,4 @@ hit:
         - {request: "Heartbeat", version: 3, body: {groupId: "g", generationId: 1, memberId: "m"}, answer: {errorCode: 0}, pause: "3s"}
         - {request: "Heartbeat", version: 3, body: {groupId: "g", generationId: 1, memberId: "m"}, answer: {errorCode: 0}, pause: "3s"}
         - {request: "Heartbeat", version: 3, body: {groupId: "g", generationId: 1, memberId: "m"}, answer: {errorCode: 0}, at: "200s"}
+also: [KP-RESPONSE-IMPOSSIBLE]

@@ -18,3 +18,4 @@ hit:
     - steps:
         - {request: "Metadata", version: 12, body: {topics: [{name: "o"}]}, answer: {topics: [{name: "o", topicId: "AAAAAAAAAAAAAAAAAAAABw"}]}}
         - {request: "Metadata", version: 12, body: {topics: [{name: "o"}]}, answer: {topics: [{name: "o", topicId: "AAAAAAAAAAAAAAAAAAAABw"}]}, at: "199.9s"}
+also: [KP-RESPONSE-IMPOSSIBLE]

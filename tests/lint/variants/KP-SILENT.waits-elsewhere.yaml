@@ -77,3 +77,4 @@ miss:
         - {request: Heartbeat, version: 3, body: {groupId: g, generationId: 1, memberId: m}, answer: {errorCode: 0}, pause: 3s}
         - {request: Heartbeat, version: 3, body: {groupId: g, generationId: 1, memberId: m}, answer: {errorCode: 0}, pause: 3s}
         - {request: Heartbeat, version: 3, body: {groupId: g, generationId: 1, memberId: m}, answer: {errorCode: 0}, pause: 3s}
+also: [KP-RESPONSE-IMPOSSIBLE]

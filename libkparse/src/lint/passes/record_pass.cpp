@@ -7,6 +7,7 @@
 
 #include "kparse/carriers.h"
 #include "kparse/record_walk.h"
+#include "lint/common/joined_streams.h"
 #include "lint/passes/diagnoses.h"
 
 namespace kparse::lint {
@@ -143,13 +144,14 @@ void RecordPass::end_batch(const Batch& b, const Error& e) noexcept try {
                      .value_ids = value_ids_.found() + value_ids_.doubtful() > 0 ? &value_ids_ : nullptr,
                      .odd_varints = numbers ? odd_varints(b.opened, b.count) : OddVarints{}};
   const bool bad = e || (b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0;
-  if (e) [[unlikely]]
+  if (e && !has_unread_frames(b)) [[unlikely]]
     desk_.diagnoses().diagnose_batch(b.position, f.index, &b, e);
   const Routine routine = !bad && regular(f, desk_.frames()) ? routine_ : Routine::no;
   for (Rule* r : rules_.of(Hook::end_batch, routine, headers_.take_shown())) r->end_batch(field, f, e);
   if (b.codec != Codec::none)
     for (Rule* r : rules_.of(Hook::end_packed_batch)) r->end_packed_batch(field, f, e);
-  if (bad) [[unlikely]] {
+  // With a second LZ4 frame, the records only seem to be broken.
+  if (bad && !(has_unread_frames(b) && desk_.said_here("KP-JOINED-STREAMS"))) [[unlikely]] {
     if (e.code == Code::tooLarge || e.code == Code::tooDense) ++skipped_batches_;
     for (Rule* r : rules_.of(Hook::end_bad_batch)) r->end_bad_batch(field, f, e);
   }
@@ -161,7 +163,7 @@ void RecordPass::end_batch(const Batch& b, const Error& e) noexcept try {
 void RecordPass::partial(std::uint64_t bytes, std::uint64_t need) noexcept try {
   if (failed_) return;
   routine_ = Routine::no;
-  if (desk_.diagnoses().searches_partial_batch(field_->via))
+  if (desk_.diagnoses().searches_partial_batch(field_->via) || first_batch_.must_be_whole(desk_, *field_, bytes))
     desk_.diagnoses().diagnose_batch(field_->records.size() - bytes, batches_, nullptr, {});
   for (Rule* r : rules_.of(Hook::on_partial)) r->on_partial(*field_, bytes, need);
   desk_.diagnoses().end_batch();

@@ -5,6 +5,7 @@
 #include "kparse/compress.h"
 #include "kparse/record_listener.h"
 #include "kparse/record_summary.h"
+#include "lint/common/first_batch.h"
 #include "lint/passes/header_pass.h"
 
 namespace kparse::lint {
@@ -70,6 +71,7 @@ class RecordPass final : public RecordListener, public RecordSummary {
   SchemaIds key_ids_, value_ids_;
   HeaderPass headers_;
   Scratch scratch_;
+  FirstBatch first_batch_;
 };
 
 }  // namespace kparse::lint

@@ -46,8 +46,10 @@ KPARSE_RULE(FetchStuck, Needs::traffic, .id = "KP-FETCH-STUCK", .severity = Seve
                 "after the previous response, and every response has a complete batch at or after that offset. The "
                 "fetches may be on consecutive connections, except at offset 0 or after a ListOffsets request. A "
                 "fetch at another offset in between (a seek back) resets the count.",
-            .why = "The client cannot read what it receives, so it repeats the fetch forever.",
-            .fix = "Look for KP-CRC, KP-COMPACTED and compression findings about that batch, and update the client.",
+            .why = "The client does not get past what it receives, so the partition's later records are never read.",
+            .fix = "Look first for a finding about that batch, such as KP-CRC, KP-JOINED-STREAMS, KP-ZSTD-FRAMES or "
+                   "KP-COMPACTED. Without one, the client may lack the batch's codec, mishandle a control or empty "
+                   "batch, or seek back after a failure in the application.",
             .example = "10.0.0.1:50000 (\"t1\") fetched orders-0 at offset 5 repeatedly (3 times), although each "
                        "response had records.",
             .sources = "Dekaf#1717; Dekaf#1727", .options = options);

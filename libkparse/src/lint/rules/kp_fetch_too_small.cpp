@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <utility>
 
+#include "lint/common/first_batch.h"
 #include "lint/common/keys.h"
 #include "lint/engine/rule.h"
 #include "lint/common/subject.h"
@@ -27,26 +28,21 @@ class FetchTooSmall final : public Rule {
     }
   }
 
-  void on_records(const RecordsSeen& seen) override {
-    if (seen.via == Via::fetch && !seen.records.empty())
-      data_before_ = std::exchange(with_data_, desk_.responses()) == desk_.responses();
-  }
-  void on_partial(const RecordsSeen& seen, std::uint64_t, std::uint64_t need) override {
-    need_ = need;
-    // The filler of a down-converted answer has the offset -1.
-    filler_ = seen.records.size() >= 8 && load_be<std::int64_t>(seen.records.data()) == -1;
+  void on_partial(const RecordsSeen& seen, std::uint64_t bytes, std::uint64_t need) override {
+    if (bytes == seen.records.size()) need_ = need;
   }
 
-  void end_records(const RecordsSeen& seen, std::int32_t batches) override {
+  void end_records(const RecordsSeen& seen, std::int32_t) override {
     const std::uint64_t need = std::exchange(need_, 0);
     const Response* const r = frames().response;
-    if (seen.via != Via::fetch || batches != 0 || need == 0 || filler_ || !r || !r->matched) return;
-    if (r->version >= 3 && data_before_) return;  // only the first is sure to come whole: KIP-74
-    const model::Reader* const reader = readers_.find(seen.topic, seen.partition);
-    if (!reader || reader->connection != conn().number || reader->serial != r->serial) return;
-    if (reader->max_bytes < 0 || need <= static_cast<std::uint64_t>(reader->max_bytes)) return;
+    if (seen.via != Via::fetch || need == 0 || is_padding(seen.records) || !r || !r->matched) return;
+    const bool must_be_whole = first_batch_.must_be_whole(desk_, seen, seen.records.size());
+    if (r->version >= 3 && !must_be_whole) return;
+    const model::Reader* const reader = reader_limited_below(desk_, readers_, seen, need);
+    // A batch with a wrong length only seems to be too large.
+    if (!reader || desk_.said_here("KP-BATCH-LEN")) return;
     if (Small* const small = small_[conn()].get(partition_key(seen.topic, seen.partition), room_))
-      *small = {reader->position, reader->max_bytes, seen.partition, need, topic(seen.topic), r->frame.first};
+      *small = {reader->position, reader->max_bytes, seen.partition, need, topic(seen.topic), r->frame.first, must_be_whole};
   }
 
   void on_close(const Conn& c, const Stamp&) override {
@@ -61,21 +57,22 @@ class FetchTooSmall final : public Rule {
     std::uint64_t need = 0;
     std::string topic;
     Stamp at;
+    bool must_be_whole = false;
   };
 
   void say(const Conn& c, const Small& s) {
     hit({.topic = s.topic, .partition = s.partition, .api = "Fetch", .conn = &c, .at = &s.at}, [&](Text& t) {
       t << Partition{s.topic, s.partition} << ": the record at offset " << s.offset << " needs " << s.need
-        << " bytes, but the fetch allows only " << s.max_bytes << ".";
+        << " bytes, but the fetch allows only " << s.max_bytes
+        << (s.must_be_whole ? "; since Fetch v3, the server must send it whole anyway." : ".");
     });
   }
 
   model::Readers& readers_ = model().part<model::Readers>();
   Room room_{*this, "a connection's partitions"};
   PerConnection<Bounded<PartitionKey, Small, KeyHash>> small_{model()};
-  std::uint64_t need_ = 0;
-  std::uint64_t with_data_ = 0;  ///< the newest response that had records
-  bool filler_ = false, data_before_ = false;
+  FirstBatch first_batch_;
+  std::uint64_t need_ = 0;  ///< Of the current field, if it has only the start of a batch.
 };
 
 }  // namespace
@@ -88,8 +85,10 @@ KPARSE_RULE(FetchTooSmall, Needs::exchange,
                 "limit, or stops fetching. Padding in down-converted responses does not count, nor, from version 3 "
                 "on, data that follows another partition's records.",
             .why = "With old Fetch versions, the consumer can never get past this record.",
-            .fix = "Raise max.partition.fetch.bytes (fetch.message.max.bytes) to at least the size in the finding.",
-            .example = "orders-0: the record at offset 5 needs 83 bytes, but the fetch allows only 60.",
+            .fix = "Raise max.partition.fetch.bytes (fetch.message.max.bytes) to at least the size in the finding. From "
+                   "Fetch v3 on, that only works around a fault of the broker or proxy.",
+            .example = "orders-0: the record at offset 5 needs 83 bytes, but the fetch allows only 60; since Fetch v3, "
+                       "the server must send it whole anyway.",
             .sources = "ruby-kafka#429; pykafka#102; KAFKA-2515; KIP-74");
 
 }  // namespace kparse::lint::kp_fetch_too_small

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "lint/common/batch_rule.h"
+#include "lint/common/first_batch.h"
 
 namespace kparse::lint::kp_partial {
 namespace {
@@ -9,7 +10,7 @@ class Partial final : public BatchRule {
   using BatchRule::BatchRule;
 
   void on_partial(const RecordsSeen& r, std::uint64_t bytes, std::uint64_t need) override {
-    if (!fetched(r) || !frame().whole()) return;
+    if (!fetched(r) || !frame().whole() || first_batch_.must_be_whole(desk_, r, bytes)) return;
     found(r, [&](Text& t, const Partition& at) {
       t << at << ": the response ends with a partial batch (" << bytes << " of ";
       if (need > 0) {
@@ -25,6 +26,8 @@ class Partial final : public BatchRule {
 
  private:
   static bool filler(Bytes b) noexcept { return b.size() >= 17 && load_be<std::int64_t>(b.data()) == -1 && b[16] == 0; }
+
+  FirstBatch first_batch_;
 };
 
 }  // namespace
@@ -32,7 +35,8 @@ class Partial final : public BatchRule {
 KPARSE_RULE(Partial, Needs::message, .id = "KP-PARTIAL", .severity = Severity::info, .scope = RuleScope::batch,
             .condition =
                 "The last batch of a partition in a Fetch or ShareFetch response is truncated by the size limit, or "
-                "is the padding that a broker adds to down-converted responses (offset -1, magic 0, zeros).",
+                "is the padding that a broker adds to down-converted responses (offset -1, magic 0, zeros). From "
+                "Fetch v3 on, the first batch of a response does not count: see KP-RESPONSE-IMPOSSIBLE.",
             .why = "This is normal: the consumer discards the partial batch and fetches again from its offset.",
             .fix = "Nothing.",
             .example = "orders-0: the response ends with a partial batch (60 of 83 bytes).",

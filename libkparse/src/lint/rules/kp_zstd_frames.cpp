@@ -23,7 +23,7 @@ class ZstdFramesRule final : public BatchRule {
 
 KPARSE_RULE(ZstdFramesRule, Needs::message, .id = "KP-ZSTD-FRAMES", .severity = Severity::info,
             .scope = RuleScope::batch, .condition = "A zstd payload has more than one frame, including skippable "
-                                                    "frames.",
+                                                    "frames. For other codecs, see KP-JOINED-STREAMS.",
             .why = "Readers that decode only one frame lose the rest.",
             .fix = "In the reader, decompress to the end of the payload.",
             .example = "orders-0 offset 0: 2 concatenated zstd frames.", .sources = "kafka-python-ng#202",

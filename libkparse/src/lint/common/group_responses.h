@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: MIT
+// Checks the guarantees of JoinGroup, SyncGroup and ConsumerGroupHeartbeat responses.
+#pragma once
+
+#include "kparse/group_events.h"
+#include "lint/common/guarantees.h"
+
+namespace kparse::lint {
+
+void check_group_response(const GroupCall& request, const GroupAnswer& response, int version,
+                          const ReportBreach& report);
+
+}  // namespace kparse::lint

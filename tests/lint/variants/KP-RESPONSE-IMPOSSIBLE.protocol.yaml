@@ -1,0 +1,14 @@
+hit:
+  client: 10.0.0.1:50000
+  server: 10.0.0.2:9092
+  clientId: t1
+  steps:
+    - {request: JoinGroup, version: 7, body: {groupId: g, sessionTimeoutMs: 45000, memberId: "m1", protocolType: custom, protocols: [{name: a}, {name: b}]}, answer: {generationId: 1, protocolName: c, leader: "m1", memberId: "m1", members: [{memberId: m1}]}}
+miss:
+  client: 10.0.0.1:50000
+  server: 10.0.0.2:9092
+  clientId: t1
+  steps:
+    - {request: JoinGroup, version: 7, body: {groupId: g, sessionTimeoutMs: 45000, memberId: "m1", protocolType: custom, protocols: [{name: a}, {name: b}]}, answer: {generationId: 1, protocolName: b, leader: "m1", memberId: "m1", members: [{memberId: m1}]}}
+    - {request: JoinGroup, version: 5, body: {groupId: g, sessionTimeoutMs: 45000, memberId: "", groupInstanceId: i, protocolType: custom, protocols: [{name: a}, {name: b}]}, answer: {generationId: 1, protocolName: c, leader: "m0", memberId: "m1", members: []}}
+message: 'The JoinGroup v7 response from 10.0.0.2:9092 selects the protocol "c", which the member did not offer.'

@@ -1,0 +1,15 @@
+hit:
+  client: 10.0.0.1:50000
+  server: 10.0.0.2:9092
+  clientId: t1
+  steps:
+    - {request: Fetch, version: 11, body: {replicaId: -1, maxWaitMs: 500, minBytes: 1, sessionId: 7, sessionEpoch: 1, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 0, partitionMaxBytes: 1048576}]}]}, answer: {sessionId: 8, responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 0, records: []}]}]}}
+miss:
+  client: 10.0.0.1:50000
+  server: 10.0.0.2:9092
+  clientId: t1
+  steps:
+    - {request: Fetch, version: 11, body: {replicaId: -1, maxWaitMs: 500, minBytes: 1, sessionEpoch: 0, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 0, partitionMaxBytes: 1048576}]}]}, answer: {sessionId: 7, responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 0, records: []}]}]}}
+    - {request: Fetch, version: 11, body: {replicaId: -1, maxWaitMs: 500, minBytes: 1, sessionId: 7, sessionEpoch: 1, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 0, partitionMaxBytes: 1048576}]}]}, answer: {sessionId: 7, responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 0, records: []}]}]}}
+    - {request: Fetch, version: 11, body: {replicaId: -1, maxWaitMs: 500, minBytes: 1, sessionId: 7, sessionEpoch: 2, topics: [{topic: orders, partitions: [{partition: 0, fetchOffset: 0, partitionMaxBytes: 1048576}]}]}, answer: {responses: [{topic: orders, partitions: [{partitionIndex: 0, highWatermark: 0, records: []}]}]}}
+message: 'The Fetch v11 response from 10.0.0.2:9092 has session id 8, but the request has 7.'
