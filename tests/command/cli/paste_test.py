@@ -89,6 +89,49 @@ def forms(data):
     }
 
 
+def go_dump(data):
+    return "".join(
+        f"{at:08x}  {row[:8].hex(' '):<23}  {row[8:].hex(' '):<23}  |{shown(row)}|\n" for at, row in rows(data)
+    )
+
+
+def tables(data):
+    """Every form that has offsets."""
+    found = {name: forms(data)[name] for name in ("wireshark", "follow", "table in a log", "netty")}
+    found["go"] = go_dump(data)
+    found["without text"] = "".join(f"{at:04x}   {row.hex(' ')}\n" for at, row in rows(data))
+    found["tcpdump"] = "".join(f"\t0x{at:04x}:  {row.hex(' ', -2)}\n" for at, row in rows(data))
+    for tool in ("xxd", "xxd -g1", "xxd -e", "hexdump", "hexdump -C", "od", "od -x", "od -Ax -tx1z", "od -Ad -tx1"):
+        if shutil.which(tool.split()[0]):
+            found[tool] = subprocess.run(tool.split(), input=data, capture_output=True, check=True).stdout.decode()
+    return found
+
+
+# {0} is the number of the line.
+LINES = [
+    "remote: [step 2] [out] {1}   ",
+    "2026-11-30T03:07:{0:02}.{0:07}Z {1}",
+    "Nov 30 03:07:{0:02} host app[4096]: {1}",
+    "17986248{0:02} {1}",
+    "kafka-0000  | {1}",
+    "[pod/cafe-7d9f8c6b5d-0000/app] I1130 03:07:{0:02}.000000 1 dump.go:1000] {1}",
+    "{0:04} dead beef 0000: {1}",
+    "> > {1}",
+    "| {1}",
+    "03:07:23.1000{0:02} a0 {1}",
+    "00000000 17986248{0:02} {0:07} {1}",
+    "#12 0.{0:03} {1}",
+    "log.txt:{0}:{1}",
+    "\x1b[36mapp_1 |\x1b[0m \x1b[0K\x1b[1;32m{1}\x1b(B\x1b[m",
+    'level=debug id=00000000 msg="{1}"',
+]
+
+
+def in_log(table, pattern):
+    lines = ["sending 2 requests to 1001", *table.splitlines(), "pid 1234: 12 bytes left"]
+    return "".join(pattern.format(number, line) + "\n" for number, line in enumerate(lines))
+
+
 class Paste(KparseCase):
     def expect_request(self, text, group="billing", generation=-200):
         (found,) = self.lines("decode", stdin=text if isinstance(text, bytes) else text.encode())
@@ -113,6 +156,53 @@ class Paste(KparseCase):
             for name, text in texts.items():
                 with self.subTest(name, text=text):
                     self.expect_request(text, group, generation)
+
+    def test_tables_with_prefixes(self):
+        # Repeated lines become "*", and an odd size pads the last word.
+        for group in ("", "0000 ab |" + "a" * 61):
+            for name, table in tables(sized(heartbeat(group.encode()))).items():
+                texts = [in_log(table, pattern) for pattern in LINES]
+                texts.append("2026/11/30 03:07:23 request: " + table)
+                if "\t" not in table:
+                    texts.append(json.dumps({"time": 1798624893, "msg": table}))
+                for text in texts:
+                    with self.subTest(name, text=text):
+                        self.expect_request(text, group)
+
+    def test_a_prefixed_response_follows_its_request(self):
+        request, response = sized(REQUEST), sized(RESPONSE)
+        texts = [tables(request)[name] + table for name, table in tables(response).items()]
+        texts.append(follow(request) + follow(response, "    "))
+        for text in texts:
+            found = self.lines("decode", stdin=in_log(text, LINES[3]).encode())
+            self.assertEqual([m["message"] for m in found], ["HeartbeatRequest", "HeartbeatResponse"], text)
+
+    def test_a_prefixed_table_with_a_gap(self):
+        for name, table in tables(sized(heartbeat(bytes(range(48, 118))))).items():
+            lines = table.splitlines(keepends=True)
+            for text in ("".join(lines[:-4] + lines[-3:]), "".join(line + line for line in lines)):
+                with self.subTest(name, text=text):
+                    self.run_kparse("decode", stdin=in_log(text, LINES[0]).encode(), status=3)
+                    self.assertIn("does not follow", self.said)
+
+    def test_every_size_of_the_last_line(self):
+        for length in range(16):
+            data = sized(struct.pack(">hhi", 18, 0, 1) + string(b"c" * length))
+            for name, table in tables(data).items():
+                with self.subTest(name, text=table):
+                    (found,) = self.lines("decode", stdin=table.encode())
+                    self.assertEqual((found["header"]["clientId"], self.said), ("c" * length, ""))
+
+    def test_a_dump_inside_a_message_is_data(self):
+        group = wireshark(b"0123456789" * 2)
+        self.expect_request(repr(heartbeat(group.encode())), group)
+
+    def test_digits_with_a_prefix(self):
+        digits = sized(REQUEST).hex()
+        for prefix in ("remote: [step 2] [out] ", "> ", "app-1  | "):
+            self.expect_request(f"{prefix}{digits[:40]}\n{prefix}{digits[40:]}\n")
+        # A field of zeros is no offset.
+        self.expect_request("sent: 000c 0001 00000065 0004 64656d6f 0000 00000000 0001 6d", "", 0)
 
     def test_encodings(self):
         for encoding in ("utf-8-sig", "utf-16"):

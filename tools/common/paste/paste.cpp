@@ -44,8 +44,9 @@ bool take_timestamp(std::string_view& text) noexcept {
 /// Undoes what browsers, chat programs and terminals do to text: special spaces, curly quotes, colours, code fences.
 std::string plain_text(std::string_view text) {
   static constexpr std::pair<std::string_view, std::string_view> replacements[] = {
-      {"\r\n", "\n"}, {"\r", "\n"},    {"\u00a0", " "}, {"\u202f", " "},  {"\u2009", " "},  {"\u200b", ""},
-      {"\ufeff", ""}, {"\u2018", "'"}, {"\u2019", "'"}, {"\u201c", "\""}, {"\u201d", "\""}, {"\u2026", "..."}};
+      {"\r\n", "\n"},   {"\r", "\n"},      {"\u00a0", " "}, {"\u202f", " "}, {"\u2009", " "},
+      {"\u200b", ""},   {"\ufeff", ""},    {"\u2018", "'"}, {"\u2019", "'"}, {"\u201c", "\""},
+      {"\u201d", "\""}, {"\u2026", "..."}, {"\x1b(B", ""}};
   std::string out;
   while (!text.empty()) {
     const bool line_start = out.empty() || out.back() == '\n';
@@ -53,8 +54,8 @@ std::string plain_text(std::string_view text) {
     if (line_start && take_prefix(text, "```")) {
       take_while(text, is_letter);
     } else if (take_prefix(text, "\x1b[")) {
-      take_while(text, [](char c) { return is_digit(c) || c == ';'; });
-      take_prefix(text, "m");
+      take_while(text, [](char c) { return is_digit(c) || c == ';' || c == ':' || c == '?'; });
+      if (!text.empty() && is_letter(text[0])) text.remove_prefix(1);
     } else if (const auto* found =
                    std::ranges::find_if(replacements, [text](const auto& r) { return text.starts_with(r.first); });
                found != std::end(replacements)) {
@@ -72,13 +73,14 @@ bool has_word(std::string_view text) noexcept {
   return std::ranges::any_of(text, [](char c) { return is_letter(c) && hex_digit_value(c) < 0 && to_lower(c) != 'x'; });
 }
 
-/// Drops comment lines, and a label such as "Request:" or "payload=" before the digits.
+/// Drops comment lines, and quoting or a label such as "Request:", "[out]" or "payload=" before the digits.
 std::string without_labels(std::string_view text) {
   std::string out;
   while (!text.empty()) {
     std::string_view line = trimmed(take_line(text));
+    take_while(line, [](char c) { return c == '>' || c == ' '; });
     if (line.starts_with('#') || line.starts_with("//")) continue;
-    for (const std::string_view end : {": ", "= ", "="}) {
+    for (const std::string_view end : {"] ", "| ", ": ", "= ", "="}) {
       const std::size_t at = line.rfind(end);
       if (at == std::string_view::npos || !has_word(line.substr(0, at))) continue;
       if (const std::string_view rest = line.substr(at + end.size()); !trimmed(rest, "= ").empty()) line = rest;
