@@ -173,6 +173,8 @@ const char* fault_of_partial(const RecordSet& set, const BatchPlaces& places) no
   // KIP-74: the first batch is returned whole even if it exceeds the limits.
   const bool must_be_whole = set.first && set.message->api_key == api_key::fetch && set.message->version >= 3;
   if (!must_be_whole || !places.batches.empty()) return nullptr;
+  // A down-converted response is padded with bytes whose offset is -1.
+  if (set.bytes.size() >= sizeof(std::int64_t) && load_be<std::int64_t>(set.bytes.data()) == -1) return nullptr;
   return "The first batch is incomplete, so the consumer cannot make progress. Since Fetch v3 it must be whole";
 }
 

@@ -103,7 +103,7 @@ def test_lint_items(c):
     assert findings
     text = c.shark.run('-n', '-2', '-V', '-r', c.shark.readable(path), *ON).stdout
     for f in findings:
-        message = re.escape(f'{f["rule"]}: {f["message"]}')
+        message = re.escape(f'{f["rule"]}: {f["message"]}'[:200])  # Wireshark cuts long labels.
         if f['rule'] in GROWING:
             message = re.sub(r'\d+(\\\.\d+)?(?=\\ (times|s))', r'[0-9.]+', message)
         assert re.search(message, text), f
