@@ -191,7 +191,7 @@ void end_mistakes() {
 
 void add_hidden_expert(expert_field* expert, tvbuff_t* tvb, proto_item* item) {
   if (item == nullptr) return;
-  if (proto_item_get_subtree(item) == nullptr) proto_item_add_subtree(item, subtrees.frame);
+  if (proto_item_get_subtree(item) == nullptr) item = proto_item_add_subtree(item, subtrees.frame);
   hidden(proto_tree_add_item(item, expert->hf, tvb, 0, 0, ENC_NA));
   // Wireshark adds this field to each expert item of the group Malformed.
   if (expert == &experts.malformed || expert == &experts.records || expert == &experts.unknown_magic)
