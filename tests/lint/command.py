@@ -143,5 +143,17 @@ for other in 'otel-traceparent.pcap', 'java-4.3-headers-lz4.pcap', path('runs.pc
         check(f'its numbers, {threads} threads', {k: v for k, v in found.items() if k != 'findings'} == plain, other)
 check('report without', 'findings' not in json.loads(run('report', '--no-lint', '--format', 'json', capture)[1]))
 
+# Release 0.2.0 reported this batch as KP-REC-HDR.
+moved = os.path.join(os.path.dirname(os.path.abspath(__file__)), '../data/captures/mistakes/record-characters-a.pcapng')
+check('a moved finding', run('lint', '--fail-on', 'error', moved)[0] == 1 and 'KP-ENCODING' in run('lint', moved)[1])
+for version in 1, 2:
+    for rule, topic, expected in ('KP-REC-HDR', 'orders', 0), ('KP-REC-HDR', 'other', 1), ('KP-BATCH-COUNT', 'orders', 1):
+        entry = {'rule': rule, 'client': 'naive', 'api': 'Produce', 'topic': topic}
+        known = path('moved.json', json.dumps({'schemaVersion': version, 'findings': [entry]}))
+        check(f'baseline {version} with {entry}', run('lint', '--fail-on', 'error', '--baseline', known, moved)[0] == expected)
+config = path('moved.toml', 'ignore = ["KP-REC-HDR"]\n')
+check('a configuration follows it', run('lint', '--fail-on', 'error', '--config', config, moved)[0] == 0)
+check('a selection follows it', run('lint', '--fail-on', 'error', '--select', 'KP-REC-HDR', moved)[0] == 1)
+
 print(f'{checked} checked, {wrong} wrong')
 sys.exit(1 if wrong else 0)

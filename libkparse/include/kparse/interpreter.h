@@ -40,7 +40,8 @@ struct InterpreterOptions {
 /// snapshot that is being fetched, at most 16 MiB. Allocates nothing per frame after warm-up. For what an observer wants
 /// beside the basics: copies of requests that wait for their answer (at most 512, together 4 MiB, and up to three
 /// times as much for the decoded partitions of Fetch requests), and what Cluster keeps.
-/// A body that can't be read to its end gives the events up to there; end_* has the error.
+/// A body that the capture has cut gives the events up to there. A malformed one gives none after its last whole record
+/// batch, because its fields may be shifted. In both cases end_* has the error.
 /// std::bad_alloc, its own or the observer's, passes to the caller. If that is not a Connection, call on_failure() then,
 /// and nothing else but on_close(). The Cluster and the programs stay usable for other connections.
 class Interpreter final : public ConnectionHandler {
@@ -74,7 +75,7 @@ class Interpreter final : public ConnectionHandler {
   [[nodiscard]] bool tell_fetch_partitions(bool response, bool& data);
   [[gnu::noinline]] void tell_request(const Request&);
   [[gnu::noinline]] void tell_response(const Response&);
-  Error walk_body(const Message&, int version, Bytes body, std::uint64_t serial, bool response);
+  Error walk_body(const Message&, int version, Bytes body, std::uint64_t serial, bool whole);
   /// The body if it is routine, else nullptr.
   template <bool response, class R>
   const RoutineBody* read_body(const Message&, const R&, Error&);

@@ -114,6 +114,13 @@ struct Finding {
   /// reaction to one. It is never combined with other occurrences.
   bool injected = false;
 
+  /// Another finding that the same malformed bytes would give, or gave in an earlier release.
+  struct Alias {
+    std::string rule, api, cause;
+  };
+  /// A baseline that accepts one of them accepts this finding.
+  std::vector<Alias> aliases{};
+
   /// Severity::info if it is harmless, and otherwise the rule's severity.
   [[nodiscard]] Severity severity() const noexcept { return harmless ? Severity::info : rule->severity; }
 };

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "decode/read_fields.h"
+#include "decode/reliable_part.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
@@ -26,7 +27,14 @@ std::string_view ClusterIdReader::read(const Response& response) {
   }
   const std::string_view id = text(found.bytes);
   const bool plausible = id.size() <= 255 && std::ranges::all_of(id, [](char c) { return c >= ' ' && c <= '~'; });
-  return plausible ? id : std::string_view();
+  if (!plausible) return {};
+  // A misread id would seem to be a second cluster. Checking each new one is enough.
+  if (id != checked_ && response.frame.whole()) {
+    const Layout layout = layout_for(*response.api->response, response.version, response.body);
+    if (reliable_part(programs_.require(layout), Kind::response, response.body).error) return {};
+    checked_ = id;
+  }
+  return id;
 }
 
 }  // namespace kparse::model

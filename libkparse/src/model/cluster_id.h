@@ -2,6 +2,7 @@
 // Reads the cluster's id, which no event carries, from a response.
 #pragma once
 
+#include <string>
 #include <string_view>
 
 #include "kparse/connection.h"
@@ -17,6 +18,7 @@ class ClusterIdReader {
 
  private:
   ProgramSet programs_;
+  std::string checked_;
 };
 
 }  // namespace kparse::model

@@ -6,7 +6,9 @@
 #include <string>
 #include <utility>
 
+#include "decode/fit.h"
 #include "decode/misread.h"
+#include "decode/reliable_part.h"
 #include "frame/sasl_mechanism.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
@@ -51,6 +53,9 @@ inline Error both(const Error& frame, const Error& walk) noexcept {
   return e;
 }
 
+/// Unlike a message that the capture has cut, it has no beginning that is known to be right.
+inline bool is_misread(const Frame& frame, const Error& error) noexcept { return error && frame.whole(); }
+
 int body_version_of(const Request& r) noexcept { return r.body_version(); }
 int body_version_of(const Response& r) noexcept { return r.version; }
 
@@ -73,6 +78,7 @@ std::string_view name_of(Via v) noexcept {
 struct InterpreterPrograms::Impl {
   std::vector<Role> roles = make_roles();
   ProgramSet programs{interest_in(roles)};
+  ProgramSet skipping{Interest::nothing()};
   MetadataTopics metadata;
   std::unique_ptr<DetailPrograms> details;   ///< made when the first observer wants any
   RoutineBody routine;
@@ -191,7 +197,8 @@ void Interpreter::tell_routine_metadata() {
 }
 
 [[gnu::noinline]] Error Interpreter::walk_body(const Message& message, int version, Bytes body, std::uint64_t serial,
-                                               bool response) {
+                                               bool whole) {
+  const bool response = message.kind == Kind::response;
   const RequestFacts* facts = response ? state_->requests.find(serial) : nullptr;
   const BodySink::Context context{
       .roles = programs_.roles.data(),
@@ -207,14 +214,18 @@ void Interpreter::tell_routine_metadata() {
       .cut = state_->cut};
   BodySink sink(context);
   const Layout layout = layout_for(message, version, body);
-  const Error error = sink.read(programs_.programs.require(layout), body);
+  const Program& program = programs_.programs.require(layout);
+  ReliablePart reliable{body.size(), {}};
+  if (whole && !fits_exactly(programs_.skipping.require(layout), body)) [[unlikely]]
+    reliable = reliable_part(program, message.kind, body);
+  const Error error = sink.read(program, body.first(reliable.size));
   if (response) {
     answered(message.api_key, facts, sink.findings());
     state_->errors = sink.findings().errors;
   } else {
     asked(message.api_key, serial, sink.findings());
   }
-  return error;
+  return reliable.error ? reliable.error : error;
 }
 
 template <bool response, class R>
@@ -232,10 +243,10 @@ template <bool response, class R>
     if (error) [[unlikely]] {
       state_->cut = find_cut_records(programs_.programs, message, body_version_of(r), r.body,
                                      r.frame.size - r.frame.data.size());
-      error = both(error, walk_body(message, body_version_of(r), r.body, r.serial, response));
+      error = both(error, walk_body(message, body_version_of(r), r.body, r.serial, false));
       state_->cut = {};
     } else {
-      error = walk_body(message, body_version_of(r), r.body, r.serial, response);
+      error = walk_body(message, body_version_of(r), r.body, r.serial, true);
     }
     return nullptr;
   }
@@ -326,7 +337,7 @@ void Interpreter::tell_request(const Request& r) {
             state_->details && r.api_key == api_key::produce ? state_->details->batches() : nullptr)
       batches->produced_by(info_, r);
     const RoutineBody* const routine = read_body<false>(*r.api->request, r, error);
-    if (state_->details) state_->details->request(r, routine);
+    if (state_->details && !is_misread(r.frame, error)) state_->details->request(r, routine);
   } else if (!error) {
     error = unread(r.api, r.api_key, r.version, r.known);
   }
@@ -342,7 +353,10 @@ void Interpreter::tell_response(const Response& r) {
   if (r.matched) {
     if (r.known && r.header_whole && r.api && r.api->response) [[likely]] {
       const RoutineBody* const routine = read_body<true>(*r.api->response, r, error);
-      if (state_->details) state_->details->response(r, state_->errors, routine);
+      if (state_->details && is_misread(r.frame, error)) [[unlikely]]
+        state_->details->unanswered(r.serial);
+      else if (state_->details)
+        state_->details->response(r, state_->errors, routine);
     } else if (!error) {
       error = unread(r.api, r.api_key, r.version, r.known);
     }

@@ -61,8 +61,9 @@ struct PlantedMessage {
   std::string kind;   ///< Mistake::kind
   std::string field;  ///< A path without indexes, or empty if the mistake is in no one field.
   const Message* message;
-  int version;        ///< The one that is declared.
-  std::string bytes;  ///< From the size field on.
+  int version;                ///< The one that is declared.
+  std::string bytes;          ///< From the size field on.
+  std::string original = {};  ///< Likewise, without the mistake.
 };
 using UsePlanted = std::function<void(const PlantedMessage&)>;
 
@@ -287,8 +288,12 @@ inline void each_planted_message(unsigned one_in, const UsePlanted& use) {
     if (v.body.size() > 2000 || random() % one_in != 0) continue;
     ASSERT_FALSE(tree.fill(programs, {.message = v.message, .version = v.version}, view(v.body)));
     const std::vector<Spot> spots = spots_of(v, tree);
-    for (const FieldMistake& mistake : mistakes) plant_in_fields(v, spots, mistake, random, use);
-    plant_around_body(v, random, use);
+    const UsePlanted with_original = [&](PlantedMessage planted) {
+      planted.original = message_bytes(v, v.body);
+      use(planted);
+    };
+    for (const FieldMistake& mistake : mistakes) plant_in_fields(v, spots, mistake, random, with_original);
+    plant_around_body(v, random, with_original);
   }
 }
 

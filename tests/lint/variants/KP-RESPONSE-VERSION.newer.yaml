@@ -4,4 +4,4 @@ hit:
   clientId: t1
   steps:
     - {request: Produce, version: 3, body: {acks: 1, topicData: [{name: orders, partitionData: [{index: 0, records: [{records: [{value: a}]}]}]}]}, answer: {responses: [{name: orders, partitionResponses: [{index: 0, baseOffset: 7}]}]}, answerVersion: 5}
-message: "Produce v3 response: one of these mistakes fits: (1) the body has the layout of v5 to v7, with responses[0].partitionResponses[0].logStartOffset; (2) responses[0].partitionResponses[0].currentLeader does not belong there in v3, or the same in responses[0].partitionResponses[0].baseOffset or responses[0].partitionResponses[0].logAppendTimeMs or elsewhere."
+message: "Produce v3 response: the body has the layout of v5 to v7, with responses[0].partitionResponses[0].logStartOffset, or responses[0].partitionResponses[0].currentLeader does not belong there in v3."

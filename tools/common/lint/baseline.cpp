@@ -16,7 +16,6 @@
 #include "kparse/schema.h"
 #include "kparse/version.h"
 #include "common/process/whole_file.h"
-#include "analysis/findings/fingerprint.h"
 
 namespace kparse::findings {
 namespace {
@@ -154,6 +153,15 @@ bool Baseline::has(const Finding& f) const {
 bool Baseline::has_entry(const Finding& f, const std::string& topic) const {
   FindingParts parts = analysis::parts_of(f);
   parts.topic = topic;
+  return has_entry(f, parts) || std::ranges::any_of(f.aliases, [&](const Finding::Alias& alias) {
+           parts.rule = alias.rule;
+           parts.api = alias.api;
+           parts.cause = alias.cause;
+           return has_entry(f, parts);
+         });
+}
+
+bool Baseline::has_entry(const Finding& f, const FindingParts& parts) const {
   const std::string entry = entry_text(parts);
   if (known_.contains(entry) || (is_harmless(f) && harmless_.contains(entry))) return true;
   const auto old = version_1_.find(version_1_key(parts));

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "analysis/findings/fingerprint.h"
 #include "common/process/library.h"
 #include "kparse/analysis/findings.h"
 #include "kparse/analysis/topics.h"
@@ -27,6 +28,7 @@ class Baseline {
 
  private:
   [[nodiscard]] bool has_entry(const Finding& f, const std::string& topic) const;
+  [[nodiscard]] bool has_entry(const Finding& f, const analysis::FindingParts& parts) const;
 
   std::map<std::string, analysis::TopicNames::key_type> unnamed_;  ///< The entries' topics that may be ids.
   std::multimap<std::string, std::string> ids_by_name_;            ///< A recreated topic has several.

@@ -176,7 +176,8 @@ KPARSE_STORED(trace::Delay, topic, actor, records, matched, ns);
 
 KPARSE_STORED(Findings, findings, known, left_out, limits);
 KPARSE_STORED(Finding, rule, message, count, places, in_conversation, conversation, client, server, client_id, proxied,
-              api, topic, group, partition, order, error_code, cause, harmless, folding, mistakes, injected);
+              api, topic, group, partition, order, error_code, cause, harmless, folding, mistakes, injected, aliases);
+KPARSE_STORED(Finding::Alias, rule, api, cause);
 KPARSE_STORED(Mistake, kind, message, field, offset, length, decompressed, expected, excerpt, excerpt_offset, count,
               other_fields);
 KPARSE_STORED(Finding::Folding, key, peak, any_client, settled);

@@ -136,7 +136,6 @@ void Engine::begin_request(const ConversationInfo&, const Request& r) {
   frames_.request = &r;
   if (traffic_.new_client) h.usual_request = 0;
   routine_ = classify(h, current(), r);
-  if (routine_ == Routine::no) compaction_.request(r);
   header_tags(lint::header_tags(r));
   each_of(h, Next::request, Hook::begin_request, routine_, &Rule::begin_request, r);
   mistakes_.begin_body();
@@ -144,6 +143,8 @@ void Engine::begin_request(const ConversationInfo&, const Request& r) {
 
 void Engine::end_request(const ConversationInfo&, const Request& r, const Error& e) {
   pass_on_failure_of_records();
+  mistakes_.end_events(e);
+  if (routine_ == Routine::no && !(e && r.frame.whole())) compaction_.request(r);
   const bool noted =
       r.known && r.header_whole && r.api && r.api->request && pass_body(*r.api->request, r.body_version(), r.body);
   mistakes_.end_body();
@@ -164,7 +165,6 @@ void Engine::begin_response(const ConversationInfo&, const Response& r) {
     asked_said_ = said_of_.find(*frames_.asked);
   else
     not_routine();
-  if (routine_ == Routine::no) compaction_.response(r);
   header_tags(lint::header_tags(r));
   each_of(h, Next::response, Hook::begin_response, routine_, &Rule::begin_response, r);
   mistakes_.begin_body();
@@ -172,6 +172,8 @@ void Engine::begin_response(const ConversationInfo&, const Response& r) {
 
 void Engine::end_response(const ConversationInfo&, const Response& r, const Error& e) {
   pass_on_failure_of_records();
+  mistakes_.end_events(e);
+  if (routine_ == Routine::no && !(e && r.frame.whole())) compaction_.response(r);
   const bool noted = r.matched && r.known && r.header_whole && r.api && r.api->response &&
                      pass_body(*r.api->response, r.version, r.body);
   mistakes_.end_body();
@@ -248,7 +250,7 @@ void Engine::on_other(const ConversationInfo&, Side side, std::string_view what,
 void Engine::on_not_a_frame(const ConversationInfo&, const NotAFrame& n) {
   mistakes_.diagnose_unframed(n);
   each(Hook::on_not_a_frame, &Rule::on_not_a_frame, interrupt(), n);
-  mistakes_.leave_message();
+  mistakes_.end_unframed(n);
 }
 
 void Engine::on_close(const ConversationInfo&, Stamp at) {

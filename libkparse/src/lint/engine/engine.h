@@ -27,7 +27,7 @@ struct Engine final : Observer, Desk {
     std::bitset<max_rules> instead;  ///< RuleInfo::instead, as numbers
   };
 
-  Engine(model::Model& m, const LintOptions& o, FindingListener* listener)
+  Engine(model::Model& m, const LintOptions& o, FindingListener* listener, Needs available = Needs::packets)
       : Desk(m),
         options_(o),
         listener_(listener),
@@ -39,12 +39,14 @@ struct Engine final : Observer, Desk {
     for (const std::string& t : o.compacted) compaction_.add(t);
     for (const int n : calling_order()) {
       const RuleEntry& e = *entries()[static_cast<std::size_t>(n)];
-      if (!chosen(o, e.info.id)) continue;
+      if (e.needs > available) continue;
+      const bool selected = chosen(o, e.info.id);
+      if (!selected && !mistakes_.watches(n, o)) continue;
       Loaded& l = loaded_[static_cast<std::size_t>(n)];
       l.options = values_of(o, e.info);
       l.rule = e.make(*this, e.info, l.options.data());
       l.rule->set_number(n);
-      mistakes_.select(n);
+      if (selected) mistakes_.select(n);
       rules_.add(*l.rule, e.hooks, o.short_cuts);
       for (const std::string_view id : e.info.instead)
         if (const int other = rule_number(id); other >= 0) l.instead.set(static_cast<std::size_t>(other));
@@ -184,10 +186,20 @@ struct Engine final : Observer, Desk {
     if (overdue_) overdue_->expire(model_.expiry());
   }
 
+  /// Empty between messages, and for a response without its request.
+  std::string_view current_api() {
+    if (frames_.request == nullptr && (frames_.response == nullptr || !frames_.response->matched)) return {};
+    const Api* const api = frames_.request ? frames_.request->api : frames_.response->api;
+    if (api != nullptr) return api->name;
+    return unknown_api_ = api_text(nullptr, frames_.request ? frames_.request->api_key : frames_.response->api_key);
+  }
+
   // Desk.
   bool found(const RuleInfo& rule, int n, const Place& p) override {
     if (checks_overdue_) return add(*overdue_, rule, n, p, p.conn, p.api, *p.at);
-    if (mistakes_.hides(n, p.conn ? p.conn : conn())) return false;
+    const Conn* const c = p.conn ? p.conn : conn();
+    const std::string_view api = current_api();
+    if (mistakes_.hides(n, p, c, p.api.empty() ? api : p.api)) return false;
     found_rule_ = n;
     if (p.instead) {
       for (const std::string_view id : *p.instead)
@@ -196,20 +208,13 @@ struct Engine final : Observer, Desk {
                !rule.instead.empty() && ((here_ & others).any() || (asked_said_ && (*asked_said_ & others).any()))) {
       return false;
     }
-    const Conn* const c = p.conn ? p.conn : conn();
     here_.set(static_cast<std::size_t>(n));
     here_tells_ = here_tells_ || rule.severity > Severity::info;
     Stamp at = end_;
-    std::string_view api;
     if (frames_.request) {
       at = frames_.request->frame.first;
-      api = frames_.request->api ? frames_.request->api->name
-                                 : unknown_api_ = api_text(nullptr, frames_.request->api_key);
     } else if (frames_.response) {
       at = frames_.response->frame.first;
-      if (frames_.response->matched)
-        api = frames_.response->api ? frames_.response->api->name
-                                    : unknown_api_ = api_text(nullptr, frames_.response->api_key);
     } else if (c) {
       at = c->last;
     }
@@ -227,7 +232,7 @@ struct Engine final : Observer, Desk {
     std::string sentence = std::move(t).take();
     std::vector<Mistake> mistakes = mistakes_.mistakes_for(found_rule_, sentence);
     if (notes_.any()) hide_filler(sentence, mistakes);
-    findings_.say(std::move(sentence), std::move(mistakes));
+    findings_.say(std::move(sentence), std::move(mistakes), mistakes_.aliases());
     if (listener_) tell();
   }
   /// FindingTable::add(), with Place::injected set.

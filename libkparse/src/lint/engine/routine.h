@@ -63,7 +63,7 @@ struct Habits {
   std::uint32_t usual_request = 0, usual_response = 0;  ///< What they must be like. 0: they will not be routine.
   std::uint64_t epoch = 0;                              ///< Of Desk::look_anew().
   std::array<RuleBits, static_cast<std::size_t>(Next::count_)> attending{};
-  bool sent_malformed = false;  ///< A request was reported for which a broker closes the connection.
+  bool sent_malformed = false;  ///< It has sent a request for which a broker closes the connection.
 
   void break_routine() noexcept { usual_request = usual_response = 0; }
 };

@@ -8,6 +8,7 @@
 #include "kparse/detect.h"
 #include "lint/common/subject.h"
 #include "lint/common/telling.h"
+#include "lint/passes/diagnosis_rules.h"
 #include "model/brokers.h"
 
 namespace kparse::lint {
@@ -15,54 +16,20 @@ namespace {
 
 using diagnose::Diagnosis;
 
-constexpr std::string_view encoding_rule = "KP-ENCODING", trail_rule = "KP-FRAME-TRAIL";
+const RuleEntry& entry_of(int rule) noexcept { return *entries()[static_cast<std::size_t>(rule)]; }
 
-/// They describe how decoding fails. Without an explanation, their findings say where it stopped.
-constexpr std::string_view symptom_rules[] = {
-    "KP-BATCH-COUNT", "KP-BATCH-LEN",   "KP-CODEC-MISMATCH", "KP-FRAME-TRAIL", "KP-FRAME-TRUNC", "KP-FRAME-UNDER",
-    "KP-NULL-ARRAY",  "KP-NULL-STRING", "KP-REC-HDR",        "KP-REC-LEN",     "KP-REC-TRUNC",   "KP-VARINT-RANGE"};
-/// They may come before or after the body, and judge bytes that a mistake has shifted.
-constexpr std::string_view shifted_rules[] = {
-    "KP-DUP-TOPIC",           "KP-FRAME-BIG-REQ", "KP-FRAME-BIG-REQ-NEAR", "KP-FRAME-BIG-RSP", "KP-NULL-RECORDS",
-    "KP-RESPONSE-INCOMPLETE", "KP-SW-INVALID",    "KP-TAG-ORDER",          "KP-TAG-UNKNOWN",   "KP-VARINT-OVERLONG"};
-/// What becomes of a connection after a malformed request.
-constexpr std::string_view consequence_rules[] = {"KP-APIV-NOREPLY", "KP-FRAME-BIG-REQ", "KP-FRAME-BIG-REQ-NEAR",
-                                                  "KP-FRAME-DESYNC", "KP-FRAME-SHORT",   "KP-NO-RESPONSE"};
-
-bool is_among(std::span<const std::string_view> rules, int rule) {
-  return std::ranges::count(rules, entries()[static_cast<std::size_t>(rule)]->info.id) > 0;
+Subject subject_of(const Diagnosis& diagnosis) noexcept {
+  const Api* const api = find_api(diagnosis.message->api_key);
+  return {api, api->key, static_cast<std::int16_t>(diagnosis.version), diagnosis.message->kind == Kind::response};
 }
 
-bool runs_past_the_end(const Error& e) noexcept {
-  return (e.code == Code::truncated || e.code == Code::badCount || e.code == Code::badLength) && e.need > e.have;
-}
-
-/// Empty if the rule of its symptom finds it without help.
-std::string_view rule_of_message(const Diagnosis& d) {
-  if (d.message == nullptr || d.mistakes.empty()) return {};
-  const bool response = d.message->kind == Kind::response, versions = d.message->api_key == api_key::api_versions;
-  const auto is_header_tags = [](const Mistake& m) {
-    return m.kind.ends_with("tag-buffer") && m.field == "header" && m.count == 1;
-  };
-  if (std::ranges::any_of(d.mistakes, is_header_tags)) return response && versions ? "KP-APIV-HDR" : "KP-TAGBUF";
-  if (response && !versions && d.other_version >= 0) return "KP-RESPONSE-VERSION";
-  if (runs_past_the_end(d.error)) return "KP-FRAME-UNDER";
-  if (d.error.code == Code::badValue || (d.error && !d.is_explained())) return {};
-  // Brokers ignore bytes after the last field, so that alone is only a warning.
-  const std::string& kind = d.mistakes.front().kind;
-  const bool appended =
-      kind.starts_with("extra-") || kind == "other-version" || kind == "width" || kind == "missing-field";
-  return d.only_surplus && appended ? trail_rule : encoding_rule;
-}
-
-std::string_view rule_of_batch(const Diagnosis& d) {
-  if (!d.is_explained()) return {};
-  const Mistake& m = d.mistakes.front();
-  if (m.kind == "codec" || m.kind == "container" || m.kind == "block-length") return "KP-CODEC-MISMATCH";
-  if (m.field.ends_with(".batchLength")) return "KP-BATCH-LEN";
-  if (m.field.ends_with(".count")) return "KP-BATCH-COUNT";
-  if (m.field.find(".headers") != std::string::npos) return "KP-REC-HDR";
-  return m.field.ends_with(".length") && m.kind != "not-zigzag" ? "KP-REC-LEN" : encoding_rule;
+// Baselines store the causes, so each rule keeps the form that it had without a diagnosis.
+std::string stable_cause(std::string_view rule, const Diagnosis& diagnosis, const Mistake& mistake) {
+  const Subject about = subject_of(diagnosis);
+  if (rule == "KP-TAGBUF") return about.text();
+  if (rule == "KP-APIV-HDR") return "";
+  if (rule == under_rule) return field_cause(about, path(diagnosis.error.node));
+  return field_cause(about, rule == encoding_rule ? std::string_view(mistake.kind) : "");
 }
 
 }  // namespace
@@ -72,10 +39,26 @@ Diagnoses::Diagnoses(Desk& desk) : desk_(desk) {}
 void Diagnoses::select(int rule) {
   constexpr std::string_view after_notes[] = {"KP-APIV-HDR", encoding_rule, "KP-RESPONSE-VERSION", "KP-TAGBUF"};
   const auto bit = static_cast<std::size_t>(rule);
+  const std::string_view id = entry_of(rule).info.id;
   selected_.set(bit);
-  symptoms_.set(bit, is_among(symptom_rules, rule) || is_among(shifted_rules, rule));
-  consequences_.set(bit, is_among(consequence_rules, rule));
-  wants_notes_ = wants_notes_ || is_among(after_notes, rule);
+  named_.set(bit, std::ranges::any_of(desk_.options().select, [&](const std::string& pattern) {
+               return find_rule(pattern) == &entry_of(rule).info;
+             }));
+  symptom_rules_.set(bit, relation_of(id) == Relation::symptom);
+  header_rules_.set(bit, relation_of(id) == Relation::header);
+  consequences_.set(bit, can_be_consequence(id));
+  wants_notes_ = wants_notes_ || consequences_.test(bit) || std::ranges::count(after_notes, id) > 0;
+}
+
+bool Diagnoses::watches(int rule, const LintOptions& options) {
+  const RuleEntry& entry = entry_of(rule);
+  if (relation_of(entry.info.id) != Relation::symptom) return false;
+  LintOptions selection;
+  selection.select = options.select;
+  if (!chosen(selection, entry.info.id)) return false;
+  ignored_.set(static_cast<std::size_t>(rule));
+  symptom_rules_.set(static_cast<std::size_t>(rule));
+  return true;
 }
 
 bool Diagnoses::is_selected(std::string_view rule) const noexcept {
@@ -85,8 +68,9 @@ bool Diagnoses::is_selected(std::string_view rule) const noexcept {
 void Diagnoses::reset() noexcept {
   message_.reset();
   batch_.reset();
+  of_message_ = of_batch_ = {};
   reporting_ = nullptr;
-  used_ = in_body_ = rest_is_misread_ = unframed_ = false;
+  used_ = rest_is_misread_ = unframed_ = false;
 }
 
 void Diagnoses::use() noexcept {
@@ -116,49 +100,100 @@ const Diagnosis& Diagnoses::message() {
                                                     : diagnoser_.response(*frames.response, lossy, start_));
 }
 
-std::string_view Diagnoses::frame_rule() {
-  const std::string_view rule = rule_of_message(message());
-  return is_selected(rule) ? rule : std::string_view();
-}
+std::string_view Diagnoses::frame_rule() { return rule_of_message(message(), is_misread()); }
 
 bool Diagnoses::is_misread() {
-  if (frame_rule().empty() || frame_rule() == trail_rule || !message().is_explained()) return false;
-  // The decoder itself reads some responses in the layout of an older version.
-  return message().error || message().other_version < 0;
+  const Diagnosis& diagnosis = message();
+  if (diagnosis.mistakes.empty()) return false;
+  // Without a decoding error, the mistake is in the size or the header, or the decoder has found an older layout.
+  if (!diagnosis.error) return diagnosis.is_explained() && diagnosis.other_version < 0;
+  return diagnosis.fields_are_doubtful || (error_ != nullptr && *error_);
 }
 
-bool Diagnoses::hides(int rule, const Conn* connection) {
+bool Diagnoses::hides_symptom(Symptoms& symptoms, std::string_view reporter, int rule, Finding::Alias alias) {
+  const bool ignored = ignored_.test(static_cast<std::size_t>(rule));
+  (ignored ? symptoms.any_ignored : symptoms.any_wanted) = true;
+  if (!is_selected(reporter)) return ignored || std::exchange(symptoms.reported, true);
+  constexpr std::size_t most = 8;
+  if (symptoms.hidden.size() < most) symptoms.hidden.push_back(std::move(alias));
+  return true;
+}
+
+/// Whether the current records field ends before any mistake of its message, and so was read correctly.
+bool Diagnoses::is_before_mistake() {
+  const Frame* const current = frame();
+  if (field_ == nullptr || current == nullptr || field_->via == Via::snapshot) return false;
+  const std::ptrdiff_t end = field_->records.data() + field_->records.size() - current->data.data();
+  return std::ranges::all_of(message().mistakes, [&](const Mistake& m) {
+    return static_cast<std::ptrdiff_t>(m.offset) >= end + (start_ == diagnose::Start::size ? 4 : 0);
+  });
+}
+
+bool Diagnoses::hides_in_message(int rule, const Finding::Alias& alias) {
+  const auto bit = static_cast<std::size_t>(rule);
+  const bool symptom = symptom_rules_.test(bit);
+  // The other rules see only the header at the start, and judge more than the message at the end.
+  const bool judges_fields = phase_ == Phase::body || (phase_ == Phase::end && entry_of(rule).needs <= Needs::exchange);
+  if (!symptom && !judges_fields && !header_rules_.test(bit)) return false;
+  if (message().mistakes.empty() || is_before_mistake()) return false;
+  if (!is_misread()) {
+    const bool explains = alias.rule == trail_rule && !frame_rule().empty() && message().is_explained();
+    return explains && hides_symptom(of_message_, frame_rule(), rule, alias);
+  }
+  if (!symptom || field_ != nullptr) return true;
+  // A forbidden null among shifted fields is chance, unless it is all that is wrong.
+  const bool by_chance = phase_ == Phase::body && alias.rule != trail_rule && message().error.code != Code::badValue;
+  const std::string_view reporter = frame_rule().empty() && by_chance ? encoding_rule : frame_rule();
+  return hides_symptom(of_message_, reporter, rule, alias);
+}
+
+bool Diagnoses::hides(int rule, const Place& place, const Conn* connection, std::string_view api) {
   const auto bit = static_cast<std::size_t>(rule);
   if (reporting_ != nullptr) return false;
-  if (unframed_ || rest_is_misread_ || (batch_ && batch_is_misread_)) return true;
+  if (rest_is_misread_) return true;
+  const bool symptom = symptom_rules_.test(bit);
+  Finding::Alias alias;
+  if (symptom)
+    alias = {std::string(entry_of(rule).info.id), std::string(api),
+             std::string(place.stable_cause.value_or(place.cause))};
+  if (unframed_) return !symptom || hides_symptom(of_message_, rule_of_message(*message_, true), rule, alias);
+  if (batch_ && !rule_of_batch(*batch_).empty())
+    return !symptom || hides_symptom(of_batch_, rule_of_batch(*batch_), rule, alias);
   if (consequences_.test(bit) && connection != nullptr && desk_.habits(*connection).sent_malformed) return true;
-  if (!in_body_ && !symptoms_.test(bit)) return false;
-  if (!is_misread()) return !frame_rule().empty() && message().is_explained() && rule == rule_number(trail_rule);
-  // Records that end before the mistake were read correctly.
-  const Frame* const current = frame();
-  if (field_ == nullptr || current == nullptr || field_->via == Via::snapshot) return true;
-  const std::ptrdiff_t end = field_->records.data() + field_->records.size() - current->data.data();
-  return std::ranges::any_of(message().mistakes, [&](const Mistake& m) {
-    return static_cast<std::ptrdiff_t>(m.offset) < end + (start_ == diagnose::Start::size ? 4 : 0);
-  });
+  return hides_in_message(rule, alias) || ignored_.test(bit);
 }
 
 std::vector<Mistake> Diagnoses::mistakes_for(int rule, std::string& sentence) {
   if (reporting_ != nullptr) return reporting_->mistakes;
   if (batch_ && !batch_->mistakes.empty() && batch_->mistakes.front().kind == "crc")
     return std::exchange(batch_->mistakes, {});
-  if (!is_among(symptom_rules, rule)) return {};
-  if (field_ == nullptr && message().is_explained()) sentence += " Likely cause: " + message().text();
-  return field_ == nullptr ? message().mistakes : batch_ ? batch_->mistakes : std::vector<Mistake>();
+  const std::string_view id = entry_of(rule).info.id;
+  if (!symptom_rules_.test(static_cast<std::size_t>(rule)) && id != "KP-FRAME-TRUNC") return {};
+  const Diagnosis* const diagnosis = unframed_           ? &*message_
+                                     : field_ == nullptr ? &message()
+                                     : batch_            ? &*batch_
+                                                         : nullptr;
+  if (diagnosis == nullptr) return {};
+  if (diagnosis->is_explained()) sentence += " Likely cause: " + diagnosis->text();
+  return diagnosis->mistakes;
 }
 
-void Diagnoses::report(std::string_view rule, const Diagnosis& diagnosis, Place place, const std::string& subject) {
+std::vector<Finding::Alias> Diagnoses::aliases() const {
+  return reporting_ != nullptr ? reporting_symptoms_->hidden : std::vector<Finding::Alias>();
+}
+
+void Diagnoses::report(std::string_view rule, const Diagnosis& diagnosis, Symptoms& symptoms, Place place,
+                       const std::string& subject) {
   const int number = rule_number(rule);
+  if (symptoms.any_ignored && !symptoms.any_wanted && replaces_symptom(rule) &&
+      !named_.test(static_cast<std::size_t>(number)))
+    return;
   reporting_ = &diagnosis;
-  // An explanation is more exact than any rule that would otherwise take the place of this one.
+  reporting_symptoms_ = &symptoms;
+  // The rules that could take the place of this one have been held back.
   static constexpr std::span<const std::string_view> no_rules;
-  if (diagnosis.is_explained()) place.instead = &no_rules;
-  if (desk_.found(entries()[static_cast<std::size_t>(number)]->info, number, place)) {
+  place.instead = &no_rules;
+  if (desk_.found(entry_of(number).info, number, place)) {
     Text message;
     message << subject << ": " << diagnosis.text();
     desk_.say(std::move(message));
@@ -166,37 +201,46 @@ void Diagnoses::report(std::string_view rule, const Diagnosis& diagnosis, Place 
   reporting_ = nullptr;
 }
 
-// Baselines store the causes, so each rule keeps the form that it had without a diagnosis.
 void Diagnoses::report(const Diagnosis& diagnosis, std::string_view rule, const Stamp* at) {
-  const Api* const api = find_api(diagnosis.message->api_key);
-  const Subject about{api, api->key, static_cast<std::int16_t>(diagnosis.version),
-                      diagnosis.message->kind == Kind::response};
+  const std::string api(subject_of(diagnosis).api->name);
   const Mistake& first = diagnosis.mistakes.front();
-  const std::string stable = rule == "KP-TAGBUF"        ? about.text()
-                             : rule == "KP-APIV-HDR"    ? ""
-                             : rule == "KP-FRAME-UNDER" ? field_cause(about, path(diagnosis.error.node))
-                             : rule == encoding_rule    ? field_cause(about, first.kind)
-                                                        : field_cause(about, {});
+  // Another release may have ranked the mistakes differently, or have known none of them.
+  for (const Mistake& mistake : diagnosis.mistakes)
+    of_message_.hidden.push_back({std::string(encoding_rule), api, stable_cause(encoding_rule, diagnosis, mistake)});
+  if (runs_past_the_end(diagnosis.error)) {
+    of_message_.hidden.push_back({std::string(under_rule), api, stable_cause(under_rule, diagnosis, first)});
+    of_message_.any_wanted = of_message_.any_wanted || is_selected(under_rule);
+  }
+  const std::string stable = stable_cause(rule, diagnosis, first);
   const bool of_server = rule == "KP-APIV-HDR";
   const std::string cause =
       of_server ? std::string(desk_.conn()->server()) : diagnosis.subject() + ' ' + stable + ' ' + first.kind;
-  report(rule, diagnosis, {.api = api->name, .cause = cause, .at = at, .any_client = of_server, .stable_cause = stable},
-         diagnosis.subject());
-  if (!about.answer && rule != trail_rule) desk_.habits(*desk_.conn()).sent_malformed = true;
+  report(rule, diagnosis, of_message_,
+         {.api = api, .cause = cause, .at = at, .any_client = of_server, .stable_cause = stable}, diagnosis.subject());
 }
 
 void Diagnoses::report_message() {
   const Diagnosis& diagnosis = message();
-  if (diagnosis.message == nullptr) return;
-  if (const std::string_view rule = frame_rule(); !rule.empty()) report(diagnosis, rule, nullptr);
+  if (diagnosis.message == nullptr || diagnosis.mistakes.empty()) return;
+  std::string_view rule = frame_rule();
+  if (diagnosis.message->kind == Kind::request && rule != trail_rule && (!rule.empty() || !diagnosis.only_surplus))
+    desk_.habits(*desk_.conn()).sent_malformed = true;
+  if (of_message_.reported) return;
+  if (rule.empty() && is_misread()) rule = encoding_rule;
+  if (!is_selected(rule) && runs_past_the_end(diagnosis.error)) rule = under_rule;
+  if (is_selected(rule)) report(diagnosis, rule, nullptr);
 }
 
 void Diagnoses::report_unframed(const Diagnosis& diagnosis, const Stamp& at) {
-  const std::string_view rule = diagnosis.message != nullptr ? rule_of_message(diagnosis) : "";
+  const std::string_view rule = rule_of_message(diagnosis, true);
   const std::string_view used = rule.empty() ? encoding_rule : rule;
   if (!is_selected(used)) return;
-  if (!rule.empty() && diagnose::api_of(*diagnosis.message) != nullptr) return report(diagnosis, rule, &at);
-  report(used, diagnosis, {.at = &at}, diagnosis.message != nullptr ? diagnosis.subject() : "Message");
+  of_message_ = {};
+  if (!rule.empty() && diagnose::api_of(*diagnosis.message) != nullptr)
+    report(diagnosis, rule, &at);
+  else
+    report(used, diagnosis, of_message_, {.at = &at}, diagnosis.message != nullptr ? diagnosis.subject() : "Message");
+  of_message_ = {};
 }
 
 void Diagnoses::diagnose_unframed(const NotAFrame& bytes) {
@@ -215,11 +259,16 @@ void Diagnoses::diagnose_unframed(const NotAFrame& bytes) {
              .correlation_id = request.correlation_id};
   }
   use();
-  const Diagnosis diagnosis = diagnoser_.unframed(bytes, due);
-  const std::string_view rule = rule_of_message(diagnosis);
-  if (!is_selected(rule)) return;
-  report(diagnosis, rule, &bytes.at);
-  unframed_ = true;
+  unframed_ = !rule_of_message(message_.emplace(diagnoser_.unframed(bytes, due)), true).empty();
+}
+
+void Diagnoses::end_unframed(const NotAFrame& bytes) {
+  if (unframed_) {
+    const std::string_view rule = rule_of_message(*message_, true);
+    if (is_selected(rule)) report(*message_, rule, &bytes.at);
+    if (bytes.from == Side::client) desk_.habits(*desk_.conn()).sent_malformed = true;
+  }
+  leave_message();
 }
 
 diagnose::BatchBytes Diagnoses::bytes_of_batch(std::uint64_t position, std::int32_t index) const {
@@ -238,29 +287,44 @@ diagnose::BatchBytes Diagnoses::bytes_of_batch(std::uint64_t position, std::int3
 
 void Diagnoses::diagnose_batch(std::uint64_t position, std::int32_t index, const Batch* batch, const Error& error) {
   if (field_ == nullptr || frame() == nullptr || !frame()->whole() || rest_is_misread_ || batch_) return;
-  if (hides(rule_number(encoding_rule), nullptr)) return;
+  if (is_misread() && !is_before_mistake()) return;
   use();
-  const Diagnosis& diagnosis = batch_.emplace(diagnoser_.batch(bytes_of_batch(position, index), batch, error));
-  const std::string_view rule = rule_of_batch(diagnosis);
-  batch_is_misread_ = is_selected(rule);
-  if (!batch_is_misread_) return;
+  batch_.emplace(diagnoser_.batch(bytes_of_batch(position, index), batch, error));
+  // What follows a batch with a wrong length or header is no batch.
+  batch_ends_field_ = batch == nullptr || !batch->readable || (batch->crc_checked && !batch->crc_valid);
+}
+
+void Diagnoses::report_batch() {
+  const std::string_view rule = batch_ ? rule_of_batch(*batch_) : "";
+  if (is_selected(rule)) report_batch(*batch_, rule);
+  if (!rule.empty()) rest_is_misread_ = batch_ends_field_;
+  batch_.reset();
+  of_batch_ = {};
+}
+
+void Diagnoses::report_batch(const Diagnosis& diagnosis, std::string_view rule) {
+  const Subject about = subject(desk_.frames());
+  for (const Mistake& mistake : diagnosis.mistakes)
+    of_batch_.hidden.push_back({std::string(encoding_rule), api_text(about.api, about.api_key), mistake.kind});
   const std::string topic = desk_.name_of(field_->topic);
   std::string cause = diagnosis.mistakes.front().kind + ' ' + diagnosis.mistakes.front().field;
   std::erase_if(cause, [](char c) { return c >= '0' && c <= '9'; });
   const std::string_view kind = rule == encoding_rule ? std::string_view(diagnosis.mistakes.front().kind) : "";
-  Text subject;
-  subject << "Batch at " << Partition{topic, field_->partition};
-  report(rule, diagnosis, {.topic = topic, .partition = field_->partition, .cause = cause, .stable_cause = kind},
-         std::move(subject).take());
-  // What follows a batch with a wrong length or header is no batch.
-  rest_is_misread_ = batch == nullptr || !batch->readable || (batch->crc_checked && !batch->crc_valid);
+  Text start;
+  start << "Batch at " << Partition{topic, field_->partition};
+  if (field_->via == Via::fetch && rule == "KP-BATCH-LEN" && desk_.frames().response->known)
+    start << " in the response from " << desk_.conn()->server();
+  report(rule, diagnosis, of_batch_,
+         {.topic = topic, .partition = field_->partition, .cause = cause, .stable_cause = kind},
+         std::move(start).take());
 }
 
-const Mistake& Diagnoses::diagnose_checksum(std::int32_t index, const Batch& batch, std::int64_t largest_time) {
+Mistake Diagnoses::diagnose_checksum(std::int32_t index, const Batch& batch, std::int64_t largest_time) {
   use();
-  batch_is_misread_ = false;
-  return batch_.emplace(diagnoser_.checksum(bytes_of_batch(batch.position, index), batch, largest_time))
-      .mistakes.front();
+  Diagnosis checksum = diagnoser_.checksum(bytes_of_batch(batch.position, index), batch, largest_time);
+  Mistake mistake = checksum.mistakes.front();
+  if (!batch_ || !batch_->is_explained()) batch_ = std::move(checksum);
+  return mistake;
 }
 
 }  // namespace kparse::lint

@@ -6,6 +6,8 @@
 namespace kparse::lint::kp_apiv_fallback {
 namespace {
 
+constexpr std::string_view instead[] = {"KP-RESPONSE-VERSION"};
+
 class Fallback final : public Rule {
  public:
   using Rule::Rule;
@@ -59,6 +61,6 @@ KPARSE_RULE(Fallback, Needs::exchange, .id = "KP-APIV-FALLBACK", .severity = Sev
                    "version 0, the broker does not learn its software name and version.",
             .fix = "No action is needed. Client authors must decode this response as version 0.",
             .example = "10.0.0.9:9092 does not support ApiVersions v4; the client fell back to v3.",
-            .sources = "KIP-511; sarama#3328", .healthy = true);
+            .sources = "KIP-511; sarama#3328", .healthy = true, .instead = instead);
 
 }  // namespace kparse::lint::kp_apiv_fallback

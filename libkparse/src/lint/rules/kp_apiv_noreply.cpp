@@ -84,7 +84,7 @@ KPARSE_RULE(NoReply, Needs::packets, .id = "KP-APIV-NOREPLY", .severity = Severi
                          "its next bytes are not Kafka. Not reported if bytes are missing or the capture ends too "
                          "early.",
             .why = "The server is older than Kafka 0.10 (0.9 ignores the request, 0.8 closes the connection), has "
-                   "stalled, or is not a Kafka broker.",
+                   "stalled, or is not a Kafka broker. A broker also closes the connection if it cannot read the request.",
             .fix = "Check what is listening on that port. For brokers before 0.10, set api.version.request=false "
                    "(librdkafka) or configure the broker version in the client.",
             .example = "ApiVersions v3 from 10.0.0.1:50000 got no response: the client gave up after 12 s.",

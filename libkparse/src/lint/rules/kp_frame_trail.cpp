@@ -35,10 +35,10 @@ class Trail final : public Rule {
 
 KPARSE_RULE(Trail, Needs::message, .id = "KP-FRAME-TRAIL", .severity = Severity::warning, .scope = RuleScope::frame,
             .condition = "A complete message has bytes after its last field. Not reported for an ApiVersions v0 "
-                         "request with four extra zero bytes (librdkafka 0.11), or for a SASL token. The three extra "
+                         "request with four extra zero bytes (librdkafka 0.11), or for a SASL token. The extra "
                          "bytes in librdkafka's Metadata request for all topics are only an info.",
-            .why = "The sender encodes a different version than it declares, or appends data. Brokers ignore extra "
-                   "bytes in requests, but other readers may not.",
+            .why = "The sender may use another version than it declares, write a count that is too small, or append "
+                   "data. Brokers ignore extra bytes in requests, but other readers may not.",
             .fix = "Compare the sender's encoder with the schema of that version.",
             .example = "Heartbeat v0 has 3 bytes left over after its last field: 01 02 03.",
             .sources = "librdkafka 0.11: ApiVersions v0; librdkafka#5049", .instead = better);

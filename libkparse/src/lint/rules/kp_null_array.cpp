@@ -28,9 +28,8 @@ KPARSE_RULE(NullArray, Needs::message, .id = "KP-NULL-ARRAY", .severity = Severi
             .why = "Strict readers fail on it. The usual cause is writing 0 for an empty compact array.",
             .fix = "For an empty array, write length 1 in the compact form and a 32-bit 0 in the classic form.",
             .example = "ApiVersions v3: apiKeys is null but is not nullable (in a compact array, length 0 means null and "
-                       "1 means empty). Likely cause: one of these mistakes fits: (1) the count of apiKeys is 1 too "
-                       "small: a compact length is the length plus 1; (2) the count of apiKeys is a zigzag varint "
-                       "instead of an unsigned one.",
+                       "1 means empty). Likely cause: the count of apiKeys is 1 too small: a compact length is the "
+                       "length plus 1, or the count of apiKeys is a zigzag varint instead of an unsigned one.",
             .sources = "KIP-482; kop#665; redpanda#11358; redpanda#296", .instead = instead);
 
 }  // namespace kparse::lint::kp_null_array

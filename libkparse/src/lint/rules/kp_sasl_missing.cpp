@@ -68,7 +68,7 @@ class SaslMissing final : public AdvertisedRule {
       hit({.api = k.api, .cause = k.witness.server, .witness = &k.witness, .count = k.connections,
            .stable_cause = ""}, [&, &k = k](Text& t) {
         t << k.witness.server << " closed the connection on " << k.api << " from " << who(k.witness)
-          << ": this listener requires SASL, and the client did not authenticate.";
+          << ": the client did not authenticate, and this listener probably requires SASL.";
       });
     }
   }
@@ -102,10 +102,11 @@ KPARSE_RULE(
         "connection. Once the client has been disconnected twice, connections older than the capture are ignored for "
         "that test.",
     .why = "The broker closes the connection without an error code, so the client reports only \"disconnected\".",
-    .fix = "Set security.protocol=SASL_PLAINTEXT or SASL_SSL and sasl.* in the client, or use another listener.",
+    .fix = "Set security.protocol=SASL_PLAINTEXT or SASL_SSL and sasl.* in the client, or use another listener. "
+           "If this one has no SASL, the broker's log says why it rejected the request.",
     .example =
-        "10.0.0.9:9092 closed the connection on Metadata from 10.0.0.1:50000 (\"billing\"): this listener requires "
-        "SASL, and the client did not authenticate.",
+        "10.0.0.9:9092 closed the connection on Metadata from 10.0.0.1:50000 (\"billing\"): the client did not "
+        "authenticate, and this listener probably requires SASL.",
     .sources = "aiokafka#753; franz-go#16; brod#516", .instead = instead);
 
 }  // namespace kparse::lint::kp_sasl_missing
