@@ -127,6 +127,11 @@ class Search {
     std::set<std::uint32_t> ids;
     for (const Site& site : fields)
       if (site.role != Role::absent && ids.insert(site.id).second) attempt({Form::swapped, 0, Scope::field, site.id});
+    // If only a value is wrong, such as a null, then a swap that makes the numbers larger fits by chance.
+    if (const Reading lenient = read_with(subject_, {}, steps_, {.lenient = true}); lenient.fits)
+      std::erase_if(fits_, [&](const Fit& fit) {
+        return fit.assumption.form == Form::swapped && fit.reading.magnitude > lenient.magnitude;
+      });
   }
 
   void try_counts(const std::vector<Site>& fields) {

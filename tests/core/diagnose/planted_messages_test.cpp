@@ -77,6 +77,14 @@ TEST(Diagnosis, ANullStructureIsMinusOne) {  // KIP-893
   EXPECT_EQ(diagnosis.mistakes.at(0).expected, "ff");
 }
 
+TEST(Diagnosis, ANullThatIsNotAllowedIsNoSwap) {
+  // Broker 1 has a null host. The same bytes are an empty host before broker 131071.
+  EXPECT_FALSE(diagnosis_of("MetadataResponse", 0, "00000001 00000001 ffff 00002384 00000000").is_explained());
+  // Here the null belongs to groupInstanceId.
+  EXPECT_EQ(diagnosis_of("HeartbeatRequest", 3, "0001 67 00000007 ffff 0001 6d").text(),
+            "memberId and groupInstanceId are swapped.");
+}
+
 TEST(Diagnosis, LibrdkafkasRequestForAllTopicsIsNoMistake) {
   for (int version = 9; version <= 13; ++version)
     for (const std::string flags : {"0000", "0001", "0100", "0101"})
