@@ -106,10 +106,14 @@ bool reads_plausibly(Subject& subject) {
   return read_with(subject, {}, steps, {.lenient = true}).oddities == 0;
 }
 
-/// A request that Kafka accepts may work as intended, so a correction must not change what Kafka reads.
+/// A request that Kafka accepts may work as intended. A correction may change what Kafka reads only if it is likelier
+/// than padding, and does not make a null ("all") into an empty list ("none").
 void drop_changes_of_values(std::vector<Candidate>& candidates) {
+  if (candidates.empty()) return;
+  const Fit& best = candidates.front().front();
   // If a likelier mistake is withheld, the bytes do not show that an extra field was appended either.
-  const bool withheld = !candidates.empty() && !candidates.front().front().only_trims;
+  const bool withheld = !best.only_trims;
+  if (withheld && best.assumption.form != Form::classic) return;
   for (Candidate& candidate : candidates)
     std::erase_if(candidate, [withheld](const Fit& fit) {
       return !fit.only_trims || (withheld && fit.assumption.form >= Form::missing);

@@ -94,11 +94,13 @@ TEST(Diagnosis, LibrdkafkasRequestForAllTopicsIsNoMistake) {
 }
 
 TEST(Diagnosis, KeepsTheValuesOfARequestThatKafkaAccepts) {
-  // Kafka reads generation 0 and an empty member id. A generation of eight bytes would fit too, and be 7.
-  const auto ambiguous = diagnosis_of("HeartbeatRequest", 0, "0001 67 00000000 0000 0007 0000");
-  EXPECT_EQ(ambiguous.text(), "4 bytes follow the last field.");
-  EXPECT_FALSE(ambiguous.is_explained());
+  // Kafka reads the first of four zeros as null, which asks for the offsets of all topics.
+  const auto ambiguous = diagnosis_of("OffsetFetchRequest", 6, "02 67 00000000 00");
+  EXPECT_EQ(ambiguous.text(), "3 bytes follow the last field.");
   EXPECT_FALSE(ambiguous.fields_are_doubtful);
+  const auto padded = diagnosis_of("DeleteTopicsRequest", 3, "00000001 0001 74 00007530 00000000");
+  EXPECT_EQ(padded.mistakes.size(), 1U);
+  EXPECT_EQ(padded.mistakes.at(0).kind, "extra-field");
   const auto appended = diagnosis_of("HeartbeatRequest", 2, "0001 67 00000007 0001 6d ffff");
   EXPECT_EQ(appended.other_version, 3);
   EXPECT_FALSE(appended.fields_are_doubtful);

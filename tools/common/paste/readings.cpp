@@ -48,7 +48,8 @@ bool has_known_mistake(diagnose::Diagnoser& diagnoser, const FoundMessage& found
   // With one of these, the zeros of a response often pass for a Produce request.
   const std::string& kind = diagnosis.mistakes.front().kind;
   return diagnosis.message->api_key != 0 ||
-         (kind != "width" && kind != "missing-field" && kind != "extra-field" && kind != "wrong-size");
+         (kind != "width" && kind != "missing-field" && kind != "extra-field" && kind != "wrong-size" &&
+          kind != "wrong-count" && kind != "swapped-fields" && kind != "null-marker");
 }
 
 class MessageFinder {

@@ -55,6 +55,8 @@ std::string error_key(std::int16_t code, std::string_view topic, std::int32_t pa
   return joined({std::to_string(code), std::to_string(partition), topic, group});
 }
 
+}  // namespace
+
 struct ExplainedError {
   NodeId node = no_node;
   std::string_view message;
@@ -62,6 +64,8 @@ struct ExplainedError {
   std::int64_t record = -1;
 };
 using ExplainedErrors = std::unordered_map<std::string, std::vector<ExplainedError>>;
+
+namespace {
 
 /// Pairs each error code with its message. It keeps the first of each key and field, as a finding does.
 class ErrorMessageSink : public Sink {
