@@ -87,6 +87,7 @@ TEST(BrokerMessages, HideSecretsThatOnlyTheMessageHas) {
   EXPECT_TRUE(has_part(rejected_config("a", "b", "Invalid value p w for configuration ssl.key.password"),
                        "\"Invalid value (redacted) for configuration ssl.key.password\""));
   EXPECT_TRUE(has_part(rejected_config("a", "b", "'M required password=\"p w\";'"), "password=(redacted)\"."));
+  EXPECT_TRUE(has_part(rejected_config("a", "b", "'sasl.jaas.config: hunter22'"), "config:(redacted)\"."));
   EXPECT_TRUE(has_part(rejected_config("a", "b", "'Map(ssl.key.password -> pw)'"), "password ->(redacted)\"."));
 }
 

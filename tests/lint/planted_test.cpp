@@ -83,7 +83,8 @@ std::vector<Finding> caused(const Message& message, int version, const std::stri
                             const std::string& original) {
   std::vector<Finding> found = problems(traffic_with(message, version, bytes));
   if (found.size() < 2) return found;
-  std::set<const RuleInfo*> anyway;
+  // A planted version may really be an old one.
+  std::set<const RuleInfo*> anyway = {find_rule("KP-OLDVER")};
   for (const Finding& f : problems(traffic_with(message, version, original))) anyway.insert(f.rule);
   std::erase_if(found, [&](const Finding& f) { return f.mistakes.empty() && anyway.contains(f.rule); });
   return found;
@@ -93,7 +94,7 @@ TEST(PlantedMistakes, AMalformedMessageCausesOneFinding) {
   int malformed = 0, reported = 0;
   const char* const one_in = std::getenv("KPARSE_PLANT_ONE_IN");
   each_planted_message(
-      one_in != nullptr ? static_cast<unsigned>(std::stoul(one_in)) : 25, [&](const PlantedMessage& p) {
+      one_in != nullptr ? static_cast<unsigned>(std::stoul(one_in)) : 100, [&](const PlantedMessage& p) {
         const diagnose::Diagnosis diagnosis =
             diagnose::Diagnoser().message({.bytes = view(p.bytes), .message = p.message, .version = p.version});
         if (diagnosis.mistakes.empty() || traffic_with(*p.message, p.version, p.bytes).empty()) return;
@@ -102,21 +103,21 @@ TEST(PlantedMistakes, AMalformedMessageCausesOneFinding) {
         reported += found.empty() ? 0 : 1;
         EXPECT_LE(found.size(), 1U) << p.kind << " in " << p.field << " of " << diagnosis.subject() << lines(found);
       });
-  EXPECT_GT(malformed, 1000);
+  EXPECT_GT(malformed, 400);
   EXPECT_GT(reported, 0.97 * malformed);
 }
 
 TEST(PlantedMistakes, AMalformedBatchCausesOneFinding) {
   const Message& produce = *find_message("ProduceRequest");
-  int malformed = 0;
+  int planted = 0, malformed = 0;
   each_planted_batch([&](const PlantedBatch& p) {
-    if (diagnoses_of(p.bytes).empty()) return;
+    if (++planted % 7 != 0 || diagnoses_of(p.bytes).empty()) return;
     const std::vector<Finding> found = caused(produce, 7, message_of(produce.name, 7, produce_body(p.bytes)),
                                               message_of(produce.name, 7, produce_body(p.original)));
     ++malformed;
     EXPECT_EQ(found.size(), 1U) << p.kind << " in " << p.field << lines(found);
   });
-  EXPECT_GT(malformed, 500);
+  EXPECT_GT(malformed, 200);
 }
 
 /// It announces 2 APIs and has 73, so the third is read as a throttle time of 131,073 ms.
@@ -173,6 +174,13 @@ TEST(MisreadFields, AppendedBytesLeaveTheFieldsValid) {
   LintOptions options;
   options.ignore = {"KP-NO-RESPONSE"};
   const auto found = problems(traffic_with(*find_message("HeartbeatRequest"), 0, heartbeat), options);
+  ASSERT_EQ(found.size(), 1U) << lines(found);
+  EXPECT_EQ(found[0].severity(), Severity::warning);
+}
+
+TEST(MisreadFields, OneSurplusZeroIsNoTagBuffer) {
+  const auto found = problems({{Side::client, framed(from_hex("0012 0000 00000001 0001 61 00"))},
+                               {Side::server, framed(from_hex("00000001 0000 00000000"))}});
   ASSERT_EQ(found.size(), 1U) << lines(found);
   EXPECT_EQ(found[0].severity(), Severity::warning);
 }

@@ -18,7 +18,8 @@ struct Evidence : Sink {
 
   void integer(NodeId node, std::int64_t value, Bytes /*span*/) noexcept {
     const Mark mark = field(node).mark;
-    implausible = implausible || !is_plausible(mark, value);
+    implausible = implausible || !is_plausible(mark, value) ||
+                  (mark == Mark::error && error_name(static_cast<int>(value)).empty());
     throttled = throttled || (mark == Mark::throttle && value != 0);
     has_content = has_content || (mark == Mark::error && value != 0);
   }

@@ -101,18 +101,20 @@ bool holds_data(Bytes surplus) noexcept {
   return std::ranges::count_if(surplus, [](std::uint8_t byte) { return byte != 0 && byte != 0xff; }) > 4;
 }
 
-bool reads_plausibly(Subject& subject) {
+Reading read_as_it_is(Subject& subject) {
   std::uint64_t steps = 2 * Diagnoser::steps_of_message;
-  return read_with(subject, {}, steps, {.lenient = true}).oddities == 0;
+  return read_with(subject, {}, steps, {.lenient = true});
 }
 
 /// A request that Kafka accepts may work as intended. A correction may change what Kafka reads only if it is likelier
 /// than padding, and does not make a null ("all") into an empty list ("none").
-void drop_changes_of_values(std::vector<Candidate>& candidates) {
+void drop_changes_of_values(std::vector<Candidate>& candidates, const Reading& as_it_is, Bytes surplus) {
   if (candidates.empty()) return;
   const Fit& best = candidates.front().front();
+  const bool padded = best.reading.magnitude > as_it_is.magnitude &&
+                      std::ranges::all_of(surplus, [](std::uint8_t byte) { return byte == 0; });
   // If a likelier mistake is withheld, the bytes do not show that an extra field was appended either.
-  const bool withheld = !best.only_trims;
+  const bool withheld = !best.only_trims && !padded;
   if (withheld && best.assumption.form != Form::classic) return;
   for (Candidate& candidate : candidates)
     std::erase_if(candidate, [withheld](const Fit& fit) {
@@ -240,12 +242,14 @@ Diagnosis Diagnoser::message(const MessageBytes& input) {
   }
   Steps steps(*this);
   MessageSubject subject(input, programs_);
-  const bool plausible = result.only_surplus && reads_plausibly(subject);
-  const bool merely_padded = plausible && !holds_data(input.bytes.last(static_cast<std::size_t>(result.error.have)));
+  const Reading as_it_is = result.only_surplus ? read_as_it_is(subject) : Reading();
+  const Bytes surplus = input.bytes.last(result.only_surplus ? static_cast<std::size_t>(result.error.have) : 0);
+  const bool plausible = result.only_surplus && as_it_is.oddities == 0;
+  const bool merely_padded = plausible && !holds_data(surplus);
   std::vector<Candidate> candidates = search(subject, steps.left);
   const bool appended = candidates.empty() ? merely_padded : plausible && candidates.front().front().only_trims;
   const bool accepted = (appended || merely_padded) && sized && input.message->kind == Kind::request;
-  if (accepted) drop_changes_of_values(candidates);
+  if (accepted) drop_changes_of_values(candidates, as_it_is, surplus);
   result.fields_are_doubtful = !decodes && !appended && !accepted;
   for (Candidate& candidate : candidates) add_message_mistake(result, input, subject, candidate, keeps_corrected_);
   if (!result.mistakes.empty()) return result;

@@ -157,14 +157,14 @@ std::string field_of(const Edit& edit) { return edit.path.empty() ? "body" : edi
 
 std::string clause_of(const Candidate& candidate, const Message* message, int version) {
   const Fit& best = candidate.front();
+  const std::uint64_t more = best.reading.edits - 1;
+  const std::string places = std::to_string(more) + (more == 1 ? " later place)" : " later places)");
   if (best.assumption.form == Form::other_version && message != nullptr)
-    return version_text(candidate, *message, version);
+    return version_text(candidate, *message, version) + (best.reading.edits > 1 ? " (it also differs in " + places : "");
   if (best.assumption.form == Form::other_flexibility)
     return "the body has " + flexibility_text(best.reading.first.form) + ", but v" + std::to_string(version) +
            (kind_of(best) == "classic-length" ? " is flexible" : " is not flexible");
-  const std::uint64_t more = best.reading.edits - 1;
-  return single_clause(best, message, version) +
-         (more == 0 ? "" : " (also in " + std::to_string(more) + (more == 1 ? " later place)" : " later places)"));
+  return single_clause(best, message, version) + (more == 0 ? "" : " (also in " + places);
 }
 
 std::string clause_of_stop(const Edit& stop, const Error& error, bool secret) {

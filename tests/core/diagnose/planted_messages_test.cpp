@@ -101,6 +101,11 @@ TEST(Diagnosis, KeepsTheValuesOfARequestThatKafkaAccepts) {
   const auto padded = diagnosis_of("DeleteTopicsRequest", 3, "00000001 0001 74 00007530 00000000");
   EXPECT_EQ(padded.mistakes.size(), 1U);
   EXPECT_EQ(padded.mistakes.at(0).kind, "extra-field");
+  // The layout of v9 fits too, but with a fetch offset of 4,294,967,295.
+  const auto zeros = diagnosis_of("FetchRequest", 7,
+                                  "ffffffff 000001f4 00000001 00100000 00 00000000 ffffffff 00000001 0001 74 00000001 "
+                                  "00000000 0000000000000000 ffffffffffffffff 00100000 00000000 00000000");
+  EXPECT_EQ(zeros.mistakes.at(0).field, "body");
   const auto appended = diagnosis_of("HeartbeatRequest", 2, "0001 67 00000007 0001 6d ffff");
   EXPECT_EQ(appended.other_version, 3);
   EXPECT_FALSE(appended.fields_are_doubtful);

@@ -27,7 +27,7 @@ namespace guarantee {
 // clang-format off
 inline constexpr Guarantee
     version_range{"version-range", "ApiVersions gives each API a range with 0 <= min <= max", "ApiKeys.toApiVersion"},
-    repeated_api{"repeated-api", "ApiVersions lists an API once", "ApiVersionsResponseData.ApiVersionCollection"},
+    repeated_api{"repeated-api", "ApiVersions lists an API once", "ApiVersionsResponse.filterApis"},
     repeated_broker{"repeated-broker", "Metadata lists a broker id once", "KRaftMetadataCache.getAliveBrokerNodes"},
     endpoint{"endpoint", "a broker in Metadata, or a coordinator without an error, has an id from 0 and a port from 1 to 65535",
              "KafkaApis.handleTopicMetadataRequest, handleFindCoordinatorRequest"},

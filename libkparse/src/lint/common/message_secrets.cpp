@@ -67,7 +67,7 @@ class SecretMask {
     for (std::size_t at = 0; at < hidden_.size(); ++at) {
       const std::string_view name = config_name_at(message_.substr(0, hidden_.size()), at);
       at += name.size();
-      const std::size_t value = is_secret_config(name, {}) ? assigned_value(at) : not_in_message;
+      const std::size_t value = is_secret_config(name, {}) ? assigned_value(at, is_config_in_list(name, at)) : not_in_message;
       if (value != not_in_message) return hide(value, message_.size());
     }
   }
@@ -84,13 +84,18 @@ class SecretMask {
   }
 
  private:
-  /// Where the value starts if the name that ends at `at` is given one. Prose has colons too, so a colon counts only
-  /// next to a quotation mark.
-  [[nodiscard]] std::size_t assigned_value(std::size_t at) const {
+  /// In "Invalid value v for configuration a.b: why", Kafka's colon precedes the reason and not the value.
+  [[nodiscard]] bool is_config_in_list(std::string_view name, std::size_t end) const {
+    return name.find('.') != not_in_message && !message_.substr(0, end - name.size()).ends_with("configuration ");
+  }
+
+  /// Where the value starts if the name that ends at `at` is given one. Prose has colons too, so without `any_colon` one
+  /// counts only next to a quotation mark.
+  [[nodiscard]] std::size_t assigned_value(std::size_t at, bool any_colon) const {
     const std::size_t sign = message_.find_first_not_of("\"' ", at);
     if (sign == not_in_message) return not_in_message;
     const std::string_view rest = message_.substr(sign);
-    if (rest.starts_with('=')) return sign + 1;
+    if (rest.starts_with('=') || (any_colon && rest.starts_with(':'))) return sign + 1;
     if (rest.starts_with("->")) return sign + 2;
     if (rest.starts_with(":\"") || rest.starts_with(": \"") || rest.starts_with(":'") || rest.starts_with(": '"))
       return sign + 1;

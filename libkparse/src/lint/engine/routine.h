@@ -63,7 +63,8 @@ struct Habits {
   std::uint32_t usual_request = 0, usual_response = 0;  ///< What they must be like. 0: they will not be routine.
   std::uint64_t epoch = 0;                              ///< Of Desk::look_anew().
   std::array<RuleBits, static_cast<std::size_t>(Next::count_)> attending{};
-  bool sent_malformed = false;  ///< It has sent a request for which a broker closes the connection.
+  /// The connection's number of responses once its last malformed request has one. Until then, that explains a close.
+  std::uint64_t malformed_until = 0;
 
   void break_routine() noexcept { usual_request = usual_response = 0; }
 };

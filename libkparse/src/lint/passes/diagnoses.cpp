@@ -107,7 +107,8 @@ bool Diagnoses::is_misread() {
   if (diagnosis.mistakes.empty()) return false;
   // Without a decoding error, the mistake is in the size or the header, or the decoder has found an older layout.
   if (!diagnosis.error) return diagnosis.is_explained() && diagnosis.other_version < 0;
-  return diagnosis.fields_are_doubtful || (error_ != nullptr && *error_);
+  const std::string_view rule = rule_of_message(diagnosis, false);
+  return diagnosis.fields_are_doubtful || (error_ != nullptr && *error_) || rule == "KP-TAGBUF" || rule == "KP-APIV-HDR";
 }
 
 bool Diagnoses::hides_symptom(Symptoms& symptoms, std::string_view reporter, int rule, Finding::Alias alias) {
@@ -147,6 +148,23 @@ bool Diagnoses::hides_in_message(int rule, const Finding::Alias& alias) {
   return hides_symptom(of_message_, reporter, rule, alias);
 }
 
+bool Diagnoses::follows_malformed_request(const Conn& connection) {
+  return connection.responses < desk_.habits(connection).malformed_until;
+}
+
+void Diagnoses::note_malformed_request() {
+  const Conn& c = *desk_.conn();
+  const Request* const request = desk_.frames().request;
+  const bool is_outstanding = request != nullptr && request->answer_expected;
+  desk_.habits(c).malformed_until = c.responses + c.outstanding.size() + (is_outstanding ? 0 : 1);
+}
+
+bool Diagnoses::is_ignored(std::string_view rule) const {
+  LintOptions ignoring;
+  ignoring.ignore = desk_.options().ignore;
+  return !chosen(ignoring, rule);
+}
+
 bool Diagnoses::hides(int rule, const Place& place, const Conn* connection, std::string_view api) {
   const auto bit = static_cast<std::size_t>(rule);
   if (reporting_ != nullptr) return false;
@@ -159,7 +177,7 @@ bool Diagnoses::hides(int rule, const Place& place, const Conn* connection, std:
   if (unframed_) return !symptom || hides_symptom(of_message_, rule_of_message(*message_, true), rule, alias);
   if (batch_ && !rule_of_batch(*batch_).empty())
     return !symptom || hides_symptom(of_batch_, rule_of_batch(*batch_), rule, alias);
-  if (consequences_.test(bit) && connection != nullptr && desk_.habits(*connection).sent_malformed) return true;
+  if (consequences_.test(bit) && connection != nullptr && follows_malformed_request(*connection)) return true;
   return hides_in_message(rule, alias) || ignored_.test(bit);
 }
 
@@ -224,10 +242,17 @@ void Diagnoses::report_message() {
   if (diagnosis.message == nullptr || diagnosis.mistakes.empty()) return;
   std::string_view rule = frame_rule();
   if (diagnosis.message->kind == Kind::request && rule != trail_rule && (!rule.empty() || !diagnosis.only_surplus))
-    desk_.habits(*desk_.conn()).sent_malformed = true;
+    note_malformed_request();
   if (of_message_.reported) return;
   if (rule.empty() && is_misread()) rule = encoding_rule;
-  if (!is_selected(rule) && runs_past_the_end(diagnosis.error)) rule = under_rule;
+  // Earlier releases took surplus bytes for an error even if Kafka accepts them.
+  if (const std::string_view former = rule_of_message(diagnosis, true); rule == trail_rule && former == "KP-TAGBUF") {
+    if (is_ignored(former)) return;
+    const std::string api(subject_of(diagnosis).api->name);
+    of_message_.hidden.push_back({std::string(former), api, stable_cause(former, diagnosis, {})});
+    if (!is_selected(rule) && !is_ignored(rule)) rule = former;
+  }
+  if (!is_selected(rule) && !is_ignored(rule) && runs_past_the_end(diagnosis.error)) rule = under_rule;
   if (is_selected(rule)) report(diagnosis, rule, nullptr);
 }
 
@@ -248,7 +273,7 @@ void Diagnoses::diagnose_unframed(const NotAFrame& bytes) {
   const bool is_kafka = bytes.kafka || (bytes.first && desk_.traffic().brokers().is_kafka(c.server()));
   if (!is_kafka || c.lost[static_cast<std::size_t>(bytes.from)] || name_foreign(bytes.bytes).sure) return;
   // After a wrong size, later requests are read from the wrong place.
-  if (bytes.from == Side::client && desk_.habits(c).sent_malformed) return;
+  if (bytes.from == Side::client && follows_malformed_request(c)) return;
   diagnose::MessageBytes due;
   if (const auto awaited = c.outstanding.awaited(); bytes.from == Side::server && !awaited.empty()) {
     const Asked& request = *awaited.front();
@@ -266,7 +291,7 @@ void Diagnoses::end_unframed(const NotAFrame& bytes) {
   if (unframed_) {
     const std::string_view rule = rule_of_message(*message_, true);
     if (is_selected(rule)) report(*message_, rule, &bytes.at);
-    if (bytes.from == Side::client) desk_.habits(*desk_.conn()).sent_malformed = true;
+    if (bytes.from == Side::client) note_malformed_request();
   }
   leave_message();
 }
@@ -298,6 +323,7 @@ void Diagnoses::report_batch() {
   const std::string_view rule = batch_ ? rule_of_batch(*batch_) : "";
   if (is_selected(rule)) report_batch(*batch_, rule);
   if (!rule.empty()) rest_is_misread_ = batch_ends_field_;
+  if (batch_ && !batch_->mistakes.empty() && desk_.frames().request != nullptr) note_malformed_request();
   batch_.reset();
   of_batch_ = {};
 }

@@ -96,6 +96,9 @@ class Diagnoses {
   [[nodiscard]] bool hides_symptom(Symptoms& symptoms, std::string_view reporter, int rule, Finding::Alias alias);
   [[nodiscard]] bool hides_in_message(int rule, const Finding::Alias& alias);
   [[nodiscard]] bool is_before_mistake();
+  [[nodiscard]] bool follows_malformed_request(const Conn& connection);
+  void note_malformed_request();
+  [[nodiscard]] bool is_ignored(std::string_view rule) const;
   [[nodiscard]] diagnose::BatchBytes bytes_of_batch(std::uint64_t position, std::int32_t index) const;
   [[nodiscard]] const Frame* frame() const noexcept;
   void report(std::string_view rule, const diagnose::Diagnosis& diagnosis, Symptoms& symptoms, Place place,

@@ -12,7 +12,7 @@ constexpr std::string_view symptom_rules[] = {
     "KP-BATCH-COUNT",  "KP-BATCH-LEN",   "KP-BATCH-MAGIC", "KP-CODEC-MISMATCH", "KP-CODEC-UNKNOWN", "KP-CRC",
     "KP-FRAME-DESYNC", "KP-FRAME-SHORT", "KP-FRAME-TRAIL", "KP-FRAME-UNDER",    "KP-NULL-ARRAY",    "KP-NULL-STRING",
     "KP-REC-HDR",      "KP-REC-LEN",     "KP-REC-TRUNC",   "KP-VARINT-RANGE"};
-constexpr std::string_view header_rules[] = {"KP-FRAME-BIG-REQ",  "KP-FRAME-BIG-REQ-NEAR", "KP-FRAME-BIG-RSP",
+constexpr std::string_view header_rules[] = {"KP-CRED-IN-CLEAR", "KP-FRAME-BIG-REQ",  "KP-FRAME-BIG-REQ-NEAR", "KP-FRAME-BIG-RSP",
                                              "KP-FRAME-TRUNC",    "KP-TAG-ORDER",          "KP-TAG-UNKNOWN",
                                              "KP-VARINT-OVERLONG"};
 constexpr std::string_view consequence_rules[] = {"KP-APIV-NOREPLY", "KP-FRAME-BIG-REQ", "KP-FRAME-BIG-REQ-NEAR",
@@ -34,6 +34,7 @@ std::string_view rule_of_message(const diagnose::Diagnosis& d, bool doubtful) {
   const auto is_header_tags = [](const Mistake& m) {
     return m.kind.ends_with("tag-buffer") && m.field == "header" && m.count == 1;
   };
+  if (!response && d.only_surplus && !doubtful && d.is_explained()) return trail_rule;
   if (std::ranges::any_of(d.mistakes, is_header_tags)) return response && versions ? "KP-APIV-HDR" : "KP-TAGBUF";
   if (response && !versions && d.other_version >= 0) return "KP-RESPONSE-VERSION";
   if (runs_past_the_end(d.error)) return under_rule;

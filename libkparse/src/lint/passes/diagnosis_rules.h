@@ -15,7 +15,7 @@ inline constexpr std::string_view encoding_rule = "KP-ENCODING", trail_rule = "K
 enum class Relation : std::uint8_t {
   none,
   symptom,  ///< It describes how decoding fails.
-  header,   ///< It judges the size field or the header's tags, which a mistake can shift.
+  header,   ///< It runs at the start of a message, but judges bytes that a mistake can shift.
 };
 [[nodiscard]] Relation relation_of(std::string_view rule) noexcept;
 /// Whether it describes what becomes of a connection after a malformed request.

@@ -46,7 +46,7 @@ class SaslMissing final : public AdvertisedRule {
 
   void on_close(const Conn& c, const Stamp&) override {
     const State* const s = state_.find(c);
-    if (s && s->asked && s->asked->api && !s->answered && !s->unreadable && !desk_.habits(c).sent_malformed &&
+    if (s && s->asked && s->asked->api && !s->answered && !s->unreadable && c.responses >= desk_.habits(c).malformed_until &&
         !c.sasl_seen && c.from_syn && !c.lost[0] && !c.lost[1] &&
         ended_first(c, Side::server) && !refusals_.likely(c.server(), *s->asked)) {
       std::string key(c.server());
