@@ -152,7 +152,7 @@ for version in 1, 2:
         known = path('moved.json', json.dumps({'schemaVersion': version, 'findings': [entry]}))
         check(f'baseline {version} with {entry}', run('lint', '--fail-on', 'error', '--baseline', known, moved)[0] == expected)
 config = path('moved.toml', 'ignore = ["KP-REC-HDR"]\n')
-check('a configuration follows it', run('lint', '--fail-on', 'error', '--config', config, moved)[0] == 0)
+check('a configuration follows it', 'KP-ENCODING' not in run('lint', '--config', config, moved)[1])
 check('a selection follows it', run('lint', '--fail-on', 'error', '--select', 'KP-REC-HDR', moved)[0] == 1)
 
 print(f'{checked} checked, {wrong} wrong')

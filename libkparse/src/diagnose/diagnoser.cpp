@@ -107,20 +107,21 @@ Reading read_as_it_is(Subject& subject) {
 }
 
 /// A request that Kafka accepts may work as intended. A correction may change what Kafka reads only if it is likelier
-/// than padding, and does not make a null ("all") into an empty list ("none").
-void drop_changes_of_values(std::vector<Candidate>& candidates, const Reading& as_it_is, Bytes surplus) {
-  if (candidates.empty()) return;
+/// than padding, and does not make a null ("all") into an empty list ("none"). Returns whether the values stand.
+bool drop_changes_of_values(std::vector<Candidate>& candidates, const Reading& as_it_is, Bytes surplus) {
+  if (candidates.empty()) return true;
   const Fit& best = candidates.front().front();
   const bool padded = best.reading.magnitude > as_it_is.magnitude &&
                       std::ranges::all_of(surplus, [](std::uint8_t byte) { return byte == 0; });
   // If a likelier mistake is withheld, the bytes do not show that an extra field was appended either.
   const bool withheld = !best.only_trims && !padded;
-  if (withheld && best.assumption.form != Form::classic) return;
+  if (withheld && best.assumption.form != Form::classic) return false;
   for (Candidate& candidate : candidates)
     std::erase_if(candidate, [withheld](const Fit& fit) {
       return !fit.only_trims || (withheld && fit.assumption.form >= Form::missing);
     });
   std::erase_if(candidates, [](const Candidate& candidate) { return candidate.empty(); });
+  return true;
 }
 
 Source source_of(const MessageBytes& input, const Message* message) noexcept {
@@ -248,8 +249,8 @@ Diagnosis Diagnoser::message(const MessageBytes& input) {
   const bool merely_padded = plausible && !holds_data(surplus);
   std::vector<Candidate> candidates = search(subject, steps.left);
   const bool appended = candidates.empty() ? merely_padded : plausible && candidates.front().front().only_trims;
-  const bool accepted = (appended || merely_padded) && sized && input.message->kind == Kind::request;
-  if (accepted) drop_changes_of_values(candidates, as_it_is, surplus);
+  const bool accepted = (appended || merely_padded) && sized && input.message->kind == Kind::request &&
+                        drop_changes_of_values(candidates, as_it_is, surplus);
   result.fields_are_doubtful = !decodes && !appended && !accepted;
   for (Candidate& candidate : candidates) add_message_mistake(result, input, subject, candidate, keeps_corrected_);
   if (!result.mistakes.empty()) return result;

@@ -160,7 +160,8 @@ std::string clause_of(const Candidate& candidate, const Message* message, int ve
   const std::uint64_t more = best.reading.edits - 1;
   const std::string places = std::to_string(more) + (more == 1 ? " later place)" : " later places)");
   if (best.assumption.form == Form::other_version && message != nullptr)
-    return version_text(candidate, *message, version) + (best.reading.edits > 1 ? " (it also differs in " + places : "");
+    return version_text(candidate, *message, version) +
+           (best.reading.edits > 1 ? " (it also differs in " + places : "");
   if (best.assumption.form == Form::other_flexibility)
     return "the body has " + flexibility_text(best.reading.first.form) + ", but v" + std::to_string(version) +
            (kind_of(best) == "classic-length" ? " is flexible" : " is not flexible");

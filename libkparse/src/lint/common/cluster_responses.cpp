@@ -141,21 +141,29 @@ void ClusterResponses::check(const Response& response, Bytes request) {
 }
 
 void ClusterResponses::check_versions(const Response& response) {
+  // Each connection begins with the same long list.
+  if (response.version == valid_version_ && std::ranges::equal(response.body, valid_versions_)) return;
   std::vector<std::int16_t> keys;
   std::int64_t error = 0, lowest = 0;
+  bool valid = true;
   const auto name = [](std::int16_t key) { return api_text(find_api(key), key); };
   (void)read_fields(program(*response.api->response, response, response.body), response.body, [&](const FieldValue& v) {
     if (v.node == version_fields::error_code) error = v.number;
     if (error != 0) return;
     if (v.node == version_fields::api_keys::api_key) keys.push_back(static_cast<std::int16_t>(v.number));
     if (v.node == version_fields::api_keys::min_version) lowest = v.number;
-    if (v.node == version_fields::api_keys::max_version && (lowest < 0 || lowest > v.number))
-      report_(guarantee::version_range, {},
-              clause("gives ", name(keys.back()), " minVersion ", lowest, " and maxVersion ", v.number));
+    if (v.node != version_fields::api_keys::max_version || (lowest >= 0 && lowest <= v.number)) return;
+    valid = false;
+    report_(guarantee::version_range, {},
+            clause("gives ", name(keys.back()), " minVersion ", lowest, " and maxVersion ", v.number));
   });
   std::ranges::sort(keys);
   if (const auto twice = std::ranges::adjacent_find(keys); twice != keys.end())
-    report_(guarantee::repeated_api, {}, clause("lists ", name(*twice), " more than once"));
+    return report_(guarantee::repeated_api, {}, clause("lists ", name(*twice), " more than once"));
+  constexpr std::size_t most_kept = 4096;
+  if (!valid || response.body.size() > most_kept) return;
+  valid_version_ = response.version;
+  valid_versions_.assign(response.body.begin(), response.body.end());
 }
 
 void ClusterResponses::check_metadata(const Response& response, Bytes request) {

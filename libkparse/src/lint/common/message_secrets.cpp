@@ -67,7 +67,8 @@ class SecretMask {
     for (std::size_t at = 0; at < hidden_.size(); ++at) {
       const std::string_view name = config_name_at(message_.substr(0, hidden_.size()), at);
       at += name.size();
-      const std::size_t value = is_secret_config(name, {}) ? assigned_value(at, is_config_in_list(name, at)) : not_in_message;
+      const std::size_t value =
+          is_secret_config(name, {}) ? assigned_value(at, is_config_in_list(name, at)) : not_in_message;
       if (value != not_in_message) return hide(value, message_.size());
     }
   }
@@ -89,8 +90,8 @@ class SecretMask {
     return name.find('.') != not_in_message && !message_.substr(0, end - name.size()).ends_with("configuration ");
   }
 
-  /// Where the value starts if the name that ends at `at` is given one. Prose has colons too, so without `any_colon` one
-  /// counts only next to a quotation mark.
+  /// Where the value starts if the name that ends at `at` is given one. Prose has colons too, so without `any_colon`
+  /// one counts only next to a quotation mark.
   [[nodiscard]] std::size_t assigned_value(std::size_t at, bool any_colon) const {
     const std::size_t sign = message_.find_first_not_of("\"' ", at);
     if (sign == not_in_message) return not_in_message;

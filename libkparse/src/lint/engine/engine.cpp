@@ -147,9 +147,10 @@ void Engine::end_request(const ConversationInfo&, const Request& r, const Error&
   if (routine_ == Routine::no && !(e && r.frame.whole())) compaction_.request(r);
   const bool noted =
       r.known && r.header_whole && r.api && r.api->request && pass_body(*r.api->request, r.body_version(), r.body);
-  mistakes_.end_body();
+  const bool suspect = e || noted || !r.header_whole || !r.frame.whole();
+  mistakes_.end_body(suspect);
   each(Hook::end_request, e ? Routine::no : routine_, &Rule::end_request, current(), r, e);
-  if (e || noted || !r.header_whole || !r.frame.whole()) [[unlikely]]
+  if (suspect) [[unlikely]]
     mistakes_.report_message();
   if (here_tells_ && r.answer_expected) said_of_[*traffic_.exchange] = here_;
   leave();
@@ -176,10 +177,11 @@ void Engine::end_response(const ConversationInfo&, const Response& r, const Erro
   if (routine_ == Routine::no && !(e && r.frame.whole())) compaction_.response(r);
   const bool noted = r.matched && r.known && r.header_whole && r.api && r.api->response &&
                      pass_body(*r.api->response, r.version, r.body);
-  mistakes_.end_body();
+  const bool suspect = e || noted || !r.header_whole || !r.frame.whole();
+  mistakes_.end_body(suspect);
   if (!errors_.empty() || throttle_ms_) tell_answered(r, e, noted);
   each(Hook::end_response, e ? Routine::no : routine_, &Rule::end_response, current(), r, e);
-  if (e || noted || !r.header_whole || !r.frame.whole()) [[unlikely]]
+  if (suspect) [[unlikely]]
     mistakes_.report_message();
   leave();
 }

@@ -47,6 +47,7 @@ void Diagnoses::select(int rule) {
   symptom_rules_.set(bit, relation_of(id) == Relation::symptom);
   header_rules_.set(bit, relation_of(id) == Relation::header);
   consequences_.set(bit, can_be_consequence(id));
+  related_ |= symptom_rules_ | consequences_;
   wants_notes_ = wants_notes_ || consequences_.test(bit) || std::ranges::count(after_notes, id) > 0;
 }
 
@@ -58,6 +59,7 @@ bool Diagnoses::watches(int rule, const LintOptions& options) {
   if (!chosen(selection, entry.info.id)) return false;
   ignored_.set(static_cast<std::size_t>(rule));
   symptom_rules_.set(static_cast<std::size_t>(rule));
+  related_ |= symptom_rules_;
   return true;
 }
 
@@ -90,6 +92,7 @@ const Diagnosis& Diagnoses::message() {
   const Frame* const current = frame();
   if (current == nullptr || (frames.parts.data() != nullptr && current->whole())) return none;
   if (message_) return *message_;
+  if (phase_ == Phase::sound) return none;
   // A client needs only the error code of a refusal.
   if (const Response* const r = frames.response;
       r != nullptr && r->api_key == api_key::api_versions && refuses_version(r->body))
@@ -108,7 +111,8 @@ bool Diagnoses::is_misread() {
   // Without a decoding error, the mistake is in the size or the header, or the decoder has found an older layout.
   if (!diagnosis.error) return diagnosis.is_explained() && diagnosis.other_version < 0;
   const std::string_view rule = rule_of_message(diagnosis, false);
-  return diagnosis.fields_are_doubtful || (error_ != nullptr && *error_) || rule == "KP-TAGBUF" || rule == "KP-APIV-HDR";
+  return diagnosis.fields_are_doubtful || (error_ != nullptr && *error_) || rule == "KP-TAGBUF" ||
+         rule == "KP-APIV-HDR";
 }
 
 bool Diagnoses::hides_symptom(Symptoms& symptoms, std::string_view reporter, int rule, Finding::Alias alias) {
@@ -165,7 +169,7 @@ bool Diagnoses::is_ignored(std::string_view rule) const {
   return !chosen(ignoring, rule);
 }
 
-bool Diagnoses::hides(int rule, const Place& place, const Conn* connection, std::string_view api) {
+bool Diagnoses::hides_malformed(int rule, const Place& place, const Conn* connection, std::string_view api) {
   const auto bit = static_cast<std::size_t>(rule);
   if (reporting_ != nullptr) return false;
   if (rest_is_misread_) return true;

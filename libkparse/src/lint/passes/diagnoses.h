@@ -35,7 +35,8 @@ class Diagnoses {
   void begin_body() noexcept { phase_ = Phase::body; }
   /// `error` is the interpreter's, and must last until leave_message().
   void end_events(const Error& error) noexcept { error_ = &error; }
-  void end_body() noexcept { phase_ = Phase::end; }
+  /// `suspect`: it is incomplete, or the decoder has an error or a note.
+  void end_body(bool suspect) noexcept { phase_ = suspect ? Phase::end : Phase::sound; }
   void leave_message() noexcept {
     if (used_) [[unlikely]]
       reset();
@@ -69,7 +70,11 @@ class Diagnoses {
   /// Whether the current message is read wrongly because of a mistake.
   [[nodiscard]] bool is_misread();
   /// Whether a finding of this rule would only be a consequence of a mistake. `api` is that of Finding.
-  [[nodiscard]] bool hides(int rule, const Place& place, const Conn* connection, std::string_view api);
+  [[nodiscard]] bool hides(int rule, const Place& place, const Conn* connection, std::string_view api) {
+    const bool sound = phase_ == Phase::sound || desk_.frames().parts.data() != nullptr;
+    if (sound && !used_ && !related_.test(static_cast<std::size_t>(rule))) return false;
+    return hides_malformed(rule, place, connection, api);
+  }
   /// Finding::mistakes for a finding of this rule that is being worded. If they say more than `sentence`, it gets them.
   [[nodiscard]] std::vector<Mistake> mistakes_for(int rule, std::string& sentence);
   /// Finding::aliases, likewise.
@@ -77,7 +82,7 @@ class Diagnoses {
 
  private:
   using Rules = std::bitset<max_rules>;
-  enum class Phase : std::uint8_t { header, body, end };
+  enum class Phase : std::uint8_t { header, body, end, sound };
 
   /// The findings about one message or batch.
   struct Symptoms {
@@ -94,6 +99,7 @@ class Diagnoses {
   [[nodiscard]] bool is_selected(std::string_view rule) const noexcept;
   /// `reporter` is the rule of the diagnosis.
   [[nodiscard]] bool hides_symptom(Symptoms& symptoms, std::string_view reporter, int rule, Finding::Alias alias);
+  [[nodiscard]] bool hides_malformed(int rule, const Place& place, const Conn* connection, std::string_view api);
   [[nodiscard]] bool hides_in_message(int rule, const Finding::Alias& alias);
   [[nodiscard]] bool is_before_mistake();
   [[nodiscard]] bool follows_malformed_request(const Conn& connection);
@@ -111,6 +117,7 @@ class Diagnoses {
   diagnose::Diagnoser diagnoser_;
   diagnose::Start start_ = diagnose::Start::size;
   Rules selected_, ignored_, named_, symptom_rules_, header_rules_, consequences_;
+  Rules related_;  ///< Symptoms and consequences.
   std::optional<diagnose::Diagnosis> message_, batch_;
   Symptoms of_message_, of_batch_;
   const diagnose::Diagnosis* reporting_ = nullptr;

@@ -12,9 +12,9 @@ constexpr std::string_view symptom_rules[] = {
     "KP-BATCH-COUNT",  "KP-BATCH-LEN",   "KP-BATCH-MAGIC", "KP-CODEC-MISMATCH", "KP-CODEC-UNKNOWN", "KP-CRC",
     "KP-FRAME-DESYNC", "KP-FRAME-SHORT", "KP-FRAME-TRAIL", "KP-FRAME-UNDER",    "KP-NULL-ARRAY",    "KP-NULL-STRING",
     "KP-REC-HDR",      "KP-REC-LEN",     "KP-REC-TRUNC",   "KP-VARINT-RANGE"};
-constexpr std::string_view header_rules[] = {"KP-CRED-IN-CLEAR", "KP-FRAME-BIG-REQ",  "KP-FRAME-BIG-REQ-NEAR", "KP-FRAME-BIG-RSP",
-                                             "KP-FRAME-TRUNC",    "KP-TAG-ORDER",          "KP-TAG-UNKNOWN",
-                                             "KP-VARINT-OVERLONG"};
+constexpr std::string_view header_rules[] = {"KP-CRED-IN-CLEAR", "KP-FRAME-BIG-REQ",  "KP-FRAME-BIG-REQ-NEAR",
+                                             "KP-FRAME-BIG-RSP", "KP-FRAME-TRUNC",    "KP-TAG-ORDER",
+                                             "KP-TAG-UNKNOWN",   "KP-VARINT-OVERLONG"};
 constexpr std::string_view consequence_rules[] = {"KP-APIV-NOREPLY", "KP-FRAME-BIG-REQ", "KP-FRAME-BIG-REQ-NEAR",
                                                   "KP-FRAME-DESYNC", "KP-FRAME-SHORT",   "KP-NO-RESPONSE",
                                                   "KP-SASL-CLOSED",  "KP-SASL-MISSING"};

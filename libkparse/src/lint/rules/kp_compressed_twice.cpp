@@ -52,8 +52,9 @@ KPARSE_RULE(CompressedTwice, Needs::message, .id = "KP-COMPRESSED-TWICE", .sever
             .why =
                 "Kafka allows one level of compression. Current brokers reject the batch; old ones store it, and "
                 "consumers fail on it or return compressed bytes.",
-            .fix = "Fix or update the producer. One possible cause is a retry that compresses an already compressed "
-                   "batch.",
+            .fix =
+                "Fix or update the producer. One possible cause is a retry that compresses an already compressed "
+                "batch.",
             .example = "Records produced to orders-0 are compressed twice: gzip inside gzip (magic 0).",
             .sources = "Kafka's message format: no nested compression");
 

@@ -130,10 +130,12 @@ KPARSE_RULE(
         "is refused again at "
         "the same address, at least denies-min times. Reported if this lasts denies-seconds, or at least 0.5 s without "
         "a success or a new leader afterwards. Not reported if the address is advertised for another broker.",
-    .why = "Retries do not help: the address leads to another broker, the client uses the wrong connection, or the "
-           "leader has not taken over the partition.",
-    .fix = "Give each broker its own address in advertised.listeners, and check that no load balancer, service mesh "
-           "or port forward redirects it. Then check the client's choice of connection, and that broker's log.",
+    .why =
+        "Retries do not help: the address leads to another broker, the client uses the wrong connection, or the "
+        "leader has not taken over the partition.",
+    .fix =
+        "Give each broker its own address in advertised.listeners, and check that no load balancer, service mesh "
+        "or port forward redirects it. Then check the client's choice of connection, and that broker's log.",
     .example =
         "Metadata named broker 1 as the leader of orders-0 4 times in 2 s, and each time 10.0.0.2:9092 returned "
         "NOT_LEADER_OR_FOLLOWER (6): that address is probably routed to another broker.",

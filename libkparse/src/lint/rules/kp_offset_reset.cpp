@@ -40,9 +40,10 @@ KPARSE_RULE(
     .condition =
         "A consumer gets OFFSET_OUT_OF_RANGE (1) from Fetch, and within 60 s fetches that partition at another offset.",
     .why = "auto.offset.reset chose a new position. Going forward skips records; going back may process records again.",
-    .fix = "If records were skipped, compare the topic's retention with the consumer's lag. If they are read again, "
-           "look for a recreated topic, an unclean leader election or a client that computes a wrong offset. "
-           "auto.offset.reset=none makes the consumer fail instead.",
+    .fix =
+        "If records were skipped, compare the topic's retention with the consumer's lag. If they are read again, "
+        "look for a recreated topic, an unclean leader election or a client that computes a wrong offset. "
+        "auto.offset.reset=none makes the consumer fail instead.",
     .example =
         "10.0.0.1:50000 (\"t1\") got OFFSET_OUT_OF_RANGE (1) for orders-0 at offset 7475 and continued at 10227, "
         "skipping 2752 offsets.",

@@ -44,7 +44,8 @@ KPARSE_RULE(
     .why =
         "Responses carry no version, so the client decodes the one it asked for. It fails with a buffer "
         "underflow or reads wrong values.",
-    .fix = "Fix the broker or proxy: a response has the version of its request, and an ApiVersions refusal has version 0.",
+    .fix =
+        "Fix the broker or proxy: a response has the version of its request, and an ApiVersions refusal has version 0.",
     .example = "Produce v1 response: the body has the layout of v0, without throttleTimeMs.",
     .sources = "Kafka's protocol guide: Compatibility; KIP-511");
 

@@ -60,8 +60,9 @@ KPARSE_RULE(Closed, Needs::packets, .id = "KP-SASL-CLOSED", .severity = Severity
             .why =
                 "After SaslHandshake v0, this is the only way in which a broker can reject credentials. Some "
                 "proxies and gateways do the same after SaslAuthenticate. The client reports only a disconnect.",
-            .fix = "Check the credentials, the encoding of the token and the server's log. With SaslHandshake v1, a "
-                   "Kafka broker returns the reason.",
+            .fix =
+                "Check the credentials, the encoding of the token and the server's log. With SaslHandshake v1, a "
+                "Kafka broker returns the reason.",
             .example =
                 "10.0.0.9:9092 closed the connection without replying to the SASL SCRAM-SHA-256 token of "
                 "alice: the login failed.",

@@ -29,8 +29,9 @@ KPARSE_RULE(Closed, Needs::packets, .id = "KP-TLS-CLOSED", .severity = Severity:
                 "A server closes or resets a connection after the ClientHello without any TLS response. The "
                 "address speaks TLS on another connection or has port 443, and a missing server name does "
                 "not explain it.",
-            .why = "A proxy may have no route or no working broker for that server name, or the server may refuse "
-                   "this client's address or have reached its connection limit.",
+            .why =
+                "A proxy may have no route or no working broker for that server name, or the server may refuse "
+                "this client's address or have reached its connection limit.",
             .fix =
                 "Compare the server name with the proxy's routes, and check the server's allow list and connection "
                 "limits. Keep TLS turned on.",

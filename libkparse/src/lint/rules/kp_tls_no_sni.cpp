@@ -31,8 +31,9 @@ KPARSE_RULE(NoServerName, Needs::packets, .id = "KP-TLS-NO-SNI", .severity = Sev
                 "A server rejects a ClientHello without a server name by a reset, a close or an alert, and "
                 "accepts no such hello in the capture. The address must accept a hello with a name, "
                 "have port 443, or send the alert unrecognized_name.",
-            .why = "An ingress, load balancer or cloud service may pick the broker by the server name (SNI), and drop "
-                   "a connection without one. The client reports only a disconnect.",
+            .why =
+                "An ingress, load balancer or cloud service may pick the broker by the server name (SNI), and drop "
+                "a connection without one. The client reports only a disconnect.",
             .fix =
                 "Connect by host name and not by IP address, in bootstrap.servers and in advertised.listeners. If "
                 "the client does, enable SNI in its TLS settings or update it. Keep TLS turned on.",
