@@ -16,41 +16,31 @@
 #include "common/options/packet_option.h"
 #include "common/options/result_name.h"
 #include "command/extract/copier.h"
+#include "command/extract/packet_copier.h"
 #include "command/extract/selection.h"
 #include "kparse/draft_headers.h"
 #include "render/human.h"
 #include "kparse/version.h"
 #include "pipeline/event_source.h"
+#include "support/extract_comments.h"
 
 namespace kparse::cli {
 namespace {
 
 constexpr std::uint64_t max_checked = 256u << 20;
 
-std::uint64_t differing(const FramePrints& a, const FramePrints& b) {
-  std::uint64_t wrong = 0;
-  for (std::size_t c = 0; c < std::max(a.size(), b.size()); ++c) {
-    for (std::size_t side = 0; side < 2; ++side) {
-      static const std::vector<FramePrint> none;
-      const auto& x = c < a.size() ? a[c][side] : none;
-      const auto& y = c < b.size() ? b[c][side] : none;
-      for (std::size_t n = 0; n < std::max(x.size(), y.size()); ++n) wrong += n >= x.size() || n >= y.size() || !(x[n] == y[n]);
-    }
-  }
-  return wrong;
-}
-
 class ExtractCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Copy some messages into a small capture, optionally redacted",
+    return {.summary = "Copy a capture without its data, or some messages into a small capture",
             .examples =
+                "kparse extract --redact big.pcap -o shared.pcapng  all Kafka packets, without keys, values and secrets\n"
                 "kparse extract --packet 1234 big.pcap -o one.pcapng  one message, and those that are needed to decode it\n"
                 "kparse extract --packet 1234-1240 --redact big.pcap -o bug.pcapng\n"
                 "kparse extract --conversation 3 big.pcap connection.pcapng\n"
                 "kparse extract --api Fetch --topic orders --redact big.pcap bug.pcapng\n"
-                "Without --output, the last name is that of the result. Redaction keeps all lengths, except those of "
-                "compressed batches, and corrects the checksums.\n",
+                "Without --output, the last name is that of the result. Redaction corrects the checksums and keeps all "
+                "lengths, except those of compressed batches in a selection.\n",
             .formats = {},
             .takes = Takes::captures | Takes::limits | Takes::headers,
             .arguments = "CAPTURE... [RESULT]",
@@ -67,8 +57,10 @@ class ExtractCommand final : public Command {
   }
 
   std::string check_arguments(CommonOptions& options) override {
-    if (packets_.empty() && !options.filter.any() && !options.from && !options.to)
-      return "say what to extract with --packet, --conversation, --api, --topic, --group, --client, --host, --from or --to";
+    whole_ = packets_.empty() && !options.filter.any() && !options.from && !options.to;
+    if (whole_ && how() == Redact::nothing)
+      return "say what to extract with --packet, --conversation, --api, --topic, --group, --client, --host, --from or "
+             "--to, or copy the whole capture with --redact";
     if (!packets_.empty() && !options.packet_filter.empty()) return "--packet and --filter cannot be used together";
     return options.output_file.empty() ? take_result_name(options) : "";
   }
@@ -78,7 +70,7 @@ class ExtractCommand final : public Command {
     std::vector<PacketRange> ranges;
     if (const std::string wrong = packets_.resolve(context.options.captures, ranges); !wrong.empty())
       return usage_error(context, "extract", wrong);
-    const int status = extract(context, context.options, ranges, context.out);
+    const int status = whole_ ? copy_whole(context) : extract(context, context.options, ranges);
     if (!written_) context.out.discard();
     return status;
   }
@@ -102,8 +94,7 @@ class ExtractCommand final : public Command {
     return s;
   }
 
-  int extract(Context& context, const CommonOptions& options, const std::vector<PacketRange>& ranges, FileOutput& out) {
-    const Redact how = redact_names_ ? Redact::names : redact_ ? Redact::content : Redact::nothing;
+  int extract(Context& context, const CommonOptions& options, const std::vector<PacketRange>& ranges) {
     const CommonOptions all = everything(options);
     Cluster cluster;
     if (!options.filter.topics.empty()) {  // a topic that is named by id has to have its name first
@@ -115,7 +106,7 @@ class ExtractCommand final : public Command {
       context.diagnostics.error("", "the captures have no such packet");
       return status_findings;
     }
-    Selection selection(options, packets, cluster, how == Redact::nothing);
+    Selection selection(options, packets, cluster, how() == Redact::nothing);
     Status status;
     const RunStats summary = read_events(all, all.captures, cluster, selection,
                                          {.as_given = &options, .reads_drafts = !options.draft_headers.empty()}, &status);
@@ -125,24 +116,105 @@ class ExtractCommand final : public Command {
       context.diagnostics.error("", nothing_there(selection));
       return status_findings;
     }
+    return copy_messages(context, &selection, summary);
+  }
 
-    const auto profile = find_draft_profile(options.draft_headers);
-    FrameRedactor redactor(how, {.max_batch = options.max_batch, .max_ratio = options.max_ratio, .draft = profile});
+  [[nodiscard]] Redact how() const noexcept {
+    return redact_names_ ? Redact::names : redact_ ? Redact::content : Redact::nothing;
+  }
+
+  static RedactLimits limits_of(const CommonOptions& options, bool keep_lengths) {
+    return {.max_batch = options.max_batch,
+            .max_ratio = options.max_ratio,
+            .draft = find_draft_profile(options.draft_headers),
+            .keep_lengths = keep_lengths};
+  }
+
+  /// In generated TCP segments. Without a selection, all messages are copied.
+  int copy_messages(Context& context, const Selection* selection, const RunStats& input) {
+    FrameRedactor redactor(how(), limits_of(context.options, false));
     MemoryFile copy(max_checked);
     capture::PcapngWriter blocks([&](std::string_view block) {
-      out.write(block);
+      context.out.write(block);
       copy.write(block);
     });
-    blocks.section(comment(how), fmt::format("kparse {}", KPARSE_VERSION_STRING));
+    write_section(blocks, input, true);
     blocks.interface(capture::raw_ip, 0);
-    Copier copier(selection, how == Redact::nothing ? nullptr : &redactor, blocks);
+    Copier copier(selection, how() == Redact::nothing ? nullptr : &redactor, blocks);
     Cluster again;
-    const RunStats second = run_quietly(context, all, again, copier, &out);
+    const RunStats second = run_quietly(context, everything(context.options), again, copier, &context.out);
     if (second.stopped || second.unreadable) return status_input;
     copier.finish();
     written_ = true;
-    tell(context, selection, copier, redactor, how);
-    return check(context, copier, copy);
+    const std::uint64_t all = copier.messages().size();
+    context.diagnostics.detail(
+        "", fmt::format("{} messages of {} connections, of which {} were selected", human_count(all),
+                        human_count(copier.conversations()), human_count(selection != nullptr ? selection->asked() : all)));
+    if (const auto n = redactor.records().recompressed(); n > 0)
+      context.diagnostics.detail("", fmt::format("{} batches were recompressed, which changed their length", human_count(n)));
+    report_filler(context, redactor.records());
+    if (copy.whole()) return check(context, copier.messages(), copy.name(), {});
+    context.diagnostics.warning("", "the result is too large to be checked");
+    return status_done;
+  }
+
+  int copy_whole(Context& context) {
+    const CommonOptions all = everything(context.options);
+    FrameRedactor redactor(how(), limits_of(all, true));
+    StreamStore store;
+    if (failed(context, store.error())) return status_input;
+    StreamRedactor streams(redactor, store, all.ports);
+    Cluster cluster;
+    Status status;
+    const RunStats input = read_events(all, all.captures, cluster, streams, {.reads_drafts = !all.draft_headers.empty()}, &status);
+    if (!status.ok()) return exit_status(status);
+    if (input.stopped) return status_input;
+    if (streams.decrypted()) {
+      context.diagnostics.warning("",
+                                  "TLS was decrypted, so the copy has all messages in plaintext with generated TCP "
+                                  "headers, and cannot show network problems. Without the TLS secrets, it keeps the packets");
+      return copy_messages(context, nullptr, input);
+    }
+    const CopyJob job{all.captures, all, store, redactor.names()};
+    const CopyPlan plan = plan_copy(job, streams);
+    if (!plan.complete || failed(context, store.error())) return status_input;
+    if (plan.tls_left_out > 0)
+      context.diagnostics.warning("", fmt::format("left out {}; if that is Kafka, name its port with --port",
+                                                  plural(plan.tls_left_out, "TLS connection to an unusual port", "TLS connections to unusual ports")));
+    if (plan.connections == 0) {
+      context.diagnostics.error("", "there is no Kafka connection to copy");
+      return status_findings;
+    }
+    report_filler(context, redactor.records());
+    return write_whole(context, job, plan, input, streams.messages());
+  }
+
+  int write_whole(Context& context, const CopyJob& job, const CopyPlan& plan, const RunStats& input, const MessageTally& messages) {
+    TemporaryFile copy;
+    capture::PcapngWriter blocks([&](std::string_view block) {
+      context.out.write(block);
+      copy.append({reinterpret_cast<const std::uint8_t*>(block.data()), block.size()});
+    });
+    write_section(blocks, input, false);
+    const CopiedPackets packets = copy_packets(job, plan, blocks);
+    if (failed(context, job.store.error())) return status_input;
+    if (!context.out.wanted()) {  // The pipe was closed, or the error has been printed.
+      written_ = true;
+      return status_done;
+    }
+    if (!packets.complete) return status_input;
+    written_ = true;
+    context.diagnostics.detail("", fmt::format("copied {} of {}, and left out {}", plural(packets.written, "packet", "packets"),
+                                               plural(plan.connections, "connection", "connections"), plural(packets.left_out, "other packet", "other packets")));
+    const std::string name = copy.flush();
+    if (copy.error().empty()) return check(context, messages, name, job.options);
+    context.diagnostics.warning("", "the result was not checked: " + copy.error());
+    return status_done;
+  }
+
+  static bool failed(Context& context, const std::string& error) {
+    if (!error.empty()) context.diagnostics.error("", error);
+    return !error.empty();
   }
 
   static std::string nothing_there(const Selection& selection) {
@@ -152,38 +224,30 @@ class ExtractCommand final : public Command {
     return text;
   }
 
-  static std::string comment(Redact how) {
-    return fmt::format(
-        "Written by kparse extract: chosen Kafka frames of a capture. {}Times and ports are those of the capture; IP and "
-        "TCP headers are made up, and what was inside TLS is in plain.",
-        how == Redact::nothing   ? ""
-        : how == Redact::content ? "Keys, values, header values and secrets are replaced by other bytes. "
-                                 : "Keys, values, header values, secrets, names and addresses are replaced by others. ");
+  void write_section(capture::PcapngWriter& blocks, const RunStats& input, bool selected) const {
+    extract_mark::Marks marks{.selected = selected, .content = how() != Redact::nothing, .names = how() == Redact::names};
+    for (const capture::FileInfo& file : input.inputs) marks |= {file.selected, file.redacted, file.redacted_names};
+    // take_result_name() lets a result replace a file that says who wrote it.
+    blocks.section("Written by kparse extract.\n" + extract_mark::section_comment(marks), fmt::format("kparse {}", KPARSE_VERSION_STRING));
   }
 
-  static void tell(Context& context, const Selection& selection, const Copier& copier, const FrameRedactor& redactor, Redact how) {
-    context.diagnostics.detail(
-        "", fmt::format("{} messages of {} connections, of which {} were selected", human_count(selection.all()),
-                        human_count(copier.conversations()), human_count(selection.asked())));
-    if (how == Redact::nothing) return;
-    if (const auto n = redactor.records().recompressed(); n > 0)
-      context.diagnostics.detail("", fmt::format("{} batches were recompressed, which changed their length", human_count(n)));
-    if (const auto n = redactor.records().closed(); n > 0)
+  static void report_filler(Context& context, const RecordRedactor& records) {
+    if (const auto n = records.marked(); n > 0)
+      context.diagnostics.detail("", fmt::format("{} compressed batches have marked filler in place of their records", human_count(n)));
+    if (const auto n = records.closed(); n > 0)
       context.diagnostics.warning("", fmt::format("{} batches could not be decoded, and were overwritten with filler bytes", human_count(n)));
   }
 
-  /// Reads the result and compares it frame by frame with what was written.
-  int check(Context& context, const Copier& copier, const MemoryFile& copy) {
-    if (!copy.whole()) {
-      context.diagnostics.warning("", "the result is too large to be checked");
-      return status_done;
-    }
-    PrintTaker taken;
+  /// Reads the result, with the ports of `like`, and compares its messages with those that were written.
+  static int check(Context& context, const MessageTally& written, const std::string& copy, const PipelineOptions& like) {
+    MessageTally found;
     Cluster cluster;
     CommonOptions plain;
-    plain.captures = {copy.name()};
-    (void)run_quietly(context, plain, cluster, taken);
-    const std::uint64_t wrong = differing(copier.prints(), taken.prints());
+    plain.captures = {copy};
+    plain.ports = like.ports;
+    plain.port_only = like.port_only;
+    (void)run_quietly(context, plain, cluster, found);
+    const std::uint64_t wrong = written.differing(found);
     if (wrong == 0) return status_done;
     context.diagnostics.error("", fmt::format("{} message{} in the result {} from the capture", human_count(wrong),
                                               wrong == 1 ? "" : "s", wrong == 1 ? "differs" : "differ"));
@@ -191,7 +255,7 @@ class ExtractCommand final : public Command {
   }
 
   PacketOption packets_;
-  bool redact_ = false, redact_names_ = false, written_ = false;
+  bool redact_ = false, redact_names_ = false, whole_ = false, written_ = false;
 };
 
 }  // namespace

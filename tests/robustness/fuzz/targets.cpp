@@ -13,7 +13,8 @@ std::span<const Target> targets() noexcept {
                                    {"avro_values", avro_values}, {"protobuf_values", protobuf_values},
                                    {"json_values", json_values}, {"value_framings", value_framings},
                                    {"broker_settings", broker_settings}, {"producer_results", producer_results}, {"registry_traffic", registry_traffic},
-                                   {"topic_list", topic_list}, {"log_segment", log_segment}, {"mistakes", mistakes}};
+                                   {"topic_list", topic_list}, {"log_segment", log_segment}, {"mistakes", mistakes},
+                                   {"redaction", redaction}};
   return all;
 }
 

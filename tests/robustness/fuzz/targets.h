@@ -80,6 +80,8 @@ void producer_results(Bytes);
 void value_framings(Bytes);
 /// HTTP exchanges with schema registries, and values for their schemas.
 void registry_traffic(Bytes);
+/// Compressed data, PROXY and TLS headers, and packets, as a redacted copy of a whole capture rewrites them.
+void redaction(Bytes);
 
 struct Target {
   std::string_view name;

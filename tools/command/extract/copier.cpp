@@ -2,61 +2,19 @@
 #include "command/extract/copier.h"
 
 #include <algorithm>
-#include <functional>
-#include <string_view>
 
 namespace kparse::cli {
 namespace {
 
-enum : int { a_request, a_response, a_token };
 constexpr std::size_t first_part = 1448;
 
-std::uint64_t hash(Bytes b) { return std::hash<std::string_view>()(text(b)); }
-
-FramePrint print_of(const Request& r) {
-  return {.kind = a_request, .api_key = r.api_key, .version = r.version, .correlation_id = r.correlation_id, .error = r.frame.error.code};
-}
-FramePrint print_of(const Response& r) {
-  return {.kind = a_response, .api_key = r.matched ? r.api_key : std::int16_t{-1}, .version = r.matched ? r.version : std::int16_t{-1},
-          .correlation_id = r.correlation_id, .matched = r.matched, .error = r.frame.error.code};
-}
-FramePrint print_of(const SaslToken& t) { return {.kind = a_token, .error = t.frame.error.code}; }
-
-void set_bytes(FramePrint& p, Bytes data) {
-  p.size = data.size();
-  p.bytes = hash(data);
-  if (p.error == Code::cut) p.error = Code::lost;  // what a snapshot length cut, the copy just lacks
-}
-
-void put(FramePrints& to, std::size_t place, Side from, const FramePrint& p) {
-  if (to.size() <= place) to.resize(place + 1);
-  to[place][from == Side::client ? 0 : 1].push_back(p);
-}
-
 }  // namespace
-
-void PrintTaker::end_request(const ConversationInfo& c, const Request& r, const Error&) {
-  FramePrint p = print_of(r);
-  set_bytes(p, r.frame.data);
-  put(prints_, places_.try_emplace(c.number, places_.size()).first->second, Side::client, p);
-}
-void PrintTaker::end_response(const ConversationInfo& c, const Response& r, const Error&) {
-  FramePrint p = print_of(r);
-  set_bytes(p, r.frame.data);
-  put(prints_, places_.try_emplace(c.number, places_.size()).first->second, Side::server, p);
-}
-void PrintTaker::on_sasl(const ConversationInfo& c, const SaslToken& t) {
-  FramePrint p = print_of(t);
-  set_bytes(p, t.frame.data);
-  put(prints_, places_.try_emplace(c.number, places_.size()).first->second, t.frame.from, p);
-}
 
 Copier::Talk& Copier::talk(const ConversationInfo& c, const Stamp& at) {
   const auto [entry, fresh] = talks_.try_emplace(c.number);
   Talk& t = entry->second;
   if (!fresh) return t;
-  t.place = prints_.size();
-  prints_.emplace_back();
+  ++conversations_;
   t.connection.number = c.number;
   t.connection.client = capture::parse_endpoint(c.client).value_or(capture::Endpoint{});
   t.connection.server = capture::parse_endpoint(c.server).value_or(capture::Endpoint{});
@@ -68,7 +26,8 @@ Copier::Talk& Copier::talk(const ConversationInfo& c, const Stamp& at) {
   return t;
 }
 
-void Copier::write(const ConversationInfo& c, const Frame& f, FramePrint print) {
+void Copier::write(const ConversationInfo& c, const auto& message) {
+  const Frame& f = message.frame;
   const auto not_back = [this](Stamp s) {
     last_time_ = s.time_ns = std::max(s.time_ns, last_time_);
     return s;
@@ -76,8 +35,7 @@ void Copier::write(const ConversationInfo& c, const Frame& f, FramePrint print) 
   Talk& t = talk(c, not_back(f.first));
   const bool up = f.from == Side::client;
   Bytes all = frame_.view();
-  set_bytes(print, all.subspan(std::min<std::size_t>(4, all.size())));
-  put(prints_, t.place, f.from, print);
+  messages_.add(c, message, all.subspan(std::min<std::size_t>(4, all.size())));
   if (f.first.packet != f.last.packet && all.size() > 8) {
     const std::size_t n = std::min(first_part, all.size() / 2);
     packets_.data(t.connection, up, 0, all.first(n), not_back(f.first));
@@ -89,7 +47,7 @@ void Copier::write(const ConversationInfo& c, const Frame& f, FramePrint print) 
 }
 
 void Copier::end_request(const ConversationInfo& c, const Request& r, const Error&) {
-  if (!selection_.has(key_of(c, r.frame))) return;
+  if (!wanted(c, r.frame)) return;
   frame_.clear();
   if (redactor_ != nullptr) {
     redactor_->request(c.number, r, frame_);
@@ -97,11 +55,11 @@ void Copier::end_request(const ConversationInfo& c, const Request& r, const Erro
     frame_.be(static_cast<std::int32_t>(r.frame.size));
     frame_.bytes(r.frame.data);
   }
-  write(c, r.frame, print_of(r));
+  write(c, r);
 }
 
 void Copier::end_response(const ConversationInfo& c, const Response& r, const Error&) {
-  if (!selection_.has(key_of(c, r.frame))) return;
+  if (!wanted(c, r.frame)) return;
   frame_.clear();
   if (redactor_ != nullptr) {
     redactor_->response(c.number, r, frame_);
@@ -109,11 +67,11 @@ void Copier::end_response(const ConversationInfo& c, const Response& r, const Er
     frame_.be(static_cast<std::int32_t>(r.frame.size));
     frame_.bytes(r.frame.data);
   }
-  write(c, r.frame, print_of(r));
+  write(c, r);
 }
 
 void Copier::on_sasl(const ConversationInfo& c, const SaslToken& t) {
-  if (!selection_.has(key_of(c, t.frame))) return;
+  if (!wanted(c, t.frame)) return;
   frame_.clear();
   if (redactor_ != nullptr) {
     redactor_->token(t, frame_);
@@ -121,7 +79,7 @@ void Copier::on_sasl(const ConversationInfo& c, const SaslToken& t) {
     frame_.be(static_cast<std::int32_t>(t.frame.size));
     frame_.bytes(t.frame.data);
   }
-  write(c, t.frame, print_of(t));
+  write(c, t);
 }
 
 void Copier::on_close(const ConversationInfo& c, Stamp at) {

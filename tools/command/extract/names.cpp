@@ -1,10 +1,92 @@
 // SPDX-License-Identifier: MIT
 #include "command/extract/names.h"
 
+#include <arpa/inet.h>
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
 namespace kparse::cli {
+namespace {
+
+/// Loopback and unspecified addresses are the same everywhere, and rules know them.
+bool is_anonymous(const capture::Endpoint& e) {
+  const bool zeros = std::all_of(e.ip.begin(), e.ip.end() - 1, [](std::uint8_t b) { return b == 0; });
+  return (zeros && e.ip.back() <= 1) || (!e.v6 && e.ip[0] == 127);
+}
+
+std::size_t dotted_length(const capture::Endpoint& e) { return e.text().rfind(':'); }
+
+/// Address `number` of those whose text has this length: 10.1.1.1, 10.1.1.10, 10.1.10.10 and so on.
+capture::Endpoint numbered_ipv4(std::size_t length, std::uint32_t number) {
+  constexpr std::uint32_t lowest[] = {0, 1, 10, 100}, choices[] = {0, 9, 90, 155};
+  const std::size_t first = length == 7 ? 1 : length == 15 ? 3 : 2, rest = length - 3 - first;
+  capture::Endpoint e;
+  for (std::size_t i = 4; i-- > 0;) {
+    const std::size_t digits = i == 0 ? first : (rest + i - 1) / 3;
+    e.ip[i] = static_cast<std::uint8_t>(lowest[digits] + number % choices[digits]);
+    number /= choices[digits];
+  }
+  return e;
+}
+
+capture::Endpoint numbered_ipv6(std::uint32_t number) {
+  capture::Endpoint e{.ip = {0xfd}, .v6 = true};
+  for (std::size_t i = 0; i < 4; ++i) e.ip[15 - i] = static_cast<std::uint8_t>(number >> 8 * i);
+  return e;
+}
+
+/// An address of numbered_ipv6() with as many zeros as `length` needs, as far as that is possible.
+std::string ipv6_text(const capture::Endpoint& e, std::size_t length) {
+  if (e.ip[12] != 0 || e.ip[13] != 0) return {};
+  const std::string last = fmt::format("{:x}", e.ip[14] << 8 | e.ip[15]);
+  std::size_t extra = length - std::min(length, last.size() + 6);
+  const bool full = extra >= 11;
+  const std::size_t zero_groups = full ? 6 : extra / 2;
+  extra -= full ? 11 : 2 * zero_groups;
+  const auto group = [&extra](const std::string& digits) {
+    const std::size_t zeros = std::min(extra, 4 - digits.size());
+    extra -= zeros;
+    return std::string(zeros, '0') + digits;
+  };
+  std::string out = full ? "fd00:" : "fd00::";
+  for (std::size_t i = 0; i < zero_groups; ++i) out += group("0") + ':';
+  return out + group(last);
+}
+
+}  // namespace
+
+std::optional<capture::Endpoint> parse_address(std::string_view text) {
+  constexpr std::size_t longest = 45;
+  if (text.size() > longest || text.find('\0') != std::string_view::npos) return std::nullopt;
+  capture::Endpoint e{.v6 = text.find(':') != std::string_view::npos};
+  if (inet_pton(e.v6 ? AF_INET6 : AF_INET, std::string(text).c_str(), e.ip.data()) != 1) return std::nullopt;
+  return e;
+}
+
+bool Pseudonyms::replace_host(char* text, std::size_t size) {
+  const std::optional<capture::Endpoint> host = parse_address({text, size});
+  if (!host) return std::string_view(text, size) == "localhost";
+  if (is_anonymous(*host)) return true;
+  const capture::Endpoint other = address(*host);
+  const std::string written = other.v6 ? ipv6_text(other, size) : other.text().substr(0, dotted_length(other));
+  if (written.size() != size) return false;
+  written.copy(text, size);
+  return true;
+}
+
+void Pseudonyms::replace_link_address(std::span<std::uint8_t> address) {
+  if (std::ranges::all_of(address, [](std::uint8_t b) { return b == 0; })) return;
+  const auto next = static_cast<std::uint32_t>(link_addresses_.size() + 1);
+  std::uint32_t number = link_addresses_.try_emplace(std::string(address.begin(), address.end()), next).first->second;
+  for (std::size_t i = address.size(); i-- > 1; number >>= 8) address[i] = static_cast<std::uint8_t>(number);
+  address[0] = 2;  // locally administered
+}
 
 void Pseudonyms::replace(char* text, std::size_t size) {
-  if (size == 0) return;
+  if (size == 0 || (matching_hosts_ && replace_host(text, size))) return;
   const auto [entry, fresh] = numbers_.try_emplace(std::string(text, size), 0);
   if (fresh) entry->second = used_[size]++;
   std::uint64_t number = entry->second;
@@ -12,6 +94,17 @@ void Pseudonyms::replace(char* text, std::size_t size) {
 }
 
 capture::Endpoint Pseudonyms::address(capture::Endpoint e) {
+  if (matching_hosts_) {
+    if (is_anonymous(e)) return e;
+    const std::uint16_t port = std::exchange(e.port, 0);
+    const auto [entry, fresh] = hosts_.try_emplace(e);
+    if (fresh) {
+      const std::size_t length = e.v6 ? 0 : dotted_length(e);
+      const std::uint32_t used = hosts_used_[length]++;
+      entry->second = e.v6 ? numbered_ipv6(used + 1) : numbered_ipv4(length, used);
+    }
+    return {entry->second.ip, port, e.v6};
+  }
   const auto number = addresses_.try_emplace(e.ip, static_cast<std::uint32_t>(addresses_.size() + 1)).first->second;
   e.ip = {};
   if (e.v6) {

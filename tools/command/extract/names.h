@@ -5,6 +5,8 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -15,16 +17,31 @@ namespace kparse::cli {
 
 inline constexpr std::uint8_t filling = 'x';
 
+/// An IPv4 or IPv6 address without a port.
+[[nodiscard]] std::optional<capture::Endpoint> parse_address(std::string_view text);
+
 /// The same name for the same text, of the same length, and nothing else of it: "aaaaaa", "aaaaab" in order of
 /// appearance. Short ones run out and come again.
 class Pseudonyms {
  public:
+  /// `matching_hosts`: a text that is an IP address becomes the text of address(), so that advertised hosts still match
+  /// the packets. Loopback addresses and "localhost" stay.
+  explicit Pseudonyms(bool matching_hosts = false) : matching_hosts_(matching_hosts) {}
+
   /// Overwrites the text.
   void replace(char* text, std::size_t size);
-  /// 10.0.0.1 or 2001:db8::1 and on; the port stays.
+  /// 10.0.0.1 or 2001:db8::1 and on; the port stays. With matching hosts, an IPv4 address keeps the length of its text.
   [[nodiscard]] capture::Endpoint address(capture::Endpoint);
+  /// Overwrites a MAC address, unless it is all zeros.
+  void replace_link_address(std::span<std::uint8_t> address);
 
  private:
+  [[nodiscard]] bool replace_host(char* text, std::size_t size);
+
+  bool matching_hosts_;
+  std::map<capture::Endpoint, capture::Endpoint> hosts_;  ///< with port 0
+  std::map<std::size_t, std::uint32_t> hosts_used_;       ///< by the length of the text; 0 for IPv6
+  std::map<std::string, std::uint32_t> link_addresses_;
   std::unordered_map<std::string, std::uint64_t> numbers_;
   std::unordered_map<std::size_t, std::uint64_t> used_;  ///< by length
   std::map<std::array<std::uint8_t, 16>, std::uint32_t> addresses_;

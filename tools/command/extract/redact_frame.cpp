@@ -68,6 +68,10 @@ class FrameRedactor::Keeper : public Sink {
     of_.set_.clear();
     of_.records_.redact(v, of_.set_);
     if (!of_.set_.ok()) return;
+    if (of_.keep_lengths_) {
+      if (of_.set_.size() == v.size()) std::ranges::copy(of_.set_.view(), at(span.last(v.size())));
+      return;
+    }
     replacements_->push_back({base_ + offset(span.data()), span.size(), compact_, std::string(text(of_.set_.view()))});
   }
   void end_tag(NodeId) noexcept {}

@@ -27,7 +27,7 @@ enum class Redact : std::uint8_t {
 class FrameRedactor {
  public:
   FrameRedactor(Redact how, const RedactLimits& limits)
-      : how_(how), records_(limits, how == Redact::names ? &names_ : nullptr), programs_(Interest::everything()) {}
+      : how_(how), keep_lengths_(limits.keep_lengths), names_(limits.keep_lengths), records_(limits, how == Redact::names ? &names_ : nullptr), programs_(Interest::everything()) {}
 
   /// Each appends the frame with its size, as far as it is there.
   void request(std::uint64_t conversation, const Request&, Writer& out);
@@ -38,6 +38,8 @@ class FrameRedactor {
   [[nodiscard]] capture::Endpoint address(const capture::Endpoint& e) {
     return how_ == Redact::names ? names_.address(e) : e;
   }
+  /// Null if names stay.
+  [[nodiscard]] Pseudonyms* names() noexcept { return how_ == Redact::names ? &names_ : nullptr; }
   [[nodiscard]] const RecordRedactor& records() const noexcept { return records_; }
 
  private:
@@ -55,6 +57,7 @@ class FrameRedactor {
   void finish(const Frame&, const std::vector<Replacement>&, Writer& out);
 
   Redact how_;
+  bool keep_lengths_;
   Pseudonyms names_;
   RecordRedactor records_;
   ProgramSet programs_;

@@ -3,10 +3,13 @@
 
 #include <algorithm>
 #include <cstring>
+#include <tuple>
 #include <vector>
 
+#include "command/extract/padding.h"
 #include "kparse/crc.h"
 #include "kparse/record_walk.h"
+#include "support/extract_comments.h"
 
 namespace kparse::cli {
 namespace {
@@ -16,6 +19,7 @@ constexpr std::size_t message_crc = 12, message_checked = 16;                 //
 constexpr std::size_t common = 17;  // offset, length, epoch or checksum, magic: what all formats begin with
 constexpr std::size_t draft_header = 26;  // offset, length, checksum, magic, attributes, timestamp
 constexpr std::uint64_t dense_from = 512u << 10;
+constexpr int number_digits = 6;
 
 std::uint8_t* writable(Bytes b) noexcept { return const_cast<std::uint8_t*>(b.data()); }
 
@@ -84,6 +88,7 @@ void mend(std::uint8_t* entry, std::size_t size, bool two, bool was_right) noexc
 }  // namespace
 
 void RecordRedactor::fill(std::uint8_t* at, std::uint8_t* end) noexcept {
+  for (; digits_left_ > 0 && at < end; --digits_left_, number_ /= 26) *at++ = static_cast<std::uint8_t>('a' + (number_ + 23) % 26);
   if (!dense_) {
     std::fill(at, end, filling);
     return;
@@ -98,6 +103,29 @@ void RecordRedactor::fill(std::uint8_t* at, std::uint8_t* end) noexcept {
 }
 void RecordRedactor::fill(Bytes b) noexcept {
   if (b.data() != nullptr) fill(writable(b), writable(b) + b.size());
+}
+
+void RecordRedactor::number_batch(Bytes entry, const Batch& b) {
+  if (!limits_.keep_lengths) return;
+  const std::uint64_t key = std::uint64_t{b.crc} << 32 | entry.size();
+  const std::uint32_t* const known = batch_numbers_.find(key);
+  number_ = known != nullptr ? *known : batch_numbers_.put(key, batches_++);
+  digits_left_ = number_digits;
+}
+
+void RecordRedactor::marked_filler(std::size_t size, Writer& out) {
+  std::uint8_t* const at = out.extend(size);
+  if (at == nullptr) return;
+  const std::size_t marker = extract_mark::filler_marker.copy(reinterpret_cast<char*>(at), size);
+  fill(at + marker, at + size);
+  ++marked_;
+}
+
+void RecordRedactor::pad(Codec codec, Bytes original, std::size_t start, Writer& out) {
+  const std::optional<std::string> padded = pad_compressed(codec, out.view().subspan(start), opened_.view(), original);
+  out.truncate(start);
+  if (!padded) return marked_filler(original.size(), out);
+  out.text(*padded);
 }
 
 void RecordRedactor::records(std::uint8_t* at, std::uint8_t* end, const Batch& b, bool trusted) {
@@ -163,18 +191,28 @@ void RecordRedactor::closed(Bytes entry, Writer& out) {
   out.bytes(entry);
   if (!out.ok()) return;
   std::uint8_t* const copy = writable(out.view()) + start;
-  fill(copy + (plausible(entry) ? common : 0), copy + entry.size());
+  // A Fetch response may end within the offset and length of a batch.
+  const bool cut_offset = limits_.keep_lengths && entry.size() < common && entry.size() >= 2 && entry[0] == 0 && entry[1] == 0;
+  fill(copy + (plausible(entry) ? common : cut_offset ? std::min(entry.size(), message_crc) : 0), copy + entry.size());
+  // The checksum of an old message could be used to test guesses of its content.
+  if (plausible(entry) && entry[16] < 2) fill(copy + message_crc, copy + message_checked);
 }
 
 template <class F>
 bool RecordRedactor::reopened(Bytes payload, const Batch& b, F inside, Writer& out) {
   const Lz4Header header = b.magic == 0 ? Lz4Header::lenient : Lz4Header::either;
   const Decompressed d = decompress(b.codec, payload, scratch_, {.max_out = limits_.max_batch, .max_ratio = limits_.max_ratio}, header);
+  const bool over_limit = d.error.code == Code::tooLarge || d.error.code == Code::tooDense;
+  if (extract_mark::is_filler(payload) || (over_limit && limits_.keep_lengths)) {
+    marked_filler(payload.size(), out);
+    return true;
+  }
   if (d.error) return false;
+  const std::pair number(number_, digits_left_);
   opened_.clear();
   opened_.bytes(d.data);
   if (!opened_.ok()) return false;
-  dense_ = d.data.size() > dense_from;
+  dense_ = d.data.size() > dense_from && !limits_.keep_lengths;
   inside(writable(opened_.view()), writable(opened_.view()) + opened_.size());
   dense_ = false;
   CompressOptions how{.xerial = d.xerial};
@@ -183,8 +221,11 @@ bool RecordRedactor::reopened(Bytes payload, const Batch& b, F inside, Writer& o
     how.xerial_compatible = d.xerial_compatible;
   }
   how.lz4_header = d.lz4_wrong_header_checksum ? Lz4Header::lenient : Lz4Header::checked;
+  const std::size_t start = out.size();
   if (compress(b.codec, opened_.view(), scratch_, out, how)) return false;
   ++recompressed_;
+  std::tie(number_, digits_left_) = number;
+  if (limits_.keep_lengths) pad(b.codec, payload, start, out);
   return true;
 }
 
@@ -269,6 +310,7 @@ void RecordRedactor::redact(Bytes set, Writer& out) {
     const std::uint64_t size = std::min<std::uint64_t>(12 + static_cast<std::uint64_t>(std::max(b.batch_length, 0)), set.size() - at);
     const Bytes entry = set.subspan(at, size);
     at += size;
+    number_batch(entry, b);
     const bool known = b.readable && !b.draft && b.magic >= 0 && b.magic <= 2 && size >= header_of(b);
     if (entry.size() >= draft_header && entry[16] == 2 && plausible(entry) &&
         load_be<std::uint32_t>(entry.data() + message_crc) == crc32(entry.subspan(message_checked))) {
@@ -284,6 +326,7 @@ void RecordRedactor::redact(Bytes set, Writer& out) {
       message(entry, b, out);
     }
   }
+  digits_left_ = 0;
   closed(set.subspan(at), out);
 }
 

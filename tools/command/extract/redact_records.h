@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "command/extract/names.h"
+#include "command/extract/recent_map.h"
 #include "kparse/compress.h"
 #include "kparse/draft_headers.h"
 #include "kparse/records.h"
@@ -18,6 +19,8 @@ struct RedactLimits {
   std::uint64_t max_batch = 256u << 20;
   std::uint32_t max_ratio = 2000;
   std::optional<DraftProfile> draft;
+  /// For a copy packet by packet. A compressed batch is padded to its length, or its body becomes marked filler.
+  bool keep_lengths = false;
 };
 
 /// Keys, values and header values become other bytes of the same length; null stays null, and the keys and values of
@@ -35,6 +38,8 @@ class RecordRedactor {
   /// Batches that were compressed again, and batches that could not be opened.
   [[nodiscard]] std::uint64_t recompressed() const noexcept { return recompressed_; }
   [[nodiscard]] std::uint64_t closed() const noexcept { return closed_; }
+  /// Compressed batches whose body became marked filler.
+  [[nodiscard]] std::uint64_t marked() const noexcept { return marked_; }
 
  private:
   void batch(Bytes entry, const Batch&, Writer& out);
@@ -50,6 +55,12 @@ class RecordRedactor {
   void closed(Bytes entry, Writer& out);
   void fill(std::uint8_t* at, std::uint8_t* end) noexcept;
   void fill(Bytes) noexcept;
+  /// Makes the next filler begin with a number that equal batches share, so that checksums still tell a retry from
+  /// another batch. It counts batches: a hash of the content could be used to test guesses.
+  void number_batch(Bytes entry, const Batch&);
+  void marked_filler(std::size_t size, Writer& out);
+  /// Pads what `out` has from `start` on to the length of `original`.
+  void pad(Codec, Bytes original, std::size_t start, Writer& out);
   /// Opens `payload`, has `inside` change it, and compresses it again to `out`. False: nothing was written.
   template <class F>
   bool reopened(Bytes payload, const Batch&, F inside, Writer& out);
@@ -60,7 +71,10 @@ class RecordRedactor {
   Writer opened_;
   bool dense_ = false;
   std::uint32_t noise_ = 1;
-  std::uint64_t recompressed_ = 0, closed_ = 0;
+  std::uint64_t recompressed_ = 0, closed_ = 0, marked_ = 0;
+  RecentMap<std::uint64_t, std::uint32_t, 1U << 16> batch_numbers_;  ///< by checksum and length
+  std::uint32_t batches_ = 0, number_ = 0;
+  int digits_left_ = 0;  ///< of number_
 };
 
 }  // namespace kparse::cli
