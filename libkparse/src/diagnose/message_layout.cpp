@@ -126,7 +126,7 @@ class StructReader {
  private:
   [[nodiscard]] NodeId successor(NodeId node, int last) const noexcept {
     if (!is_inline(field(node), version_)) return no_node;
-    for (NodeId next = next_sibling(node); next <= last; next = next_sibling(next))
+    for (NodeId next = next_sibling(node); std::cmp_less_equal(next, last); next = next_sibling(next))
       if (is_inline(field(next), version_)) return next;
     return no_node;
   }

@@ -50,7 +50,7 @@ std::string decrypt_jks_key(std::string_view encrypted, const std::string& passw
   std::string pad(encrypted.substr(0, digest_size));
   std::string key(encrypted.substr(digest_size, encrypted.size() - 2 * digest_size));
   for (std::size_t at = 0; at < key.size(); ++at) {
-    if (at % digest_size == 0) pad = digest_of(EVP_sha1(), characters + pad);
+    if (at % digest_size == 0) pad = digest_of(EVP_sha1(), pad.insert(0, characters));
     if (pad.empty()) return "";
     key[at] = static_cast<char>(key[at] ^ pad[at % digest_size]);
   }
@@ -68,7 +68,7 @@ std::string decrypt_jceks_key(std::string_view encrypted, const ASN1_TYPE* param
   std::string secret;
   for (const std::size_t half : {0U, 4U}) {
     std::string digest(view_of(pbe->salt).substr(half, 4));
-    for (long round = 0; round < rounds; ++round) digest = digest_of(EVP_md5(), digest + password);
+    for (long round = 0; round < rounds; ++round) digest = digest_of(EVP_md5(), digest.append(password));
     secret += digest;
   }
   const std::shared_ptr<EVP_CIPHER_CTX> cipher(EVP_CIPHER_CTX_new(), EVP_CIPHER_CTX_free);

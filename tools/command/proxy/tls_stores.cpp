@@ -52,7 +52,7 @@ std::string as_latin_1(std::string_view bytes) {
 
 std::string read_binary_store(std::string_view bytes, const StorePasswords& passwords, Store& store) {
   const auto read = is_java_store(bytes) ? read_java_store : read_pkcs12;
-  const std::string wrong = read(bytes, passwords, store);
+  std::string wrong = read(bytes, passwords, store);
   const StorePasswords other{as_latin_1(passwords.store), as_latin_1(passwords.key), passwords.wants_key};
   if (wrong.empty() || (other.store == passwords.store && other.key == passwords.key)) return wrong;
   store = {};
@@ -96,7 +96,7 @@ std::string read_content(const TlsSource& source, const std::string* key_passwor
   }
   if (bytes.starts_with("\x30\x82"))
     return "this is DER, or a damaged PKCS#12 store. Convert a certificate with openssl x509 -inform DER";
-  const std::string wrong = read_pem(bytes, key_password, store);
+  std::string wrong = read_pem(bytes, key_password, store);
   if (wrong.empty() && (store.key || !store.certificates.empty())) return "";
   if (wrong == needs_key_password) return wrong;
   // Kafka also reads PEM that is indented, or all on one line.
