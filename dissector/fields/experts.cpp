@@ -71,6 +71,7 @@ expert_field* expert_of(const Error& e) noexcept {
       return &experts.unknown_magic;
     case Code::tooLarge:
     case Code::tooDense:
+    case Code::redacted:
       return &experts.limit;
     case Code::unknownCodec:
       return &experts.records;
@@ -197,6 +198,8 @@ const char* text_of(const Error& e, packet_info* pinfo) {
       return wmem_strdup_printf(pinfo->pool, "More than %" PRIu64 " times larger uncompressed: not opened", need);
     case Code::noMemory:
       return "Not enough memory";
+    case Code::redacted:
+      return "Redacted by kparse extract: the compressed data is filler";
   }
   return "";
 }

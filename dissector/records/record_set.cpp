@@ -105,7 +105,9 @@ struct Counter : RecordSink {
     if (b.magic == 2 && !b.draft && b.readable && b.count > 0) count.records += static_cast<std::uint64_t>(b.count);
     selected = 0;
     if (e) ++count.unreadable;
-    if (e && e.code != Code::tooLarge && e.code != Code::tooDense && e.code != Code::noMemory) count.malformed = true;
+    if (e && e.code != Code::tooLarge && e.code != Code::tooDense && e.code != Code::noMemory &&
+        e.code != Code::redacted)
+      count.malformed = true;
     if (has_bad_crc(b)) ++count.bad_crc;
   }
   void partial(std::uint64_t, std::uint64_t) noexcept {

@@ -18,7 +18,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 RULES = HERE.parents[1] / "libkparse" / "src" / "lint" / "rules"
-DECLARATION = re.compile(r'Needs::(\w+),\s+\.id = "([^"]+)",\s+\.severity = Severity::(\w+)')
+DECLARATION = re.compile(r'Needs::(\w+)}?,\s+\.id = "([^"]+)",\s+\.severity = Severity::(\w+)')
 NEEDS, SEVERITY = {}, {}
 for source in RULES.glob("kp_*.cpp"):
     needs, rule, severity = DECLARATION.search(source.read_text()).groups()

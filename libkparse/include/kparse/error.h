@@ -34,6 +34,7 @@ enum class Code : std::uint8_t {
   tooLarge,          ///< past the caller's limit for uncompressed data (`need`: limit)
   tooDense,          ///< past the caller's limit for the compression ratio (`need`: limit)
   noMemory,
+  redacted,  ///< `kparse extract --redact` has replaced the compressed data of this batch with filler
 };
 
 /// Kafka-like camelCase name, as printed in JSON.

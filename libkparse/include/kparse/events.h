@@ -35,6 +35,9 @@ struct ConversationInfo {
   /// then those that the client uses, and may change until the first request or response.
   std::string_view translated_client = {}, translated_server = {};
   bool proxy_leg = false;  ///< a proxy's own connection, which repeats the requests of another in the capture
+  /// It is from a selection by `kparse extract`: messages are missing, and its generated TCP segments are not reported.
+  bool selected = false;
+  bool redacted = false;  ///< It is from `kparse extract --redact`: keys, values and secrets are filler.
 };
 
 /// A non-zero error code field of a response.

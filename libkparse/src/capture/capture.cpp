@@ -16,6 +16,8 @@ namespace kparse::capture {
       segment_.missing = p.wire_length - std::min(p.wire_length, segment_.stored);
       segment_.view = p.view;
       segment_.comment = p.comment;
+      segment_.selected = p.selected;
+      segment_.redacted = p.redacted;
       tcp_.add(segment_, p.stamp, guess);
       break;
     case Decoded::other:

@@ -301,7 +301,8 @@ Diagnosis Diagnoser::unframed(const NotAFrame& bytes, MessageBytes due) {
 }
 
 Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Error& error) {
-  if (error.code == Code::tooLarge || error.code == Code::tooDense || (batch != nullptr && batch->draft)) return {};
+  const bool unopened = error.code == Code::tooLarge || error.code == Code::tooDense || error.code == Code::redacted;
+  if (unopened || (batch != nullptr && batch->draft)) return {};
   Steps steps(*this);
   if (steps.had_none()) return {};
   const std::size_t secret_from = input.secret ? 0 : SIZE_MAX;

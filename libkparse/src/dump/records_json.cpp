@@ -10,6 +10,7 @@
 #include "kparse/record_walk.h"
 #include "kparse/value_decoder.h"
 #include "records/cut_batch.h"
+#include "support/extract_comments.h"
 
 namespace kparse {
 namespace {
@@ -66,12 +67,13 @@ class RecordsSink : public RecordSink {
     throw_if_no_memory(error);
     if (unlisted_)
       error = {.code = Code::tooLarge, .limit = Limit::frame, .offset = b.position, .need = shared_.options.max_listed};
-    shared_.broken_batch = shared_.broken_batch || error || (b.crc_checked && !b.crc_valid);
+    shared_.broken_batch =
+        shared_.broken_batch || (error && error.code != Code::redacted) || (b.crc_checked && !b.crc_valid);
     if (listed_) out_.end_array();
     if (error) {
       out_.key("error");
       write_error(out_, error);
-      if (!first_error_) first_error_ = error;
+      if (!first_error_ && error.code != Code::redacted) first_error_ = error;
     }
     out_.end_object();
   }
@@ -124,7 +126,7 @@ class RecordsSink : public RecordSink {
     }
     out_.key("codec");
     (void)out_.string(name_of(b.codec));
-    if (b.codec != Codec::none) {
+    if (b.codec != Codec::none && !extract_mark::is_filler(b.payload)) {
       out_.key("framing");
       (void)out_.string(name_of(framing_of(b.codec, b.payload)));
     }

@@ -36,8 +36,14 @@ class Dialog final : ConnectionHandler, InnerStreams {
   void set_kafka_port(int direction) noexcept { connection_.set_kafka_port(direction); }
   /// NAT shows the connection under several addresses. By direction: the preferred one, and another or "".
   void set_addresses(std::array<std::string, 2> preferred, std::array<std::string, 2> translated);
+  /// Before any event. See ConversationInfo.
+  void set_marks(bool selected, bool redacted) {
+    info_.selected = selected;
+    info_.redacted = redacted;
+    publish_info();
+  }
   void syn_from(int direction) {
-    info_.syn_seen = true;
+    info_.syn_seen = !info_.selected;
     publish_info();
     connection_.syn_from(direction);
   }

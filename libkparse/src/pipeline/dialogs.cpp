@@ -34,7 +34,7 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
   bool wants_segments() const noexcept override { return lanes_.front().observer.wants() & Wants::segments; }
   void on_segment(capture::Conn& c, const SegmentSeen& s) override {
     Dialog* const d = dialog(c);
-    if (d != nullptr) d->segment(s);
+    if (d != nullptr && !c.selected) d->segment(s);
     if (!follows_other_shards_) [[likely]]
       return;
     if (d != nullptr) {
@@ -77,6 +77,7 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
                     &c};
     Dialog* const d = slots_[slot].dialog.get();
     c.user = reinterpret_cast<std::uintptr_t>(d);
+    if (c.selected || c.redacted) d->set_marks(c.selected, c.redacted);
     if (c.sender(0).port != c.sender(1).port) d->set_higher_port(c.sender(0).port > c.sender(1).port ? 0 : 1);
     d->set_likely_client(likely_client(c, ports_));
     for (const int client : {0, 1})
@@ -127,7 +128,7 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
     if (d == nullptr) return;
     // Requests without a response have waited until now, whichever shard has the newest packet.
     // Queued events stay with their connection's last packet, as in a single run.
-    if (other_shard_at_ && reason == capture::CloseReason::capture_end && !holds_events())
+    if (other_shard_at_ && reason == capture::CloseReason::capture_end && !holds_events() && !c.selected)
       d->segment({.at = *other_shard_at_, .duplicate = true});
     const Closed closed{at, reason == capture::CloseReason::capture_end};
     slots_[d->info().slot].open = nullptr;

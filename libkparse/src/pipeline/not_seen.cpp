@@ -69,6 +69,25 @@ void add_files(const RunStats& s, std::vector<NotSeen>& list) {
   if (s.stopped) list.push_back({"stopped", 0, "the rest of the input: reading was stopped"});
 }
 
+void add_extracts(const RunStats& s, std::vector<NotSeen>& list) {
+  const auto add = [&](const char* what, bool capture::FileInfo::*mark, std::string_view sentence) {
+    const auto n = static_cast<std::uint64_t>(std::ranges::count(s.inputs, true, mark));
+    if (n == 0) return;
+    const std::string files = s.inputs.size() == 1 ? "the capture"
+                              : n == 1             ? printable(std::ranges::find(s.inputs, true, mark)->name)
+                                                   : plural(n, "file");
+    list.push_back({what, n, fmt::format(fmt::runtime(sentence), files)});
+  };
+  add("selected", &capture::FileInfo::selected,
+      "the network, and the messages that kparse extract left out of {}: it is a selection with generated TCP packets. "
+      "Counts are partial, and only what a single request or response proves is judged");
+  add("redacted", &capture::FileInfo::redacted,
+      "keys, values, header values, secrets and error messages, which kparse extract redacted in {}. Their filler is "
+      "not judged, and neither is the compressed data");
+  add("redactedNames", &capture::FileInfo::redacted_names,
+      "the real names and addresses, which kparse extract replaced in {}");
+}
+
 std::string_view remedy(TlsSealed reason) noexcept {
   return reason == TlsSealed::noSecret || reason == TlsSealed::wrongSecret
              ? " (--keylog FILE decrypts those opened after key logging began)"
@@ -127,6 +146,7 @@ bool hides_data(TlsSealed reason) noexcept {
 
 void explain(RunStats& stats) {
   stats.not_seen = stats.merged.missing;
+  add_extracts(stats, stats.not_seen);
   add_connections(stats.connections, stats.not_seen);
   add_packets(stats, stats.not_seen);
   add_files(stats, stats.not_seen);

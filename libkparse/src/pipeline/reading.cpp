@@ -137,6 +137,8 @@ void Reading::feed(Packet packet) {
   }
   capture::FileInfo& input = fed_[packet.stamp.file];
   ++input.packets;
+  input.selected = input.selected || packet.selected;
+  input.redacted = input.redacted || packet.redacted;
   if (packet.stamp.packet == 0) packet.stamp.packet = input.packets;
   if (packet.wire_length == 0) packet.wire_length = static_cast<std::uint32_t>(packet.data.size());
   count_bytes(packet, input);

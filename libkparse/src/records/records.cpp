@@ -4,6 +4,7 @@
 #include <array>
 
 #include "kparse/record_walk.h"
+#include "support/extract_comments.h"
 
 namespace kparse {
 
@@ -37,6 +38,10 @@ Bytes open_payload(Batch& batch, std::uint64_t payload_at, const RecordOptions& 
       decompress(batch.codec, batch.payload, scratch, {.max_out = options.max_batch, .max_ratio = options.max_ratio},
                  batch.magic == 0 ? Lz4Header::lenient : options.lz4_header);
   error = out.error;
+  if (error && extract_mark::is_filler(batch.payload)) {
+    error = {.code = Code::redacted, .limit = Limit::payload, .offset = payload_at};
+    return {};
+  }
   if (error) error.offset += payload_at;
   batch.opened = out.data;
   batch.uncompressed = out.data.size();

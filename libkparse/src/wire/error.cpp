@@ -9,10 +9,11 @@ namespace kparse {
 void throw_no_memory() { throw std::bad_alloc(); }
 
 std::string_view name_of(Code c) noexcept {
-  static constexpr std::array<std::string_view, 17> names{
+  static constexpr std::array<std::string_view, 18> names{
       "none", "truncated", "badLength",    "badCount",     "badVarint", "badValue", "unknownApi", "unknownVersion", "lost",
-      "cut",  "surplus",   "corrupt",      "unknownCodec", "unknownMagic", "tooLarge", "tooDense", "noMemory"};
-  static_assert(names.size() == static_cast<std::size_t>(Code::noMemory) + 1);
+      "cut",  "surplus",   "corrupt",      "unknownCodec", "unknownMagic", "tooLarge", "tooDense", "noMemory",
+      "redacted"};
+  static_assert(names.size() == static_cast<std::size_t>(Code::redacted) + 1);
   return names[static_cast<std::size_t>(c)];
 }
 

@@ -1,6 +1,15 @@
 # SPDX-License-Identifier: MIT
 if(TARGET kparse_analysis_private)
   kparse_test(pipeline_test SOURCES delayed_info_test.cpp filter_test.cpp USES kparse_analysis_private)
+  kparse_script_test(pipeline_extracts extracts.py)
+  kparse_script_test(pipeline_extracts_real extracts.py ${shared}/captures/real)
+  kparse_script_test(pipeline_extracts_outages extracts.py ${shared}/captures/outages)
+  kparse_script_test(pipeline_chosen_rows chosen_rows.py ${PROJECT_SOURCE_DIR}/samples/captures/otel-traceparent.pcap
+                     ${PROJECT_SOURCE_DIR}/samples/captures/librdkafka-share-group.pcap)
+  kparse_script_test(pipeline_chosen_rows_real chosen_rows.py ${PROJECT_SOURCE_DIR}/samples/captures ${shared}/captures/real)
+  if(TEST pipeline_chosen_rows_real)
+    set_tests_properties(pipeline_chosen_rows_real PROPERTIES TIMEOUT 3600)
+  endif()
   kparse_script_test(pipeline_not_seen not_seen.py)
   kparse_script_test(pipeline_same_rows same_rows.py ${PROJECT_SOURCE_DIR}/samples/captures)
   kparse_script_test(pipeline_same_with_threads same_with_threads.py ${PROJECT_SOURCE_DIR}/samples)

@@ -33,6 +33,10 @@ struct FileInfo {
   std::uint64_t wire_bytes = 0;
   std::uint64_t snaplen_cut = 0;                      ///< packets of which less was captured than there was
   std::optional<std::int64_t> first_time, last_time;  ///< earliest and latest, ns since 1970
+  // What the file says of itself, if `kparse extract` wrote it.
+  bool selected = false;        ///< It has only chosen messages, in generated TCP segments.
+  bool redacted = false;        ///< Keys, values, header values and secrets are filler.
+  bool redacted_names = false;  ///< Names and addresses are replaced too.
 };
 
 /// "reason at byte N", "reason at byte N of the compressed file".

@@ -24,6 +24,7 @@ struct Packet {
   /// in which they were given; all others have 0.
   std::uint32_t view = 0;
   std::string_view comment = {};  ///< Its first comment in a pcapng. Valid as long as `data`.
+  bool selected = false, redacted = false;  ///< As in FileInfo, for its section of a pcapng.
 
   /// Set in `view` for a file that has another's sequence numbers but not its content, as generated captures do.
   static constexpr std::uint32_t unrelated_view = 1u << 31;

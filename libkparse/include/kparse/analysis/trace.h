@@ -9,6 +9,7 @@
 
 #include "kparse/analysis/histogram.h"
 #include "kparse/analysis/client.h"
+#include "kparse/analysis/number_range.h"
 #include "kparse/analysis/table_limit.h"
 #include "kparse/analysis/topics.h"
 #include "kparse/records.h"
@@ -27,12 +28,13 @@ struct Options {
   enum class By : std::uint8_t { offset, key, trace_id };
   By by = By::offset;               ///< what records are marked by
   std::string only = {};                 ///< this key or trace id; "" all
-  std::vector<std::string> topics = {};  ///< these only, by name; empty: all
+  std::vector<std::string> topics = {};  ///< these only, as in FilterOptions; empty: all
   std::size_t max_written = 500'000, max_read = 500'000, max_marked = 200'000, max_actors = 50'000;
   DelayLimits delays = {};
   /// Computes the same delays without the lists of records, mostly from batch headers alone. It is how
   /// AnalyzerOptions::details fills Shard::delays, and is refused in AnalyzerOptions::trace.
   bool delays_only = false;
+  std::vector<std::string> keys = {};  ///< With By::key, only these keys and `only`: see RecordFilter::keys.
 };
 
 /// Which records are listed.
@@ -40,6 +42,7 @@ struct Selection {
   std::int64_t offset = -1;      ///< -1: any
   std::int32_t partition = -1;   ///< -1: any
   std::uint64_t most = 100'000;  ///< records
+  std::vector<NumberRange> partitions = {}, offsets = {};  ///< Empty: any.
 };
 
 /// A client as it writes or reads. Its group is what connections of the same client id and host say that were members
@@ -104,6 +107,7 @@ struct TraceSeen {
   std::uint64_t failed = 0;          ///< records that were refused
   TopicLabels names;
   std::vector<TableLimit> limits;
+  bool redacted = false;  ///< Header values are filler, so TopicShare::Side::valid means nothing.
 };
 
 }  // namespace kparse::analysis::trace

@@ -11,6 +11,7 @@
 #include "capture/file/damage.h"
 #include "render/human.h"
 #include "render/text.h"
+#include "support/extract_inputs.h"
 
 namespace kparse::analysis::incidents {
 namespace {
@@ -107,6 +108,8 @@ std::string blind_spot(const Summary& summary) {
     return "encrypted traffic hides errors, lag and rebalances, and its response times are estimates";
   if (summary.run.analysed_nothing() || connections.with_requests == 0) return "no Kafka request was read";
   if (std::string file = unfinished_file(summary.run); !file.empty()) return file;
+  if (extract_mark::of_inputs(summary.run).selected)
+    return "a selection by kparse extract lacks messages and the network";
   if (summary.observations && summary.observations->filtered) return "only the selected messages were analysed";
   if (summary.observations &&
       coverage_count(summary, "summaries") < std::max<std::uint64_t>(summary.run.merged.parts, 1))

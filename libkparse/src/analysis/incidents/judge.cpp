@@ -12,6 +12,7 @@
 #include "render/guard.h"
 #include "render/human.h"
 #include "render/sort_rows.h"
+#include "support/extract_inputs.h"
 
 namespace kparse::analysis {
 namespace incidents {
@@ -89,6 +90,16 @@ void add_lag(Facts& facts, Candidate& c) {
                            plural(static_cast<std::uint64_t>(state->lag.value_or(0)), "record"));
 }
 
+/// A selection by `kparse extract` shows neither the network, nor what was absent, nor whether a client recovered.
+void keep_what_responses_prove(Facts& facts, std::vector<Candidate>& all) {
+  constexpr Faults proven = Fault::throttled | Fault::failed_logins | Fault::too_few_replicas;
+  std::erase_if(all, [&](const Candidate& c) { return !proven.has(c.fault); });
+  for (Candidate& c : all)
+    c.doubt = "The capture is a selection by kparse extract, which may hide a deeper cause or the recovery.";
+  facts.operations.clear();
+  facts.readers.clear();
+}
+
 void tidy(Incident& incident) {
   std::vector<std::string>& affected = incident.affected;
   std::ranges::sort(affected);
@@ -120,6 +131,8 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
                       "ones would settle it."
                     : "Only the selected messages were analysed. A report without that selection would settle it.";
   }
+  const bool selected = extract_mark::of_inputs(summary.run).selected;
+  if (selected) keep_what_responses_prove(facts, all);
   absorb_symptoms(facts, all, summary.run);
   excuse_restarts(facts, all);
   attribute_to_faults(facts, all);
@@ -138,7 +151,8 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
     return std::tuple(c.high_confidence(), c.caused_by.empty(), of_broker);
   });
   Verdict incidents;
-  if (coverage_count(summary, "summaries with readers") >= std::max<std::uint64_t>(summary.run.merged.parts, 1))
+  if (!selected &&
+      coverage_count(summary, "summaries with readers") >= std::max<std::uint64_t>(summary.run.merged.parts, 1))
     incidents.readers = std::move(facts.readers);
   incidents.operations = std::move(facts.operations);
   sort_rows(incidents.operations, earlier, &Operation::first);

@@ -46,7 +46,7 @@ struct RecordObserver::Sink : RecordSink {
   }
   [[gnu::always_inline]] void end_batch(const Batch& b, const Error& e) {
     if (b.transactional) self.out_.set_aborted(false);
-    if (e) return unreadable(e);
+    if (e) return e.code == Code::redacted ? skip_filler(b) : unreadable(e);
     if (((b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0) && self.unread_.wrong_crcs++ == 0)
       self.unread_.wrong_crc_at = place.at;
   }
@@ -57,6 +57,10 @@ struct RecordObserver::Sink : RecordSink {
   }
 
  private:
+  void skip_filler(const Batch& b) noexcept {
+    ++self.unread_.redacted;
+    index += b.count;
+  }
   void unreadable(const Error& e) {
     throw_if_no_memory(e);
     if (self.unread_.batches++ > 0) return;
@@ -261,12 +265,14 @@ void RecordObserver::give_held(ProduceHold::Queue& q, std::uint64_t serial) {
 }
 
 void RecordObserver::give(const RecordsPlace& place, Bytes records, std::int64_t base_offset) {
+  if (selects_ && !selects_(place)) return;
   out_.begin_field(place);
   Sink sink(*this, place, base_offset, records);
   read_records(records, options_, scratch_, sink);
 }
 
 void RecordObserver::give_cut(const RecordsPlace& place, Bytes records, std::int64_t base_offset) {
+  if (selects_ && !selects_(place)) return;
   const Bytes whole = CutRecords{records}.whole_batches();
   const std::uint64_t before = records_;
   give(place, whole, base_offset);

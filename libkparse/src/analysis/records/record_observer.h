@@ -3,9 +3,11 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "kparse/cluster.h"
@@ -31,6 +33,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   struct Unread {
     std::uint64_t batches = 0;
     std::uint64_t snapshot_bytes = 0;
+    std::uint64_t redacted = 0;  ///< batches whose compressed data is filler
     Error error;
     Stamp at;
     std::uint64_t wrong_crcs = 0;  ///< batches; their records were given all the same
@@ -42,6 +45,8 @@ class RecordObserver final : public Observer, RoutineObserver {
   };
   /// Also gives the whole records of batches that the capture has cut.
   void include_unverified() noexcept { unverified_ = true; }
+  /// Opens only the fields for which `selects` is true.
+  void select(std::function<bool(const RecordsPlace&)> selects) { selects_ = std::move(selects); }
   [[nodiscard]] const Unread& unread() const noexcept { return unread_; }
   [[nodiscard]] std::uint64_t records() const noexcept { return records_; }
 
@@ -96,6 +101,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   const Cluster& cluster_;
   const RecordOptions options_;
   RecordOut& out_;
+  std::function<bool(const RecordsPlace&)> selects_;
   Scratch scratch_;
   AbortedBatches aborted_;
   ProduceHold hold_;

@@ -92,14 +92,17 @@ struct RecordCounter::Sink : RecordSink {
   [[gnu::always_inline]] void end_batch(const Batch& batch, const Error& error) {
     if (shared && also) also->end_batch(batch, error);
     if (shared && batches) batches->end_batch(batch, error);
-    const bool produced = via == Via::produce;
+    const bool produced = via == Via::produce, filler = error.code == Code::redacted;
+    if (error) [[unlikely]] {
+      ++(filler ? seen.batches_redacted : seen.batches_unread);
+      if (filler) records = static_cast<std::uint64_t>(batch.count);
+    }
     ++seen.batches;
     seen.records += records;
     seen.header_bytes += header_bytes;
     (produced ? seen.records_produced : seen.records_fetched) += records;
     if (via == Via::snapshot) seen.records_snapshot += records;
     if (batch.control) seen.control_records += records;
-    if (error) ++seen.batches_unread;
     if (batch.crc_checked && !batch.crc_valid) ++seen.crc_bad;
     if (batch.codec != Codec::none) throw_if_no_memory(error);
     if (batch.codec != Codec::none && batch.readable && !error) {
@@ -116,11 +119,12 @@ struct RecordCounter::Sink : RecordSink {
       ++row->codecs.back();
     } else if (batch.readable) {
       ++row->codecs[static_cast<std::size_t>(batch.codec)];
-      if (batch.codec != Codec::none) ++row->framings[static_cast<std::size_t>(framing_of(batch.codec, batch.payload))];
+      if (batch.codec != Codec::none && !filler)
+        ++row->framings[static_cast<std::size_t>(framing_of(batch.codec, batch.payload))];
     }
     if (batch.control) return;
     row->with_headers += with_headers;
-    if (!error) row->records_per_batch.add(static_cast<std::int64_t>(records));
+    if (!error || (filler && records > 0)) row->records_per_batch.add(static_cast<std::int64_t>(records));
     if (client) add_to_client(batch, error);
   }
 

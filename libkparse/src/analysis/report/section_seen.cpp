@@ -127,6 +127,7 @@ void describe_seen(Fields& f, const Report& r) {
     f.count("throttled", s.throttled);
     f.count("batches", s.batches);
     f.count("batchesUnread", s.batches_unread);
+    f.count("batchesRedacted", s.batches_redacted);
     f.count("records", s.records);
     f.count("recordsProduced", s.records_produced);
     f.count("recordsFetched", s.records_fetched);

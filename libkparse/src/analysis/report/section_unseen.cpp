@@ -33,6 +33,9 @@ std::vector<std::string> of_the_streams(const Report& r) {
   const std::uint64_t broken = s.undecoded - std::min(s.undecoded, s.incomplete + s.unknown_frames);
   if (broken > 0) out.push_back(fmt::format("{} only partly decoded", plural(broken, "message")));
   if (s.unknown_frames > 0) out.push_back(fmt::format("{} with an API or version that kparse does not know", plural(s.unknown_frames, "message")));
+  if (s.batches_redacted > 0)
+    out.push_back(fmt::format("the records and headers of {}, which count by their batch header",
+                              plural(s.batches_redacted, "redacted batch", "redacted batches")));
   if (s.batches_unread > 0) out.push_back(fmt::format("{} not fully readable", plural(s.batches_unread, "batch", "batches")));
   if (s.unread_snapshot_bytes > 0) out.push_back(fmt::format("{} of metadata snapshots whose beginning is missing", human_bytes(s.unread_snapshot_bytes)));
   std::uint64_t nameless = 0;

@@ -2,6 +2,7 @@
 #include "analysis/run/analyzers.h"
 
 #include <algorithm>
+#include <type_traits>
 #include <utility>
 
 #include <fmt/format.h>
@@ -12,9 +13,11 @@
 #include "analysis/findings/findings_out.h"
 #include "analysis/groups/group_observer.h"
 #include "analysis/incidents/incident_analyzer.h"
+#include "analysis/report/filler.h"
 #include "analysis/report/report_observer.h"
 #include "analysis/report/schema_analyzer.h"
 #include "analysis/report/tls_estimates.h"
+#include "analysis/run/row_choice.h"
 #include "analysis/timeline/timeline_analyzer.h"
 #include "analysis/trace/trace_observer.h"
 #include "analysis/transactions/txn_observer.h"
@@ -22,7 +25,6 @@
 #include "model/estimates.h"
 #include "model/routing.h"
 #include "model/topic_inference.h"
-#include "pipeline/filter.h"
 #include "pipeline/reading.h"
 
 namespace kparse::analysis {
@@ -57,7 +59,13 @@ bool shares_with_caller(const AnalyzerOptions& o, const PipelineOptions& pipelin
 /// of threads: analyzers that share a model also share its limits, and the results must not depend on the threads.
 bool lint_runs_apart(const AnalyzerOptions& o, const PipelineOptions& pipeline) noexcept {
   return o.lint && (o.incidents || o.timeline) && o.expires_after_ns == 0 && !shares_with_caller(o, pipeline) &&
-         !pipeline.filter.any() && !pipeline.from_ns && !pipeline.to_ns && !pipeline.names_first;
+         !has_filters(pipeline) && !pipeline.names_first;
+}
+
+bool chooses_rows(const AnalyzerOptions& o, const PipelineOptions& pipeline) {
+  if (!has_filters(pipeline) || count_analyzers(o) != 1) return false;
+  if (o.trace) return o.trace->topics.empty() || pipeline.filter.topics.empty();
+  return o.groups || o.transactions || (o.report && o.filters_only_records);
 }
 
 Stamp last_packet(const RunStats& run) noexcept {
@@ -97,7 +105,11 @@ T& Analyzers::add(Arguments&&... arguments) {
   T& analyzer = *owned;
   own_.push_back(std::move(owned));
   all_.push_back(&analyzer);
-  model_.events().add(analyzer);
+  if (choice_ && std::is_same_v<T, report::ReportObserver>) {
+    model_.events().add(choice_->only_records_for(analyzer));
+  } else {
+    model_.events().add(analyzer);
+  }
   return analyzer;
 }
 
@@ -109,6 +121,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   event_options_.needs_names = options.lint || !options.custom.empty() || !options.observers.empty() || extension;
   event_options_.reads_drafts = options.records.draft != nullptr;
   event_options_.in_stages = reads_files && threads_of(pipeline) > 1 && !shares_with_caller(options, pipeline);
+  if (!extension && chooses_rows(options, pipeline)) choose_rows(options, pipeline);
 
   // The order matters. Your own observers, linters and trace must know which field the records are in before the
   // report passes on its batches.
@@ -130,18 +143,14 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
     model_.part<model::TopicInference>();
     topics_ = &model_.part<model::Topics>();
   }
-  if (options.trace) {
-    // A consumer's group is in messages that name no topic, so the filter must not drop those.
-    trace::Options what = with_limits(*options.trace, options.records);
-    if (what.topics.empty()) what.topics = std::exchange(reading_.filter.topics, {});
-    add<trace::TraceObserver>(model_, what);
-  }
+  if (options.trace) add_trace(options, pipeline.filter);
   if (options.details) add<trace::TraceObserver>(model_, with_limits({.delays_only = true}, options.records));
   if (options.report) add_report(options);
-  // Likewise, the ends of a group's partitions are in messages that do not name the group.
-  if (options.groups || options.details)
-    add<groups::GroupObserver>(model_,
-                               options.groups ? std::exchange(reading_.filter.groups, {}) : std::vector<std::string>());
+  if (options.groups || options.details) {
+    // The ends of a group's partitions are in messages that do not name the group.
+    if (options.groups) reading_.filter.groups.clear();
+    add<groups::GroupObserver>(model_, options.groups ? pipeline.filter.groups : std::vector<std::string>());
+  }
   if (options.transactions || options.details) add<txns::TxnObserver>(model_);
   if (stuck_fetches_) add<details::DetailObserver>(model_, &*stuck_fetches_);
   if (options.details || options.timeline) add<details::NetworkObserver>(model_);
@@ -154,6 +163,29 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (extension) all_.push_back(own_.emplace_back(extension(model_)).get());
   if (lint_model_) connect_lint_model();
   all_.insert(all_.end(), options.custom.begin(), options.custom.end());
+  entry_ = choice_ ? &choice_->in_front_of(model_.events().entry()) : &model_.events().entry();
+}
+
+Analyzers::~Analyzers() = default;
+
+void Analyzers::choose_rows(const AnalyzerOptions& options, const PipelineOptions& pipeline) {
+  choice_ = std::make_unique<RowChoice>(pipeline, model_.cluster(), model_.budget().rows(1'000'000));
+  reading_ = without_filters(pipeline);
+  // The others look at the names of topics only at the end.
+  event_options_.needs_names = options.report && !pipeline.filter.topics.empty();
+  if (options.groups || options.transactions) model_.events().add(*choice_);
+}
+
+void Analyzers::add_trace(const AnalyzerOptions& options, const FilterOptions& filter) {
+  trace::Options what = with_limits(*options.trace, options.records);
+  if (what.topics.empty()) {
+    // A consumer's group is in messages that name no topic.
+    what.topics = filter.topics;
+    reading_.filter.topics.clear();
+  }
+  std::optional<trace::RecordChoice> choice;
+  if (choice_) choice.emplace(choice_->chosen(), filter.groups);
+  add<trace::TraceObserver>(model_, what, std::move(choice));
 }
 
 Model& Analyzers::add_lint_model(const AnalyzerOptions& options) {
@@ -230,6 +262,8 @@ Summary Analyzers::snapshot(RunStats run) const {
   Summary summary = begin_summary(std::move(run));
   if (linter_) summary.shards.back().findings = findings_of(*linter_, linter_->findings_so_far());
   for (const Analyzer* analyzer : all_) analyzer->snapshot(summary);
+  if (choice_) choice_->apply(summary);
+  report::forget_filler(summary);
   return summary;
 }
 
@@ -237,6 +271,11 @@ Summary Analyzers::finish(RunStats run) {
   Summary summary = begin_summary(std::move(run));
   if (linter_) summary.shards.back().findings = findings_of(*linter_, linter_->finish(last_packet(summary.run)));
   for (Analyzer* analyzer : all_) analyzer->finish(summary);
+  if (choice_) {
+    choice_->apply(summary);
+    choice_->warn_if_empty(summary);
+  }
+  report::forget_filler(summary);
   return summary;
 }
 

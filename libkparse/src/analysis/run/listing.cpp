@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/frames/end_tracker.h"
 #include "analysis/frames/frame_observer.h"
 #include "analysis/records/record_json.h"
 #include "analysis/records/record_observer.h"
@@ -13,13 +14,17 @@
 #include "analysis/records/record_selection.h"
 #include "analysis/records/record_template.h"
 #include "analysis/records/record_text.h"
+#include "analysis/run/row_choice.h"
 #include "analysis/run/segment_records.h"
 #include "kparse/analysis/pipeline.h"
 #include "kparse/analysis/rows.h"
+#include "kparse/api_key.h"
 #include "pipeline/asked_packets.h"
+#include "pipeline/chooser.h"
 #include "pipeline/connection_split.h"
 #include "pipeline/event_source.h"
 #include "pipeline/log_segment_files.h"
+#include "pipeline/matching.h"
 #include "pipeline/reading.h"
 #include "render/csv_renderer.h"
 #include "render/guard.h"
@@ -33,9 +38,11 @@ struct ListingInput {
   const PipelineOptions& pipeline;
   const AnalyzerOptions* analyzers;
   Summary* summary;
+  bool chosen = true;      ///< Whether the filters select the current event.
+  bool explained = false;  ///< The reading has said why nothing was selected, or it read nothing.
 
   /// `flush` passes on the lines that the observer has buffered.
-  Status read_into(Observer& observer, const ListingSetup& setup, const std::function<void()>& flush) const {
+  Status read_into(Observer& observer, const ListingSetup& setup, const std::function<void()>& flush) {
     PipelineOptions options = pipeline;
     options.on_wait = [&](std::int64_t waited_ns) {
       flush();
@@ -44,11 +51,19 @@ struct ListingInput {
     if (analyzers != nullptr) {
       AnalyzerOptions all = *analyzers;
       all.observers.push_back(&observer);
+      explained = true;
       return Pipeline(options, all).run(setup.captures, *summary);
     }
+    EventOptions more{.as_given = &options, .needs_names = true, .reads_drafts = setup.records.draft != nullptr};
+    std::optional<Chooser> chooser;
+    if (has_filters(options)) {
+      chooser.emplace(options, *options.cluster, observer, chosen);
+      more.chose_any = [&chooser] { return chooser->chose_any(); };
+    }
     Status status;
-    (void)read_events(options, setup.captures, *options.cluster, observer,
-                      {.needs_names = true, .reads_drafts = setup.records.draft != nullptr}, &status);
+    const RunStats stats = read_events(without_filters(options), setup.captures, *options.cluster,
+                                       chooser ? *chooser : observer, more, &status);
+    explained = !stats.unmatched.empty() || stats.connections.kafka == 0;
     return status;
   }
 };
@@ -62,7 +77,49 @@ std::string no_message_matches(const MessageFilter& filter, std::uint64_t seen) 
   return fmt::format("No messages match{}. Messages searched: {}", options, human_count(seen));
 }
 
-Status list_messages(const ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out) {
+/// The end of a connection has no API, topic, group or latency.
+bool lists_ends(const ListingSetup& setup, const FilterOptions& filter) {
+  const MessageFilter& wanted = setup.message_filter;
+  const bool by_default = setup.format == Format::text && setup.rows == nullptr && !wanted.errors;
+  return (setup.ends || by_default) && !wanted.slower_than_ns && wanted.packets.empty() && filter.apis.empty() &&
+         filter.topics.empty() && filter.groups.empty();
+}
+
+/// Sets `any_end` if it lists the end of a connection.
+Status list_frames(ListingInput& input, const ListingSetup& setup, MessageSelection* selection, const EntryLimit& limit,
+                   Output& out, bool& any_end) {
+  const PipelineOptions& pipeline = input.pipeline;
+  const auto make = setup.rows != nullptr            ? make_frame_csv
+                    : setup.format == Format::ndjson ? make_frame_json
+                    : setup.format == Format::csv    ? make_frame_csv
+                                                     : make_frame_text;
+  const std::unique_ptr<FrameRows> rows = make(setup, out);
+  DetailTracker details(*pipeline.cluster);
+  Frames frames(*rows, details.details(), selection);
+  const auto read = [&](model::ObserverSet& events, const std::function<void()>& flush) {
+    events.add(details, model::Stage::caller);
+    events.add(frames, model::Stage::caller);
+    return input.read_into(events, setup, flush);
+  };
+  if (!lists_ends(setup, pipeline.filter)) {
+    model::ObserverSet events;
+    return read(events, [&out] { out.flush(); });
+  }
+
+  const Criteria criteria(pipeline, *pipeline.cluster);
+  EndTracker ends(pipeline, *pipeline.cluster, [&](const ConnectionEnd& end) {
+    if (!limit.wanted() || (setup.message_filter.errors && end.is_orderly())) return;
+    if (!criteria.connection(end.connection) || !criteria.time(end.at) || !criteria.client(end.client_id)) return;
+    rows->end(end);
+    any_end = true;
+  });
+  return read(ends.events(), [&] {
+    ends.flush();
+    out.flush();
+  });
+}
+
+Status list_messages(ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out) {
   const PipelineOptions& pipeline = input.pipeline;
   const MessageFilter& filter = setup.message_filter;
   if (!filter.packets.empty() && (pipeline.live != nullptr || std::ranges::count(setup.captures, "-") > 0))
@@ -70,22 +127,19 @@ Status list_messages(const ListingInput& input, const ListingSetup& setup, Entry
             "packets cannot be selected in standard input or live traffic, which can be read only once"};
   const std::vector<AskedPacket> packets = look_up(filter.packets, setup.captures, pipeline.archive_limits);
   MessageSelection selection(
-      filter, [&packets](const ConversationInfo& c, const Frame& f) { return touches(packets, c, f); }, limit);
-  MessageSelection* const selected = selection.filters() || setup.count > 0 ? &selection : nullptr;
+      filter, [&packets](const ConversationInfo& c, const Frame& f) { return touches(packets, c, f); }, limit,
+      &input.chosen);
+  MessageSelection* const selected =
+      selection.filters() || setup.count > 0 || has_filters(pipeline) ? &selection : nullptr;
   const auto flush = [&out] { out.flush(); };
   Status status;
+  bool any_end = false;
   if (setup.listing == Listing::dump) {
     status = input.read_into(*make_dump(setup, *pipeline.cluster, out, selected), setup, flush);
   } else {
-    const auto make = setup.rows != nullptr            ? make_frame_csv
-                      : setup.format == Format::ndjson ? make_frame_json
-                      : setup.format == Format::csv    ? make_frame_csv
-                                                       : make_frame_text;
-    const std::unique_ptr<FrameRows> rows = make(setup, out);
-    Frames frames(*rows, selected);
-    status = input.read_into(frames, setup, flush);
+    status = list_frames(input, setup, selected, limit, out, any_end);
   }
-  if (selection.seen() > 0 && limit.entries() == 0)
+  if (selection.filters() && selection.seen() > 0 && limit.entries() == 0 && !any_end)
     diagnostics_of(pipeline).warning("", !filter.packets.empty() && packets.empty()
                                              ? "--packet: the capture has no such packet"
                                              : no_message_matches(filter, selection.seen()));
@@ -134,6 +188,9 @@ void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& op
         fmt::format("{} batch{} with a wrong CRC, the first in the message at packet {}: records may be damaged",
                     human_count(unread.wrong_crcs), unread.wrong_crcs == 1 ? "" : "es", unread.wrong_crc_at.packet));
   }
+  if (unread.redacted > 0)
+    diagnostics.warning("", fmt::format("the records of {} are not listed: kparse extract has redacted them",
+                                        plural(unread.redacted, "compressed batch", "compressed batches")));
   if (unread.batches > 0) {
     const Stamp at = unread.at;
     diagnostics.warning(
@@ -149,8 +206,20 @@ void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& op
   }
 }
 
-Status write_records(const ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out,
-                     bool segments) {
+int api_key_of(Via via) noexcept {
+  if (via == Via::produce) return api_key::produce;
+  if (via == Via::fetch) return api_key::fetch;
+  return via == Via::share_fetch ? api_key::share_fetch : api_key::fetch_snapshot;
+}
+
+/// Produced records wait for their response, so the current event says nothing about them.
+bool selects_field(const Criteria& criteria, const RecordsPlace& place) {
+  const int key = api_key_of(place.via);
+  return criteria.time(place.at) && criteria.topic({place.topic, place.topic_id}) && criteria.client(place.client_id) &&
+         criteria.api(find_api(key), key) && criteria.connection(place.conversation);
+}
+
+Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out, bool segments) {
   const PipelineOptions& pipeline = input.pipeline;
   CsvRenderer csv(out);
   const HeaderTypes header_types(setup.header_types);
@@ -168,6 +237,13 @@ Status write_records(const ListingInput& input, const ListingSetup& setup, Entry
   RecordOut& selected = selects ? selection : *lines;
   RecordObserver observer(*pipeline.cluster, setup.records, selected, ProduceHold::default_limit, pipeline.memory_hook);
   if (setup.unverified) observer.include_unverified();
+  const Criteria criteria(pipeline, *pipeline.cluster);
+  const bool filtered = has_filters(pipeline) && !segments;
+  if (filtered)
+    observer.select([&](const RecordsPlace& place) {
+      return (pipeline.filter.groups.empty() || (place.via == Via::share_fetch && input.chosen)) &&
+             selects_field(criteria, place);
+    });
   const auto flush = [&] {
     lines->flush();
     out.flush();
@@ -176,11 +252,13 @@ Status write_records(const ListingInput& input, const ListingSetup& setup, Entry
                            : input.read_into(observer, setup, flush);
   lines->flush();
   for (const std::string& warning : selection.warnings()) diagnostics_of(pipeline).warning("", warning);
+  if (filtered && !input.explained && observer.records() == 0)
+    diagnostics_of(pipeline).warning("", no_records_match(pipeline));
   warn_of_unread(observer.unread(), setup, diagnostics_of(pipeline));
   return status;
 }
 
-Status list_records(const ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out) {
+Status list_records(ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out) {
   const PipelineOptions& pipeline = input.pipeline;
   const std::string_view for_traffic = traffic_option(pipeline, setup);
   const bool may_wait = for_traffic.empty() && !pipeline.on_wait;
@@ -222,8 +300,8 @@ Status list_with(const std::vector<std::string>& files, const PipelineOptions& p
     reading.output = options.count > 0 ? &limit : &out;
     if (reading.cluster == nullptr) reading.cluster = &cluster;
     const ListingSetup setup{options, files, rows};
-    Status status = (options.listing == Listing::records ? list_records : list_messages)({reading, analyzers, summary},
-                                                                                         setup, limit, out);
+    ListingInput input{reading, analyzers, summary};
+    Status status = (options.listing == Listing::records ? list_records : list_messages)(input, setup, limit, out);
     out.flush();
     return status;
   });

@@ -26,6 +26,7 @@
 #include "render/guard.h"
 #include "render/json_renderer.h"
 #include "render/text_renderer.h"
+#include "support/extract_inputs.h"
 
 namespace kparse::analysis {
 namespace {
@@ -159,8 +160,12 @@ void compose_shard(Page& page, const Summary& summary, const Shard& shard, const
   if (options.view == View::groups) compose(page, shard.groups.value(), options.all);
   if (options.view == View::transactions) compose(page, shard.transactions.value(), options.all);
   if (options.view == View::trace) compose(page, shard.trace.value(), options.trace, options.all);
-  if (options.view == View::findings)
+  if (options.view == View::findings) {
     compose(page, Found{shard.findings.value(), shard.captures}, options.all, options.list_infos);
+    if (const extract_mark::Marks marks = extract_mark::of_inputs(summary.run); marks.any())
+      page.line(0, "Not all rules were applied, because the capture is {} by kparse extract.",
+                marks.selected ? "a selection" : "redacted");
+  }
   if (options.view != View::report) return;
   if (shard.findings && (summary.shards.size() > 1 || !summary.traffic))
     compose_top(page, Found{*shard.findings, shard.captures}, summary.run);
@@ -307,7 +312,7 @@ void write_html(const Summary& summary, const RenderOptions& options, Output& ou
                       .report = all.report,
                       .incidents = all.incidents ? &*all.incidents : nullptr,
                       .timeline = all.timeline ? &*all.timeline : nullptr,
-                      .selection = options.selection,
+                      .options = options,
                       .text = text},
                      out);
 }

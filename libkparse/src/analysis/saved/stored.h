@@ -43,7 +43,7 @@ KPARSE_STORED(SharedTraffic, left, kept, foreign, left_out);
 KPARSE_STORED(MergeFacts, parts, caveats, missing);
 KPARSE_STORED(Drops, by_kernel, by_analysis);
 KPARSE_STORED(capture::FileInfo, name, format, error, damage, packets, bytes, wire_bytes, snaplen_cut, first_time,
-              last_time);
+              last_time, selected, redacted, redacted_names);
 KPARSE_STORED(capture::Damage, reason, offset, compressed);
 KPARSE_STORED(capture::TcpStats, packets, duplicate_packets, late_copies, retransmitted_bytes, keepalives,
               conflicting_bytes, late_bytes, lost_bytes, cut_bytes, stray_packets, evicted, silent_evicted, maybe_old,
@@ -68,7 +68,7 @@ KPARSE_STORED(report::Seen, conversations, kafka_conversations, one_way, roles_g
               lost_bytes, cut_bytes, lossy_conversations, resyncs, unread_snapshot_bytes, throttled, batches,
               batches_unread, crc_bad, records, records_produced, records_fetched, control_records, headers,
               records_snapshot, key_bytes, value_bytes, header_bytes, compressed_bytes, uncompressed_bytes,
-              resyncs_at_start);
+              resyncs_at_start, batches_redacted);
 KPARSE_STORED(report::ApiRow, key, requests, responses, no_answer_due, failed, request_bytes, response_bytes, versions,
               errors, own_latency, first_byte, other_latency, long_polls);
 KPARSE_STORED(report::TopicFlow, records, control_records, batches, bytes, clients);
@@ -166,7 +166,7 @@ KPARSE_STORED(txns::Held, partition, offset, since_first, since, until, most, at
 KPARSE_STORED(txns::Holder, producer, transaction);
 
 KPARSE_STORED(trace::TraceSeen, actors, written, read, grouped, marks, marked, topics, delays, without_offset, failed,
-              names, limits);
+              names, limits, redacted);
 KPARSE_STORED(trace::Actor, who, group, several_groups);
 KPARSE_STORED(trace::Written, partition, base, count, actor, broker, first, at, answered_ns, timestamp, whole);
 KPARSE_STORED(trace::Read, partition, from, to, actor, broker, first, at, whole);

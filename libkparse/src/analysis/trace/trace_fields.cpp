@@ -41,19 +41,20 @@ void describe_way(Fields& f, const TraceSeen& seen, const Way& way, std::int64_t
   });
 }
 
-void describe_share(Fields& f, const TopicShare& share) {
-  const auto side = [&f](std::string_view name, const TopicShare::Side& s) {
+void describe_share(Fields& f, const TopicShare& share, bool redacted) {
+  const auto side = [&](std::string_view name, const TopicShare::Side& s) {
     f.object(name, [&] {
       f.count("records", s.records);
       f.count("withTraceContext", s.with_context);
-      f.count("validTraceContext", s.valid);
+      f.count("validTraceContext", s.valid, !redacted);
     });
   };
   side("produced", share.written);
   side("fetched", share.read);
   const TopicShare::Side& s = share.written.records > 0 ? share.written : share.read;
   f.add("validShare", FieldType::number,
-        static_cast<double>(s.valid) / static_cast<double>(std::max<std::uint64_t>(s.records, 1)), s.records > 0);
+        static_cast<double>(s.valid) / static_cast<double>(std::max<std::uint64_t>(s.records, 1)),
+        s.records > 0 && !redacted);
 }
 
 }  // namespace
@@ -79,7 +80,7 @@ void describe(Fields& f, const TraceSeen& seen, const Selection& selection) {
   });
   f.rows("topics", seen.topics, [&](const auto& entry) {
     f.topic(seen.names.label(entry.first));
-    describe_share(f, entry.second);
+    describe_share(f, entry.second, seen.redacted);
   });
   f.count("withoutOffset", seen.without_offset);
   f.count("refused", seen.failed);

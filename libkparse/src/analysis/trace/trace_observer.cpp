@@ -9,12 +9,14 @@
 #include "kparse/analysis/summary.h"
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
+#include "support/extract_inputs.h"
 
 namespace kparse::analysis::trace {
 
 namespace {
 
-Options within_budget(Options o, const model::Budget& budget) {
+Options prepared(Options o, const model::Budget& budget) {
+  if (o.by == Options::By::key && !o.only.empty()) o.keys.push_back(o.only);
   for (std::size_t* limit : {&o.max_written, &o.max_read, &o.max_marked, &o.max_actors, &o.delays.window,
                              &o.delays.partitions, &o.delays.rows})
     *limit = budget.rows(std::min<std::size_t>(*limit, INT32_MAX));
@@ -23,9 +25,10 @@ Options within_budget(Options o, const model::Budget& budget) {
 
 }  // namespace
 
-TraceObserver::TraceObserver(Model& model, const Options& options)
+TraceObserver::TraceObserver(Model& model, const Options& options, std::optional<RecordChoice> choice)
     : model_(model),
-      options_(within_budget(options, model.budget())),
+      options_(prepared(options, model.budget())),
+      choice_(std::move(choice)),
       clients_(options_.max_actors),
       join_(options_.delays) {
   options_.records.verify_crc = false;  // A batch with a wrong CRC has offsets too.
@@ -63,16 +66,16 @@ bool TraceObserver::mark(const Record& r, const DecodedValue& key, const std::st
     case Options::By::offset:
       return false;
     case Options::By::key:
-      if (!r.key.data()) return false;
-      out = clipped(key.decoded() ? key.text() : text(r.key), 256);
-      if (key.decoded() && (options_.only == key.text() || options_.only == text(r.key))) return true;
-      break;
+      out = r.key.data() ? clipped(key.decoded() ? key.text() : text(r.key), 256) : "null";
+      if (options_.keys.empty()) return r.key.data() != nullptr;
+      // A long key is shown shortened, and may be copied from there.
+      return wanted_keys_.matches_key(r.key, key) || std::ranges::count(options_.keys, out) > 0;
     case Options::By::trace_id:
       if (trace_id.empty()) return false;
       out = trace_id;
       return options_.only.empty() || is_trace(options_.only, trace_id);
   }
-  return options_.only.empty() || out == options_.only;
+  return false;
 }
 
 void TraceObserver::add_mark(const PartitionKey& key, std::int64_t offset, std::size_t written, std::string&& text) {
@@ -108,6 +111,7 @@ struct RecordTaker : OffsetSink {
     TopicShare::Side& side = produced ? share->written : share->read;
     ++side.records;
     side.with_context += context.any;
+    if (self.context_.connection->info->redacted) return;
     side.valid += context.valid;
     std::string mark;
     ValueDecoder* const decoder = self.options_.by == Options::By::key ? self.options_.records.values : nullptr;
@@ -122,6 +126,7 @@ void TraceObserver::on_records(const RecordsSeen& r) {
   if (r.records.empty() || r.via == Via::snapshot || (!produced && context_.connection->replica_id >= 0)) return;
   const PartitionKey key = key_for(r.topic, r.partition);
   RecordTaker taker(*this, key, r.topic.name, produced, options_.delays_only ? nullptr : &seen_.topics[key.topic]);
+  if (choice_) choice_->add_topic(key.topic);
   read_records(r.records, options_.records, *scratch_, taker);
   produced ? add_produced(r.topic, key, static_cast<std::uint32_t>(taker.index), taker.timestamp)
            : add_ranges(key, ranges_);
@@ -157,6 +162,7 @@ void TraceObserver::add_produced(const TopicRef& topic, const PartitionKey& key,
                              .at = context_.at,
                              .timestamp = timestamp,
                              .whole = context_.whole});
+    if (choice_) choice_->add(seen_.written.back());
   }
   if (const model::Write* const write = partitions_.write(topic, key.partition))
     waiting_[*write] = {count, listed, {context_.first, context_.at, context_.whole}};
@@ -167,7 +173,7 @@ void TraceObserver::on_appended(const model::Appended& a) {
   const std::uint32_t count = w ? std::exchange(w->count, 0) : 0;
   if (count == 0) return;
   if (a.error != 0) {
-    seen_.failed += count;
+    if (!choice_ || (w->listed != none && choice_->has(seen_.written[w->listed]))) seen_.failed += count;
     if (w->listed != none) seen_.written[w->listed].count = 0;
   }
   if (a.error != 0 || a.base_offset < 0) return;
@@ -215,7 +221,7 @@ void TraceObserver::add_fetched() {
   const std::uint32_t reader = connection_->reader;
   for (const Fetched& f : fetched_) {
     if (f.from > f.to) continue;
-    join_.add_fetched(
+    if (!choice_ || choice_->has_current()) join_.add_fetched(
         f.partition,
         {.from = f.from, .to = f.to, .time_ns = context_.at.time_ns, .broker = connection_->broker, .timed = context_.whole}, reader);
     if (options_.delays_only) continue;
@@ -231,13 +237,13 @@ void TraceObserver::add_fetched() {
                           .first = context_.first,
                           .at = context_.at,
                           .whole = context_.whole});
+    if (choice_) choice_->add(seen_.read.back());
   }
 }
 
 bool TraceObserver::wanted(TopicNumber n) const {
   const TopicLabel& label = seen_.names.label(n);
-  return options_.topics.empty() || std::any_of(options_.topics.begin(), options_.topics.end(),
-                                                [&](const std::string& t) { return t == label.name || t == label.id; });
+  return wanted_topics_.matches_label(label.name, label.id);
 }
 
 void TraceObserver::finish_lists(const std::vector<std::uint32_t>& actors_of_readers) {
@@ -251,7 +257,7 @@ void TraceObserver::finish_lists(const std::vector<std::uint32_t>& actors_of_rea
     s.marked.emplace(std::pair{s.names.same(m.partition), offset}, m.mark);
   }
   for (const Written& w : s.written)
-    if (w.base < 0) s.without_offset += w.count;
+    if (w.base < 0 && wanted(w.partition.topic) && (!choice_ || choice_->has(w))) s.without_offset += w.count;
   std::erase_if(s.written, [&](const Written& w) { return w.base < 0 || w.count == 0 || !wanted(w.partition.topic); });
   std::erase_if(s.read, [&](const Read& r) { return !wanted(r.partition.topic); });
   for (Written& w : s.written) w.partition = s.names.same(w.partition);
@@ -285,12 +291,14 @@ void TraceObserver::finish(Summary& summary) {
   TraceSeen& s = seen_;
   topics_.learn_names();
   s.names = labels_of(topics_);
+  s.redacted = extract_mark::of_inputs(summary.run).content;
   s.grouped = options_.by != Options::By::offset;
   const std::vector<std::uint32_t> actors_of_readers = clients_.actors_of_readers();
   s.actors = std::move(clients_.actors());
   finish_lists(actors_of_readers);
   s.delays = join_.finish(s.names, actors_of_readers);
   std::erase_if(s.delays, [&](const Delay& d) { return !wanted(d.topic); });
+  if (choice_) choice_->apply(s);
   std::ranges::stable_sort(s.delays, {}, [&](const Delay& d) {
     const Actor& a = s.actors[d.actor];
     return std::tie(s.names.label(d.topic).shown(), a.who.client_id, a.who.address, a.group);

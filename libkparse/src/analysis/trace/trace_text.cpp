@@ -71,7 +71,7 @@ void print_topics(Page& page, const TraceSeen& seen, bool all) {
     const TopicShare::Side s = side_of(t);
     table.row({printable(seen.names.label(n).shown()), t.written.records ? human_count(t.written.records) : "–",
                t.read.records ? human_count(t.read.records) : "–", human_share(s.with_context, s.records),
-               human_share(s.valid, s.records)});
+               seen.redacted ? "redacted" : human_share(s.valid, s.records)});
   }
   page.table(table, 2);
   print_cut(page, seen.topics.size() - rows.size(), how_to_see_rows);
@@ -208,7 +208,7 @@ void compose_delay_table(Page& page, const TraceSeen& seen,
 void compose(Page& page, const TraceSeen& seen, const Selection& show, bool list) {
   page.section("trace");
   // Records that were asked for by key, trace id or offset come before the tables of all records.
-  const bool records_first = seen.grouped || show.offset >= 0;
+  const bool records_first = seen.grouped || show.offset >= 0 || !show.offsets.empty();
   if (records_first) {
     seen.grouped ? print_marks(page, seen, show, list) : print_list(page, seen, show);
     page.blank();
@@ -218,6 +218,10 @@ void compose(Page& page, const TraceSeen& seen, const Selection& show, bool list
   if (list && !records_first) {
     page.blank();
     print_list(page, seen, show);
+  }
+  if (!list && !records_first && (show.partition >= 0 || !show.partitions.empty())) {
+    page.blank();
+    page.line(0, "These tables cover all partitions: --partition selects the records that --list shows.");
   }
   if (seen.failed > 0) {
     page.blank();

@@ -81,6 +81,7 @@ class PcapngReader final : public Reader {
     if (order_.u16(h + 12) != 1)
       return stop("pcapng version " + std::to_string(order_.u16(h + 12)) + " is unknown", at);
     if (order_.u32(h + length - 4) != length) return stop("two lengths of a block differ", at);
+    marks_ |= section_marks_ = marks_in({h + 24, length - 28});
     w_.consume(length);
     earlier_interfaces_ += static_cast<std::uint32_t>(interfaces_.size());
     interfaces_.clear();
@@ -139,15 +140,23 @@ class PcapngReader final : public Reader {
     return true;
   }
 
-  /// The first opt_comment among a block's options.
-  [[nodiscard]] std::string_view comment_in(Bytes options) const noexcept {
+  /// Removes a block's options up to the end of the next opt_comment, and returns that. Its data() is null without one.
+  [[nodiscard]] std::string_view take_comment(Bytes& options) const noexcept {
     while (options.size() >= 4) {
       const std::size_t code = order_.u16(options.data()), length = order_.u16(options.data() + 2);
       if (code == 0 || length > options.size() - 4) break;
-      if (code == 1) return text(options.subspan(4, length));
+      const Bytes value = options.subspan(4, length);
       options = options.subspan(std::min(options.size(), 4 + (length + 3) / 4 * 4));
+      if (code == 1) return text(value);
     }
     return {};
+  }
+  [[nodiscard]] std::string_view comment_in(Bytes options) const noexcept { return take_comment(options); }
+  [[nodiscard]] extract_mark::Marks marks_in(Bytes options) const noexcept {
+    extract_mark::Marks marks;
+    for (std::string_view comment; (comment = take_comment(options)).data() != nullptr;)
+      marks |= extract_mark::read_comment(comment);
+    return marks;
   }
 
   bool read_packet(std::uint32_t type, Bytes b, std::uint64_t at, Packet& p) {
@@ -177,6 +186,8 @@ class PcapngReader final : public Reader {
     p.data = b.subspan(head, caplen);
     const std::uint32_t padded = (caplen + 3) & ~3u;
     p.comment = padded < room && type != simple_packet ? comment_in(b.subspan(head + padded, room - padded)) : "";
+    p.selected = section_marks_.selected;
+    p.redacted = section_marks_.content;
     p.wire_length = std::max(length, caplen);
     p.link_type = i.link_type;
     p.interface = earlier_interfaces_ + interface;
@@ -190,6 +201,7 @@ class PcapngReader final : public Reader {
   std::uint32_t earlier_interfaces_ = 0;  // of the sections before this one
   std::size_t secret_bytes_ = 0;
   std::int64_t time_ = 0;
+  extract_mark::Marks section_marks_;
 };
 
 }  // namespace

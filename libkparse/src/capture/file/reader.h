@@ -12,6 +12,7 @@
 #include "kparse/analysis/file_info.h"
 #include "kparse/analysis/packet.h"
 #include "capture/file/window.h"
+#include "support/extract_comments.h"
 
 namespace kparse::capture {
 
@@ -28,6 +29,8 @@ class Reader {
   [[nodiscard]] const std::optional<Damage>& damage() const noexcept { return damage_; }
   /// Secrets blocks met so far.
   [[nodiscard]] const std::vector<Secret>& secrets() const noexcept { return secrets_; }
+  /// The marks of `kparse extract` in all sections so far.
+  [[nodiscard]] extract_mark::Marks marks() const noexcept { return marks_; }
   /// For a capture that follows another in the same file.
   void inherit_secrets(Reader& before) noexcept { secrets_.swap(before.secrets_); }
 
@@ -49,6 +52,7 @@ class Reader {
 
   std::optional<Damage> damage_;
   std::vector<Secret> secrets_;
+  extract_mark::Marks marks_;
 };
 
 struct OpenReader {

@@ -33,11 +33,23 @@ bool Source::open() {
   if (reader_ == nullptr && log_file_suffix(info_.name).starts_with(".log")) info_.error = log_segment_advice;
   info_.format = std::move(r.format);
   if (!info_.format.empty()) info_.format += unwrapped_->suffix();
-  return reader_ != nullptr || fail();
+  if (reader_ == nullptr) return fail();
+  note_marks();
+  return true;
+}
+
+void Source::note_marks() noexcept {
+  const extract_mark::Marks marks = reader_->marks();
+  info_.selected = info_.selected || marks.selected;
+  info_.redacted = info_.redacted || marks.content;
+  info_.redacted_names = info_.redacted_names || marks.names;
 }
 
 bool Source::next_of_another(Packet& p) {
-  p.comment = {};  // Only the pcapng reader sets it.
+  // Only the pcapng reader sets these.
+  p.comment = {};
+  p.selected = p.redacted = false;
+  note_marks();
   while (reader_->damage() && reader_->damage()->offset == window_->offset() && !window_->damage()) {
     if (!starts_capture(window_->rest())) (void)window_->need(head_size);
     const Bytes rest = window_->rest();
@@ -48,6 +60,7 @@ bool Source::next_of_another(Packet& p) {
     if (!another.reader || window_->offset() == start) break;
     another.reader->inherit_secrets(*reader_);
     reader_ = std::move(another.reader);
+    note_marks();
     if (reader_->next(p)) return true;
   }
   const bool stopped = stop_ != nullptr && stop_->load(std::memory_order_relaxed);

@@ -55,6 +55,7 @@ class Source {
  private:
   /// The reader has stopped. True if another capture follows in the same file, and `p` is its first packet.
   [[gnu::cold]] bool next_of_another(Packet& p);
+  void note_marks() noexcept;
 
   FileInfo info_;
   bool holds_ = true;

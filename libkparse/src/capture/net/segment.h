@@ -26,6 +26,7 @@ struct Segment {
   std::uint32_t missing = 0;       ///< ... that weren't
   std::uint32_t view = 0;          ///< see Packet
   std::string_view comment = {};   ///< likewise
+  bool selected = false, redacted = false;  ///< likewise
 
   [[nodiscard]] bool has(Flag f) const noexcept { return (flags & f) != 0; }
 };

@@ -187,6 +187,7 @@ class Conn {
   }
 
   std::uint64_t user = 0;  ///< the handler's
+  bool selected = false, redacted = false;  ///< Those of its first Packet.
 
  private:
   friend class SequenceIndex;

@@ -254,6 +254,8 @@ Conn& TcpTable::open(const ConnKey& key, const Segment& s, bool swapped) {
   c->swapped_ = swapped;
   c->first_ = c->last_ = now_;
   c->view_ = c->first_view_ = s.view;
+  c->selected = s.selected;
+  c->redacted = s.redacted;
   table_[key] = c;
   ++live_;
   ++silent_count_;

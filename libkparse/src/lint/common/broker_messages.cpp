@@ -179,6 +179,7 @@ class BrokerMessages::Reader {
   std::string quote(const ErrorSeen& seen) {
     const Response* const response = desk_.frames().response;
     if (response == nullptr || !response->matched || !response->known || !response->header_whole) return {};
+    if (desk_.conn()->info->redacted) return {};
     if (read_ != desk_.responses()) read(*response);
     const ExplainedError* const error = find(seen);
     if (error == nullptr) return {};

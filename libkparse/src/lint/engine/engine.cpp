@@ -88,6 +88,19 @@ std::vector<Finding> Engine::findings_so_far() const {
   return copy->take();
 }
 
+bool Engine::lacks_evidence(int n, const Place& p) const noexcept {
+  const Conn* const c = p.conn ? p.conn : conn();
+  extract_mark::Marks marks;
+  if (p.witness) {
+    marks = {p.witness->selected, p.witness->redacted};
+  } else if (c) {
+    marks = {c->info->selected, c->info->redacted};
+  }
+  if (p.any_client || (!p.witness && !c)) marks |= marks_;
+  const RuleEntry& rule = *entries()[static_cast<std::size_t>(n)];
+  return (marks.selected && rule.needs > Needs::exchange) || (marks.content && rule.needs_content);
+}
+
 bool Engine::add(FindingTable& table, const RuleInfo& rule, int n, const Place& p, const Conn* c, std::string_view api,
                  const Stamp& at) {
   if (!notes_.any()) [[likely]]
@@ -103,13 +116,20 @@ void Engine::hide_filler(std::string& sentence, std::vector<Mistake>& mistakes) 
                              : frames_.response ? &frames_.response->frame
                                                 : nullptr;
   const Finding* const found = findings_.last();
-  if (!found || (notes_.of_packet(frame ? frame->completed : found_at_).kinds & model::ProxyEffects::overwritten) == 0)
-    return;
-  if (mistakes.empty() && sentence.find("xxxx") == std::string::npos) return;
+  if (!found) return;
+  const bool quotes_filler = sentence.find("xxxx") != std::string::npos;
+  const char* rest = nullptr;
+  if ((notes_.of_packet(frame ? frame->completed : found_at_).kinds & model::ProxyEffects::overwritten) != 0) {
+    if (quotes_filler || !mistakes.empty())
+      rest =
+          " message does not decode. It may hold a secret, so kparse proxy has overwritten it: run the proxy with "
+          "--secrets show to see the mistake.";
+  } else if (quotes_filler && conn() != nullptr && conn()->info->redacted) {
+    rest = " message has this fault in bytes that kparse extract has redacted. The original capture shows the details.";
+  }
+  if (rest == nullptr) return;
   mistakes.clear();
-  sentence = (found->api.empty() ? "A" : "The " + found->api) +
-             " message does not decode. It may hold a secret, so kparse proxy has overwritten it: run the proxy with "
-             "--secrets show to see the mistake.";
+  sentence = (found->api.empty() ? "A" : "The " + found->api) + rest;
 }
 
 Wants Engine::wants() const noexcept { return wants_; }

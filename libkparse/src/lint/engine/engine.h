@@ -16,6 +16,7 @@
 #include "lint/passes/diagnoses.h"
 #include "lint/passes/record_pass.h"
 #include "model/proxy_notes.h"
+#include "support/extract_comments.h"
 
 namespace kparse::lint {
 
@@ -68,6 +69,7 @@ struct Engine final : Observer, Desk {
   [[nodiscard]] std::vector<Finding> take_findings() { return findings_.take(); }
 
   Wants wants() const noexcept override;
+  void on_conversation(const ConversationInfo& c) override { marks_ |= {c.selected, c.redacted}; }
   void begin_request(const ConversationInfo&, const Request&) override;
   void end_request(const ConversationInfo&, const Request&, const Error&) override;
   void begin_response(const ConversationInfo&, const Response&) override;
@@ -196,6 +198,7 @@ struct Engine final : Observer, Desk {
 
   // Desk.
   bool found(const RuleInfo& rule, int n, const Place& p) override {
+    if (lacks_evidence(n, p)) return false;
     if (checks_overdue_) return add(*overdue_, rule, n, p, p.conn, p.api, *p.at);
     const Conn* const c = p.conn ? p.conn : conn();
     const std::string_view api = current_api();
@@ -231,14 +234,16 @@ struct Engine final : Observer, Desk {
     }
     std::string sentence = std::move(t).take();
     std::vector<Mistake> mistakes = mistakes_.mistakes_for(found_rule_, sentence);
-    if (notes_.any()) hide_filler(sentence, mistakes);
+    if (notes_.any() || marks_.content) hide_filler(sentence, mistakes);
     findings_.say(std::move(sentence), std::move(mistakes), mistakes_.aliases());
     if (listener_) tell();
   }
+  /// Whether `kparse extract` has removed or replaced something that rule `n` needs at this place.
+  [[nodiscard]] bool lacks_evidence(int n, const Place& p) const noexcept;
   /// FindingTable::add(), with Place::injected set.
   bool add(FindingTable& table, const RuleInfo& rule, int n, const Place& p, const Conn* c, std::string_view api,
            const Stamp& at);
-  /// Replaces a message that describes the bytes with which `kparse proxy` has overwritten possible secrets.
+  /// Replaces a message that describes the filler of `kparse proxy` or `kparse extract`.
   void hide_filler(std::string& sentence, std::vector<Mistake>& mistakes) const;
   void tell() noexcept {
     if (const Finding* const f = findings_.last()) listener_->on_finding(*f, found_at_);
@@ -255,6 +260,7 @@ struct Engine final : Observer, Desk {
   bool compacted(std::string_view topic) const override { return compaction_.has(topic); }
 
   const model::ProxyNotes& notes_ = model_.part<model::ProxyNotes>();
+  extract_mark::Marks marks_;  ///< Of all Kafka connections so far.
   LintOptions options_;
   FindingListener* const listener_;
   Stamp found_at_;

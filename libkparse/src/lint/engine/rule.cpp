@@ -16,7 +16,9 @@ Witness witness_of(const Conn& c, const Stamp& at) {
           .proxy = std::string(c.proxy()),
           .server = std::string(c.server()),
           .client_id = c.client_id,
-          .at = at};
+          .at = at,
+          .selected = c.info->selected,
+          .redacted = c.info->redacted};
 }
 
 std::string api_text(const Api* api, std::int16_t key) {

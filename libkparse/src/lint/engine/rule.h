@@ -314,11 +314,19 @@ enum class Needs : std::uint8_t {
   packets,   ///< TCP segments, TLS records, or how a connection began and ended.
 };
 
+/// The Needs of a rule that also depends on bytes which `kparse extract --redact` replaces: keys, values, header
+/// values, secrets, compressed data, and whatever is not understood.
+struct WithContent {
+  Needs needs;
+  constexpr operator Needs() const noexcept { return needs; }  // NOLINT(google-explicit-constructor)
+};
+
 struct RuleEntry {
   RuleInfo info;
   Needs needs;
   std::uint64_t hooks;
   std::unique_ptr<Rule> (*make)(Desk&, const RuleInfo&, const double* options);
+  bool needs_content = false;
 };
 
 template <class R>
@@ -326,8 +334,10 @@ std::unique_ptr<Rule> make_rule(Desk& desk, const RuleInfo& info, const double* 
   return std::make_unique<R>(desk, info, options);
 }
 
-#define KPARSE_RULE(Class, needs, ...) \
-  extern const RuleEntry rule_entry;   \
-  const RuleEntry rule_entry { RuleInfo{__VA_ARGS__}, needs, hooks_of<Class>(), &make_rule<Class> }
+#define KPARSE_RULE(Class, needs, ...)                                                                              \
+  extern const RuleEntry rule_entry;                                                                                \
+  const RuleEntry rule_entry {                                                                                      \
+    RuleInfo{__VA_ARGS__}, needs, hooks_of<Class>(), &make_rule<Class>, std::is_same_v<decltype(needs), WithContent> \
+  }
 
 }  // namespace kparse::lint

@@ -13,6 +13,7 @@ struct Witness {
   std::uint64_t conversation = 0;
   std::string client, proxy, server, client_id;  ///< as Conn has them
   Stamp at;
+  bool selected = false, redacted = false;  ///< See ConversationInfo.
 };
 [[nodiscard]] Witness witness_of(const Conn&, const Stamp& at);
 

@@ -72,7 +72,8 @@ class CodecMismatch final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(CodecMismatch, Needs::message, .id = "KP-CODEC-MISMATCH", .severity = Severity::error,
+KPARSE_RULE(CodecMismatch, WithContent{Needs::message},
+            .id = "KP-CODEC-MISMATCH", .severity = Severity::error,
             .scope = RuleScope::batch,
             .condition =
                 "A batch is marked as compressed and its CRC is correct, but it cannot be decompressed: it contains "

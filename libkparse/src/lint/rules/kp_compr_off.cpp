@@ -85,7 +85,8 @@ class ComprOff final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    ComprOff, Needs::traffic, .id = "KP-COMPR-OFF", .severity = Severity::warning, .scope = RuleScope::client,
+    ComprOff, WithContent{Needs::traffic},
+    .id = "KP-COMPR-OFF", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
         "A client that sent compressed batches to a topic earlier in the capture (or any client, with "
         "expect-compression) sends it many consecutive uncompressed batches that are large and compress well with "

@@ -44,7 +44,7 @@ class CompressedTwice final : public ContentRule {
 
 }  // namespace
 
-KPARSE_RULE(CompressedTwice, Needs::message, .id = "KP-COMPRESSED-TWICE", .severity = Severity::error,
+KPARSE_RULE(CompressedTwice, WithContent{Needs::message}, .id = "KP-COMPRESSED-TWICE", .severity = Severity::error,
             .scope = RuleScope::batch,
             .condition =
                 "After decompression, a batch holds a compressed message (magic 0 or 1) or another compressed stream "

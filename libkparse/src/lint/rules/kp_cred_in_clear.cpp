@@ -140,7 +140,7 @@ class CredInClear final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(CredInClear, Needs::traffic,
+KPARSE_RULE(CredInClear, WithContent{Needs::traffic},
             .id = "KP-CRED-IN-CLEAR", .severity = Severity::warning, .scope = RuleScope::frame,
             .condition =
                 "A connection without TLS carries a salted password in AlterUserScramCredentials, a delegation "

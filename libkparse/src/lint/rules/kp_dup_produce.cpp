@@ -213,7 +213,8 @@ class DupProduce final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(DupProduce, Needs::traffic, .id = "KP-DUP-PRODUCE", .severity = Severity::warning,
+KPARSE_RULE(DupProduce, WithContent{Needs::traffic},
+            .id = "KP-DUP-PRODUCE", .severity = Severity::warning,
             .scope = RuleScope::batch,
             .condition =
                 "A batch without a producer id has the same partition, records, count and base timestamp as a batch "

@@ -58,7 +58,8 @@ class Desync final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Desync, Needs::traffic, .id = "KP-FRAME-DESYNC", .severity = Severity::error,
+KPARSE_RULE(Desync, WithContent{Needs::traffic},
+            .id = "KP-FRAME-DESYNC", .severity = Severity::error,
             .scope = RuleScope::connection,
             .condition = "After at least one valid message in the same direction, with no bytes missing from the "
                          "capture, a size field is negative; or it is above max-frame and consists of four printable "

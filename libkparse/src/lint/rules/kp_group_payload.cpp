@@ -68,7 +68,8 @@ class GroupPayload final : public GroupPayloadRule {
 }  // namespace
 
 KPARSE_RULE(
-    GroupPayload, Needs::message, .id = "KP-GROUP-PAYLOAD", .severity = Severity::error, .scope = RuleScope::group,
+    GroupPayload, WithContent{Needs::message}, .id = "KP-GROUP-PAYLOAD", .severity = Severity::error,
+    .scope = RuleScope::group,
     .condition =
         "In a classic group with protocol type \"consumer\", a subscription in a JoinGroup request or response, or an "
         "assignment in SyncGroup, does not decode as a version followed by Kafka's consumer protocol. Empty bytes are "

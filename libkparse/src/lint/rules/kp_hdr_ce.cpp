@@ -100,7 +100,8 @@ class HdrCe final : public ContentRule {
 
 }  // namespace
 
-KPARSE_RULE(HdrCe, Needs::message, .id = "KP-HDR-CE", .severity = Severity::warning, .scope = RuleScope::record,
+KPARSE_RULE(HdrCe, WithContent{Needs::message},
+            .id = "KP-HDR-CE", .severity = Severity::warning, .scope = RuleScope::record,
             .condition =
                 "A record has a ce_* header, or a specversion with another binding's prefix such as ce-, but lacks "
                 "ce_specversion, ce_id, ce_source or ce_type; or it uses ce_datacontenttype instead of content-type. "

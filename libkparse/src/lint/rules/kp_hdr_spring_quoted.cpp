@@ -68,7 +68,8 @@ class HdrSpringQuoted final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(HdrSpringQuoted, Needs::message, .id = "KP-HDR-SPRING-QUOTED", .severity = Severity::notice,
+KPARSE_RULE(HdrSpringQuoted, WithContent{Needs::message},
+            .id = "KP-HDR-SPRING-QUOTED", .severity = Severity::notice,
             .scope = RuleScope::topic,
             .condition =
                 "A header that spring_json_header_types lists as java.lang.String has a value in JSON "

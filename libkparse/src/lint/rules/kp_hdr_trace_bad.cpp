@@ -69,7 +69,8 @@ class HdrTraceBad final : public ContentRule {
 
 }  // namespace
 
-KPARSE_RULE(HdrTraceBad, Needs::message, .id = "KP-HDR-TRACE-BAD", .severity = Severity::warning,
+KPARSE_RULE(HdrTraceBad, WithContent{Needs::message},
+            .id = "KP-HDR-TRACE-BAD", .severity = Severity::warning,
             .scope = RuleScope::record,
             .condition =
                 "A traceparent header is not four dash-separated groups of 2, 32, 16 and 2 lower-case hex digits (55 "

@@ -112,7 +112,8 @@ class HdrTraceLost final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(HdrTraceLost, Needs::traffic, .id = "KP-HDR-TRACE-LOST", .severity = Severity::notice,
+KPARSE_RULE(HdrTraceLost, WithContent{Needs::traffic},
+            .id = "KP-HDR-TRACE-LOST", .severity = Severity::notice,
             .scope = RuleScope::topic,
             .condition =
                 "A client writes at least 10 records to a topic, and only some have a trace header; or it writes a "

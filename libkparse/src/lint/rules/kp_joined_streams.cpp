@@ -26,7 +26,7 @@ class JoinedStreams final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(JoinedStreams, Needs::message, .id = "KP-JOINED-STREAMS", .severity = Severity::error,
+KPARSE_RULE(JoinedStreams, WithContent{Needs::message}, .id = "KP-JOINED-STREAMS", .severity = Severity::error,
             .scope = RuleScope::batch,
             .condition =
                 "A compressed payload has more than one gzip member, xerial snappy stream or LZ4 frame. For zstd, see "

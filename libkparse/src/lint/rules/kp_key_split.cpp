@@ -173,7 +173,8 @@ class KeySplit final : public BatchRule {
 }  // namespace
 
 KPARSE_RULE(
-    KeySplit, Needs::traffic, .id = "KP-KEY-SPLIT", .severity = Severity::notice, .scope = RuleScope::topic,
+    KeySplit, WithContent{Needs::traffic}, .id = "KP-KEY-SPLIT", .severity = Severity::notice,
+    .scope = RuleScope::topic,
     .condition =
         "At least split-min record keys are each produced to two partitions of one topic. It samples up to 2,000 keys "
         "of a topic, from the first 4 MiB of keyed records and then from one batch in 61.",

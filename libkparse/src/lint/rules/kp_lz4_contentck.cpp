@@ -23,7 +23,8 @@ class Lz4Contentck final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(Lz4Contentck, Needs::message, .id = "KP-LZ4-CONTENTCK", .severity = Severity::error,
+KPARSE_RULE(Lz4Contentck, WithContent{Needs::message},
+            .id = "KP-LZ4-CONTENTCK", .severity = Severity::error,
             .scope = RuleScope::batch,
             .condition =
                 "An LZ4 frame has a content checksum or block checksums, and one of them does not match the data.",

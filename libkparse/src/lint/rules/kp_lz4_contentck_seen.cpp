@@ -26,7 +26,8 @@ class Lz4ContentckSeen final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(Lz4ContentckSeen, Needs::message, .id = "KP-LZ4-CONTENTCK-SEEN", .severity = Severity::info,
+KPARSE_RULE(Lz4ContentckSeen, WithContent{Needs::message},
+            .id = "KP-LZ4-CONTENTCK-SEEN", .severity = Severity::info,
             .scope = RuleScope::batch,
             .condition =
                 "LZ4 frames have content or block checksums, and they are correct. Counted by client and topic.",

@@ -27,7 +27,8 @@ class Lz4Dep final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(Lz4Dep, Needs::message, .id = "KP-LZ4-DEP", .severity = Severity::error, .scope = RuleScope::batch,
+KPARSE_RULE(Lz4Dep, WithContent{Needs::message},
+            .id = "KP-LZ4-DEP", .severity = Severity::error, .scope = RuleScope::batch,
             .condition = "An LZ4 frame has bit 5 of its FLG byte clear, which means that its blocks are linked.",
             .why = "Kafka's Java code rejects linked blocks: the broker returns UNKNOWN_SERVER_ERROR (-1), and "
                    "consumers throw an exception.",

@@ -23,7 +23,8 @@ class Lz4Hc final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(Lz4Hc, Needs::message, .id = "KP-LZ4-HC", .severity = Severity::warning, .scope = RuleScope::batch,
+KPARSE_RULE(Lz4Hc, WithContent{Needs::message},
+            .id = "KP-LZ4-HC", .severity = Severity::warning, .scope = RuleScope::batch,
             .condition =
                 "In a batch with magic 1 or 2, the LZ4 header checksum covers the LZ4 magic number and the frame "
                 "descriptor. It must cover only the descriptor.",

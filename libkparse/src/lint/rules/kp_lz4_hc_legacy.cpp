@@ -20,7 +20,8 @@ class Lz4HcLegacy final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(Lz4HcLegacy, Needs::message, .id = "KP-LZ4-HC-LEGACY", .severity = Severity::info,
+KPARSE_RULE(Lz4HcLegacy, WithContent{Needs::message},
+            .id = "KP-LZ4-HC-LEGACY", .severity = Severity::info,
             .scope = RuleScope::batch,
             .condition =
                 "Like KP-LZ4-HC, but with magic 0, where this checksum is expected. Brokers also write it when they "

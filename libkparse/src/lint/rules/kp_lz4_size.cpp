@@ -23,7 +23,8 @@ class Lz4Size final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(Lz4Size, Needs::message, .id = "KP-LZ4-SIZE", .severity = Severity::warning, .scope = RuleScope::batch,
+KPARSE_RULE(Lz4Size, WithContent{Needs::message}, .id = "KP-LZ4-SIZE", .severity = Severity::warning,
+            .scope = RuleScope::batch,
             .condition = "An LZ4 frame is valid except that its header declares a wrong content size.",
             .why =
                 "Kafka's brokers and the Java client skip this field, so the batch is accepted. Consumers that "

@@ -57,7 +57,8 @@ class Ratio final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(Ratio, Needs::traffic, .id = "KP-RATIO", .severity = Severity::notice, .scope = RuleScope::client,
+KPARSE_RULE(Ratio, WithContent{Needs::traffic},
+            .id = "KP-RATIO", .severity = Severity::notice, .scope = RuleScope::client,
             .condition =
                 "A client sends at least ratio-min-batches compressed batches to a topic, and they take ratio-share "
                 "or more of their uncompressed size.",

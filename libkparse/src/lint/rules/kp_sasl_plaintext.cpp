@@ -43,7 +43,8 @@ class SaslPlaintext final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(SaslPlaintext, Needs::traffic, .id = "KP-SASL-PLAINTEXT", .severity = Severity::warning,
+KPARSE_RULE(SaslPlaintext, WithContent{Needs::traffic},
+            .id = "KP-SASL-PLAINTEXT", .severity = Severity::warning,
             .scope = RuleScope::connection,
             .condition = "A PLAIN or OAUTHBEARER token, raw or in SaslAuthenticate, is readable because the "
                          "connection does not use TLS. The secret itself is never printed.",

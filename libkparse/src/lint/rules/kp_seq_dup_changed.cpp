@@ -33,7 +33,8 @@ class SeqDupChanged final : public Rule {
 }  // namespace
 
 KPARSE_RULE(
-    SeqDupChanged, Needs::traffic, .id = "KP-SEQ-DUP-CHANGED", .severity = Severity::warning,
+    SeqDupChanged, WithContent{Needs::traffic},
+    .id = "KP-SEQ-DUP-CHANGED", .severity = Severity::warning,
     .scope = RuleScope::batch,
     .condition =
         "A batch has the same producer id, epoch, partition, base sequence and count as an earlier one, but different "

@@ -22,7 +22,8 @@ class SnappyAmbig final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(SnappyAmbig, Needs::message, .id = "KP-SNAPPY-AMBIG", .severity = Severity::info,
+KPARSE_RULE(SnappyAmbig, WithContent{Needs::message},
+            .id = "KP-SNAPPY-AMBIG", .severity = Severity::info,
             .scope = RuleScope::batch,
             .condition =
                 "A raw snappy payload starts with 0x82, the first byte of the xerial (snappy-java) header, but not "

@@ -21,7 +21,8 @@ class SnappyLe final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(SnappyLe, Needs::message, .id = "KP-SNAPPY-LE", .severity = Severity::notice, .scope = RuleScope::batch,
+KPARSE_RULE(SnappyLe, WithContent{Needs::message},
+            .id = "KP-SNAPPY-LE", .severity = Severity::notice, .scope = RuleScope::batch,
             .condition =
                 "A snappy payload has the 8 magic bytes of xerial framing, but its version numbers make sense only as "
                 "little-endian.",

@@ -25,7 +25,8 @@ class SnappyRaw final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(SnappyRaw, Needs::message, .id = "KP-SNAPPY-RAW", .severity = Severity::info, .scope = RuleScope::batch,
+KPARSE_RULE(SnappyRaw, WithContent{Needs::message},
+            .id = "KP-SNAPPY-RAW", .severity = Severity::info, .scope = RuleScope::batch,
             .condition =
                 "A snappy payload is one raw block without xerial (snappy-java) framing. Counted by client and topic.",
             .why =

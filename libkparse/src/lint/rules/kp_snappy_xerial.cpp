@@ -21,7 +21,8 @@ class SnappyXerial final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(SnappyXerial, Needs::message, .id = "KP-SNAPPY-XERIAL", .severity = Severity::info,
+KPARSE_RULE(SnappyXerial, WithContent{Needs::message},
+            .id = "KP-SNAPPY-XERIAL", .severity = Severity::info,
             .scope = RuleScope::batch,
             .condition =
                 "A snappy payload starts with the 8 magic bytes of xerial (snappy-java) framing and big-endian "

@@ -73,7 +73,8 @@ class SrHeader final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(SrHeader, Needs::message, .id = "KP-SR-HEADER", .severity = Severity::info, .scope = RuleScope::topic,
+KPARSE_RULE(SrHeader, WithContent{Needs::message},
+            .id = "KP-SR-HEADER", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "Records have a __value_schema_id or __key_schema_id header that holds a 0 byte and an int32, or a 1 "
                 "byte and a GUID, followed by message indexes for Protobuf. Counted by topic.",

@@ -80,7 +80,8 @@ class SrHeaderMixed final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(SrHeaderMixed, Needs::traffic, .id = "KP-SR-HEADER-MIXED", .severity = Severity::notice,
+KPARSE_RULE(SrHeaderMixed, WithContent{Needs::traffic},
+            .id = "KP-SR-HEADER-MIXED", .severity = Severity::notice,
             .scope = RuleScope::topic,
             .condition = "A topic has both records with a schema id header (see KP-SR-HEADER) and records whose value "
                          "has a Schema Registry prefix.",

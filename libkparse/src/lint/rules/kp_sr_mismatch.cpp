@@ -54,7 +54,8 @@ class SrMismatch final : public ContentRule {
 
 }  // namespace
 
-KPARSE_RULE(SrMismatch, Needs::message, .id = "KP-SR-MISMATCH", .severity = Severity::error, .scope = RuleScope::record,
+KPARSE_RULE(SrMismatch, WithContent{Needs::message}, .id = "KP-SR-MISMATCH", .severity = Severity::error,
+            .scope = RuleScope::record,
             .condition =
                 "A key or value is not what its Avro, Protobuf or JSON schema describes. It needs schemas: "
                 "--decode-values, --schemas, --registry or --value-schema. Keys and values of 8 bytes, which "

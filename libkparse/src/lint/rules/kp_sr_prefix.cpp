@@ -25,7 +25,8 @@ class SrPrefix final : public SchemaTopics {
 
 }  // namespace
 
-KPARSE_RULE(SrPrefix, Needs::traffic, .id = "KP-SR-PREFIX", .severity = Severity::info, .scope = RuleScope::topic,
+KPARSE_RULE(SrPrefix, WithContent{Needs::traffic},
+            .id = "KP-SR-PREFIX", .severity = Severity::info, .scope = RuleScope::topic,
             .condition =
                 "At least 3, and at least 90 %, of a topic's non-null keys or values start with a 0 byte and an int32 "
                 "between 1 and 10^7, and only a few distinct ids occur. Those of 8 bytes, and those that start with "

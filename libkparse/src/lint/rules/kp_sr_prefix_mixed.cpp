@@ -27,7 +27,7 @@ class SrPrefixMixed final : public SchemaTopics {
 
 }  // namespace
 
-KPARSE_RULE(SrPrefixMixed, Needs::traffic,
+KPARSE_RULE(SrPrefixMixed, WithContent{Needs::traffic},
             .id = "KP-SR-PREFIX-MIXED", .severity = Severity::notice, .scope = RuleScope::topic,
             .condition =
                 "A topic has at least 10 non-null keys or values, 10 to 90 % of them have the prefix described under "

@@ -21,7 +21,8 @@ class ZstdFramesRule final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(ZstdFramesRule, Needs::message, .id = "KP-ZSTD-FRAMES", .severity = Severity::info,
+KPARSE_RULE(ZstdFramesRule, WithContent{Needs::message},
+            .id = "KP-ZSTD-FRAMES", .severity = Severity::info,
             .scope = RuleScope::batch, .condition = "A zstd payload has more than one frame, including skippable "
                                                     "frames. For other codecs, see KP-JOINED-STREAMS.",
             .why = "Readers that decode only one frame lose the rest.",

@@ -19,7 +19,8 @@ class ZstdNosize final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(ZstdNosize, Needs::message, .id = "KP-ZSTD-NOSIZE", .severity = Severity::info, .scope = RuleScope::batch,
+KPARSE_RULE(ZstdNosize, WithContent{Needs::message},
+            .id = "KP-ZSTD-NOSIZE", .severity = Severity::info, .scope = RuleScope::batch,
             .condition = "A zstd frame does not declare its content size. Counted by client and topic.",
             .why = "Readers must decompress it as a stream. The Java client, librdkafka and rskafka write such frames.",
             .fix = "Nothing.",

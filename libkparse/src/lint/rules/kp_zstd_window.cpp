@@ -25,7 +25,8 @@ class ZstdWindow final : public BatchRule {
 
 }  // namespace
 
-KPARSE_RULE(ZstdWindow, Needs::message, .id = "KP-ZSTD-WINDOW", .severity = Severity::warning,
+KPARSE_RULE(ZstdWindow, WithContent{Needs::message},
+            .id = "KP-ZSTD-WINDOW", .severity = Severity::warning,
             .scope = RuleScope::batch, .condition = "A zstd frame's window is larger than zstd-window.",
             .why = "Readers with the usual limit of 8 MiB may reject the frame.",
             .fix = "Use a lower compression level, or a window log of at most 23.",
