@@ -63,7 +63,9 @@ class MergeCommand final : public Command {
       for (Part& part : parts) part.summary.run.memory_budget = context.options.memory_budget;
     const RenderOptions how{.all = all_,
                             .without_findings = parts.front().summary.timeline ? "" : brief_report_note,
-                            .selection = parts.front().selection};
+                            .selection = parts.front().selection,
+                            .lint_words = parts.front().lint_words,
+                            .frames_words = parts.front().frames_words};
     Summary summary;
     const Status status = merge_parts_named(std::move(parts), context.options.topic_ids, summary, context.options.stop);
     if (status.failure == Failure::bad_argument || status.failure == Failure::bad_summary) {

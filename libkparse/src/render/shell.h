@@ -20,6 +20,11 @@ namespace kparse::analysis {
   return word + "'";
 }
 
+/// Whether the name is that of standard input or another open file, and so means nothing to a later command.
+[[nodiscard]] inline bool names_descriptor(std::string_view name) noexcept {
+  return name == "-" || name == "/dev/stdin" || name.starts_with("/dev/fd/") || name.starts_with("/proc/self/fd/");
+}
+
 /// Each word follows a space.
 [[nodiscard]] inline std::string shell_words(const std::vector<std::string>& words) {
   std::string line;

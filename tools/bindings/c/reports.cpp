@@ -39,6 +39,8 @@ Result merge_saved(std::span<const kparse_saved> saved, Invocation& call, kparse
     Status status = load_part({static_cast<const char*>(file.bytes), file.size}, part);
     if (!status.ok()) return result_of({status.failure, part.name + ": " + status.detail});
     made.view.selection = part.selection;
+    made.view.lint_words = part.lint_words;
+    made.view.frames_words = part.frames_words;
     if (!part.summary.timeline) made.view.without_findings = cli::brief_report_note;
   }
   const Status status =

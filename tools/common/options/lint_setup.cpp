@@ -53,6 +53,7 @@ bool ConfigOptions::load(Context& context, findings::Config& config) const {
 
 void RuleOptions::add(OptionTable& table) {
   add_list(table, "--select", "RULE", select_, "Run only these rules: ids, or prefixes such as 'KP-BATCH-*'", true);
+  table.rows.back().not_repeated();  // A suggested command selects one rule.
   add_list(table, "--ignore", "RULE", ignore_, "Skip these rules", true);
   add_list(table, "--set", "RULE.OPTION=N", set_, "Set a rule's threshold; kparse rules RULE lists them", false);
   add_list(table, "--compacted", "TOPIC", compacted_, "Treat this topic as compacted", true);

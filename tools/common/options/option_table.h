@@ -63,6 +63,9 @@ struct Option : OptionText {
     attached_value,  ///< It takes a value only after "=", so that a file may follow it. The last one counts.
   };
 
+  /// How a command that a report suggests repeats the option, if it takes it.
+  enum class Repeat : std::uint8_t { as_given, never, without_credentials };
+
   Kind kind = Kind::value;
   ValueParser set = {};       ///< Called for each value, in the order of the table. Empty for a flag.
   bool* flag = nullptr;       ///< Of a flag.
@@ -78,6 +81,13 @@ struct Option : OptionText {
   std::function<Paths()> files = {};  ///< Of an input or output, where they are not simply the given values.
   std::string updates = {};           ///< The one input option whose file this output may replace.
 
+  Repeat repeat = Repeat::as_given;
+
+  /// For an option that holds a secret, or does not change the result: suggested commands leave it out.
+  Option& not_repeated() noexcept {
+    repeat = Repeat::never;
+    return *this;
+  }
   /// Marks an option whose files the run reads. They may be patterns, or "-" for standard input.
   Option& input(std::function<Paths()> list = {}) {
     access = Access::input;

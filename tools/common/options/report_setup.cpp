@@ -5,6 +5,7 @@
 
 #include "common/options/option_kinds.h"
 #include "common/options/parse.h"
+#include "common/options/suggested_options.h"
 #include "common/process/time_text.h"
 #include "render/human.h"
 
@@ -34,7 +35,8 @@ void ReportSetup::add_options(OptionTable& table) {
            "Add sections on groups, transactions, produce-to-fetch delay, leaders, throttling, stuck fetches and "
            "network problems",
            "Output");
-  add_flag(table, "--all", all_, "Show every table, row and header name, and the traffic between brokers", "Output");
+  add_flag(table, "--all", all_, "Show every table, row and header name, and the traffic between brokers", "Output")
+      .not_repeated();
   add_flag(table, "--lint,!--no-lint", lint_, "Include lint findings (default: on, except with --brief)", "Output");
   add_value(table,
             {"--max-events", "SIZE",
@@ -82,6 +84,9 @@ RenderOptions ReportSetup::view() const {
   RenderOptions how{.all = all_, .without_findings = brief_ ? brief_report_note : "", .selection = selection()};
   for (std::string& word : typed({"--shard", "--captured-on", "--captured-hosts"}))
     how.selection.push_back(std::move(word));
+  how.lint_words = options_to_repeat(*table_, *make_lint_command());
+  how.frames_words = options_to_repeat(*table_, *make_frames_command());
+  how.capture_words = captures_to_repeat(*table_);
   return how;
 }
 
@@ -93,6 +98,12 @@ int ReportSetup::analyze(Context& context, Part& part) const {
   const int status =
       exit_status(analyze_part(context.options.captures, report_reading(context), analyzers_, part, max_event_bytes_));
   part.selection = selection();
+  // A merge is about the connections of all parts.
+  OptionTable of_all_parts = *table_;
+  std::erase_if(of_all_parts.rows,
+                [](const Option& row) { return row.group == std::string_view(option_group::split); });
+  part.lint_words = options_to_repeat(of_all_parts, *make_lint_command());
+  part.frames_words = options_to_repeat(of_all_parts, *make_frames_command());
   // A directory or archive that could not be listed is not among the inputs, but a merge must know of it.
   if (context.diagnostics.errors() > 0) part.summary.run.unreadable = true;
   if (status != status_usage && !part.events_complete) {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "kparse/analysis/number_range.h"
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/output.h"
 #include "kparse/analysis/render.h"
@@ -24,11 +25,6 @@ enum class Listing : std::uint8_t {
   frames,   ///< A line for each request and response. Formats: text, ndjson, csv.
   dump,     ///< Every field of each message. Formats: text, ndjson.
   records,  ///< Each produced or fetched record. Formats: text, ndjson, csv.
-};
-
-/// Both ends are included.
-struct NumberRange {
-  std::int64_t first = 0, last = 0;
 };
 
 /// Packets of one capture, counted from 1. Both ends are included.
@@ -78,6 +74,8 @@ struct ListingOptions {
   std::vector<std::string> header_types = {};
   /// `records` also lists the whole records of batches that the capture has cut, marked because no CRC verifies them.
   bool unverified = false;
+  /// `frames` lists the ends of connections in data formats too, and the abnormal ones with MessageFilter::errors.
+  bool ends = false;
 };
 
 /// What is wrong with a template such as "%t %p %o %k=%s\n", or "". The tokens are in docs/commands/frames.md.
@@ -88,7 +86,8 @@ struct ListingOptions {
 /// to PipelineOptions::diagnostics.
 Status list(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
             Output& out) noexcept;
-/// The same, while `analyzers` see the same messages and fill `summary` as in Pipeline::run().
+/// The same, while `analyzers` see the same messages and fill `summary` as in Pipeline::run(). A filter then hides
+/// messages from the listing too, so an entry may lack what only a hidden message shows, such as a client id.
 Status list(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
             Output& out, const AnalyzerOptions& analyzers, Summary& summary) noexcept;
 

@@ -35,6 +35,7 @@ struct Part {
   /// False if they exceeded the limit. `events` then has only the changes of offsets, groups, leaders and transactions,
   /// or nothing if these exceeded it too.
   bool events_complete = false;
+  std::vector<std::string> lint_words = {}, frames_words = {};  ///< For RenderOptions. The caller sets them.
 };
 
 /// Runs a Pipeline on the files, with the same results and errors, and replaces `part` unless Pipeline::run() would

@@ -56,6 +56,10 @@ struct RenderOptions {
   bool list_infos = false;  ///< Text that lists info findings even without `all`. Otherwise one line counts them.
   /// For View::headers: names whose absence from an application's records is listed.
   std::vector<std::string> required_headers = {};
+  /// The options of the commands `kparse lint` and `kparse frames` that the HTML report suggests, such as "--keylog",
+  /// "keys.txt". If both are empty, `selection` is used.
+  std::vector<std::string> lint_words = {}, frames_words = {};
+  std::vector<std::string> capture_words = {};  ///< The captures of those commands. Default: the files that were read.
 };
 
 // All of these return bad_argument if the summary lacks the view's results, or the view lacks the format. A full or

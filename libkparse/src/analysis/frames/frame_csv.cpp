@@ -61,6 +61,13 @@ class FrameCsv final : public FrameRows {
     row.api = what;
     write(row);
   }
+  void end(const ConnectionEnd& ended) override {
+    FrameRow row{"end", ended.connection, ended.from, ended.at, ended.at, ended.at};
+    row.client_id = ended.client_id;
+    row.has_client_id = !ended.client_id.empty();
+    row.end = &ended;
+    write(row);
+  }
 
  private:
   static void set_api(FrameRow& row, const Api* api, std::int16_t key, std::int16_t version) {

@@ -36,8 +36,27 @@ class FrameJson final : public FrameRows {
     append_other_members(w_, options_.captures, c, from, what, at);
     finish({});
   }
+  void end(const ConnectionEnd& ended) override {
+    w_.begin_object();
+    append_end_members(w_, options_.captures, ended);
+    finish({});
+  }
 
  private:
+  void details(const FrameDetails& d) {
+    if (!d.request_client_id.empty()) {
+      w_.key("requestClientId");
+      w_.string(d.request_client_id);
+    }
+    if (const auto offset = d.fetch_offset()) {
+      w_.key("fetchOffset");
+      w_.integer(*offset);
+    }
+    if (const auto offset = d.high_watermark()) {
+      w_.key("highWatermark");
+      w_.integer(*offset);
+    }
+  }
   void summary(const FrameSummary& s) {
     w_.key("topics");
     w_.begin_array();
@@ -57,6 +76,7 @@ class FrameJson final : public FrameRows {
     } else {
       w_.null();
     }
+    details(s.details());
   }
   void finish(const Error& e) {
     append_error_member(w_, e);

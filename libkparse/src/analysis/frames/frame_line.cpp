@@ -238,6 +238,20 @@ void append_other_members(JsonWriter& w, const std::vector<std::string>& capture
   }
 }
 
+void append_end_members(JsonWriter& w, const std::vector<std::string>& captures, const ConnectionEnd& end) {
+  append_place(w, captures, end.connection, "end", end.at, end.at, end.at.time_ns);
+  append_offset(w, 0, 0, true);
+  w.key("from");
+  w.string(name_of(end.from));
+  append_text(w, "clientId", end.client_id);
+  w.key("how");
+  w.string(name_of(end.how));
+  w.key("unanswered");
+  w.unsigned_integer(end.unanswered);
+  w.key("certain");
+  w.boolean(end.certain);
+}
+
 std::string other_text(const ConversationInfo& c, std::string_view what) {
   const TlsInfo* t = what == "TLS" ? c.tls : nullptr;
   if (t == nullptr) return "not Kafka: " + std::string(what);

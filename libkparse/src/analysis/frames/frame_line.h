@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/frames/connection_end.h"
 #include "kparse/events.h"
 #include "kparse/json.h"
 
@@ -22,6 +23,7 @@ void append_malformed_members(JsonWriter&, const std::vector<std::string>& captu
                               const NotAFrame&);
 void append_other_members(JsonWriter&, const std::vector<std::string>& captures, const ConversationInfo&, Side from,
                           std::string_view what, Stamp at);
+void append_end_members(JsonWriter&, const std::vector<std::string>& captures, const ConnectionEnd&);
 
 /// The object of the member `tls`.
 void write_tls(JsonWriter&, const TlsInfo&);

@@ -15,7 +15,10 @@ namespace kparse::analysis {
 class Frames final : public Observer {
  public:
   /// Without a `selection`, every message is shown.
-  explicit Frames(FrameRows& rows, MessageSelection* selection = nullptr) : rows_(rows), selection_(selection) {}
+  Frames(FrameRows& rows, const FrameDetails& details, MessageSelection* selection = nullptr)
+      : rows_(rows), selection_(selection) {
+    summary_.set_details(details);
+  }
 
   void begin_request(const ConversationInfo&, const Request&) override { summary_.clear(); }
   void end_request(const ConversationInfo& c, const Request& r, const Error& e) override {

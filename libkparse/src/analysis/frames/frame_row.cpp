@@ -63,6 +63,18 @@ void describe_remark(Fields& f, const FrameRow& row) {
   describe_json(f, "tls", tls != nullptr, [&](JsonWriter& json) { write_tls(json, *tls); });
 }
 
+void describe_details(Fields& f, const FrameRow& row) {
+  static const FrameDetails none{};
+  const FrameDetails& details = row.content != nullptr ? row.content->details() : none;
+  f.text_or_null("requestClientId", details.request_client_id);
+  describe_integer(f, "fetchOffset", details.fetch_offset());
+  describe_integer(f, "highWatermark", details.high_watermark());
+  const ConnectionEnd* const end = row.end;
+  f.text_or_null("how", end != nullptr ? name_of(end->how) : "");
+  f.count("unanswered", end != nullptr ? end->unanswered : 0, end != nullptr);
+  f.add("certain", FieldType::boolean, end != nullptr && end->certain, end != nullptr);
+}
+
 }  // namespace
 
 void describe_typed(Fields& f, const FrameRow& row) {
@@ -90,6 +102,7 @@ void describe_typed(Fields& f, const FrameRow& row) {
   f.flag("roleGuessed", row.connection.role_guessed);
   f.flag("offsetExact", row.offset_exact);
   describe_remark(f, row);
+  describe_details(f, row);
 }
 
 void describe_typed_columns(Fields& f) {
@@ -126,6 +139,7 @@ void describe(Fields& f, const FrameRow& row) {
   f.text("errorCodes", codes, message);
   integer("acks", content.acks());
   f.text("error", name_of(row.error.code), static_cast<bool>(row.error));
+  describe_details(f, row);
 }
 
 }  // namespace kparse::analysis

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "analysis/common/describe.h"
+#include "analysis/frames/connection_end.h"
 #include "analysis/frames/frame_summary.h"
 #include "kparse/events.h"
 
@@ -26,6 +27,7 @@ struct FrameRow {
   std::string_view client_id = {};
   const FrameSummary* content = nullptr;  ///< Of a request or response.
   Error error = {};
+  const ConnectionEnd* end = nullptr;
 
   // Only typed rows have these.
   bool offset_exact = true, has_client_id = false, cut = false;

@@ -4,6 +4,7 @@
 
 #include <memory>
 
+#include "analysis/frames/connection_end.h"
 #include "analysis/frames/frame_summary.h"
 #include "kparse/analysis/fields.h"
 #include "kparse/analysis/listing.h"
@@ -29,6 +30,7 @@ class FrameRows {
   virtual void sasl(const ConversationInfo&, const SaslToken&) = 0;
   virtual void gap(const ConversationInfo&, const Gap&) = 0;
   virtual void other(const ConversationInfo&, Side from, std::string_view what, Stamp) = 0;
+  virtual void end(const ConnectionEnd&) = 0;
 };
 
 [[nodiscard]] std::unique_ptr<FrameRows> make_frame_json(const ListingSetup&, Output&);

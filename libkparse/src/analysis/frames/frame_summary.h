@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/frames/frame_details.h"
 #include "kparse/events.h"
 #include "kparse/records.h"
 
@@ -16,6 +17,10 @@ namespace kparse::analysis {
 class FrameSummary {
  public:
   static constexpr std::size_t max_topics = 10;
+
+  /// `details` must outlive this object.
+  void set_details(const FrameDetails& details) noexcept { details_ = &details; }
+  [[nodiscard]] const FrameDetails& details() const noexcept { return *details_; }
 
   void clear() noexcept;
   void partition(const PartitionSeen&);
@@ -35,6 +40,9 @@ class FrameSummary {
   [[nodiscard]] std::optional<std::int16_t> acks() const noexcept { return acks_; }
 
  private:
+  static inline const FrameDetails no_details{};
+
+  const FrameDetails* details_ = &no_details;
   std::vector<std::string> topics_;
   std::string name_;
   std::size_t topic_count_ = 0;

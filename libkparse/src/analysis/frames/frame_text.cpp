@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <span>
 #include <utility>
 
 #include "analysis/common/fitted_line.h"
@@ -12,6 +14,30 @@
 namespace kparse::analysis {
 
 namespace {
+
+/// Several times faster than fmt's padding, and every line has five such columns.
+std::string right_aligned(std::string_view text, std::size_t width) {
+  const auto is_character = [](char byte) { return (byte & 0xc0) != 0x80; };
+  const auto characters = static_cast<std::size_t>(std::ranges::count_if(text, is_character));
+  std::string padded(width - std::min(width, characters), ' ');
+  padded += text;
+  return padded;
+}
+
+std::string_view client_address(const ConversationInfo& c) { return c.proxied.empty() ? c.client : c.proxied; }
+
+std::string end_text(const ConnectionEnd& end) {
+  std::string text = end.how == ConnectionEnd::How::continued
+                         ? std::string("connection continues, so the reset had no effect")
+                         : fmt::format("connection {} by the {}", name_of(end.how), name_of(end.from));
+  if (end.unanswered > 0) text += fmt::format(" with {} still unanswered", plural(end.unanswered, "request"));
+  if (end.oldest != nullptr) text += fmt::format("{} {}", end.unanswered > 1 ? ", the oldest" : ":", end.oldest->name);
+  if (!end.certain)
+    text += fmt::format("; the capture lacks packets of the {}, which may have closed it first",
+                        name_of(end.from == Side::client ? Side::server : Side::client));
+  return text + fmt::format(" ({}{}{} to {})", printable(end.client_id), end.client_id.empty() ? "" : " at ",
+                            client_address(end.connection), end.connection.server);
+}
 
 class FrameText final : public FrameRows {
  public:
@@ -26,6 +52,8 @@ class FrameText final : public FrameRows {
     message(c, r.frame, api_text(r.api, r.api_key, r.version), fmt::format("#{}", r.correlation_id), "");
     line_.add(paint_(Style::dim, r.client_id_null ? "-" : printable(r.client_id)));
     if (s.acks()) line_.add(fmt::format("acks={}", *s.acks()));
+    content(s);
+    asked_offsets(s);
     tail(s, e);
   }
   void response(const ConversationInfo& c, const Response& r, const FrameSummary& s, const Error& e) override {
@@ -33,6 +61,11 @@ class FrameText final : public FrameRows {
                             : r.guess >= 0 && find_api(r.guess) ? fmt::format("?{}", find_api(r.guess)->name)
                                                                 : std::string("?");
     message(c, r.frame, api, fmt::format("#{}", r.correlation_id), r.timed() ? human_interval(r.latency_ns) : "-");
+    const FrameDetails& details = s.details();
+    if (e || !s.errors().empty())
+      line_.add(paint_(Style::dim, printable(details.request_client_id.empty() ? client_address(c) : details.request_client_id)));
+    content(s);
+    if (!e) high_watermark(details);
     tail(s, e);
   }
   void sasl(const ConversationInfo& c, const SaslToken& t) override {
@@ -53,20 +86,25 @@ class FrameText final : public FrameRows {
                     Style::dim);
     line_.end();
   }
+  void end(const ConnectionEnd& ended) override {
+    begin(ended.connection, ended.at, ended.at.time_ns);
+    line_.add_words(end_text(ended), ended.is_orderly() ? Style::dim : Style::yellow);
+    line_.end();
+  }
 
  private:
   static std::string api_text(const Api* api, int key, int version) {
     return api ? fmt::format("{} v{}", api->name, version) : fmt::format("API {} v{}", key, version);
   }
   void place(std::string_view packet, std::string_view connection, Style style) {
-    line_.add(paint_(style, fmt::format("{:>{}} {:>4}", packet, several_files_ ? 9 : 7, connection)), " ");
+    line_.add(paint_(style, right_aligned(packet, several_files_ ? 9 : 7) + ' ' + right_aligned(connection, 4)), " ");
   }
   /// A long name takes the room of the id's padding, so that the later columns stay aligned where they can.
   void columns(std::string_view api, std::string_view id, std::string_view size, std::string_view latency, Style style) {
     const std::size_t both = 2 + api_width_ + id_width_;
-    line_.add(paint_(style, fmt::format("{} {:>{}}", api, id, both - std::min(both - 1, api.size()))), " ");
-    line_.add(paint_(style, fmt::format("{:>9}", size)), " ");
-    if (!latency.empty() || !line_.narrow()) line_.add(paint_(style, fmt::format("{:>9}", latency)), " ");
+    line_.add(paint_(style, std::string(api) + ' ' + right_aligned(id, both - std::min(both - 1, api.size()))), " ");
+    line_.add(paint_(style, right_aligned(size, 9)), " ");
+    if (!latency.empty() || !line_.narrow()) line_.add(paint_(style, right_aligned(latency, 9)), " ");
   }
   void begin(const ConversationInfo& c, const Stamp& first, std::int64_t time_ns) {
     if (!std::exchange(has_heads_, true)) {
@@ -83,15 +121,42 @@ class FrameText final : public FrameRows {
   }
   void message(const ConversationInfo& c, const Frame& f, std::string_view api, std::string_view id, std::string_view latency) {
     begin(c, f.first, f.completed.time_ns);
-    columns(fmt::format("{} {}", f.from == Side::client ? '>' : '<', api), id, human_bytes(std::uint64_t{f.size} + 4), latency,
+    columns(std::string(f.from == Side::client ? "> " : "< ").append(api), id, human_bytes(std::uint64_t{f.size} + 4), latency,
             Style::plain);
   }
-  void tail(const FrameSummary& s, const Error& e) {
+  void asked_offsets(const FrameSummary& s) {
+    const FrameDetails& d = s.details();
+    if (d.incremental) line_.add(d.unchanged ? "session unchanged" : "incremental");
+    if (d.unchanged && d.listed < d.partitions) return line_.add(fmt::format("{} partitions", d.partitions));
+    if (d.listed == 0) return;
+    if (d.partitions == 1 && s.topic_count() == 1)
+      return line_.add(fmt::format("partition {} at offset {}", d.positions[0].partition, d.positions[0].offset));
+    line_.add("at");
+    for (const FetchPosition& p : std::span(d.positions).first(d.listed)) {
+      line_.add(s.topic_count() == 1 ? fmt::format("{}@{}", p.partition, p.offset)
+                                     : fmt::format("{}-{}@{}", printable(p.topic), p.partition, p.offset),
+                " ");
+    }
+    if (d.listed < d.partitions) line_.add("…", " ");
+  }
+  void high_watermark(const FrameDetails& d) {
+    const FetchPosition& p = d.positions[0];
+    if (d.behind && !d.has_records) {
+      line_.add_words(fmt::format("no records at {}-{}@{}, below the high watermark {}", printable(p.topic), p.partition,
+                                  p.offset, p.high_watermark),
+                      Style::yellow);
+    } else if (d.high_watermark()) {
+      line_.add(fmt::format("high watermark {}", p.high_watermark));
+    }
+  }
+  void content(const FrameSummary& s) {
     for (std::size_t i = 0; i < s.topic_count(); ++i)
       line_.add(paint_(Style::cyan, printable(s.topic(i))), i == 0 ? "  " : ",");
     if (s.more_topics()) line_.add("…", ",");
     if (s.partitions() > 1) line_.add(fmt::format("{} partitions", s.partitions()));
     if (s.records() > 0) line_.add(fmt::format("{} record{}", s.records(), s.records() == 1 ? "" : "s"));
+  }
+  void tail(const FrameSummary& s, const Error& e) {
     for (const std::int16_t code : s.errors()) line_.add(paint_(Style::red, error_text(code)));
     if (e) {
       char path[512];

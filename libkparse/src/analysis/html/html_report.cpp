@@ -88,13 +88,13 @@ void write_report(const Content& content, Output& out) {
   // These three have their own layout here.
   (void)text.take({"incidents", "findings", "headers"});
   std::string verdict = content.incidents != nullptr
-                            ? incident_cards(*content.incidents, content.summary, content.report, content.selection)
+                            ? incident_cards(*content.incidents, content.summary, content.report, content.options)
                             : "<p class=\"card summary low\">Incidents were not looked for.</p>\n";
   verdict += "<div class=\"unseen\">" + text.take({"operations", "seen"}) + "</div>\n";
   std::vector<Part> parts = {
       {"verdict", "What happened", std::move(verdict)},
       {"timeline", "Timeline", content.timeline != nullptr ? charts(*content.timeline, content.incidents) : ""},
-      {"findings", "Findings", findings_table(content.summary, content.incidents, content.selection)},
+      {"findings", "Findings", findings_table(content.summary, content.incidents, content.options)},
       {"latency", "Latency", text.take({"broker-latency", "topic-latency", "slowest", "tls-estimates"})},
       {"topics", "Topics", topic_flows(content.report) + text.take({"topics"}, false) + text.take({"schemas"})},
       {"groups", "Groups", text.take({"lag", "groups"})},

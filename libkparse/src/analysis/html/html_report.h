@@ -6,6 +6,7 @@
 #include "analysis/timeline/timeline_view.h"
 #include "kparse/analysis/document.h"
 #include "kparse/analysis/output.h"
+#include "kparse/analysis/render.h"
 
 namespace kparse::analysis::html {
 
@@ -15,7 +16,7 @@ struct Content {
   const report::Report& report;
   const analysis::incidents::Verdict* incidents;
   const timeline::View* timeline;
-  const std::vector<std::string>& selection;  ///< See RenderOptions.
+  const RenderOptions& options;
   const Document& text;  ///< The text report, for the sections that have no layout of their own here.
 };
 

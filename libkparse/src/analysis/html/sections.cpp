@@ -90,8 +90,22 @@ std::string card(const Incident& incident, std::size_t number, const Summary& su
 std::string capture_words(std::vector<std::string> captures) {
   if (captures.size() > max_files_named) return " CAPTURE...";
   for (std::string& name : captures)
-    if (name.starts_with('-')) name = name == "-" ? std::string("CAPTURE") : fmt::format("./{}", name);
+    name = names_descriptor(name) ? "CAPTURE" : name.starts_with('-') ? fmt::format("./{}", name) : name;
   return shell_words(captures);
+}
+
+std::string suggested_commands(const Finding& f, const Found& found, const RenderOptions& options) {
+  const bool only_selection = options.lint_words.empty() && options.frames_words.empty();
+  const std::string captures = capture_words(options.capture_words.empty() ? found.captures : options.capture_words);
+  std::string html =
+      fmt::format("<p>The rule's findings: <code>kparse lint --all --select {}{}</code></p>", f.rule->id,
+                  html_text(shell_words(only_selection ? options.selection : options.lint_words) + captures));
+  if (!f.in_conversation) return html;
+  std::vector<std::string> words = only_selection ? options.selection : options.frames_words;
+  for (auto word = words.begin(); words.end() - word >= 2;)
+    word = *word == "--conversation" ? words.erase(word, word + 2) : word + 1;
+  return html + fmt::format("<p>Its connection: <code>kparse frames --conversation {}{}</code></p>", f.conversation,
+                            html_text(shell_words(words) + captures));
 }
 
 std::string table_of_findings(const std::string& rows) {
@@ -100,11 +114,10 @@ std::string table_of_findings(const std::string& rows) {
          rows + "</tbody></table></div>\n";
 }
 
-std::string finding_row(const Finding& f, const Found& found, const RunStats& run, const std::string& selection) {
+std::string finding_row(const Finding& f, const Found& found, const RunStats& run, const RenderOptions& options) {
   const RuleInfo& rule = *f.rule;
   const std::string client = f.client_id.empty() ? f.client : f.client_id;
   const std::string message = rule.quotes_records ? fmt::format("{}: {}", f.topic, rule.condition) : f.message;
-  const std::string input = html_text(selection + capture_words(found.captures));
   std::string html = fmt::format(R"(<tr><td data-sort="{0}"><span class="severity {1}">{1}</span></td>)",
                                  static_cast<int>(f.severity()), name_of(f.severity()));
   html += fmt::format(R"(<td>{}</td><td>{}</td><td class="n">{}</td><td>{}</td><td class="wide">{})", rule.id,
@@ -113,16 +126,13 @@ std::string finding_row(const Finding& f, const Found& found, const RunStats& ru
   html += fmt::format("<details><summary>Explanation and fix</summary><p>{}{}</p>{}", html_text(rule.why),
                       has_own_advice(rule) && !f.harmless ? " " + html_text(rule.fix) : "",
                       wireshark_filter(f.places, found.captures));
-  html += fmt::format("<p>The rule's findings: <code>kparse lint --all --select {}{}</code></p>", rule.id, input);
-  if (f.in_conversation && selection.find("--conversation") == std::string::npos)
-    html += fmt::format("<p>Its connection: <code>kparse frames --conversation {}{}</code></p>", f.conversation, input);
-  return html + "</details></td></tr>\n";
+  return html + suggested_commands(f, found, options) + "</details></td></tr>\n";
 }
 
 }  // namespace
 
 std::string incident_cards(const analysis::incidents::Verdict& incidents, const Summary& summary,
-                           const report::Report& report, const std::vector<std::string>& selection) {
+                           const report::Report& report, const RenderOptions& options) {
   if (incidents.list.empty()) {
     const bool looked = incidents::blind_spot(summary).empty();
     return fmt::format("<p class=\"card summary {}\">{}</p>\n", looked ? "fine" : "low",
@@ -134,7 +144,7 @@ std::string incident_cards(const analysis::incidents::Verdict& incidents, const 
     const std::vector<const Finding*>& explained = incidents.findings[i];
     for (std::size_t n = 0; n < std::min(explained.size(), findings_of_a_rule); ++n) {
       const Shard& shard = summary.shards.front();
-      rows += finding_row(*explained[n], {shard.findings.value(), shard.captures}, summary.run, shell_words(selection));
+      rows += finding_row(*explained[n], {shard.findings.value(), shard.captures}, summary.run, options);
     }
     html += card(incidents.list[i], i + 1, summary, report,
                  rows.empty() ? ""
@@ -190,7 +200,7 @@ std::string header_table(const report::Report& report) {
 }
 
 std::string findings_table(const Summary& summary, const analysis::incidents::Verdict* verdict,
-                           const std::vector<std::string>& selection) {
+                           const RenderOptions& options) {
   std::string serious, advice;
   std::size_t all = 0, shown = 0, advice_rows = 0;
   std::map<const RuleInfo*, std::size_t> of_rule;
@@ -203,8 +213,7 @@ std::string findings_table(const Summary& summary, const analysis::incidents::Ve
       ++shown;
       const bool is_serious = finding.severity() >= Severity::warning && of_rule[finding.rule] <= 3;
       advice_rows += is_serious ? 0 : 1;
-      (is_serious ? serious : advice) +=
-          finding_row(finding, {*shard.findings, shard.captures}, summary.run, shell_words(selection));
+      (is_serious ? serious : advice) += finding_row(finding, {*shard.findings, shard.captures}, summary.run, options);
     }
   }
   std::string html = serious.empty() ? "" : table_of_findings(serious);

@@ -7,6 +7,7 @@
 
 #include "analysis/incidents/verdict.h"
 #include "analysis/report/report.h"
+#include "kparse/analysis/render.h"
 #include "kparse/analysis/summary.h"
 
 namespace kparse::analysis::html {
@@ -17,11 +18,11 @@ inline constexpr std::size_t max_rows = 100;
 // Each returns HTML, or nothing if it has nothing to show.
 
 [[nodiscard]] std::string incident_cards(const analysis::incidents::Verdict& incidents, const Summary& summary,
-                                         const report::Report& report, const std::vector<std::string>& selection);
+                                         const report::Report& report, const RenderOptions& options);
 /// Who produces to each topic, and who consumes from it.
 [[nodiscard]] std::string topic_flows(const report::Report& report);
 [[nodiscard]] std::string header_table(const report::Report& report);
 [[nodiscard]] std::string findings_table(const Summary& summary, const analysis::incidents::Verdict* verdict,
-                                         const std::vector<std::string>& selection);
+                                         const RenderOptions& options);
 
 }  // namespace kparse::analysis::html

@@ -39,8 +39,8 @@ std::string header_of(const Part& part) {
   header.put(part.events_complete);
   header.put(part.split.shard);
   header.put(part.split.shards);
-  for (const auto* list :
-       {&part.split.captured_on, &part.split.captured_hosts, &part.selection, &std::as_const(settings)})
+  for (const auto* list : {&part.split.captured_on, &part.split.captured_hosts, &part.selection,
+                           &std::as_const(settings), &part.lint_words, &part.frames_words})
     header.put(Texts(std::vector<std::string_view>(list->begin(), list->end())));
   return header.take();
 }
@@ -54,7 +54,9 @@ bool read_header(std::string_view block, Part& part, std::uint64_t& event_blocks
   std::vector<std::string> settings;
   // Texts can be repeated by their number, so their copies might be far larger than the block.
   std::size_t room = 16 * block.size() + (std::size_t{1} << 20);
-  for (auto* list : {&part.split.captured_on, &part.split.captured_hosts, &part.selection, &settings}) {
+  for (auto* list : {&part.split.captured_on, &part.split.captured_hosts, &part.selection, &settings, &part.lint_words,
+                     &part.frames_words}) {
+    if (list == &part.lint_words && header.at_end()) break;  // Older files end here.
     Texts texts;
     header.get(texts);
     for (const std::string_view text : texts) {

@@ -24,11 +24,11 @@ class _CaptureOptions(TypedDict, total=False):
     topic: str | Iterable[str] | None
     """Only these topics, by name, id or a pattern such as 'orders.*'."""
     group: str | Iterable[str] | None
-    """Only this consumer group; may be repeated."""
+    """Only these groups, by name or a pattern such as 'billing-*'."""
     client: str | Iterable[str] | None
-    """Only this client id; may be repeated."""
+    """Only these client ids, or a pattern such as 'checkout-*'."""
     client_id: str | Iterable[str] | None
-    """Only this client id; may be repeated."""
+    """Only these client ids, or a pattern such as 'checkout-*'."""
     host: str | Iterable[str] | None
     """Only connections with this IP, IP:PORT or network (10.0.0.0/24) at either end."""
     conversation: _Number | Iterable[_Number] | None
@@ -196,6 +196,8 @@ class FramesOptions(_CaptureOptions, total=False):
     """Only messages that have an error code or could not be decoded."""
     slower_than: _Time | None
     """Only responses that took longer than this, such as 250ms or 2s."""
+    ends: bool | None
+    """Also list the ends of connections in data formats, and the abnormal ones with --errors."""
     packet: _Number | Iterable[_Number] | None
     """Only messages with bytes in packet N or packets N-M; CAPTURE:N with several captures. May be repeated."""
     count: _Number | None
@@ -214,16 +216,16 @@ class FramesOptions(_CaptureOptions, total=False):
 class RecordsOptions(_CaptureOptions, _ValueOptions, total=False):
     key: _Binary | Iterable[_Binary] | None
     """Only records with this key: text with * and ? as wildcards, 0x and hex digits, or null."""
+    partition: _Number | Iterable[_Number] | None
+    """Only these partitions, such as 0,3-5."""
+    offset: _Number | Iterable[_Number] | None
+    """Only offset N, N-M, or N- and later."""
     value: _Binary | Iterable[_Binary] | None
     """Only records whose value contains TEXT, or these bytes after 0x; null also finds tombstones."""
     header: _Pairs | None
     """Only records with this header; * and ? are wildcards."""
     without_header: _Pairs | None
     """Only records that --header would not show."""
-    partition: _Number | Iterable[_Number] | None
-    """Only these partitions, such as 0,3-5."""
-    offset: _Number | Iterable[_Number] | None
-    """Only offset N, N-M, or N- and later."""
     unverified: bool | None
     """Also list the whole records of batches that the capture has cut, with a mark."""
     count: _Number | None
