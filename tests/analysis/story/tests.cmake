@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: MIT
-# What groups, txns, trace and diff say, against what brokers and applications say.
+# What groups, txns and trace say, against what brokers and applications say.
 if(KPARSE_TOOLS)
   kparse_test(story_test SOURCES observer_set_test.cpp
-    delay_join_test.cpp diff_test.cpp groups_test.cpp network_test.cpp trace_test.cpp txns_test.cpp
+    delay_join_test.cpp groups_test.cpp network_test.cpp trace_test.cpp txns_test.cpp
     USES kparse_analysis_private)
   kparse_test(producers_test SOURCES producers_test.cpp USES kparse_model)
   foreach(script truth damaged)

@@ -26,11 +26,27 @@ struct Value {
 };
 
 struct Difference {
-  std::string
-      what;  ///< "api", "version", "field", "connect", "error", "latency", "size", "header", "codec", "client", "loss"
+  /// The size of a change that has no factor, such as another version.
+  static constexpr double qualitative = 10;
+
+  std::string what;  ///< One of those in docs/commands/diff.md.
   std::string path;
   Value before, after;
   Significance significance = Significance::low;
+  double size = qualitative;  ///< A factor. It orders the differences of one significance.
+  std::string unit = {};
+  std::string detail = {};  ///< Sentences, which may have text from a capture.
+};
+
+struct NotCompared {
+  std::string what;
+  std::string reason;  ///< Sentences, which may have text from a capture.
+};
+
+struct Comparison {
+  std::vector<Difference> differences;  ///< The most significant first, and then the largest.
+  std::vector<NotCompared> not_compared;
+  double before_seconds = 0, after_seconds = 0;  ///< 0 if it is not known.
 };
 
 /// `report --format json`, and how clients ask, which only captures tell.
@@ -39,7 +55,6 @@ struct Side {
   std::optional<Profile> profile;
 };
 
-/// Sorted: the most significant first, then as they come in a report.
-[[nodiscard]] std::vector<Difference> compare(const Side& before, const Side& after);
+[[nodiscard]] Comparison compare(const Side& before, const Side& after);
 
 }  // namespace kparse::analysis::diff

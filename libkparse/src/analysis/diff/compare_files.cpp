@@ -41,8 +41,8 @@ std::string json_of(const std::string& name) {
 Status analyze_capture(const std::string& name, PipelineOptions pipeline, const Options& options, std::string& json,
                        Side& side, std::string_view& nothing_analysed) {
   Summary summary;
-  if (Status status = Pipeline(pipeline, {.records = options.records}).run({name}, summary); !status.ok())
-    return status;
+  const AnalyzerOptions analyzers{.incidents = true, .timeline = true, .records = options.records};
+  if (Status status = Pipeline(pipeline, analyzers).run({name}, summary); !status.ok()) return status;
   if (summary.run.analysed_nothing()) nothing_analysed = nothing_analysed_line(summary.run);
   StringOutput report;
   if (Status status = render(summary, {.format = Format::json}, report); !status.ok()) return status;
@@ -64,6 +64,9 @@ Status read_side(const std::string& name, const PipelineOptions& pipeline, const
   if (json.empty()) {
     if (Status status = analyze_capture(name, pipeline, options, json, side, nothing_analysed); !status.ok())
       return status;
+  } else if (pipeline.filter.any() || pipeline.from_ns || pipeline.to_ns || !pipeline.packet_filter.empty() ||
+             !pipeline.ports.empty()) {
+    diagnostics_of(pipeline).warning(name, "filters do not apply to a stored report; all of it is compared");
   }
   JsonDocument& report = side.report;
   report.Parse<rapidjson::kParseIterativeFlag>(json.data(), json.size());
@@ -87,7 +90,8 @@ Status compare_files(const std::string& before, const std::string& after, const 
     std::string_view nothing_analysed;
     if (Status status = read_side(before, pipeline, options, old_side, nothing_analysed); !status.ok()) return status;
     if (Status status = read_side(after, pipeline, options, new_side, nothing_analysed); !status.ok()) return status;
-    std::vector<Difference> all = compare(old_side, new_side);
+    Comparison comparison = compare(old_side, new_side);
+    std::vector<Difference>& all = comparison.differences;
     std::erase_if(all, [&](const Difference& d) { return d.significance < options.least; });
     differences = all.size();
 
@@ -98,12 +102,12 @@ Status compare_files(const std::string& before, const std::string& after, const 
       JsonRenderer json(out);
       Fields fields(json, no_captures);
       json.begin_document();
-      describe(fields, all);
+      describe(fields, comparison);
       json.end(Nesting::object);
     } else if (all.empty() && !nothing_analysed.empty()) {
       page.line(0, Style::plain, nothing_analysed);
     } else {
-      compose(page, all, old_side.profile && new_side.profile);
+      compose(page, comparison);
     }
     out.flush();
     return {};

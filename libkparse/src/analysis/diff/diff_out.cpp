@@ -1,10 +1,19 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/diff/diff_out.h"
 
+#include <algorithm>
+#include <array>
+#include <map>
+
 #include <fmt/format.h>
 
 namespace kparse::analysis::diff {
 namespace {
+
+/// One event changes many figures of these kinds at once. The text has the largest of each kind in full, and one line
+/// for the others. It has fewer in full below an incident, which probably explains them.
+constexpr std::array<std::string_view, 4> measured_kinds{"rate", "latency", "error", "lag"};
+constexpr std::size_t most_in_full = 6, most_in_full_below_incident = 2;
 
 void describe_value(Fields& f, std::string_view name, const Value& v) {
   if (v.list) return f.texts(name, v.items);
@@ -12,20 +21,25 @@ void describe_value(Fields& f, std::string_view name, const Value& v) {
   f.add(name, v.number ? FieldType::json : FieldType::text, std::string_view(v.items[0]));
 }
 
-/// `what` is the kind of difference, which implies the unit.
-std::string with_unit(std::string_view what, const std::string& item) {
-  if (what == "version") return "v" + item;
-  if (what == "api") return item + (item == "1" ? " request" : " requests");
-  if (what == "latency") return item + " ms";
-  if (what == "size") return item + " B";
-  return what == "header" ? "present" : item;
+std::string with_unit(const Difference& d, const std::string& item) {
+  if (d.what == "version") return "v" + item;
+  if (d.what == "header") return "present";
+  if (d.what == "operation") return item == "0" ? "no" : "yes";
+  if (d.unit.empty()) return item;
+  const bool singular = item == "1" && d.unit.ends_with('s') && d.unit != "ms" && d.unit.find_first_of("/%") == d.unit.npos;
+  return item + " " + d.unit.substr(0, d.unit.size() - (singular ? 1 : 0));
 }
 
-std::string shown(std::string_view what, const Value& v) {
+std::string shown(const Difference& d, const Value& v) {
   if (v.items.empty()) return v.list ? "none" : "–";
+  if (v.number) {
+    // Decimals of a large measurement are noise.
+    const std::size_t point = v.items[0].find('.');
+    return with_unit(d, point == std::string::npos ? v.items[0] : v.items[0].substr(0, point >= 3 ? point : 5));
+  }
   std::string text;
   constexpr std::size_t most = 6;
-  for (std::size_t i = 0; i < v.items.size() && i < most; ++i) text += (i ? " | " : "") + with_unit(what, printable(v.items[i]));
+  for (std::size_t i = 0; i < v.items.size() && i < most; ++i) text += (i ? " | " : "") + with_unit(d, printable(v.items[i]));
   if (v.items.size() > most) text += fmt::format(" and {} more", v.items.size() - most);
   return text;
 }
@@ -34,30 +48,72 @@ Style style(Significance s) noexcept {
   return s == Significance::high ? Style::red : s == Significance::medium ? Style::yellow : Style::dim;
 }
 
+void compose_difference(Page& page, const Difference& d) {
+  page.heading(fmt::format("{} {:<8} {}", styled(style(d.significance), fmt::format("{:<6}", name_of(d.significance))),
+                           d.what, styled(Style::bold, d.what == "connect" ? "first requests of a connection" : printable(d.path))));
+  page.line(7, "old  {}", shown(d, d.before));
+  page.line(7, "new  {}", shown(d, d.after));
+  if (!d.detail.empty()) page.paragraph(printable(d.detail), 7);
+}
+
+void compose_differences(Page& page, const std::vector<Difference>& all) {
+  const std::size_t most = all.front().what == "incident" ? most_in_full_below_incident : most_in_full;
+  std::map<std::string, std::size_t> counts;
+  std::map<std::string, std::vector<std::string>> others;
+  for (const Difference& d : all) {
+    if (std::ranges::find(measured_kinds, d.what) != measured_kinds.end() && ++counts[d.what] > most) {
+      others[d.what].push_back(printable(d.path));
+    } else {
+      compose_difference(page, d);
+    }
+  }
+  if (others.empty()) return;
+  page.title("Smaller changes of the same kinds (--format json has their figures)");
+  for (const auto& [what, paths] : others)
+    page.paragraph(fmt::format("{}", fmt::join(paths, ", ")), 2, fmt::format("{:<9}", what));
+}
+
+void compose_not_compared(Page& page, const std::vector<NotCompared>& all) {
+  if (all.empty()) return;
+  page.title("Not compared");
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    std::string kinds = all[i].what;
+    for (; i + 1 < all.size() && all[i + 1].reason == all[i].reason; ++i) kinds += ", " + all[i + 1].what;
+    page.paragraph(fmt::format("{}: {}", kinds, printable(all[i].reason)), 2);
+  }
+}
+
 }  // namespace
 
-void describe(Fields& f, const std::vector<Difference>& all) {
-  f.rows("diff", all, [&](const Difference& d) {
+void describe(Fields& f, const Comparison& comparison) {
+  f.rows("diff", comparison.differences, [&](const Difference& d) {
     f.text("what", d.what);
     f.text("path", d.path);
     describe_value(f, "old", d.before);
     describe_value(f, "new", d.after);
     f.text("significance", name_of(d.significance));
+    f.text_or_null("unit", d.unit);
+    f.text_or_null("detail", d.detail);
   });
+  f.rows("notCompared", comparison.not_compared, [&](const NotCompared& skipped) {
+    f.text("what", skipped.what);
+    f.text("reason", skipped.reason);
+  });
+  const auto duration = [&](std::string_view name, double seconds) {
+    describe_value(f, name, seconds > 0 ? Value::of(1000 * seconds) : Value::nothing());
+  };
+  duration("oldDurationMs", comparison.before_seconds);
+  duration("newDurationMs", comparison.after_seconds);
 }
 
-void compose(Page& page, const std::vector<Difference>& all, bool profiles) {
+void compose(Page& page, const Comparison& comparison) {
   page.section("diff");
-  if (all.empty()) page.line(0, "No significant differences.");
-  for (const Difference& d : all) {
-    page.heading(fmt::format("{} {:<8} {}", styled(style(d.significance), fmt::format("{:<6}", name_of(d.significance))),
-                             d.what, styled(Style::bold, d.what == "connect" ? "first requests of a connection" : printable(d.path))));
-    page.line(7, "old  {}", shown(d.what, d.before));
-    page.line(7, "new  {}", shown(d.what, d.after));
+  if (comparison.differences.empty()) {
+    page.line(0, "No significant differences{}.", comparison.not_compared.empty() ? "" : " in what was compared");
+  } else {
+    compose_differences(page, comparison.differences);
   }
-  if (profiles) return;
-  page.blank();
-  page.line(0, Style::dim, "Request fields and the order of requests are compared only if both inputs are captures.");
+  compose_not_compared(page, comparison.not_compared);
 }
 
 }  // namespace kparse::analysis::diff

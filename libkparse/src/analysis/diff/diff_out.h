@@ -2,17 +2,15 @@
 // Differences, written.
 #pragma once
 
-#include <vector>
-
 #include "analysis/common/describe.h"
 #include "analysis/diff/compare.h"
 #include "render/page.h"
 
 namespace kparse::analysis::diff {
 
-/// The member "diff".
-void describe(Fields&, const std::vector<Difference>&);
+/// The members of the document.
+void describe(Fields&, const Comparison&);
 /// For people.
-void compose(Page&, const std::vector<Difference>&, bool profiles);
+void compose(Page&, const Comparison&);
 
 }  // namespace kparse::analysis::diff

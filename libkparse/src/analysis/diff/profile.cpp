@@ -67,22 +67,21 @@ Interest interest_in(const std::vector<bool>& telling) {
 struct FieldSink : Sink {
   std::map<NodeId, FieldValues*>& by_node;
   Profile& profile;
-  const Api& api;
+  const Request& request;
 
-  FieldSink(std::map<NodeId, FieldValues*>& b, Profile& p, const Api& a) noexcept : by_node(b), profile(p), api(a) {}
+  FieldSink(std::map<NodeId, FieldValues*>& b, Profile& p, const Request& r) noexcept
+      : by_node(b), profile(p), request(r) {}
 
   void take(NodeId node, std::string text) {
     FieldValues*& values = by_node[node];
     if (!values) {
       char path[256];
-      values = &profile.fields[{std::string(api.name), std::string(path_of(node, path))}];
+      values = &profile.fields[{std::string(request.api->name), std::string(path_of(node, path))}];
     }
-    ++values->seen;
-    if (values->values.contains(text)) return;
-    if (values->values.size() >= FieldValues::most) {
+    if (values->values.size() >= FieldValues::most && !values->values.contains(text)) {
       values->more = true;
     } else {
-      values->values.insert(std::move(text));
+      values->values[std::move(text)].add(request.frame.last.time_ns, request.client_id);
     }
   }
   void null(NodeId n, Bytes) { take(n, "null"); }
@@ -93,11 +92,24 @@ struct FieldSink : Sink {
 
 }  // namespace
 
+void Sightings::add(std::int64_t time_ns, std::string_view client) {
+  const std::int64_t second = time_ns / 1'000'000'000;
+  if (seconds == 0 || second != last_second) ++seconds;
+  last_second = second;
+  if (!client.empty() && clients.size() < most_clients && !clients.contains(client)) clients.emplace(client);
+}
+
 ProfileObserver::ProfileObserver() : telling_(telling_fields()), programs_(interest_in(telling_)) {}
 
 void ProfileObserver::begin_request(const ConversationInfo& c, const Request& r) {
   if (!r.api || !r.header_whole) return;
-  if (Start& start = open_[c]; start.count < first_calls) {
+  Start& start = open_[c];
+  if (start.count == 0) {
+    start.time_ns = r.frame.last.time_ns;
+    // The first captured requests of an older connection are not its first. Clients send ApiVersions only at the start.
+    if (!c.syn_seen && r.api->name != "ApiVersions") start.count = first_calls;
+  }
+  if (start.count < first_calls) {
     std::string call = fmt::format("{} v{}", r.api->name, r.version);
     if (call != start.last) {  // how often in a row depends on the work
       start.calls += (start.calls.empty() ? "" : ", ") + call;
@@ -107,7 +119,7 @@ void ProfileObserver::begin_request(const ConversationInfo& c, const Request& r)
   }
   if (!r.known || !r.api->request) return;
   if (may_misplace_secret(programs_, *r.api->request, r.body_version(), r.body)) return;
-  FieldSink sink(by_node_, profile_, *r.api);
+  FieldSink sink(by_node_, profile_, r);
   (void)walk(programs_.require(layout_for(*r.api->request, r.body_version(), r.body)), r.body, sink);
 }
 
@@ -116,7 +128,7 @@ void ProfileObserver::settle(const Start& start) {
   if (profile_.starts.size() >= max_starts && !profile_.starts.contains(start.calls)) {
     profile_.starts_more = true;
   } else {
-    ++profile_.starts[start.calls];
+    profile_.starts[start.calls].add(start.time_ns, {});
   }
 }
 

@@ -14,20 +14,30 @@
 
 namespace kparse::analysis::diff {
 
+/// How often a value was seen, and from whom.
+struct Sightings {
+  static constexpr std::size_t most_clients = 64;
+  std::uint64_t seconds = 0;  ///< The seconds in which it was seen. Unlike a count, a burst does not inflate them.
+  std::int64_t last_second = 0;
+  std::set<std::string, std::less<>> clients;
+
+  void add(std::int64_t time_ns, std::string_view client);
+};
+using SeenValues = std::map<std::string, Sightings>;
+
 /// Values of one field of a request.
 struct FieldValues {
   static constexpr std::size_t most = 16;
-  std::uint64_t seen = 0;        ///< times
-  std::set<std::string> values;  ///< as text
-  bool more = false;             ///< there were others
+  SeenValues values;  ///< as text
+  bool more = false;  ///< there were others
 };
 
 struct Profile {
   /// By API and path: "Fetch", "maxWaitMs". Fields that only say what the client works on (topics, offsets, ids) are
   /// left out.
   std::map<std::pair<std::string, std::string>, FieldValues> fields;
-  /// The first calls of a connection, "ApiVersions v4, Metadata v13", and how many connections began so.
-  std::map<std::string, std::uint64_t> starts;
+  /// The first calls of a connection, "ApiVersions v4, Metadata v13", if its start was captured.
+  SeenValues starts;
   bool starts_more = false;
 };
 
@@ -46,6 +56,7 @@ class ProfileObserver final : public Observer {
   struct Start {
     std::string calls, last;
     std::size_t count = 0;
+    std::int64_t time_ns = 0;
   };
   void settle(const Start&);
 

@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/diff/figures.h"
+
+#include <algorithm>
+#include <chrono>
+#include <span>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+
+namespace kparse::analysis::diff {
+namespace {
+
+using Json = JsonValue;
+using Buckets = std::vector<double>;
+
+/// Keeps all arithmetic finite, whatever the file says.
+constexpr double smallest_figure = 1e-9, largest_figure = 1e18;
+/// Files that are further apart are separate observations, as for incidents. The time between them does not count.
+constexpr double longest_gap_seconds = 10;
+
+const Json& member(const Json& object, const char* name) {
+  static const Json nothing;
+  if (!object.IsObject()) return nothing;
+  const auto found = object.FindMember(name);
+  return found == object.MemberEnd() ? nothing : found->value;
+}
+
+std::span<const Json> elements(const Json& array) {
+  return array.IsArray() ? std::span<const Json>(array.Begin(), array.Size()) : std::span<const Json>();
+}
+
+double number_in(const Json& value) {
+  return value.IsNumber() && value.GetDouble() >= smallest_figure ? std::min(value.GetDouble(), largest_figure) : 0;
+}
+
+double number_at(const Json& object, const char* name) { return number_in(member(object, name)); }
+
+std::string text_in(const Json& value) {
+  if (value.IsInt64()) return fmt::to_string(value.GetInt64());
+  return value.IsString() ? std::string(value.GetString(), value.GetStringLength()) : std::string();
+}
+
+std::string text_at(const Json& object, const char* name) { return text_in(member(object, name)); }
+
+void add_counts(Counts& counts, const Json& object) {
+  if (!object.IsObject()) return;
+  for (const auto& item : object.GetObject())
+    if (const double count = number_in(item.value); count > 0) counts[text_in(item.name)] += count;
+}
+
+/// Seconds since 1970 of a time as reports write it.
+std::optional<double> time_at(const Json& object, const char* name) {
+  constexpr std::string_view form = "0000-00-00T00:00:00.000000000Z";
+  const std::string text = text_at(object, name);
+  const auto fits = [](char c, char wanted) { return wanted == '0' ? c >= '0' && c <= '9' : c == wanted; };
+  if (!std::ranges::equal(text, form, fits)) return std::nullopt;
+  const auto digits = [&](std::size_t at, std::size_t count) { return std::stoi(text.substr(at, count)); };
+  const std::chrono::sys_days day = std::chrono::year(digits(0, 4)) / digits(5, 2) / digits(8, 2);
+  return static_cast<double>(day.time_since_epoch().count()) * 86400 + digits(11, 2) * 3600 + digits(14, 2) * 60 +
+         digits(17, 2) + digits(20, 9) * 1e-9;
+}
+
+/// The time that the inputs cover. Only the timeline shows which part of it --from and --to selected.
+double seconds_of(const Json& report) {
+  const Json& timeline = member(report, "timeline");
+  std::size_t buckets = 0;
+  for (const Json& series : elements(member(timeline, "series")))
+    buckets = std::max(buckets, elements(member(series, "values")).size());
+  const std::optional<double> start = time_at(timeline, "start");
+  const double from = start.value_or(0);
+  const double to = start ? from + static_cast<double>(buckets) * number_at(timeline, "stepMs") / 1000 : largest_figure;
+
+  std::vector<std::pair<double, double>> spans;
+  for (const Json& input : elements(member(report, "inputs"))) {
+    const double first = std::max(from, time_at(input, "firstTime").value_or(largest_figure));
+    const double last = std::min(to, time_at(input, "lastTime").value_or(0));
+    if (first < last) spans.emplace_back(first, last);
+  }
+  std::ranges::sort(spans);
+  double seconds = 0;
+  double end = -largest_figure;
+  for (const auto& [first, last] : spans) {
+    if (first > end + longest_gap_seconds) end = first;
+    seconds += std::max(0.0, last - end);
+    end = std::max(end, last);
+  }
+  return seconds;
+}
+
+class FigureReader {
+ public:
+  FigureReader(const Json& report, const Json& other) : report_(report) {
+    for (const Json* source : {&report, &other})
+      for (const Json& topic : elements(member(*source, "topics")))
+        if (member(topic, "topic").IsString() && member(topic, "topicId").IsString())
+          topic_names_.emplace(text_at(topic, "topicId"), text_at(topic, "topic"));
+  }
+
+  Figures read() && {
+    read_totals();
+    for (const Json& series : elements(member(member(report_, "timeline"), "series"))) index_series(series);
+    for (const Json& row : elements(member(report_, "apis"))) read_api(row);
+    for (const Json& row : elements(member(report_, "topics"))) read_topic(row);
+    finish_records();
+    for (const Json& row : elements(member(report_, "clients"))) read_client(row);
+    read_readers();
+    read_incidents();
+    return std::move(out_);
+  }
+
+ private:
+  void read_totals() {
+    out_.seconds = seconds_of(report_);
+    out_.has_timeline = member(report_, "timeline").IsObject();
+    out_.has_incidents = member(report_, "incidents").IsArray();
+    out_.has_harm = member(report_, "operations").IsArray();
+    out_.has_readers = member(report_, "readers").IsArray();
+    out_.not_judged = text_at(report_, "notJudged");
+    add_counts(out_.seen, member(report_, "seen"));
+    for (const Json& row : elements(member(report_, "tls"))) out_.encrypted_bytes += number_at(row, "sealedBytes");
+    for (const Json& row : elements(member(report_, "headers")))
+      out_.headers[text_at(row, "name")] += number_at(row, "records");
+  }
+
+  /// The topic's name, or else its id.
+  std::string topic_of(const Json& row) const {
+    if (member(row, "topic").IsString()) return text_at(row, "topic");
+    const std::string id = text_at(row, "topicId");
+    return topic_names_.contains(id) ? topic_names_.at(id) : id;
+  }
+
+  void index_series(const Json& series) {
+    const Json& labels = member(series, "labels");
+    if (!labels.IsObject()) return;
+    std::string owner;
+    if (labels.HasMember("api")) {
+      owner = "api " + text_at(labels, "api");
+    } else if (labels.HasMember("topic")) {
+      owner = "topic " + topic_of(labels);
+    } else if (labels.HasMember("group")) {
+      owner = "group " + text_at(labels, "group");
+    } else if (labels.MemberCount() > 0) {
+      return;
+    }
+    series_.emplace(std::pair(text_at(series, "name"), owner), &member(series, "values"));
+  }
+
+  /// The values that were measured. A topic has two series if only the other report pairs its id with its name.
+  Buckets buckets(const char* name, const std::string& owner) const {
+    Buckets sums;
+    const auto [first, last] = series_.equal_range({name, owner});
+    for (auto series = first; series != last; ++series) {
+      std::size_t at = 0;
+      for (const Json& value : elements(*series->second)) {
+        if (!value.IsNumber()) continue;
+        if (at == sums.size()) sums.push_back(0);
+        sums[at++] += number_in(value);
+      }
+    }
+    return sums;
+  }
+
+  /// The total came in `parts`, such as requests or batches, and a burst is at least one of them.
+  Count count(double total, double parts, const char* series, const std::string& owner) const {
+    const Buckets values = buckets(series, owner);
+    const double burst = values.empty() ? out_.assumed_burst(total) : burst_of(values);
+    return {total, std::max(burst, total / std::max(1.0, parts))};
+  }
+
+  void read_api(const Json& row) {
+    const std::string name = text_at(row, member(row, "api").IsString() ? "api" : "apiKey");
+    const std::string owner = "api " + name;
+    ApiFigures& api = out_.apis[name];
+    const double requests = number_at(row, "requests");
+    api.responses = number_at(row, "responses");
+    api.requests = count(requests, requests, "requests", owner);
+    api.request_bytes = count(number_at(row, "requestBytes"), requests, "requestBytes", owner);
+    api.response_bytes = count(number_at(row, "responseBytes"), api.responses, "responseBytes", owner);
+    api.failed = count(number_at(row, "failed"), api.responses, "errors", owner);
+    api.long_poll = member(row, "longPoll").IsTrue();
+    add_counts(api.versions, member(row, "versions"));
+    add_counts(api.errors, member(row, "errors"));
+    out_.bytes += api.request_bytes.total + api.response_bytes.total;
+
+    const Json& latency = member(row, member(row, "ownLatencyMs").IsObject() ? "ownLatencyMs" : "latencyMs");
+    api.latency = {.responses = api.responses - number_at(row, "longPolls"),
+                   .p50 = number_at(latency, "p50"),
+                   .p90 = number_at(latency, "p90"),
+                   .p99 = number_at(latency, "p99"),
+                   .max = number_at(member(row, "latencyMs"), "max"),
+                   .means = buckets("meanLatency", owner),
+                   .maxima = buckets("maxLatency", owner)};
+  }
+
+  void read_topic(const Json& row) {
+    const std::string name = topic_of(row);
+    TopicFigures& topic = out_.topics[name];
+    topic.named = topic.named || name != text_at(row, "topicId");
+    const auto add = [&](const char* copy, Count& of_topic, Count& of_all) {
+      const double records = number_at(member(row, copy), "records");
+      const double batches = number_at(member(row, copy), "batches");
+      topic.batches += batches;
+      of_topic.total += records;
+      of_topic.burst = std::max(of_topic.burst, records / std::max(1.0, batches));
+      of_all.total += records;
+    };
+    add("produced", topic.produced, out_.records.produced);
+    add("fetched", topic.fetched, out_.records.fetched);
+    add_counts(topic.codecs, member(row, "codecs"));
+    add_counts(topic.headers, member(row, "headers"));
+  }
+
+  void finish_records() {
+    const auto finish = [this](RecordFigures& records, const std::string& owner, double writes, double reads) {
+      records.produced = count(records.produced.total, writes, "recordsProduced", owner);
+      records.fetched = count(records.fetched.total, reads, "recordsFetched", owner);
+    };
+    for (auto& [name, topic] : out_.topics)
+      finish(topic, "topic " + name, topic.produced.total / topic.produced.burst,
+             topic.fetched.total / topic.fetched.burst);
+    finish(out_.records, "", entry(out_.apis, "Produce").requests.total,
+           entry(out_.apis, "Fetch").responses + entry(out_.apis, "ShareFetch").responses);
+  }
+
+  void read_client(const Json& row) {
+    ClientFigures& client = out_.clients[text_at(row, "clientId")];
+    if (const Json& apis = member(row, "apis"); apis.IsObject())
+      for (const auto& api : apis.GetObject()) add_counts(client.versions[text_in(api.name)], api.value);
+    if (const std::string software = text_at(row, "software"); !software.empty())
+      client.software.insert(software + " " + text_at(row, "softwareVersion"));
+  }
+
+  void read_readers() {
+    for (const Json& row : elements(member(report_, "readers"))) {
+      std::string name = text_at(row, "group");
+      if (name.empty()) name = text_at(row, "clientId");
+      if (name.empty()) name = text_at(row, "address");
+      ReaderFigures& reader = out_.readers[name];
+      reader.partitions = number_at(row, "partitionsMeasured");
+      if (member(row, "behindMs").IsNumber())
+        reader.behind_ms = std::max(reader.behind_ms.value_or(0), number_at(row, "behindMs"));
+    }
+    for (const Json& row : elements(member(report_, "peakLag")))
+      out_.readers[text_at(row, "group")].peak = number_at(row, "peak");
+    for (const Json& row : elements(member(report_, "groups"))) {
+      const std::string group = text_at(row, "group");
+      ReaderFigures& reader = out_.readers[group];
+      const Json& apis = member(row, "apis");
+      reader.commits = number_at(apis, "OffsetCommit") + number_at(apis, "TxnOffsetCommit");
+      reader.lags = buckets("lag", "group " + group);
+    }
+  }
+
+  void read_incidents() {
+    std::size_t rank = 0;
+    for (const Json& row : elements(member(report_, "incidents"))) {
+      IncidentFigures& incident = out_.incidents[text_at(row, "cause")].emplace_back();
+      incident.summary = text_at(row, "summary");
+      incident.caused_by = text_at(row, "causedBy");
+      incident.certain = text_at(row, "confidence") == "high";
+      incident.rank = rank++;
+      for (const char* name : {"broker", "address", "clientId", "group", "transactionalId", "topic", "partition"})
+        if (std::string value = text_at(member(row, "culprit"), name); !value.empty())
+          incident.culprit[name] = std::move(value);
+    }
+    for (const Json& row : elements(member(report_, "operations")))
+      out_.operations.emplace(text_at(row, "kind"), text_at(row, "summary"));
+  }
+
+  const Json& report_;
+  std::map<std::string, std::string> topic_names_;                          ///< By id.
+  std::multimap<std::pair<std::string, std::string>, const Json*> series_;  ///< By name and owner.
+  Figures out_;
+};
+
+}  // namespace
+
+double Figures::assumed_burst(double total) const noexcept { return std::max(1.0, total / std::max(1.0, seconds)); }
+
+Figures read_figures(const JsonValue& report, const JsonValue& other) { return FigureReader(report, other).read(); }
+
+double sum_of(const Counts& counts) noexcept {
+  double sum = 0;
+  for (const auto& item : counts) sum += item.second;
+  return sum;
+}
+
+}  // namespace kparse::analysis::diff

@@ -1,0 +1,37 @@
+# SPDX-License-Identifier: MIT
+"""Runs kparse diff for the scripts here."""
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "incidents"))
+from support import SAMPLE, TESTS, Run, instant
+
+__all__ = ["SAMPLE", "TESTS", "DiffRun", "instant", "names", "skipped"]
+
+
+class DiffRun(Run):
+    def diff_text(self, *arguments):
+        return subprocess.run([self.kparse, "diff", *map(str, arguments)], capture_output=True, text=True, check=False)
+
+    def diff(self, *arguments):
+        done = self.diff_text("--format", "json", *arguments)
+        result = json.loads(done.stdout)
+        assert done.returncode == (1 if result["diff"] else 0), done.stderr
+        return result
+
+    def store(self, capture, *options):
+        path = self.folder / f"{capture.name}{''.join(options)}.report"
+        self.run("report", "--format", "json", "--output", path, *options, capture)
+        return path
+
+
+def names(result):
+    return [(d["what"], d["path"]) for d in result["diff"]]
+
+
+def skipped(result):
+    return {entry["what"] for entry in result["notCompared"]}
