@@ -83,7 +83,7 @@ void add_extracts(const RunStats& s, std::vector<NotSeen>& list) {
       "Counts are partial, and only what a single request or response proves is judged");
   add("redacted", &capture::FileInfo::redacted,
       "keys, values, header values, secrets and error messages, which kparse extract redacted in {}. Their filler is "
-      "not judged, and neither is the compressed data");
+      "not judged, nor is compressed data or the layout of malformed messages");
   add("redactedNames", &capture::FileInfo::redacted_names,
       "the real names and addresses, which kparse extract replaced in {}");
 }

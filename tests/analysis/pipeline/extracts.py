@@ -64,6 +64,18 @@ class Case(unittest.TestCase):
         kparse("extract", *options, capture, "-o", self.folder / name)
         return self.folder / name
 
+    def craft(self, records):
+        partition = {"index": 0, "records": records}
+        body = {"acks": 0, "timeoutMs": 1000, "topicData": [{"name": "orders", "partitionData": [partition]}]}
+        script, capture = self.folder / "script.yaml", self.folder / "crafted.pcap"
+        script.write_text(
+            json.dumps({"clientId": "shop", "steps": [{"request": "Produce", "version": 9, "body": body}]})
+        )
+        capture.unlink(missing_ok=True)
+        run = kparse("craft", script, "-o", capture)
+        self.assertEqual(run.returncode, 0, run.stderr)
+        return capture
+
 
 class Selections(Case):
     def check(self, capture):
@@ -158,6 +170,14 @@ class Marks(Case):
             self.assertEqual({row["validShare"] for row in result("trace", copy)["topics"]}, {None})
             self.assertNotIn("xx", kparse("trace", "--by", "key", copy).stdout)
 
+    def test_filler_is_not_quoted(self):
+        record = {"value": "v", "headers": [["__connect.errors.connector.name", "receipts"]]}
+        capture = self.craft([{"records": [record]}])
+        self.assertIn("receipts", kparse("lint", "--all", capture).stdout)
+        self.assertIn(
+            "connector (redacted)", kparse("lint", "--format", "json", self.extract(capture, "--redact")).stdout
+        )
+
     def test_a_batch_of_filler_counts_by_its_header(self):
         for codec in range(1, 5):
             checked = (
@@ -166,18 +186,12 @@ class Marks(Case):
                 + b"x" * 20
             )
             batch = struct.pack(">qiibI", 0, len(checked) + 9, -1, 2, crc32c(checked)) + checked
-            partition = {"index": 0, "records": {"hex": batch.hex()}}
-            body = {"acks": 0, "timeoutMs": 1000, "topicData": [{"name": "orders", "partitionData": [partition]}]}
-            script, copy = self.folder / "script.yaml", self.folder / f"{codec}.pcap"
-            script.write_text(
-                json.dumps({"clientId": "shop", "steps": [{"request": "Produce", "version": 9, "body": body}]})
-            )
-            self.assertEqual(kparse("craft", script, "-o", copy).returncode, 0)
+            copy = self.craft({"hex": batch.hex()})
             seen = result("report", copy)["seen"]
             self.assertEqual((seen["records"], seen["batchesRedacted"], seen["batchesUnread"]), (3, 1, 0))
             self.assertEqual(serious(copy), set())
             self.assertIn("has redacted them", kparse("records", copy).stderr)
-            self.assertIn('"code":"redacted"', kparse("dump", copy).stdout)
+            self.assertIn('"code":"redacted"', kparse("dump", "--format", "ndjson", copy).stdout)
 
 
 def crc32c(data):
@@ -190,4 +204,6 @@ def crc32c(data):
 
 
 if __name__ == "__main__":
+    if FOLDER and not FOLDER.is_dir():
+        sys.exit(77)
     unittest.main()

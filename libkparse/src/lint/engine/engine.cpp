@@ -39,6 +39,16 @@ Routine classify(Habits& h, const Conn& c, const Response& r) noexcept {
                                                                                : Routine::no;
 }
 
+constexpr std::string_view filler = "xxxx";
+
+/// Replaces each run of filler with a word. Returns whether there was one.
+bool name_filler(std::string& sentence) {
+  bool any = false;
+  for (std::size_t at = 0; (at = sentence.find(filler, at)) != std::string::npos; any = true)
+    sentence.replace(at, sentence.find_first_not_of('x', at) - at, "(redacted)");
+  return any;
+}
+
 }  // namespace
 
 bool Engine::opens_records() const noexcept { return rules_.any(record_hooks); }
@@ -117,19 +127,15 @@ void Engine::hide_filler(std::string& sentence, std::vector<Mistake>& mistakes) 
                                                 : nullptr;
   const Finding* const found = findings_.last();
   if (!found) return;
-  const bool quotes_filler = sentence.find("xxxx") != std::string::npos;
-  const char* rest = nullptr;
-  if ((notes_.of_packet(frame ? frame->completed : found_at_).kinds & model::ProxyEffects::overwritten) != 0) {
-    if (quotes_filler || !mistakes.empty())
-      rest =
-          " message does not decode. It may hold a secret, so kparse proxy has overwritten it: run the proxy with "
-          "--secrets show to see the mistake.";
-  } else if (quotes_filler && conn() != nullptr && conn()->info->redacted) {
-    rest = " message has this fault in bytes that kparse extract has redacted. The original capture shows the details.";
+  if ((notes_.of_packet(frame ? frame->completed : found_at_).kinds & model::ProxyEffects::overwritten) == 0) {
+    if (marks_.content && name_filler(sentence)) mistakes.clear();
+    return;
   }
-  if (rest == nullptr) return;
+  if (mistakes.empty() && sentence.find(filler) == std::string::npos) return;
   mistakes.clear();
-  sentence = (found->api.empty() ? "A" : "The " + found->api) + rest;
+  sentence = (found->api.empty() ? "A" : "The " + found->api) +
+             " message does not decode. It may hold a secret, so kparse proxy has overwritten it: run the proxy with "
+             "--secrets show to see the mistake.";
 }
 
 Wants Engine::wants() const noexcept { return wants_; }

@@ -33,7 +33,8 @@ class Trail final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Trail, Needs::message, .id = "KP-FRAME-TRAIL", .severity = Severity::warning, .scope = RuleScope::frame,
+KPARSE_RULE(Trail, WithContent{Needs::message},
+            .id = "KP-FRAME-TRAIL", .severity = Severity::warning, .scope = RuleScope::frame,
             .condition = "A complete message has bytes after its last field. Not reported for an ApiVersions v0 "
                          "request with four extra zero bytes (librdkafka 0.11), or for a SASL token. The extra "
                          "bytes in librdkafka's Metadata request for all topics are only an info.",

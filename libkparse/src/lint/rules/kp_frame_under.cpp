@@ -31,7 +31,8 @@ class Under final : public Rule {
 
 }  // namespace
 
-KPARSE_RULE(Under, Needs::message, .id = "KP-FRAME-UNDER", .severity = Severity::error, .scope = RuleScope::frame,
+KPARSE_RULE(Under, WithContent{Needs::message},
+            .id = "KP-FRAME-UNDER", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "In a complete message of a known API and version, a field extends past the end of the "
                          "message, and no more specific rule applies.",
             .why = "The sender omitted a field or wrote a wrong length, or the response has a different version than "

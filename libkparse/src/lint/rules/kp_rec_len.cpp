@@ -32,7 +32,8 @@ class RecLen final : public BatchRule {
 
 constexpr std::string_view instead[] = {"KP-COMPRESSED-TWICE"};
 
-KPARSE_RULE(RecLen, Needs::message, .id = "KP-REC-LEN", .severity = Severity::error, .scope = RuleScope::record,
+KPARSE_RULE(RecLen, WithContent{Needs::message},
+            .id = "KP-REC-LEN", .severity = Severity::error, .scope = RuleScope::record,
             .condition =
                 "A record's length is negative, extends past the end of its batch, or differs from the size of its "
                 "fields. Faults in the headers are reported as KP-REC-HDR, and decompressed data that ends early as "
