@@ -2,7 +2,6 @@
 #include "command/header_report.h"
 
 #include "analysis/report/report.h"
-#include "command/has_result.h"
 #include "common/commands/check_status.h"
 #include "kparse/analysis/pipeline.h"
 
@@ -29,12 +28,15 @@ int report_headers(Context& context, HeaderSetup& headers, const std::vector<std
   const bool csv = context.options.format == Format::csv;
   PipelineOptions reading = context.options;
   reading.warns_of_not_seen = csv;  // Text and JSON say it themselves.
-  const AnalyzerOptions analyzers{
-      .records = context.options.record_options(headers.decoder()), .headers = &headers.names, .infer_names = true};
+  const AnalyzerOptions analyzers{.records = context.options.record_options(headers.decoder()),
+                                  .headers = &headers.names,
+                                  .infer_names = true,
+                                  .filters_only_records = true};
   Summary summary;
   const int status = exit_status(Pipeline(reading, analyzers).run(context.options.captures, summary));
   if (status == status_usage || read_nothing(summary.run)) return status;
-  if (!csv) warn_of_unmatched(context, summary);
+  if (!csv)
+    for (const std::string& sentence : summary.run.unmatched) context.diagnostics.warning("", sentence);
   context.show(summary, {.view = View::headers, .all = all, .required_headers = required});
   if (!csv && required.empty()) return status;
   const report::Report traffic(summary);

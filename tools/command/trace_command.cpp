@@ -7,7 +7,7 @@
 #include "common/options/command.h"
 #include "command/has_result.h"
 #include "common/options/option_kinds.h"
-#include "common/options/parse.h"
+#include "common/options/record_options.h"
 #include "kparse/analysis/pipeline.h"
 
 namespace kparse::cli {
@@ -28,9 +28,7 @@ class TraceCommand final : public Command {
 
   void declare(OptionTable& table) override {
     constexpr const char* group = "What to look at";
-    add_integer(table, {"--partition", "N", "Only this partition", group}, partition_);
-    add_integer(table, {"--offset", "N", "Only this offset", group}, offset_);
-    add_text(table, {"--key", "KEY", "Only records with this key, in any topic", group}, key_);
+    add_record_options(table, filter_, group, true);
     add_text(table, {"--trace-id", "ID",
                      "Only records with this trace id in a traceparent, B3, Jaeger, Datadog, X-Ray or SkyWalking header", group}, trace_id_);
     add_text(table, {"--by", "offset|key|trace",
@@ -42,31 +40,31 @@ class TraceCommand final : public Command {
   int run(Context& context) override {
     const CommonOptions& options = context.options;
     trace::Options what;
-    if (!key_.empty() && !trace_id_.empty())
+    if (!filter_.keys.empty() && !trace_id_.empty())
       return usage_error(context, "trace", "--key and --trace-id cannot be combined");
-    if (by_ == "key" || !key_.empty()) {
+    if (by_ == "key" || !filter_.keys.empty()) {
       what.by = trace::Options::By::key;
     } else if (by_ == "trace" || !trace_id_.empty()) {
       what.by = trace::Options::By::trace_id;
     } else if (by_ != "offset") {
       return usage_error(context, "trace", fmt::format("--by: invalid value '{}' (expected offset, key or trace)", by_));
     }
-    if ((by_ == "key" && !trace_id_.empty()) || (by_ == "trace" && !key_.empty()))
+    if ((by_ == "key" && !trace_id_.empty()) || (by_ == "trace" && !filter_.keys.empty()))
       return usage_error(context, "trace", "--by conflicts with --key or --trace-id");
-    what.only = key_.empty() ? trace_id_ : key_;
+    what.only = trace_id_;
+    what.keys = filter_.keys;
 
     Summary summary;
     const Status status = Pipeline(options, {.report = false, .trace = what, .records = options.record_options()})
                               .run(options.captures, summary);
     if (exit_status(status) != status_usage && has_result(context, summary))
-      context.show(summary, {.view = View::trace, .all = list_, .trace = {offset_, partition_, limit_}});
+      context.show(summary, {.view = View::trace, .all = list_, .trace = {.most = limit_, .partitions = filter_.partitions, .offsets = filter_.offsets}});
     return exit_status(status);
   }
 
  private:
-  std::int32_t partition_ = -1;
-  std::int64_t offset_ = -1;
-  std::string key_, trace_id_, by_ = "offset";
+  RecordFilter filter_;
+  std::string trace_id_, by_ = "offset";
   bool list_ = false;
   std::uint64_t limit_ = 100'000;
 };

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <utility>
 
 #include "dump/typed_headers.h"
 #include "kparse/convert.h"
@@ -25,8 +26,6 @@ std::optional<std::array<std::uint8_t, 16>> topic_id_of(std::string_view text) n
   return read_hex({digits.data(), digits.size()}, id.data()) ? std::optional(id) : std::nullopt;
 }
 
-bool is_topic_pattern(std::string_view text) noexcept { return text.find_first_of("*?") != text.npos; }
-
 bool matches_pattern(std::string_view pattern, std::string_view name) noexcept {
   std::size_t p = 0, n = 0, star = pattern.npos, resume = 0;
   while (n < name.size()) {
@@ -44,6 +43,46 @@ bool matches_pattern(std::string_view pattern, std::string_view name) noexcept {
     }
   }
   return pattern.find_first_not_of('*', p) == pattern.npos;
+}
+
+std::string_view take_item(std::string_view& list) noexcept {
+  std::string_view item = list.substr(0, list.find(','));
+  list.remove_prefix(std::min(item.size() + 1, list.size()));
+  while (item.starts_with(' ')) item.remove_prefix(1);
+  while (item.ends_with(' ')) item.remove_suffix(1);
+  return item;
+}
+
+namespace {
+
+bool matches_value(std::string_view value, std::string_view name) noexcept {
+  if (matches_pattern(value, name)) return true;
+  if (value.find(',') == value.npos) return false;
+  while (!value.empty())
+    if (const std::string_view item = take_item(value); !item.empty() && matches_pattern(item, name)) return true;
+  return false;
+}
+
+}  // namespace
+
+bool matches_name(std::span<const std::string> values, std::string_view name) noexcept {
+  return values.empty() ||
+         std::ranges::any_of(values, [name](const std::string& value) { return matches_value(value, name); });
+}
+
+TopicMatcher::TopicMatcher(std::vector<std::string> values) : values_(std::move(values)) {
+  for (const std::string& value : values_)
+    if (const auto id = topic_id_of(value)) ids_.push_back(*id);
+}
+
+bool TopicMatcher::matches(std::string_view name, const std::uint8_t* id) const noexcept {
+  const auto is_id = [id](const auto& wanted) { return std::equal(wanted.begin(), wanted.end(), id); };
+  return matches_name(values_, name) || (id != nullptr && std::ranges::any_of(ids_, is_id));
+}
+
+bool TopicMatcher::matches_label(std::string_view name, std::string_view id) const noexcept {
+  const auto bytes = ids_.empty() ? std::nullopt : topic_id_of(id);
+  return matches(name, bytes ? bytes->data() : nullptr);
 }
 
 RecordMatcher::Wanted::Wanted(std::string_view typed) : text(typed) {
@@ -84,23 +123,31 @@ RecordMatcher::RecordMatcher(std::span<const std::string> keys, std::span<const 
   }
 }
 
+bool RecordMatcher::in_bytes(const std::vector<Wanted>& wanted, Test test, Bytes bytes) {
+  return wanted.empty() || std::ranges::any_of(wanted, [&](const Wanted& one) { return (one.*test)(bytes); });
+}
+
+bool RecordMatcher::in_decoded(const std::vector<Wanted>& wanted, Test test, const DecodedValue& decoded) {
+  const std::string_view words = decoded.readable_text();
+  const Bytes readable(reinterpret_cast<const std::uint8_t*>(words.data()), words.size());
+  // "null" is for tombstones, and would be in nearly every decoded value.
+  return decoded.decoded() && std::ranges::any_of(wanted, [&](const Wanted& one) {
+           return one.text != "null" &&
+                  ((one.*test)(decoded.bytes()) || (!decoded.readable.empty() && (one.*test)(readable)));
+         });
+}
+
+bool RecordMatcher::matches_key(Bytes key, const DecodedValue& decoded) const {
+  return in_bytes(keys_, &Wanted::is_whole, key) || in_decoded(keys_, &Wanted::is_whole, decoded);
+}
+
 bool RecordMatcher::matches(ValueDecoder* decoder, std::string_view topic, const Batch& batch, const Record& record,
                             std::array<std::string_view, 2> internal) const {
-  const auto part_matches = [&](const std::vector<Wanted>& wanted, RecordPart part, Bytes raw, auto test) {
-    const auto found_in = [&](Bytes bytes) {
-      return std::ranges::any_of(wanted, [&](const Wanted& one) { return (one.*test)(bytes); });
-    };
-    if (wanted.empty() || found_in(raw)) return true;
+  const auto part_matches = [&](const std::vector<Wanted>& wanted, RecordPart part, Bytes raw, Test test) {
+    if (in_bytes(wanted, test, raw)) return true;
     const std::string_view own = internal[part == RecordPart::key ? 0 : 1];
-    const DecodedValue decoded =
-        own.empty() ? decode_part(decoder, topic, batch, record, part) : DecodedValue{.json = own};
-    const std::string_view words = decoded.readable_text();
-    const Bytes readable(reinterpret_cast<const std::uint8_t*>(words.data()), words.size());
-    // "null" is for tombstones, and would be in nearly every decoded value.
-    return decoded.decoded() && std::ranges::any_of(wanted, [&](const Wanted& one) {
-             return one.text != "null" &&
-                    ((one.*test)(decoded.bytes()) || (!decoded.readable.empty() && (one.*test)(readable)));
-           });
+    return in_decoded(wanted, test,
+                      own.empty() ? decode_part(decoder, topic, batch, record, part) : DecodedValue{.json = own});
   };
   if (!part_matches(keys_, RecordPart::key, record.key, &Wanted::is_whole) ||
       !part_matches(values_, RecordPart::value, record.value, &Wanted::is_part))

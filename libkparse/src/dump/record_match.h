@@ -17,9 +17,31 @@ namespace kparse {
 /// Accepts base64 in either alphabet, with or without padding, and 32 hex digits with or without dashes.
 [[nodiscard]] std::optional<std::array<std::uint8_t, 16>> topic_id_of(std::string_view text) noexcept;
 
-/// It has `*` or `?`, which no topic name may contain.
-[[nodiscard]] bool is_topic_pattern(std::string_view text) noexcept;
+/// `*` stands for any bytes and `?` for one. Each also matches itself, and nothing else is special.
 [[nodiscard]] bool matches_pattern(std::string_view pattern, std::string_view name) noexcept;
+
+/// Removes the text up to the first comma from `list`, and returns it without spaces around it.
+[[nodiscard]] std::string_view take_item(std::string_view& list) noexcept;
+
+/// Whether a value of --client, --group or --topic selects `name`. A value is a pattern, and if it has commas also a
+/// list of patterns. No values select every name.
+[[nodiscard]] bool matches_name(std::span<const std::string> values, std::string_view name) noexcept;
+
+/// The values of --topic. No values select every topic.
+class TopicMatcher {
+ public:
+  explicit TopicMatcher(std::vector<std::string> values);
+
+  [[nodiscard]] bool empty() const noexcept { return values_.empty(); }
+  /// `name` is empty if it is unknown. `id` has 16 bytes, or is null.
+  [[nodiscard]] bool matches(std::string_view name, const std::uint8_t* id) const noexcept;
+  /// The same for an id as Kafka prints it, or "".
+  [[nodiscard]] bool matches_label(std::string_view name, std::string_view id) const noexcept;
+
+ private:
+  std::vector<std::string> values_;
+  std::vector<std::array<std::uint8_t, 16>> ids_;  ///< A value that looks like an id may also be a name.
+};
 
 class HeaderTypes;
 class HeaderValue;
@@ -37,6 +59,8 @@ class RecordMatcher {
   /// `internal` is the JSON of the key and of the value, if the topic is one of Kafka's own.
   [[nodiscard]] bool matches(ValueDecoder* decoder, std::string_view topic, const Batch& batch, const Record& record,
                              std::array<std::string_view, 2> internal = {}) const;
+  /// The part of matches() for a key that the caller has tried to decode.
+  [[nodiscard]] bool matches_key(Bytes key, const DecodedValue& decoded) const;
 
  private:
   /// As typed, and the bytes that it stands for if it starts with "0x".
@@ -49,6 +73,10 @@ class RecordMatcher {
     std::string_view text;
     std::optional<std::string> binary;
   };
+  using Test = bool (Wanted::*)(Bytes) const noexcept;
+  [[nodiscard]] static bool in_bytes(const std::vector<Wanted>& wanted, Test test, Bytes bytes);
+  [[nodiscard]] static bool in_decoded(const std::vector<Wanted>& wanted, Test test, const DecodedValue& decoded);
+
   struct WantedHeader {
     std::string_view name;
     std::optional<Wanted> value;

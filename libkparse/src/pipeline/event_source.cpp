@@ -38,7 +38,7 @@ struct EventSource::Pass {
       : tls(*source.secrets_),
         coverage(selects && source.more_.as_given != nullptr ? *source.more_.as_given : source.options_,
                  source.cluster_),
-        filter(selects && (source.options_.filter.any() || source.options_.from_ns || source.options_.to_ns)
+        filter(selects && has_filters(source.options_)
                    ? std::make_unique<Filter>(source.options_, source.cluster_, observer)
                    : nullptr),
         split(selects && source.options_.split.any() ? std::make_unique<ConnectionSplit>(source.options_) : nullptr),
@@ -183,9 +183,8 @@ RunStats EventSource::finish() {
       diagnostics.warning("", "names longer than " + std::to_string(max_name) +
                                   " bytes may be truncated; kparse dump shows them in full");
     SelectionCheck& selection = pass_->coverage.selection();
-    if (stats.unmatched.empty())
-      stats.unmatched =
-          selection.unmatched(pass_->coverage.kafka_read(), pass_->filter && !pass_->filter->passed_any());
+    const bool none_passed = pass_->filter ? !pass_->filter->passed_any() : more_.chose_any && !more_.chose_any();
+    if (stats.unmatched.empty()) stats.unmatched = selection.unmatched(pass_->coverage.kafka_read(), none_passed);
     stats.unmatched_names = selection.unmatched_names();
     complete(stats);
     if (const Split& split = options_.split;

@@ -36,6 +36,7 @@ struct EventOptions {
   bool reads_drafts = false;                       ///< It has a decoder for KIP-82 drafts.
   const PacketSource* source = nullptr;            ///< Where the packets of feed() come from.
   std::function<bool(std::int64_t)> on_tick = {};  ///< See Reading.
+  std::function<bool()> chose_any = {};            ///< With `as_given`: whether the observer has selected a message.
 };
 
 /// Every function may throw std::bad_alloc, after which the object can only be destroyed.

@@ -6,29 +6,45 @@
 
 #include "decode/read_fields.h"
 #include "kparse/convert.h"
+#include "render/human.h"
+#include "render/text.h"
 
 namespace kparse::analysis {
 namespace {
 
 bool lists(const std::vector<std::string>& list, std::string_view what) {
-  return std::ranges::find(list, kept_name(what), kept_name) != list.end();
+  return std::ranges::find(list, what) != list.end();
 }
 
-bool has(const std::vector<std::array<std::uint8_t, 16>>& ids, const std::uint8_t* id) {
-  return std::any_of(ids.begin(), ids.end(), [id](const auto& x) { return std::equal(x.begin(), x.end(), id); });
+/// Events and tables have only the start of a very long name.
+bool lists_long_name(const std::vector<std::string>& list, std::string_view name) {
+  return name.size() >= max_name && std::ranges::find(list, kept_name(name), kept_name) != list.end();
 }
 
 }  // namespace
 
+std::string filters_as_typed(const PipelineOptions& options) {
+  std::string text;
+  const auto add = [&text](const char* name, const std::vector<std::string>& values) {
+    for (const std::string& value : values) text += name + printable(value);
+  };
+  add(" --host ", options.filter.hosts);
+  for (const std::uint64_t number : options.filter.conversations) text += " --conversation " + std::to_string(number);
+  add(" --api ", options.filter.apis);
+  add(" --client ", options.filter.clients);
+  add(" --topic ", options.filter.topics);
+  add(" --group ", options.filter.groups);
+  if (options.from_ns) text += " --from " + rfc3339(*options.from_ns);
+  if (options.to_ns) text += " --to " + rfc3339(*options.to_ns);
+  return text;
+}
+
 Criteria::Criteria(const PipelineOptions& options, const Cluster& cluster)
     : options_(options.filter),
+      topics_(options.filter.topics),
       from_ns_(options.from_ns.value_or(std::numeric_limits<std::int64_t>::min())),
       to_ns_(options.to_ns.value_or(std::numeric_limits<std::int64_t>::max())),
       cluster_(cluster) {
-  for (const std::string& t : options_.topics)
-    // A topic may have a name that looks like an id: it is taken for both.
-    if (const auto id = topic_id_of(t)) topic_ids_.push_back(*id);
-  std::ranges::copy_if(options_.topics, std::back_inserter(topic_patterns_), is_topic_pattern);
   for (const std::string& host : options_.hosts) hosts_.emplace_back(host);
 }
 
@@ -49,17 +65,19 @@ bool Criteria::api(const Api* api, int key) const {
 }
 
 bool Criteria::client(std::string_view client_id) const {
-  return options_.clients.empty() || lists(options_.clients, client_id);
+  return matches_name(options_.clients, client_id) || lists_long_name(options_.clients, client_id);
 }
 
 bool Criteria::topic(const TopicRef& topic) const {
-  if (options_.topics.empty()) return true;
-  const std::string_view name = topic.name.empty() && topic.id ? cluster_.topic_name(topic.id) : topic.name;
-  return lists(options_.topics, name) || (topic.id && has(topic_ids_, topic.id)) ||
-         std::ranges::any_of(topic_patterns_, [name](const std::string& p) { return matches_pattern(p, name); });
+  return topics_.empty() || lists_long_name(options_.topics, topic.name) ||
+         topics_.matches(topic.name.empty() && topic.id ? cluster_.topic_name(topic.id) : topic.name, topic.id);
 }
 
-bool Criteria::group(std::string_view group) const { return options_.groups.empty() || lists(options_.groups, group); }
+bool Criteria::group(std::string_view group) const {
+  // Most errors and producers belong to no group, and "*" must not select those.
+  if (group.empty()) return options_.groups.empty() || lists(options_.groups, "");
+  return matches_name(options_.groups, group) || lists_long_name(options_.groups, group);
+}
 
 NameWalker::NameWalker() : programs_(interest_in({}, {Mark::topic, Mark::topic_id, Mark::group})) {}
 

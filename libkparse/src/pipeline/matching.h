@@ -2,7 +2,6 @@
 // How the values of --api, --topic, --group, --client, --host, --conversation, --from and --to match what is seen.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -15,6 +14,9 @@
 #include "pipeline/selection_values.h"
 
 namespace kparse::analysis {
+
+/// The options as they could be typed, each after a space.
+[[nodiscard]] std::string filters_as_typed(const PipelineOptions& options);
 
 /// Each test is true when its option was not given.
 class Criteria {
@@ -33,8 +35,7 @@ class Criteria {
 
  private:
   FilterOptions options_;
-  std::vector<std::array<std::uint8_t, 16>> topic_ids_;  ///< those of options_.topics that are ids
-  std::vector<std::string> topic_patterns_;
+  TopicMatcher topics_;
   std::vector<HostPattern> hosts_;
   std::int64_t from_ns_, to_ns_;
   const Cluster& cluster_;

@@ -31,6 +31,11 @@ std::vector<std::string> as_texts(const PortSet& ports) {
   return texts;
 }
 
+void add_items(std::string_view list, std::set<std::string, std::less<>>& items) {
+  while (!list.empty())
+    if (const std::string_view item = take_item(list); !item.empty()) items.emplace(item);
+}
+
 /// "a, b, c and 12 more". `more`: there were others besides `values`.
 std::string first_few(const std::vector<std::string_view>& values, bool more) {
   std::string text;
@@ -46,7 +51,13 @@ std::string first_few(const std::vector<std::string_view>& values, bool more) {
 void SelectionCheck::Option::note(std::string_view value, bool matches) {
   if (!collecting()) return;
   open = open && !matches;
-  if (const auto given_name = absent.find(value); given_name != absent.end()) absent.erase(given_name);
+  if (matches) {
+    std::set<std::string, std::less<>> parts;  // A name with a comma may have been given whole.
+    if (value.find(',') != value.npos) add_items(value, parts);
+    std::erase_if(absent, [&](const std::string& item) {
+      return parts.contains(item) || matches_name({&item, 1}, value);
+    });
+  }
   value = value.substr(0, longest_value);
   if (seen.contains(value)) return;
   if (seen.size() < values_kept) {
@@ -89,9 +100,11 @@ SelectionCheck::SelectionCheck(const PipelineOptions& options, const Cluster& cl
       group_{"--group", "Groups", options.filter.groups},
       time_open_(options.from_ns || options.to_ns) {
   if (topic_.open || group_.open) names_.emplace();
-  for (Option* option : {&client_, &topic_, &group_})
-    if (option->given.size() > 1) option->absent.insert(option->given.begin(), option->given.end());
-  std::erase_if(topic_.absent, [](const std::string& name) { return topic_id_of(name) || is_topic_pattern(name); });
+  for (Option* option : {&client_, &topic_, &group_}) {
+    for (const std::string& value : option->given) add_items(value, option->absent);
+    if (option->absent.size() == 1) option->absent.clear();
+  }
+  std::erase_if(topic_.absent, [](const std::string& name) { return topic_id_of(name).has_value(); });
 }
 
 bool SelectionCheck::admits(const capture::Conn& connection) {
@@ -200,13 +213,10 @@ std::vector<std::string> SelectionCheck::unmatched(bool kafka_read, bool none_pa
     sentences.push_back(fmt::format("No requests match{}{}. Times seen: {} to {}", time_as_typed(),
                                     options_.from_ns > last_ns_ ? ", which is after the last message" : "",
                                     rfc3339(first_ns_), rfc3339(last_ns_)));
-  if (sentences.empty() && none_passed) {
-    std::string all;
-    for (const Option* option : {&host_, &conversation_, &api_, &client_, &topic_, &group_}) all += option->as_typed();
+  if (sentences.empty() && none_passed)
     sentences.push_back(
-        fmt::format("No requests match{}{}. Each option occurs in the capture, but no Kafka request meets all of them",
-                    all, time_as_typed()));
-  }
+        fmt::format("No requests match{}. Each option occurs in the capture, but no Kafka request meets all of them",
+                    filters_as_typed(options_)));
   return sentences;
 }
 

@@ -11,7 +11,6 @@
 
 namespace kparse::analysis {
 
-using kparse::is_topic_pattern;
 using kparse::matches_pattern;
 using kparse::topic_id_of;
 

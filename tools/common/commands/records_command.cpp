@@ -8,6 +8,7 @@
 #include "common/options/header_setup.h"
 #include "common/options/option_kinds.h"
 #include "common/options/parse.h"
+#include "common/options/record_options.h"
 #include "dump/typed_headers.h"
 
 namespace kparse::cli {
@@ -35,21 +36,11 @@ class RecordsCommand final : public Command {
   }
 
   void declare(OptionTable& table) override {
-    const auto add_ranges = [&table](OptionText text, std::vector<NumberRange>& to, auto add) {
-      text.expected = "N, N-M or N-";
-      add(table, text, [&to](const std::string& value) {
-        const auto range = parse_range(value);
-        if (range) to.push_back(*range);
-        return range.has_value();
-      });
-    };
     RecordFilter& filter = listing_.record_filter;
-    add_repeated(table, {"--key", "KEY", "Only records with this key: text with * and ? as wildcards, 0x and hex digits, or null"}, append_to(filter.keys));
+    add_record_options(table, filter, option_group::own);
     add_repeated(table, {"--value", "TEXT", "Only records whose value contains TEXT, or these bytes after 0x; null also finds tombstones"}, append_to(filter.values));
     add_repeated(table, {"--header", "NAME[=VALUE]", "Only records with this header; * and ? are wildcards"}, append_to(filter.headers));
     add_repeated(table, {"--without-header", "NAME[=VALUE]", "Only records that --header would not show"}, append_to(filter.without_headers));
-    add_ranges({"--partition,-p", "N", "Only these partitions, such as 0,3-5"}, filter.partitions, add_comma_list);
-    add_ranges({"--offset", "N", "Only offset N, N-M, or N- and later"}, filter.offsets, add_repeated);
     add_flag(table, "--unverified", listing_.unverified, "Also list the whole records of batches that the capture has cut, with a mark");
     add_count_option(table, "records", listing_.count);
     add_text(table,

@@ -80,8 +80,8 @@ void add_output_options(OptionTable& table, CommonOptions& o, const std::vector<
            whens)
       .command_line_only();
   add_flag(table, "--no-pager", o.no_pager, "Do not show long text in a pager", output).command_line_only();
-  add_flag(table, "--quiet,-q", o.quiet, "Print no warnings", output);
-  add_flag(table, "--verbose,-v", o.verbose, "Print more detail on standard error", output);
+  add_flag(table, "--quiet,-q", o.quiet, "Print no warnings", output).not_repeated();
+  add_flag(table, "--verbose,-v", o.verbose, "Print more detail on standard error", output).not_repeated();
 }
 
 bool add_topic_id(const std::string& text, std::vector<NamedTopicId>& to) {
@@ -148,7 +148,8 @@ void add_reading_options(OptionTable& table, CommonOptions& o) {
               if (!n || *n > 1024) return false;
               o.threads = static_cast<unsigned>(*n);
               return true;
-            });
+            })
+      .not_repeated();
   add_enum(table, {"--progress", "", "Show a progress bar (default: auto, on a terminal after one second)", reading},
            o.progress, whens)
       .command_line_only();
@@ -160,8 +161,8 @@ void add_message_filters(OptionTable& table, CommonOptions& o) {
            [&f](const std::string& text) { return add_api(text, f.apis); });
   add_comma_list(table, {"--topic", "TOPIC", "Only these topics, by name, id or a pattern such as 'orders.*'", filters},
            append_to(f.topics));
-  add_repeated(table, {"--group", "GROUP", "Only this consumer group; may be repeated", filters}, append_to(f.groups));
-  add_repeated(table, {"--client", "ID", "Only this client id; may be repeated", filters}, append_to(f.clients));
+  add_repeated(table, {"--group", "GROUP", "Only these groups, by name or a pattern such as 'billing-*'", filters}, append_to(f.groups));
+  add_repeated(table, {"--client", "ID", "Only these client ids, or a pattern such as 'checkout-*'", filters}, append_to(f.clients));
 }
 
 void add_capture_filters(OptionTable& table, CommonOptions& o) {

@@ -42,10 +42,10 @@ class DiagnosticHandler {
 
 /// An empty list lets everything through; within a list one match suffices; lists must all agree.
 struct FilterOptions {
-  std::vector<std::string> apis = {};    ///< names or keys
-  std::vector<std::string> topics = {};  ///< names, patterns with * and ?, or ids in base64 or hex
-  std::vector<std::string> groups = {};
-  std::vector<std::string> clients = {};  ///< client ids
+  std::vector<std::string> apis = {};     ///< names or keys
+  std::vector<std::string> topics = {};   ///< names, patterns with * and ?, or ids in base64 or hex
+  std::vector<std::string> groups = {};   ///< names, patterns, or lists of them with commas
+  std::vector<std::string> clients = {};  ///< client ids, in the same forms
   std::vector<std::string> hosts = {};    ///< "ip", "ip:port" or "network/bits", of either side
   std::vector<std::uint64_t> conversations = {};
 

@@ -26,6 +26,8 @@ namespace kparse::analysis {
 
 /// Which analyzers run. Whatever the pointers refer to must outlive the Pipeline. `groups` with a filter on groups, and
 /// `trace` with one on topics, must be the only analyzer, because they need messages that the filter would drop.
+/// Where `groups`, `transactions` or `trace` is the only analyzer, it sees all messages, and the filters choose its
+/// groups, producers or records without changing them.
 struct AnalyzerOptions {
   bool report = true;         ///< Summary::traffic
   bool incidents = false;     ///< Summary::observations
@@ -50,6 +52,9 @@ struct AnalyzerOptions {
   std::int64_t expires_after_ns = 0;
   std::int64_t max_lag_ns = 0;  ///< See incidents::Observations::max_lag_ns.
   bool infer_names = false;     ///< Summary::inferred_names, also where `report` or `audit` is the only analyzer.
+  /// For View::headers. Where `report` is the only analyzer, it sees all messages, and the filters only choose the
+  /// records that it counts.
+  bool filters_only_records = false;
 };
 
 /// A Pipeline analyses one observation: either one run(), or feed() and advance() up to finish(). After that, and after

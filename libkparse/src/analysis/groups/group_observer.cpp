@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/groups/group_observer.h"
 
-#include <algorithm>
+#include <utility>
 
 #include "analysis/common/members.h"
+#include "dump/record_match.h"
 #include "kparse/analysis/summary.h"
 #include "render/sort_rows.h"
 
@@ -35,7 +36,7 @@ GroupObserver::GroupObserver(Model& model, std::vector<std::string> only, const 
 }
 
 GroupState* GroupObserver::group(const model::Group* of) {
-  if (!of || (!only_.empty() && std::ranges::find(only_, of->name) == only_.end())) return nullptr;
+  if (!of || !matches_name(only_, of->name)) return nullptr;
   std::optional<GroupState>& state = groups_[*of];
   return state ? &*state : &state.emplace(of->name, budget_, model_.part<model::Topics>());
 }

@@ -1,19 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/records/record_selection.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
 #include "render/human.h"
 
 namespace kparse::analysis {
 namespace {
-
-bool in_ranges(const std::vector<NumberRange>& ranges, std::int64_t n) noexcept {
-  return ranges.empty() ||
-         std::ranges::any_of(ranges, [n](const NumberRange& r) { return r.first <= n && n <= r.last; });
-}
 
 void append_option(std::string& text, std::string_view option, const std::vector<std::string>& values) {
   for (const std::string& value : values) text += fmt::format(" {} '{}'", option, value);

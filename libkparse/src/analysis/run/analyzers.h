@@ -19,6 +19,7 @@ namespace kparse::analysis {
 namespace incidents {
 class IncidentAnalyzer;
 }
+class RowChoice;
 
 /// Why these analyzers cannot run with this filter. Empty if they can.
 [[nodiscard]] std::string wrong_with(const AnalyzerOptions& options, const FilterOptions& filter);
@@ -37,9 +38,10 @@ class Analyzers {
             const Extension& extension = {});
   Analyzers(const Analyzers&) = delete;
   Analyzers& operator=(const Analyzers&) = delete;
+  ~Analyzers();
 
   /// What the EventSource is to be constructed with.
-  [[nodiscard]] Observer& observer() noexcept { return model_.events().entry(); }
+  [[nodiscard]] Observer& observer() noexcept { return *entry_; }
   [[nodiscard]] const PipelineOptions& pipeline_options() const noexcept { return reading_; }
   [[nodiscard]] const EventOptions& event_options() const noexcept { return event_options_; }
 
@@ -62,12 +64,16 @@ class Analyzers {
   T& add(Arguments&&... arguments);
   Model& add_lint_model(const AnalyzerOptions& options);
   void connect_lint_model();
+  void choose_rows(const AnalyzerOptions& options, const PipelineOptions& pipeline);
+  void add_trace(const AnalyzerOptions& options, const FilterOptions& filter);
   void add_report(const AnalyzerOptions& options);
   [[nodiscard]] Summary begin_summary(RunStats run) const;
 
   PipelineOptions reading_;
   EventOptions event_options_;
+  std::unique_ptr<RowChoice> choice_;  ///< If the filters choose rows of the result, and hide no message.
   Model model_;
+  Observer* entry_ = nullptr;
   std::optional<Cluster> lint_cluster_;  ///< If lint has a lane of its own.
   std::optional<Model> lint_model_;      ///< If it could have one, given more threads.
   Wanting all_wanted_;

@@ -114,17 +114,9 @@ class SegmentRecords : public RecordSink {
   }
 
   [[nodiscard]] bool is_selected(const SegmentOrigin& origin) const {
-    const auto names_topic = [&origin](const std::string& topic) {
-      return (!origin.topic.empty() && matches_pattern(topic, origin.topic)) ||
-             (origin.topic_id && origin.topic_id == topic_id_of(topic));
-    };
-    const auto has_partition = [&origin](const NumberRange& range) {
-      return range.first <= origin.partition && origin.partition <= range.last;
-    };
-    const auto& topics = pipeline_.filter.topics;
-    const auto& partitions = listing_.record_filter.partitions;
-    return (topics.empty() || std::ranges::any_of(topics, names_topic)) &&
-           (partitions.empty() || std::ranges::any_of(partitions, has_partition));
+    return TopicMatcher(pipeline_.filter.topics)
+               .matches(origin.topic, origin.topic_id ? origin.topic_id->data() : nullptr) &&
+           in_ranges(listing_.record_filter.partitions, origin.partition);
   }
 
   void warn_of_skipped(const capture::LogPiece& piece) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,8 @@
 #include "analysis/trace/delay_join.h"
 #include "analysis/trace/offset_sink.h"
 #include "analysis/trace/origin.h"
+#include "analysis/trace/record_choice.h"
+#include "dump/record_match.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/trace.h"
 #include "kparse/saturate.h"
@@ -31,7 +34,7 @@ struct Marked {
 
 class TraceObserver final : public Analyzer {
  public:
-  TraceObserver(Model&, const Options&);
+  TraceObserver(Model&, const Options&, std::optional<RecordChoice> choice = {});
 
   // With Options::delays_only the result is Shard::delays, else Shard::trace.
   void snapshot(Summary& summary) const override { TraceObserver(*this).finish(summary); }
@@ -81,6 +84,9 @@ class TraceObserver final : public Analyzer {
   Model& model_;
   const model::Connections& context_ = model_.part<model::Connections>();
   Options options_;
+  const TopicMatcher wanted_topics_{options_.topics};
+  const RecordMatcher wanted_keys_{options_.keys, {}, {}};  ///< a copy for a snapshot does not use it
+  std::optional<RecordChoice> choice_;
   std::shared_ptr<Scratch> scratch_ = std::make_shared<Scratch>();  ///< a copy for a snapshot does not use it
   model::Topics& topics_ = model_.part<model::Topics>();
   model::Partitions& partitions_ = model_.part<model::Partitions>();

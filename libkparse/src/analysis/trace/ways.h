@@ -81,6 +81,7 @@ std::uint64_t each_listed(const TraceSeen& seen, const Selection& show, F f) {
   each_way(seen, [&](Way& way) {
     if (show.offset >= 0 && way.offset != show.offset) return true;
     if (show.partition >= 0 && way.partition.partition != show.partition) return true;
+    if (!in_ranges(show.offsets, way.offset) || !in_ranges(show.partitions, way.partition.partition)) return true;
     const auto it = seen.marked.find({way.partition, way.offset});
     const std::int64_t mark = it == seen.marked.end() ? -1 : std::int64_t{it->second};
     if (seen.grouped && mark < 0) return true;
