@@ -60,8 +60,9 @@ def leaks(original, copy):
     # A record may quote a name that stays, and any capture may hold a few bytes by chance.
     names = run("dump", "-q", "--bytes", "none", "--format", "ndjson", original).stdout
     wanted = [content[len(content) // 2 :][:PIECE] for content in contents(original)]
-    shown = run("dump", "-q", "--bytes", "base64", "--secrets", "show", "--format", "ndjson", original).stdout
-    wanted += [base64.b64decode(token)[-PIECE:] for token in re.findall(rb'"(?:authBytes|token)":"([^"]*)"', shown)]
+    shown = run("dump", "-q", "--secrets", "show", "--format", "ndjson", original).stdout
+    tokens = re.findall(rb'"(?:authBytes|token)":("(?:[^"\\]|\\.)*"|{[^}]*})', shown)
+    wanted += [as_bytes(json.loads(token))[-PIECE:] for token in tokens]
     wanted = sorted({w for w in wanted if len(w) == PIECE and len(set(w)) > 6 and w.isascii() and min(w) >= 32})
     raw = copy.read_bytes()
     for piece in wanted[:: len(wanted) // 200 + 1]:
@@ -119,7 +120,9 @@ def check(capture):
 def main():
     files = [file for place in ARGS.places for file in ([place] if place.is_file() else sorted(place.rglob("*")))]
     captures = [
-        file for file in files if re.search(r"\.pcap(ng)?(\.gz|\.zst)?$", file.name) and file.stat().st_size <= ARGS.max_size
+        file
+        for file in files
+        if re.search(r"\.pcap(ng)?(\.gz|\.zst)?$", file.name) and file.stat().st_size <= ARGS.max_size
     ]
     if not captures:
         print("skipped: no captures")

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""`extract --redact` without a selection, on captures with planted data. Usage: whole_copy_test.py KPARSE TLS_CAPTURES"""
+"""`extract --redact` without a selection, on planted data. Usage: whole_copy_test.py KPARSE TLS_CAPTURES"""
 
 import json
 import os
@@ -21,7 +21,9 @@ MAC = b"\x0aQMACQ"
 
 
 def tcp(source, destination, seq, ack, flags, payload=b"", options=b"", trailer=b""):
-    header = struct.pack(">HHIIBBHHH", source[1], destination[1], seq, ack, 80 + len(options) * 4, flags, 500, 0x5155, 0)
+    header = struct.pack(
+        ">HHIIBBHHH", source[1], destination[1], seq, ack, 80 + len(options) * 4, flags, 500, 0x5155, 0
+    )
     body = header + options + payload
     ip = struct.pack(">HHHHBBH", 0x4500, 20 + len(body), 0, 0x4000, 64, 6, 0) + source[0] + destination[0]
     return MAC + MAC + b"\x08\0" + ip + body + trailer
@@ -48,8 +50,18 @@ def timed(frames):
 
 def produce(codec, values, magic=2, **batch):
     records = [{"key": "PLANTED-key", "value": value} for value in values]
-    data = [{"name": "orders", "partitionData": [{"records": [{"magic": magic, "codec": codec, "records": records, **batch}]}]}]
-    return {"request": "Produce", "version": 7 if magic == 2 else 2, "body": {"acks": 1, "topicData": data}, "answer": {}}
+    data = [
+        {
+            "name": "orders",
+            "partitionData": [{"records": [{"magic": magic, "codec": codec, "records": records, **batch}]}],
+        }
+    ]
+    return {
+        "request": "Produce",
+        "version": 7 if magic == 2 else 2,
+        "body": {"acks": 1, "topicData": data},
+        "answer": {},
+    }
 
 
 def checksum_is_right(data):
@@ -77,8 +89,18 @@ class WholeCopy(unittest.TestCase):
 
     def planted(self):
         login = [
-            {"request": "SaslHandshake", "version": 1, "body": {"mechanism": "PLAIN"}, "answer": {"mechanisms": ["PLAIN"]}},
-            {"request": "SaslAuthenticate", "version": 1, "body": {"authBytes": {"text": "\0u\0PLANTED"}}, "answer": {}},
+            {
+                "request": "SaslHandshake",
+                "version": 1,
+                "body": {"mechanism": "PLAIN"},
+                "answer": {"mechanisms": ["PLAIN"]},
+            },
+            {
+                "request": "SaslAuthenticate",
+                "version": 1,
+                "body": {"authBytes": {"text": "\0u\0PLANTED"}},
+                "answer": {},
+            },
         ]
         return self.turns(*login, *(produce("none", ["PLANTED-value " * 90]) for _ in range(6)))
 
@@ -104,6 +126,17 @@ class WholeCopy(unittest.TestCase):
             with self.subTest(seed=seed):
                 self.assertEqual(list(map(packets.outline, self.redact(damaged))), list(map(packets.outline, damaged)))
 
+    def test_messages_without_a_header_to_go_by_are_found(self):
+        def kinds(capture):
+            return [(r["kind"], r.get("correlationId"), r.get("size")) for r in self.rows("frames", capture)]
+
+        lone_response = connection(self.planted()[-1:])[2:]
+        bare_token = connection([(True, b"\0\0\0\x10\0PLANTED\0PLANTED")])
+        for frames, kind in ((lone_response, "response"), (bare_token, "sasl")):
+            self.redact(timed(frames))
+            self.assertEqual(kinds(self.copy), kinds(self.folder / "original"))
+            self.assertEqual(kinds(self.copy)[0][0], kind)
+
     def test_retransmissions_carry_the_same_bytes(self):
         frames = connection(self.planted())
         copied = [packets.segment(p).payload for p in self.redact(timed(frames + frames[2:]))]
@@ -119,12 +152,16 @@ class WholeCopy(unittest.TestCase):
         ]
         web = connection([(True, b"GET /PLANTED HTTP/1.1\r\n\r\n")], (CLIENT[0], 50003), (BROKER[0], 80))
         original = timed(kafka + web + [MAC + MAC + b"\x08\x06" + b"PLANTED" * 6])
-        self.assertEqual(list(map(packets.outline, self.redact(original))), list(map(packets.outline, original[: len(kafka)])))
+        self.assertEqual(
+            list(map(packets.outline, self.redact(original))), list(map(packets.outline, original[: len(kafka)]))
+        )
 
     def test_other_traffic_leaves_the_duration(self):
         other = timed([MAC + MAC + b"\x08\x06" + b"PLANTED" * 6])[0]
         times = [other.time - 60 * 10**9, other.time + 60 * 10**9]
-        copied = self.redact([other._replace(time=times[0]), *timed(connection(self.planted())), other._replace(time=times[1])])
+        copied = self.redact(
+            [other._replace(time=times[0]), *timed(connection(self.planted())), other._replace(time=times[1])]
+        )
         self.assertEqual([copied[0].time, copied[-1].time], times)
 
     def test_nothing_around_the_payload_leaks(self):
@@ -141,8 +178,13 @@ class WholeCopy(unittest.TestCase):
         self.assertEqual(copied[4].comment, fault)
         for s in map(packets.segment, copied):
             tcp_length = struct.pack(">HH", 6, len(s.header + s.payload))
-            self.assertTrue(checksum_is_right(s.ip) and checksum_is_right(s.ip[12:] + tcp_length + s.header + s.payload))
-        self.assertEqual(self.redact(original, "--redact-names")[4].comment, b"kparse fault: redacted, correlation id 2: delayed by 5 ms")
+            self.assertTrue(
+                checksum_is_right(s.ip) and checksum_is_right(s.ip[12:] + tcp_length + s.header + s.payload)
+            )
+        self.assertEqual(
+            self.redact(original, "--redact-names")[4].comment,
+            b"kparse fault: redacted, correlation id 2: delayed by 5 ms",
+        )
 
     def test_a_tunnel_is_removed(self):
         outer = MAC + MAC + b"\x08\0"
@@ -169,8 +211,12 @@ class WholeCopy(unittest.TestCase):
 
     def test_compressed_batches_keep_their_length_and_records(self):
         chance = random.Random(1)
-        for codec, magic in [(c, m) for c in ("gzip", "snappy", "lz4", "zstd") for m in (0, 1, 2) if c != "zstd" or m == 2]:
-            sizes = [[chance.randrange(30, most) for _ in range(chance.randrange(1, 9))] for most in [60, 300, 30_000] * 4]
+        for codec, magic in [
+            (c, m) for c in ("gzip", "snappy", "lz4", "zstd") for m in (0, 1, 2) if c != "zstd" or m == 2
+        ]:
+            sizes = [
+                [chance.randrange(30, most) for _ in range(chance.randrange(1, 9))] for most in [60, 300, 30_000] * 4
+            ]
             steps = [produce(codec, [{"hex": chance.randbytes(n).hex()} for n in batch], magic) for batch in sizes]
             with self.subTest(codec=codec, magic=magic):
                 self.redact(timed(connection(self.turns(*steps), size=9000)))
@@ -181,7 +227,9 @@ class WholeCopy(unittest.TestCase):
 
     def test_a_batch_that_does_not_fit_becomes_marked_filler(self):
         step = produce("zstd", ["y"])
-        step["body"]["topicData"][0]["partitionData"][0]["records"][0]["records"] = [{"key": "a" * 40, "value": "a" * 40}]
+        step["body"]["topicData"][0]["partitionData"][0]["records"][0]["records"] = [
+            {"key": "a" * 40, "value": "a" * 40}
+        ]
         self.redact(timed(connection(self.turns(produce("none", ["first"]), step))))
         self.assertIn(b"REDACTED", self.copy.read_bytes())
         self.assertEqual(self.kparse("dump", "--format", "ndjson", self.copy).stdout.count(b'"crcValid":false'), 0)
@@ -236,10 +284,14 @@ class WholeCopy(unittest.TestCase):
         self.assertIn(b"kparse extract 1: selected", selection)
 
     def test_failures_write_nothing(self):
-        web = packets.write(self.folder / "web", timed(connection([(True, b"GET / HTTP/1.1\r\n")], broker=(BROKER[0], 80))))
+        web = packets.write(
+            self.folder / "web", timed(connection([(True, b"GET / HTTP/1.1\r\n")], broker=(BROKER[0], 80)))
+        )
         self.assertIn(b"no Kafka connection", self.kparse("extract", "--redact", web, "-o", self.copy, status=1).stderr)
         without_folder = {**os.environ, "TMPDIR": str(self.folder / "missing")}
-        self.assertIn(b"TMPDIR", self.kparse("extract", "--redact", web, "-o", self.copy, status=3, env=without_folder).stderr)
+        self.assertIn(
+            b"TMPDIR", self.kparse("extract", "--redact", web, "-o", self.copy, status=3, env=without_folder).stderr
+        )
         self.assertFalse(self.copy.exists())
 
 

@@ -102,7 +102,8 @@ void EnvelopeReader::read_start(Bytes bytes) {
   const std::vector<std::uint8_t> start = std::exchange(start_, {});
   if (proxy.state == ProxyHeader::State::whole) {
     const Bytes header = Bytes(start).first(proxy.length);
-    const std::string copy = start[0] == 'P' ? redact_proxy_text(text(header), names_) : redact_proxy_binary(header, names_);
+    const std::string copy =
+        start[0] == 'P' ? redact_proxy_text(text(header), names_) : redact_proxy_binary(header, names_);
     keep_(0, {reinterpret_cast<const std::uint8_t*>(copy.data()), copy.size()});
     next_record_ = proxy.length;
   }

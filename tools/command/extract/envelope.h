@@ -30,7 +30,8 @@ class EnvelopeReader {
   using Keep = std::function<void(std::uint64_t, Bytes)>;
 
   /// `tls` is empty for plaintext, and `names` is null if addresses stay.
-  EnvelopeReader(std::optional<TlsHellos> tls, Pseudonyms* names, Keep keep) : tls_(tls), names_(names), keep_(std::move(keep)) {}
+  EnvelopeReader(std::optional<TlsHellos> tls, Pseudonyms* names, Keep keep)
+      : tls_(tls), names_(names), keep_(std::move(keep)) {}
 
   /// In stream order, without overlap. Bytes may be missing in between.
   void data(std::uint64_t offset, Bytes bytes);

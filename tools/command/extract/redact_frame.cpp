@@ -5,6 +5,10 @@
 #include <algorithm>
 #include <cstring>
 
+#include "command/extract/stand_ins.h"
+#include "diagnose/diagnoser.h"
+#include "kparse/api_key.h"
+
 namespace kparse::cli {
 namespace {
 
@@ -21,6 +25,30 @@ bool protocol_word(std::string_view v) noexcept {
 bool content(const Field& f) noexcept {
   return f.secret || f.mark == Mark::config_value || f.name == "committedMetadata" || f.name == "metadata" ||
          f.name == "value" || f.name == "errorMessage";
+}
+
+/// Finds the integers at the very start of a body, such as an error code. No wrong length can have moved a secret there.
+struct LeadingIntegers : Sink {
+  explicit LeadingIntegers(Bytes body) noexcept : end(body.data()) {}
+  void integer(NodeId, std::int64_t, Bytes span) noexcept {
+    if (span.data() == end) end += span.size();
+  }
+  const std::uint8_t* end;
+};
+
+struct Surplus : Sink {
+  void note(const Note& n) noexcept {
+    if (n.rule == Note::Rule::surplusBytes) size = static_cast<std::size_t>(n.have);
+  }
+  std::size_t size = 0;
+};
+
+/// Some clients add a few zeros and flags to requests that have no other content. As filler they would be a fault.
+bool has_harmless_surplus(const Program& program, const Message& m, int version, Bytes body) {
+  constexpr std::size_t longest = 8;
+  Surplus surplus;
+  return body.size() <= longest && !walk(program, body, surplus) && surplus.size > 0 &&
+         diagnose::habit_of(m, version, body, surplus.size) != diagnose::Habit::none;
 }
 
 }  // namespace
@@ -154,9 +182,34 @@ void FrameRedactor::body(std::uint64_t conversation, const Message* m, int versi
   context.protocol_type = protocol;
   PayloadGuide guide(*m, context);
   const bool compact = layout.alt != nullptr ? layout.alt->flexible : layout.message->flexible.has(layout.version);
-  if (cut ? may_hold_secrets(*m, body) : may_misplace_secret(programs_, *m, version, body)) return;
+  if (cut ? may_hold_secrets(*m, body) : may_misplace_secret(programs_, *m, version, body)) {
+    if (!keep_lengths_) return;
+    // What is left of a cut body is decoded, and filler would be read as error codes and throttle times.
+    if (cut) std::fill_n(to, body.size(), 0);
+    LeadingIntegers leading(body);
+    (void)walk(programs_.require(layout), body, leading);
+    std::copy(body.data(), leading.end, to);
+    return;
+  }
+  if (!cut && has_harmless_surplus(programs_.require(layout), *m, version, body)) {
+    std::ranges::copy(body, to);
+    return;
+  }
   (void)part(programs_.require(layout), body, to, guide, compact, &replacements, base, cut);
   if (!guide.protocol_type().empty() && guide.protocol_type() != protocol) protocol = std::string(guide.protocol_type());
+}
+
+void FrameRedactor::unmatched_body(std::uint64_t conversation, const Response& r) {
+  constexpr std::size_t id_size = 4;
+  if (!keep_lengths_ || r.matched || !r.frame.whole() || copy_.size() < id_size) return;
+  const Bytes after_id = r.frame.data.subspan(id_size);
+  const Message& versions = *find_api(api_key::api_versions)->response;
+  for (const int version : {0, 1, 3}) {
+    if (r.guess != api_key::api_versions || is_malformed(programs_, versions, version, after_id)) continue;
+    std::vector<Replacement> none;
+    return body(conversation, &versions, version, true, after_id, copy_.data() + id_size, id_size, false, none);
+  }
+  shape_unmatched_response(r.guess == api_key::fetch, std::span(copy_).subspan(id_size));
 }
 
 /// The frame out of copy_, with the replacements.
@@ -210,14 +263,16 @@ void FrameRedactor::response(std::uint64_t conversation, const Response& r, Writ
          !r.frame.whole(), replacements);
   } else {
     std::copy_n(r.frame.data.begin(), std::min<std::size_t>(4, r.frame.data.size()), copy_.begin());
+    unmatched_body(conversation, r);
   }
   finish(r.frame, replacements, out);
 }
 
 void FrameRedactor::token(const SaslToken& t, Writer& out) {
   copy_.assign(t.frame.data.size(), filling);
+  if (keep_lengths_) shape_token(t.frame, copy_);
   // The first bytes of an RFC 2743 token tell that it is one: kind and length.
-  if (t.mechanism.empty() && !copy_.empty() && t.frame.data[0] == 0x60)
+  if (!keep_lengths_ && t.mechanism.empty() && !copy_.empty() && t.frame.data[0] == 0x60)
     std::copy_n(t.frame.data.begin(), std::min<std::size_t>(t.frame.data.size() > 129 ? 4 : 2, copy_.size()), copy_.begin());
   finish(t.frame, {}, out);
 }

@@ -54,6 +54,7 @@ class FrameRedactor {
                            std::vector<Replacement>* replacements, std::size_t base, bool cut = false);
   void body(std::uint64_t conversation, const Message*, int version, bool known, Bytes body, std::uint8_t* to,
             std::size_t base, bool cut, std::vector<Replacement>&);
+  void unmatched_body(std::uint64_t conversation, const Response&);
   void finish(const Frame&, const std::vector<Replacement>&, Writer& out);
 
   Redact how_;

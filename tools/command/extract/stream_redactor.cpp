@@ -17,15 +17,17 @@ StreamId stream_of(const ConversationInfo& c, Side from) {
 }
 
 /// How many bytes at the start of a stream show what is there in place of a message.
-std::size_t understood_start(const NotAFrame& n) {
+std::size_t understood_start(const NotAFrame& n, bool names_stay) {
   if (const Foreign foreign = name_foreign(n.bytes); foreign.sure) {
     if (foreign.what == "TLS") return 5;  // the record header
     if (foreign.what == "HTTP") return std::min<std::size_t>(text(n.bytes).find_first_of(" /"), 7) + 1;
     return foreign.what == "SSH" ? 4 : 0;
   }
-  // The size, API key, version and correlation id of a malformed request. No text or SASL token begins like this.
+  // A malformed request up to the length of its client id, which may be part of that id. No text or SASL token begins
+  // like this.
   const Bytes b = n.bytes;
-  return n.malformed_request() && b.size() >= 12 && b[0] == 0 && b[4] == 0 && b[6] == 0 && b[7] < ' ' ? 12 : 0;
+  return names_stay && n.malformed_request() && b.size() >= 14 && b[0] == 0 && b[4] == 0 && b[6] == 0 && b[7] < ' ' ? 14
+                                                                                                                    : 0;
 }
 
 }  // namespace
@@ -84,7 +86,8 @@ void StreamRedactor::on_other(const ConversationInfo& c, Side, std::string_view 
 
 void StreamRedactor::on_not_a_frame(const ConversationInfo& c, const NotAFrame& n) {
   if (!n.first || (c.tls != nullptr && c.tls->opened())) return;
-  store_.put(stream_of(c, n.from), n.offset, n.bytes.first(std::min(n.bytes.size(), understood_start(n))));
+  store_.put(stream_of(c, n.from), n.offset,
+             n.bytes.first(std::min(n.bytes.size(), understood_start(n, redactor_.names() == nullptr))));
 }
 
 void StreamRedactor::on_close(const ConversationInfo& c, Stamp) {
