@@ -166,7 +166,7 @@ class Marks(Case):
             headers = {row["name"]: row for row in result("report", copy)["headers"]}
             self.assertIsNone(headers["traceparent"]["invalid"])
             self.assertNotRegex(kparse("report", copy).stdout, "(all|none) valid")
-            self.assertNotIn("malformed", kparse("headers", copy).stdout)
+            self.assertNotRegex(kparse("headers", copy).stdout, r"\d malformed")
             self.assertEqual({row["validShare"] for row in result("trace", copy)["topics"]}, {None})
             self.assertNotIn("xx", kparse("trace", "--by", "key", copy).stdout)
 

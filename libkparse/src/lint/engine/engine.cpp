@@ -108,7 +108,11 @@ bool Engine::lacks_evidence(int n, const Place& p) const noexcept {
   }
   if (p.any_client || (!p.witness && !c)) marks |= marks_;
   const RuleEntry& rule = *entries()[static_cast<std::size_t>(n)];
-  return (marks.selected && rule.needs > Needs::exchange) || (marks.content && rule.needs_content);
+  if (marks.selected && rule.needs > Needs::exchange) return true;
+  // Of an incomplete message, a redacted copy may keep only the first fields.
+  const bool incomplete = (frames_.request || frames_.response) && !traffic_.whole;
+  const bool judges_fields = (rule.hooks >> static_cast<unsigned>(Hook::on_note) & 1) != 0;
+  return marks.content && (rule.needs_content || (incomplete && judges_fields));
 }
 
 bool Engine::add(FindingTable& table, const RuleInfo& rule, int n, const Place& p, const Conn* c, std::string_view api,
