@@ -137,6 +137,15 @@ class WholeCopy(unittest.TestCase):
             self.assertEqual(kinds(self.copy), kinds(self.folder / "original"))
             self.assertEqual(kinds(self.copy)[0][0], kind)
 
+    def test_a_stream_that_begins_with_a_gap(self):
+        def requests(capture):
+            return [(r["packet"], r["correlationId"]) for r in self.rows("frames", capture) if r["kind"] == "request"]
+
+        frames = connection(self.planted(), size=9000)
+        self.redact(timed([tcp(CLIENT, BROKER, CLIENT[1] * 1000, CLIENT[1] * 7000, ACK), *frames[3:]]))
+        self.assertEqual(len(requests(self.copy)), 7)
+        self.assertEqual(requests(self.copy), requests(self.folder / "original"))
+
     def test_retransmissions_carry_the_same_bytes(self):
         frames = connection(self.planted())
         copied = [packets.segment(p).payload for p in self.redact(timed(frames + frames[2:]))]

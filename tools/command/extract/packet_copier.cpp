@@ -73,7 +73,7 @@ class Planner final : public SegmentReading {
       own.has_fin = own.has_fin || s.has(capture::Segment::fin);
       if (seen.placed) {
         learn(own, Evidence::segment, first_data_number(s) - static_cast<std::uint32_t>(seen.offset));
-      } else if (seen.length > 0) {
+      } else if (seen.captured > 0) {
         learn(own, Evidence::lowest_sequence_number, s.seq);
       }
       if (seen.acknowledges && !peer.has_fin)
@@ -88,6 +88,7 @@ class Planner final : public SegmentReading {
       const ConnectionFacts facts = job_.store.facts(c.number());
       if (!is_wanted(c, facts)) return;
       const StreamId stream{c.number(), direction};
+      place_first_bytes(stream, offset);
       const auto keep = [this, stream](std::uint64_t at, Bytes kept) { job_.store.put(stream, at, kept); };
       const auto tls = facts.encrypted(direction) ? std::optional(facts.hellos) : std::nullopt;
       found = envelopes_.try_emplace({c.number(), direction}, tls, job_.names, keep).first;
@@ -107,6 +108,15 @@ class Planner final : public SegmentReading {
  private:
   void on_packet(const capture::Packet& packet, const capture::Segment* segment) override {
     if (segment != nullptr) plan_.interfaces.try_emplace(interface_of(packet, *segment));
+  }
+
+  /// The bytes with the lowest sequence number come first, but a gap may precede them.
+  void place_first_bytes(StreamId id, std::uint64_t offset) {
+    job_.store.update(id.connection, [&](ConnectionFacts& facts) {
+      ConnectionFacts::Stream& stream = facts.streams[id.direction];
+      if (stream.evidence == Evidence::lowest_sequence_number)
+        learn(stream, Evidence::first_bytes, stream.origin - static_cast<std::uint32_t>(offset));
+    });
   }
 
   static void learn(ConnectionFacts::Stream& stream, Evidence evidence, std::uint32_t origin) {

@@ -201,7 +201,7 @@ void FrameRedactor::body(std::uint64_t conversation, const Message* m, int versi
 
 void FrameRedactor::unmatched_body(std::uint64_t conversation, const Response& r) {
   constexpr std::size_t id_size = 4;
-  if (!keep_lengths_ || r.matched || !r.frame.whole() || copy_.size() < id_size) return;
+  if (r.matched || !r.frame.whole() || copy_.size() < id_size) return;
   const Bytes after_id = r.frame.data.subspan(id_size);
   const Message& versions = *find_api(api_key::api_versions)->response;
   for (const int version : {0, 1, 3}) {
@@ -247,6 +247,12 @@ void FrameRedactor::request(std::uint64_t conversation, const Request& r, Writer
          !r.frame.whole(), replacements);
   } else {  // API, version, correlation id
     std::copy_n(r.frame.data.begin(), std::min<std::size_t>(8, r.frame.data.size()), copy_.begin());
+    // A header that was cut within its client id is only recognised with a possible length of that id.
+    if (!r.frame.whole() && copy_.size() > 8) copy_[8] = 0;
+    if (!r.frame.whole() && copy_.size() > 9) {
+      const auto id_size = load_be<std::uint16_t>(r.frame.data.data() + 8);
+      if (id_size + 10U <= r.frame.size) std::copy_n(r.frame.data.begin() + 8, 2, copy_.begin() + 8);
+    }
   }
   finish(r.frame, replacements, out);
 }

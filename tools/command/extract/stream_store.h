@@ -20,7 +20,7 @@ struct StreamId {
 /// What the readings of a capture have found out about a connection. All zeros until then.
 struct ConnectionFacts {
   /// How the sequence numbers of a stream relate to its offsets, from the weakest evidence to the best.
-  enum class Evidence : std::uint8_t { none, lowest_sequence_number, acknowledgement, segment };
+  enum class Evidence : std::uint8_t { none, lowest_sequence_number, first_bytes, acknowledgement, segment };
   struct Stream {
     std::uint32_t origin = 0;  ///< The sequence number of offset 0.
     Evidence evidence = Evidence::none;
