@@ -19,8 +19,6 @@ import tempfile
 
 import packets
 
-# docs/commands/extract.md lists these causes, which only the content of records shows.
-HIDDEN_CAUSES = set()
 PIECE = 12
 
 
@@ -36,7 +34,7 @@ def diagnosis(capture):
     report = json.loads(run("report", "-q", "--format", "json", capture).stdout or "{}")
     findings = json.loads(run("lint", "-q", "--format", "json", capture).stdout or "{}").get("findings", [])
     serious = {f["rule"] for f in findings if f["severity"] in ("warning", "error")}
-    return {incident["cause"] for incident in report.get("incidents", [])} - HIDDEN_CAUSES, serious
+    return {incident["cause"] for incident in report.get("incidents", [])}, serious
 
 
 def as_bytes(value):

@@ -188,7 +188,13 @@ void FrameRedactor::body(std::uint64_t conversation, const Message* m, int versi
     if (cut) std::fill_n(to, body.size(), 0);
     LeadingIntegers leading(body);
     (void)walk(programs_.require(layout), body, leading);
-    std::copy(body.data(), leading.end, to);
+    std::uint8_t* const next = std::copy(body.data(), leading.end, to);
+    if (cut && compact) {  // A compact length of zero is null. One that reaches past the cut ends the decoding.
+      const auto rest = static_cast<std::size_t>(to + body.size() - next);
+      Writer length;
+      length.uvarint(static_cast<std::uint32_t>(rest + 2));
+      std::copy_n(length.view().begin(), std::min(rest, length.size()), next);
+    }
     return;
   }
   if (!cut && has_harmless_surplus(programs_.require(layout), *m, version, body)) {
