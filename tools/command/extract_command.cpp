@@ -179,8 +179,10 @@ class ExtractCommand final : public Command {
     const CopyPlan plan = plan_copy(job, streams);
     if (!plan.complete || failed(context, store.error())) return status_input;
     if (plan.tls_left_out > 0)
-      context.diagnostics.warning("", fmt::format("left out {}; if that is Kafka, name its port with --port",
+      context.diagnostics.warning("", fmt::format("left out {}; if that is Kafka, list all Kafka ports with --port",
                                                   plural(plan.tls_left_out, "TLS connection to an unusual port", "TLS connections to unusual ports")));
+    if (!all.ports.empty() || !all.packet_filter.empty())
+      context.diagnostics.warning("", "the copy has only the traffic that --port and --filter admit, and does not say so");
     if (plan.connections == 0) {
       context.diagnostics.error("", "there is no Kafka connection to copy");
       return status_findings;

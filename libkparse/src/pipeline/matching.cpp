@@ -69,8 +69,15 @@ bool Criteria::client(std::string_view client_id) const {
 }
 
 bool Criteria::topic(const TopicRef& topic) const {
-  return topics_.empty() || lists_long_name(options_.topics, topic.name) ||
-         topics_.matches(topic.name.empty() && topic.id ? cluster_.topic_name(topic.id) : topic.name, topic.id);
+  if (topics_.empty() || lists_long_name(options_.topics, topic.name) ||
+      topics_.matches(topic.name.empty() && topic.id ? cluster_.topic_name(topic.id) : topic.name, topic.id))
+    return true;
+  // A message that has only the name is about the same topic as the id that was asked for.
+  return topic.id == nullptr && !topic.name.empty() &&
+         std::ranges::any_of(options_.topics, [&](const std::string& value) {
+           const auto id = topic_id_of(value);
+           return id && cluster_.topic_name(id->data()) == topic.name;
+         });
 }
 
 bool Criteria::group(std::string_view group) const {

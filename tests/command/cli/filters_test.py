@@ -75,6 +75,14 @@ class Filters(KparseCase):
         self.assertTrue(expected)
         self.assertEqual(self.lines("records", "--format", "ndjson", "--group", "*", shared), expected)
 
+    def test_an_id_selects_the_messages_that_name_its_topic(self):
+        topic = {"name": "orders", "topicId": "2N3zje8iR8m_56GtWvRrMg", "partitions": [{}]}
+        names = {"request": "Metadata", "version": 12, "answer": {"topics": [topic]}}
+        capture = self.craft("id.pcapng", {"steps": [produce(0, [{"key": "k"}]), names]})
+        by_name = self.lines("records", "--format", "ndjson", "--topic", "orders", capture)
+        self.assertEqual(len(by_name), 1)
+        self.assertEqual(self.lines("records", "--format", "ndjson", "--topic", topic["topicId"], capture), by_name)
+
     def test_nothing_is_selected_in_silence(self):
         for options in (
             ["--topic", "x"],

@@ -243,6 +243,23 @@ class WholeCopy(unittest.TestCase):
         self.assertIn(b"REDACTED", self.copy.read_bytes())
         self.assertEqual(self.kparse("dump", "--format", "ndjson", self.copy).stdout.count(b'"crcValid":false'), 0)
 
+    def test_the_tail_after_a_wrong_batch_length_is_not_kept(self):
+        turns = self.turns(produce("none", ["first"]), produce("none", ["ahead\0\0PLANTED-12"]))
+        request = bytearray(turns[2][1])
+        length_at = request.index(b"orders") + 6 + 12 + 8
+        struct.pack_into(">i", request, length_at, struct.unpack_from(">i", request, length_at)[0] - 13)
+        self.redact(timed(connection([*turns[:2], (True, bytes(request)), *turns[3:]])))
+
+    def test_the_marker_of_filler_counts_only_in_a_copy(self):
+        step = produce("zstd", ["y"])
+        step["body"]["topicData"][0]["partitionData"][0]["records"][0]["records"] = [
+            {"key": "a" * 40, "value": "a" * 40}
+        ]
+        unmarked = self.redact(timed(connection(self.turns(produce("none", ["first"]), step))))
+        self.assertNotIn("KP-CODEC-MISMATCH", [f["rule"] for f in self.rows("lint", self.copy)])
+        found = self.rows("lint", packets.write(self.folder / "unmarked", unmarked, b""))
+        self.assertIn("KP-CODEC-MISMATCH", [f["rule"] for f in found])
+
     def test_checksums_tell_a_retry_from_another_batch(self):
         def checksums(*values):
             self.redact(timed(connection(self.turns(*(produce("none", [value]) for value in values)))))

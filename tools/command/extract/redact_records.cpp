@@ -2,6 +2,7 @@
 #include "command/extract/redact_records.h"
 
 #include <algorithm>
+#include <array>
 #include <cstring>
 #include <tuple>
 #include <vector>
@@ -191,9 +192,12 @@ void RecordRedactor::closed(Bytes entry, Writer& out) {
   out.bytes(entry);
   if (!out.ok()) return;
   std::uint8_t* const copy = writable(out.view()) + start;
-  // A Fetch response may end within the offset and length of a batch.
-  const bool cut_offset = limits_.keep_lengths && entry.size() < common && entry.size() >= 2 && entry[0] == 0 && entry[1] == 0;
-  fill(copy + (plausible(entry) ? common : cut_offset ? std::min(entry.size(), message_crc) : 0), copy + entry.size());
+  fill(copy + (plausible(entry) ? common : 0), copy + entry.size());
+  // A Fetch response may end within the offset and length of a batch. After a wrong length, these bytes are a record's.
+  if (limits_.keep_lengths && entry.size() < common && entry.size() >= 2 && entry[0] == 0 && entry[1] == 0) {
+    constexpr std::array<std::uint8_t, message_crc> offset_and_length{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0};
+    std::copy_n(offset_and_length.begin(), std::min(entry.size(), message_crc), copy);
+  }
   // The checksum of an old message could be used to test guesses of its content.
   if (plausible(entry) && entry[16] < 2) fill(copy + message_crc, copy + message_checked);
 }

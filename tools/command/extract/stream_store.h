@@ -35,7 +35,7 @@ struct ConnectionFacts {
   [[nodiscard]] bool encrypted(int direction) const noexcept { return tls && !streams[direction].has_messages; }
 };
 
-/// Each stream is a sorted, doubly linked list of pieces, with a cursor. Access near the previous one is fast.
+/// Each stream is a sorted, doubly linked list of pieces, with a cursor for writing and one for reading.
 class StreamStore {
  public:
   [[nodiscard]] ConnectionFacts facts(std::uint64_t connection) {
@@ -59,10 +59,12 @@ class StreamStore {
   struct Piece {
     std::int64_t offset = 0, size = 0;
     std::uint64_t previous = 0, next = 0;
+    std::uint64_t jump = 0, depth = 0;  ///< An earlier piece, so that going back takes logarithmic time.
   };
   std::uint64_t append(const Piece& piece, Bytes bytes);
   /// The position of the last piece that begins at or before `offset`, or of the empty one that heads the list.
-  std::uint64_t seek(StreamId stream, std::int64_t offset);
+  /// The cursor only moves ahead.
+  std::uint64_t seek(StreamId stream, std::int64_t offset, bool writing);
 
   TemporaryFile facts_, cursors_, pieces_;
 };

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <limits>
 #include <new>
+#include <optional>
 
 #include "kparse/carriers.h"
 #include "kparse/record_walk.h"
@@ -115,9 +116,13 @@ inline bool RecordPass::look_at_numbers() noexcept {
 void RecordPass::end_batch(const Batch& b, const Error& error) noexcept try {
   if (failed_) return;
   // Filler is no fault. Only the batch's header is judged, as if it had not been opened.
-  static constexpr Error no_error;
-  const bool filler = error.code == Code::redacted;
-  const Error& e = filler ? no_error : error;
+  const bool filler = error.code == Code::redacted && desk_.conn()->info->redacted;
+  std::optional<Error> changed;
+  if (error.code == Code::redacted) [[unlikely]] {
+    // Outside a redacted copy, the marker is data that no codec can read.
+    changed = filler ? Error() : Error{.code = Code::corrupt, .limit = error.limit, .offset = error.offset};
+  }
+  const Error& e = changed ? *changed : error;
   if (e.code == Code::noMemory) return fail();
   tell_alike();
   ++batches_;
