@@ -72,6 +72,8 @@ class Capture:
         return data if isinstance(data, list) else data[{"headers": "topicClients"}.get(command, command)]
 
     def unfiltered(self, command, options):
+        if command in ("groups", "txns") and options[-1].startswith("--to="):  # It asks for their state at that time.
+            return self.rows(command, options[-1])
         return self.rows(command, *(["--names", "all"] if options[0].startswith("--topic") else []))
 
     def compare(self, command, options, must, may=None):

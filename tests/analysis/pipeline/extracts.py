@@ -186,7 +186,7 @@ class Marks(Case):
                 + b"x" * 20
             )
             batch = struct.pack(">qiibI", 0, len(checked) + 9, -1, 2, crc32c(checked)) + checked
-            copy = self.craft({"hex": batch.hex()})
+            copy = self.extract(self.craft({"hex": batch.hex()}), "--redact")
             seen = result("report", copy)["seen"]
             self.assertEqual((seen["records"], seen["batchesRedacted"], seen["batchesUnread"]), (3, 1, 0))
             self.assertEqual(serious(copy), set())

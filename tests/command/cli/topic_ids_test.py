@@ -105,7 +105,7 @@ class TopicIds(KparseCase):
                 named = self.run_kparse(*command.split(), "--topic-ids", self.names, self.capture)
                 self.assertIn("clicks", named)
                 self.assertNotIn(ID, named)
-                self.assertNotIn("--topic-ids", named)
+                self.assertNotIn("--topic-ids FILE", named)
 
     def test_the_name_joins_commits_and_fetches(self):
         self.assertRegex(

@@ -33,7 +33,7 @@ class Unfinished(KparseCase):
         self.expect(3, gzip.compress(FIRST + OTHER_PACKETS)[:-100])
 
     def test_the_end_of_a_pcapng_file(self):
-        self.run_kparse("extract", "--from", "0", self.file("a.pcap", FIRST), "copy")
+        self.run_kparse("extract", "--redact", self.file("a.pcap", FIRST), "copy")
         copy = (self.folder / "copy").read_bytes()
         self.expect(0, copy[:-9])
         self.expect(3, copy + struct.pack("<7I", 6, 1 << 20, 0, 0, 0, 60, 60) + bytes(5000))

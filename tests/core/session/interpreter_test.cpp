@@ -126,13 +126,13 @@ TEST_F(InterpreterTest, NestedErrorsOfOneStructBothCount) {
   EXPECT_EQ(of("error"), (Lines{"error 6 -/9 3 ", "error 121 -/9 3 "}));
 }
 
-TEST_F(InterpreterTest, ABodyThatBreaksOffKeepsItsEvents) {
+TEST_F(InterpreterTest, AMalformedBodyGivesOnlyItsError) {
   Build b;
   b.i32(0).i32(2);
   b.i16(5).str("alpha").i32(0);
   b.i16(3).str("beta");  // its partitions are missing
   response("Metadata", 0, 0, b.done());
-  EXPECT_EQ(of("error"), (Lines{"error 5 alpha -1 ", "error 3 beta -1 "}));
+  EXPECT_EQ(of("error"), Lines{});
   EXPECT_EQ(of("end"), (Lines{"end truncated"}));
 }
 

@@ -173,7 +173,10 @@ void Analyzers::choose_rows(const AnalyzerOptions& options, const PipelineOption
   reading_ = without_filters(pipeline);
   // The others look at the names of topics only at the end.
   event_options_.needs_names = options.report && !pipeline.filter.topics.empty();
-  if (options.groups || options.transactions) model_.events().add(*choice_);
+  if (!options.groups && !options.transactions) return;
+  // Their rows are states, and --to asks what those were at that time.
+  reading_.to_ns = pipeline.to_ns;
+  model_.events().add(*choice_);
 }
 
 void Analyzers::add_trace(const AnalyzerOptions& options, const FilterOptions& filter) {
