@@ -179,6 +179,12 @@ class Changes(DiffRun):
         warning = self.diff_text("--topic", "orders", self.store(self.base), self.base).stderr
         self.expect("a filter that cannot apply says so", "do not apply" in warning)
 
+    def one_direction(self):
+        """The capture was made with a "src host" filter, and dropped nothing."""
+        capture = TESTS / "data/captures/field/one-way-a.pcap"
+        text = " ".join(self.diff_text(capture, capture).stdout.split())
+        self.expect("a missing direction is no dropped packet", "both directions" in text and "dropped" not in text)
+
     def damaged_reports(self):
         """Any value may be missing or of another type, and the result is still JSON."""
         rng = random.Random(1)
@@ -209,5 +215,6 @@ if __name__ == "__main__":
     run.usage()
     run.recordings()
     run.not_compared()
+    run.one_direction()
     run.damaged_reports()
     run.finish()

@@ -179,7 +179,11 @@ std::string shortcomings_text(const Summary& summary) {
                                                                      : "whether readers fall behind or have stopped"));
   }
   const Losses losses = losses_of(summary);
-  if (losses.dropped >= least_telling_loss) {
+  // The acknowledgements of one direction make all bytes of the other count as lost.
+  const bool one_way = summary.traffic && 2 * summary.traffic->seen.one_way > summary.traffic->seen.kafka_conversations;
+  if (losses.dropped >= least_telling_loss && one_way) {
+    sentences.emplace_back("Most connections have only one direction, so counts are too low. Capture both directions.");
+  } else if (losses.dropped >= least_telling_loss) {
     sentences.push_back(fmt::format(
         "The capture dropped {} of the bytes, so counts are too low, and single missing responses are not judged. "
         "Use a larger buffer (tcpdump -B 65536) or a narrower filter.",
