@@ -29,7 +29,12 @@ target_include_directories(kparse_plugin PRIVATE common fields records stream ta
 target_compile_definitions(kparse_plugin PRIVATE WS_BUILD_DLL HAVE_SSIZE_T KPARSE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(kparse_plugin PRIVATE kparse epan)
 if(TARGET kparse_serde)
-  target_link_libraries(kparse_plugin PRIVATE kparse_serde)
+  set(serde kparse_serde)
+  if(TARGET kparse_serde_without_abseil)
+    message(STATUS "This libprotobuf needs Abseil, which the plugin must not link: the plugin decodes no Protobuf values")
+    set(serde kparse_serde_without_abseil)
+  endif()
+  target_link_libraries(kparse_plugin PRIVATE ${serde})
   target_compile_definitions(kparse_plugin PRIVATE KPARSE_HAS_SERDE)
 endif()
 # What is missing shall show here, not when Wireshark starts.

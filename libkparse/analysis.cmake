@@ -57,7 +57,7 @@ include(package/fmt/fmt.cmake)
 # What it takes to include the private headers.
 add_library(kparse_analysis_headers INTERFACE)
 target_include_directories(kparse_analysis_headers INTERFACE ${analysis_sources})
-target_include_directories(kparse_analysis_headers SYSTEM INTERFACE ${RAPIDJSON_INCLUDE_DIRS})
+target_include_directories(kparse_analysis_headers SYSTEM INTERFACE ${RAPIDJSON_INCLUDE_DIRS} ${RapidJSON_INCLUDE_DIRS})
 target_link_libraries(kparse_analysis_headers INTERFACE kparse absl::flat_hash_map kparse_fmt)
 
 # For the command and the tests: the library with its private headers.

@@ -3,9 +3,24 @@
 # So programs link the archive where one stands beside the shared library; shared objects do not, since most archives
 # can't be part of one. Nor does a program with the property KPARSE_SYSTEM_LIBRARIES.
 
+# kparse_find_archive(VARIABLE LIBRARY): the archive beside a shared library, or "". The global property
+# KPARSE_SHARED_CXX_RUNTIME is set if a C++ library has none: a program must not bring a second libstdc++ then.
+function(kparse_find_archive variable library)
+  set(${variable} "" PARENT_SCOPE)
+  string(REGEX REPLACE "\\.so[0-9.]*$" ".a" archive "${library}")
+  if(archive STREQUAL library OR archive MATCHES "/lib(c|m|dl|rt|pthread)\\.a$")  # These belong to the C library.
+    return()
+  elseif(EXISTS "${archive}")
+    set(${variable} "${archive}" PARENT_SCOPE)
+  elseif(archive MATCHES "/lib(absl_[^/]*|protobuf|snappy|yaml-cpp)\\.a$")
+    set_property(GLOBAL PROPERTY KPARSE_SHARED_CXX_RUNTIME TRUE)
+  endif()
+endfunction()
+
 # kparse_link_archives(TARGET...): imported targets, and those that they need.
 function(kparse_link_archives)
   if(NOT PROJECT_IS_TOP_LEVEL)  # the targets may be those of the other project
+    set_property(GLOBAL PROPERTY KPARSE_SHARED_CXX_RUNTIME TRUE)
     return()
   endif()
   set(wanted "$<AND:$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>,$<NOT:$<BOOL:$<TARGET_PROPERTY:KPARSE_SYSTEM_LIBRARIES>>>>")
@@ -23,8 +38,8 @@ function(kparse_link_archives)
     set(own "")
     foreach(property IMPORTED_LOCATION IMPORTED_LOCATION_NONE IMPORTED_LOCATION_RELEASE)
       get_target_property(location ${target} ${property})
-      string(REGEX REPLACE "\\.so[0-9.]*$" ".a" archive "${location}")
-      if(location AND NOT archive STREQUAL location AND EXISTS "${archive}")
+      kparse_find_archive(archive "${location}")
+      if(archive)
         file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/libempty.a CONTENT "!<arch>\n")
         set_target_properties(${target} PROPERTIES ${property} ${PROJECT_BINARY_DIR}/libempty.a)
         set(own "${location}")
@@ -33,10 +48,10 @@ function(kparse_link_archives)
     list(PREPEND libraries ${own})
     set(new)
     foreach(library ${libraries})
-      string(REGEX REPLACE "\\.so[0-9.]*$" ".a" archive "${library}")
+      kparse_find_archive(archive "${library}")
       if(TARGET ${library})
         kparse_link_archives(${library})
-      elseif(NOT archive STREQUAL library AND EXISTS "${archive}")
+      elseif(archive)
         set(library "$<IF:${wanted},${archive},${library}>")
       endif()
       list(APPEND new "${library}")

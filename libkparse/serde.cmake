@@ -1,39 +1,60 @@
 # SPDX-License-Identifier: MIT
-# kparse::serde: decodes record keys and values by their schemas. Protobuf and libcurl are optional.
+# kparse::serde: decodes record keys and values by their schemas. Protobuf, libcurl and an HTTP parser are optional.
 
 find_package(RapidJSON REQUIRED)
-find_path(HTTP_PARSER_INCLUDE_DIR http_parser.h REQUIRED)
-find_library(HTTP_PARSER_LIBRARY http_parser REQUIRED)
-add_library(http_parser::http_parser INTERFACE IMPORTED GLOBAL)
-set_target_properties(http_parser::http_parser PROPERTIES
-  INTERFACE_INCLUDE_DIRECTORIES ${HTTP_PARSER_INCLUDE_DIR} INTERFACE_LINK_LIBRARIES ${HTTP_PARSER_LIBRARY})
-kparse_link_archives(http_parser::http_parser)
-
 option(KPARSE_PROTOBUF "Decode Protobuf values if libprotobuf is here" ON)
 option(KPARSE_REGISTRY "Ask schema registries if libcurl's headers are here" ON)
+option(KPARSE_HTTP "Read schemas from captured HTTP traffic if llhttp or http-parser is here" ON)
 if(KPARSE_STATIC)
   set(KPARSE_PROTOBUF OFF)
   set(KPARSE_REGISTRY OFF)
 endif()
 if(KPARSE_PROTOBUF)
-  # Later releases have another interface, and need Abseil, which the Wireshark plugin must not link.
-  pkg_check_modules(PROTOBUF IMPORTED_TARGET GLOBAL protobuf>=3.19 protobuf<4)
+  pkg_check_modules(PROTOBUF IMPORTED_TARGET GLOBAL protobuf>=3.19)
   # The parser is part of libprotobuf, but Debian has its header in libprotoc-dev.
   find_path(PROTOBUF_PARSER_DIR google/protobuf/compiler/parser.h HINTS ${PROTOBUF_INCLUDE_DIRS})
+endif()
+set(KPARSE_HTTP_LIBRARY "")  # as the linker names it
+if(KPARSE_HTTP)
+  pkg_check_modules(LLHTTP libllhttp>=9.2)
+  set(http_name http_parser)  # It has no pkg-config file.
+  set(http_macro KPARSE_HAS_HTTP_PARSER)
+  if(LLHTTP_FOUND)
+    set(http_name llhttp)
+    set(http_macro KPARSE_HAS_LLHTTP)
+  endif()
+  string(TOUPPER ${http_name} http)
+  find_path(${http}_INCLUDE_DIR ${http_name}.h HINTS ${LLHTTP_INCLUDEDIR})
+  find_library(${http}_LIBRARY ${http_name} HINTS ${LLHTTP_LIBDIR})
+  if(${http}_INCLUDE_DIR AND ${http}_LIBRARY)
+    set(KPARSE_HTTP_LIBRARY ${http_name})
+  endif()
 endif()
 if(KPARSE_REGISTRY)
   pkg_check_modules(CURL libcurl)
 endif()
 
-file(GLOB sources CONFIGURE_DEPENDS src/serde/*.cpp)
-add_library(kparse_serde STATIC ${sources})
+file(GLOB serde_sources CONFIGURE_DEPENDS src/serde/*.cpp)
+add_library(kparse_serde STATIC ${serde_sources})
 set_target_properties(kparse_serde PROPERTIES EXPORT_NAME serde ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib)
 target_include_directories(kparse_serde PRIVATE src)
-target_include_directories(kparse_serde SYSTEM PRIVATE ${RAPIDJSON_INCLUDE_DIRS})
-target_link_libraries(kparse_serde PUBLIC kparse PRIVATE http_parser::http_parser ${CMAKE_DL_LIBS})
-# Objects of their own, so that a program which does not call them links neither.
-set_source_files_properties(src/serde/registry_client.cpp src/serde/registry_traffic.cpp
+target_include_directories(kparse_serde SYSTEM PRIVATE ${RAPIDJSON_INCLUDE_DIRS} ${RapidJSON_INCLUDE_DIRS})
+target_link_libraries(kparse_serde PUBLIC kparse PRIVATE ${CMAKE_DL_LIBS})
+# Objects of their own, so that a program which does not call them links neither libcurl nor the HTTP parser.
+set_source_files_properties(src/serde/registry_client.cpp src/serde/registry_traffic.cpp src/serde/http_reader.cpp
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
+if(KPARSE_HTTP_LIBRARY)
+  add_library(http_parser::http_parser INTERFACE IMPORTED GLOBAL)
+  set_target_properties(http_parser::http_parser PROPERTIES
+    INTERFACE_INCLUDE_DIRECTORIES ${${http}_INCLUDE_DIR} INTERFACE_LINK_LIBRARIES ${${http}_LIBRARY})
+  kparse_link_archives(http_parser::http_parser)
+  target_link_libraries(kparse_serde PRIVATE http_parser::http_parser)
+  target_compile_definitions(kparse_serde PRIVATE ${http_macro})
+else()
+  message(STATUS "Without llhttp or http-parser (Debian: libllhttp-dev or libhttp-parser-dev): "
+                 "schemas are not read from captured HTTP traffic")
+endif()
 
 if(KPARSE_PROTOBUF AND PROTOBUF_FOUND AND PROTOBUF_PARSER_DIR)
   kparse_link_archives(PkgConfig::PROTOBUF)
@@ -45,8 +66,15 @@ if(KPARSE_PROTOBUF AND PROTOBUF_FOUND AND PROTOBUF_PARSER_DIR)
   target_link_libraries(kparse_serde_protobuf PRIVATE kparse PkgConfig::PROTOBUF)
   target_sources(kparse_serde PRIVATE $<TARGET_OBJECTS:kparse_serde_protobuf>)
   set(KPARSE_SERDE_REQUIRES protobuf)
+  # From release 22, libprotobuf needs Abseil, whose licence does not fit the Wireshark plugin's.
+  if(PROTOBUF_LIBRARIES MATCHES "absl")
+    add_library(kparse_serde_without_abseil STATIC EXCLUDE_FROM_ALL ${serde_sources})
+    target_include_directories(kparse_serde_without_abseil PRIVATE src)
+    target_include_directories(kparse_serde_without_abseil SYSTEM PRIVATE ${RAPIDJSON_INCLUDE_DIRS} ${RapidJSON_INCLUDE_DIRS})
+    target_link_libraries(kparse_serde_without_abseil PUBLIC kparse PRIVATE ${CMAKE_DL_LIBS})
+  endif()
 else()
-  message(STATUS "Without libprotobuf 3 (Debian: libprotoc-dev): Protobuf values are not decoded")
+  message(STATUS "Without libprotobuf (Debian: libprotoc-dev): Protobuf values are not decoded")
 endif()
 if(KPARSE_REGISTRY AND CURL_FOUND)
   target_include_directories(kparse_serde SYSTEM PRIVATE ${CURL_INCLUDE_DIRS})

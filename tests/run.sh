@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# Builds and tests kparse on Debian 12, and installs the packages that are missing.
+# Builds and tests kparse on Debian 12 or 13, and installs the packages that are missing.
 # usage: tests/run.sh [--full | PART...]
 #   quick       the default: the unit tests, the command's conformance tests on the repository's data, and a few tests of the
 #               command, the library and both dissectors. It reuses the build of tools/demo.sh

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# From a bare Debian 12 to a report in some minutes: installs what is missing, builds the kparse command, and lets it
+# From a bare Debian 12 or 13 to a report in some minutes: installs what is missing, builds the kparse command, and lets it
 # report on a capture of a frozen broker, or on those that are named:  tools/demo.sh [CAPTURE...]
 set -euo pipefail
 captures=()

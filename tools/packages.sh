@@ -1,9 +1,14 @@
 # SPDX-License-Identifier: MIT
-# Sourced by tools/demo.sh and tests/run.sh: the Debian 12 packages that each needs.
+# Sourced by tools/demo.sh and tests/run.sh: the packages of Debian 12 or 13 that each needs.
+
+case $(cat /etc/debian_version 2>/dev/null) in
+  1[3-9].* | forky/*) http_package=libllhttp-dev ;;
+  *) http_package=libhttp-parser-dev ;;  # Debian 12 has no llhttp.
+esac
 
 # What the plugin needs without the command.
 library_packages="g++ cmake ninja-build pkg-config libisal-dev libsnappy-dev liblz4-dev libzstd-dev rapidjson-dev
-  libprotobuf-dev libprotoc-dev libhttp-parser-dev libcurl4-openssl-dev"
+  libprotobuf-dev libprotoc-dev $http_package libcurl4-openssl-dev"
 build_packages="$library_packages libarchive-dev libasio-dev libpcap-dev zlib1g-dev libssl-dev libabsl-dev libfmt-dev
   libcli11-dev libyaml-cpp-dev libtomlplusplus-dev dpkg-dev file"  # the last two for cpack
 plugin_packages="wireshark-dev"  # and Wireshark itself, where the plugin is to be used
@@ -15,7 +20,7 @@ style_packages="clang clang-format shellcheck lua-check python3-venv"  # ruff an
 interop_packages="default-jdk-headless maven"
 node_packages="nodejs npm"
 go_packages="golang-go"
-fuzz_packages="clang libclang-rt-14-dev llvm-14"  # llvm: names in stack traces
+fuzz_packages="clang libclang-rt-dev llvm"  # llvm: names in stack traces
 
 # Prints the value for KPARSE_WERROR. Other compilers may have other warnings, and these must not stop a build.
 warnings_are_errors() {

@@ -55,7 +55,7 @@ cmake --build "$work" -j "$(nproc)" --target kparse_command
   cat LICENSE
   printf '\n%s\n' "The binary contains these Debian 12 packages, whose sources 'apt-get source' fetches. To link it with" \
     "another version of one, such as glibc, run tools/static.sh in the source of kparse." ""
-  tools/packaging/notices.sh libc6-dev libdbus-1-dev libhttp-parser-dev liblz4-dev libpcap0.8-dev libsnappy-dev libssl-dev \
+  tools/packaging/notices.sh libc6-dev libdbus-1-dev "$http_package" liblz4-dev libpcap0.8-dev libsnappy-dev libssl-dev \
     libstdc++6 libyaml-cpp-dev libzstd-dev zlib1g-dev
 } >"$work/licences.txt"
 echo "Built $work/kparse. Pass it on together with $work/licences.txt."

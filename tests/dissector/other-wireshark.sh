@@ -4,7 +4,6 @@
 # made at the first call (40 s to 2 min, 900 MB). Builds the library and the plugin in there, loads it, and compares what
 # Wireshark shows with `kparse dump`, as compare.py does.
 #   tests/dissector/other-wireshark.sh trixie|sid [CAPTURE|FOLDER...]
-# KPARSE_WITH_COMMAND=1: builds the command in there instead, without optimisation, and compares its reports.
 # KPARSE_WITH_LUA=1: builds nothing, and runs the tests of the Lua dissector in there instead.
 # KPARSE_TESTS: names of tests in run.py, or "all". They run in place of the comparison.
 # KPARSE_OTHER: the folder of the chroots, one for each suite (default: kparse/ in the user's cache folder).
@@ -29,7 +28,7 @@ skip() {
 root=${KPARSE_OTHER:-${XDG_CACHE_HOME:-$HOME/.cache}/kparse}/$suite
 kparse=${KPARSE_COMMAND:-build/release/bin/kparse}
 packages=tshark,wireshark-dev,g++,cmake,ninja-build,pkg-config,libisal-dev,libsnappy-dev,liblz4-dev,libzstd-dev,zlib1g-dev,libssl-dev
-packages+=,rapidjson-dev,libhttp-parser-dev,libprotobuf-dev,libprotoc-dev
+packages+=,rapidjson-dev,libprotobuf-dev,libprotoc-dev
 
 [ -z "${KPARSE_WITH_LUA:-}" ] || { root=$root-tshark; packages=tshark; }
 
@@ -66,19 +65,6 @@ mkdir "$root/kparse/source"
 cp -a CMakeLists.txt CHANGELOG.md LICENSE libkparse dissector tools "$root/kparse/source/"
 
 inside() { chroot "$root" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/tmp LC_ALL=C.UTF-8 "$@"; }
-if [ -n "${KPARSE_WITH_COMMAND:-}" ]; then
-  . tools/packages.sh
-  inside sh -c "apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(echo $build_packages)" >/dev/null
-  inside cmake -S /kparse/source -B /kparse/command -G Ninja -DKPARSE_TESTS=OFF -DKPARSE_PLUGIN=OFF >/dev/null
-  inside cmake --build /kparse/command --target kparse_command -j "$(nproc)"
-  inside /kparse/command/bin/kparse --version
-  for capture in "${captures[@]}"; do
-    "$kparse" report --details - <"$capture" >"$root/kparse/expected"
-    inside /kparse/command/bin/kparse report --details - <"$capture" | diff "$root/kparse/expected" -
-  done
-  echo "${#captures[@]} checked, 0 wrong"
-  exit
-fi
 inside cmake -S /kparse/source -B /kparse/build -G Ninja -DCMAKE_BUILD_TYPE=RelWithDebInfo -DKPARSE_TOOLS=OFF \
   -DKPARSE_SERDE=ON -DKPARSE_TESTS=OFF >/dev/null
 inside cmake --build /kparse/build --target kparse_plugin -j "$(nproc)"

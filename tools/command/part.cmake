@@ -45,11 +45,12 @@ target_link_libraries(kparse_main PUBLIC kparse_tool_commands)
 add_executable(kparse_command)
 set_target_properties(kparse_command PROPERTIES OUTPUT_NAME kparse)
 target_link_libraries(kparse_command PRIVATE kparse_main)
+get_property(shared_runtime GLOBAL PROPERTY KPARSE_SHARED_CXX_RUNTIME)
 if(KPARSE_STATIC)
   target_sources(kparse_command PRIVATE command/static/stand_ins.cpp)
   set_target_properties(kparse_command PROPERTIES POSITION_INDEPENDENT_CODE OFF)
   target_link_options(kparse_command PRIVATE -static)
-elseif(NOT KPARSE_SANITIZE)  # a quicker start, as in libkparse/archives.cmake
+elseif(NOT KPARSE_SANITIZE AND NOT shared_runtime)  # a quicker start, as in libkparse/archives.cmake
   kparse_linker_flags(static_runtime -static-libstdc++ -static-libgcc)
   target_link_options(kparse_command PRIVATE ${static_runtime})
 endif()

@@ -99,7 +99,8 @@ class SchemaDecoder final : public ValueDecoder {
 };
 
 /// A listener for PipelineOptions::streams that gives `decoder` the schemas in HTTP/1 exchanges with registries.
-/// It contacts nobody. The decoder must outlive it.
+/// It contacts nobody. The decoder must outlive it. In a build without llhttp and http-parser it finds no schemas,
+/// and the error for a missing schema says so.
 [[nodiscard]] std::unique_ptr<StreamListener> watch_registry_traffic(SchemaDecoder& decoder);
 
 }  // namespace kparse::serde

@@ -48,6 +48,6 @@ target_include_directories(kparse_schema PUBLIC ${generated})
 target_include_directories(kparse PUBLIC $<BUILD_INTERFACE:${generated}/include>)
 add_dependencies(kparse kparse_schema)
 # The table of fields is one long constant; optimising it costs time and gains nothing.
-set_source_files_properties(${generated}/schema_tables.cpp PROPERTIES COMPILE_OPTIONS -O0)
+set_source_files_properties(${generated}/schema_tables.cpp PROPERTIES COMPILE_OPTIONS "-O0;-U_FORTIFY_SOURCE")
 install(FILES ${generated}/include/kparse/node.h ${generated}/include/kparse/api_key.h ${generated}/include/kparse/version.h
         DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/kparse)

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Schemas from captured HTTP/1 exchanges with a registry.
-#include <http_parser.h>
-
 #include <algorithm>
 #include <deque>
 #include <map>
@@ -9,6 +7,7 @@
 #include "kparse/compress.h"
 #include "kparse/detect.h"
 #include "serde/decoder_impl.h"
+#include "serde/http_reader.h"
 #include "serde/inflate.h"
 
 namespace kparse::serde {
@@ -79,66 +78,35 @@ struct Exchange {
 class RegistryTraffic;
 
 /// One HTTP connection, from the first request that starts a packet.
-class HttpConnection {
+class HttpConnection final : HttpListener {
  public:
   HttpConnection(RegistryTraffic& owner, int client_direction, std::string_view server)
-      : owner_(owner), client_direction_(client_direction), server_(server) {
-    http_parser_init(&requests_, HTTP_REQUEST);
-    http_parser_init(&responses_, HTTP_RESPONSE);
-    requests_.data = responses_.data = this;
-  }
+      : owner_(owner), client_direction_(client_direction), server_(server) {}
   HttpConnection(const HttpConnection&) = delete;
   HttpConnection& operator=(const HttpConnection&) = delete;
   ~HttpConnection();
 
   /// False if it is not HTTP/1 any more.
   bool feed(int direction, Bytes bytes) {
-    return run(direction == client_direction_ ? requests_ : responses_, text(bytes));
+    return (direction == client_direction_ ? requests_ : responses_).feed(text(bytes));
   }
   /// A response without a length ends with its connection.
-  void close() { (void)run(responses_, {}); }
+  void close() { (void)responses_.feed({}); }
 
  private:
-  /// Exceptions must not pass through the C parser.
-  template <auto callback, class... Arguments>
-  static int guarded(http_parser* parser, Arguments... arguments) noexcept {
-    auto& self = *static_cast<HttpConnection*>(parser->data);
-    try {
-      return (self.*callback)(parser == &self.requests_, arguments...);
-    } catch (const std::bad_alloc&) {
-      self.out_of_memory_ = true;
-      return -1;
-    }
-  }
-
-  bool run(http_parser& parser, std::string_view bytes) {
-    http_parser_settings settings;
-    http_parser_settings_init(&settings);
-    settings.on_url = guarded<&HttpConnection::on_url>;
-    settings.on_headers_complete = guarded<&HttpConnection::on_headers>;
-    settings.on_body = guarded<&HttpConnection::on_body>;
-    settings.on_message_complete = guarded<&HttpConnection::on_message>;
-    const std::size_t parsed = http_parser_execute(&parser, &settings, bytes.data(), bytes.size());
-    if (out_of_memory_) throw_no_memory();
-    return parsed == bytes.size() && parser.http_errno == HPE_OK && parser.upgrade == 0;
-  }
-
-  int on_url(bool /*request*/, const char* at, std::size_t size) {
-    url_.append(at, std::min(size, longest_url - url_.size()));
-    return 0;
-  }
-  int on_headers(bool request);
-  int on_body(bool request, const char* at, std::size_t size);
-  int on_message(bool request);
+  void on_url(std::string_view piece) override { url_.append(piece.substr(0, longest_url - url_.size())); }
+  void on_body(bool request, std::string_view piece) override;
+  bool on_request(Method method) override;
+  [[nodiscard]] bool response_has_body() const override { return pending_.empty() || !pending_.front().head; }
+  void on_response_end(int status) override;
   void pop();
 
   RegistryTraffic& owner_;
   int client_direction_;
   std::string server_;
-  http_parser requests_{}, responses_{};
+  HttpReader requests_{HttpReader::Direction::requests, *this}, responses_{HttpReader::Direction::responses, *this};
   std::string url_;
   std::deque<Exchange> pending_;
-  bool out_of_memory_ = false;
 };
 
 class RegistryTraffic final : public StreamListener {
@@ -237,48 +205,41 @@ void HttpConnection::pop() {
   pending_.pop_front();
 }
 
-int HttpConnection::on_headers(bool request) {
-  if (!request) {
-    const bool has_no_body = !pending_.empty() && pending_.front().head;
-    return has_no_body ? 1 : 0;
-  }
-  if (pending_.size() == most_pending) return -1;
-  requests_.upgrade = 0;  // It is only an offer. A response with status 101 ends the parsing.
+bool HttpConnection::on_request(Method method) {
+  if (pending_.size() == most_pending) return false;
   Exchange& exchange = pending_.emplace_back();
-  exchange.head = requests_.method == HTTP_HEAD;
-  if (requests_.method == HTTP_GET || requests_.method == HTTP_POST)
-    exchange.route = route_of(url_, requests_.method == HTTP_POST);
+  exchange.head = method == Method::head;
+  if (method == Method::get || method == Method::post) exchange.route = route_of(url_, method == Method::post);
   url_.clear();
-  return 0;
+  return true;
 }
 
-int HttpConnection::on_body(bool request, const char* at, std::size_t size) {
-  if (pending_.empty()) return 0;
+void HttpConnection::on_body(bool request, std::string_view piece) {
+  if (pending_.empty()) return;
   Exchange& exchange = request ? pending_.back() : pending_.front();
-  if (!exchange.route) return 0;
+  if (!exchange.route) return;
   std::string& body = request ? exchange.request_body : exchange.response_body;
-  if (body.size() + size > most_response_bytes || owner_.buffered + size > most_buffered) {
+  if (body.size() + piece.size() > most_response_bytes || owner_.buffered + piece.size() > most_buffered) {
     owner_.warn("a captured exchange with the registry " + server_ + " is not used: it is too large");
     exchange.route.reset();
-    return 0;
+    return;
   }
-  body.append(at, size);
-  owner_.buffered += size;
-  return 0;
+  body.append(piece);
+  owner_.buffered += piece.size();
 }
 
-int HttpConnection::on_message(bool request) {
-  if (request || pending_.empty() || responses_.status_code < HTTP_STATUS_OK) return 0;
-  if (responses_.status_code == HTTP_STATUS_OK && pending_.front().route) owner_.learn(pending_.front(), server_);
+void HttpConnection::on_response_end(int status) {
+  constexpr int ok = 200;  // Lower statuses precede the real response.
+  if (pending_.empty() || status < ok) return;
+  if (status == ok && pending_.front().route) owner_.learn(pending_.front(), server_);
   pop();
-  return 0;
 }
 
 }  // namespace
 
 std::unique_ptr<StreamListener> watch_registry_traffic(SchemaDecoder& decoder) {
   SchemaDecoder::Impl& impl = *decoder.impl_;
-  impl.sources.has_traffic = true;
+  impl.sources.traffic = has_http_parser() ? SchemaSources::Traffic::read : SchemaSources::Traffic::unreadable;
   return std::make_unique<RegistryTraffic>(impl.sources.store,
                                            [&impl](const std::string& message) { impl.warn(message, message); });
 }

@@ -185,10 +185,12 @@ std::string SchemaSources::not_found(Framed::Lookup lookup) const {
   if (lookup == Framed::Lookup::file_id || lookup == Framed::Lookup::fingerprint)
     return "which no file of --schemas or --value-schema has";
   if (registry) places.emplace_back("the registry");
-  if (has_traffic && lookup == Framed::Lookup::registry_id) places.emplace_back("the captured HTTP traffic");
-  if (places.empty()) return "which is unknown";
-  std::string text = "which is not in " + places.front();
+  const Traffic searched = lookup == Framed::Lookup::registry_id ? traffic : Traffic::unwanted;
+  if (searched == Traffic::read) places.emplace_back("the captured HTTP traffic");
+  std::string text = places.empty() ? "which is unknown" : "which is not in " + places.front();
   for (std::size_t i = 1; i < places.size(); ++i) text += (i + 1 < places.size() ? ", " : " or ") + places[i];
+  if (searched == Traffic::unreadable)
+    text += "; this build of kparse has no HTTP parser, so it cannot read schemas from captured HTTP traffic";
   if (files.may_lack_pages())
     text += "; a saved list ends at 1,000 schemas, so also save /schemas?offset=1000 and so on";
   return text;

@@ -22,7 +22,9 @@ class SchemaSources final : Imports {
   SchemaStore store;
   SchemaFiles files{store};
   std::unique_ptr<Registry> registry;
-  bool has_folders = false, has_traffic = false;
+  bool has_folders = false;
+  /// Whether captured HTTP traffic is searched. It is unreadable for a build without an HTTP parser.
+  enum class Traffic { unwanted, read, unreadable } traffic = Traffic::unwanted;
 
   /// Empty if no source has it. `subject` is empty if the topic's name is not known. Throws a Failure if the registry
   /// could not be asked.

@@ -44,7 +44,10 @@ TEST_F(Protobuf, ReadableForms) {
   proto3(R"(import "confluent/type/decimal.proto"; enum State { NEW = 0; PAID = 1; }
             message M { State state = 1; confluent.type.Decimal total = 2; })");
   EXPECT_EQ(hex("00  12 06 0a 02 07 cf 18 02"), R"({"total":{"value":"B88=","scale":2}})");
-  EXPECT_EQ(value_.readable, R"({"total":"19.99","state":"NEW"})");
+  // The order of the members is libprotobuf's, and changed with its release 22.
+  EXPECT_TRUE(value_.readable == R"({"total":"19.99","state":"NEW"})" ||
+              value_.readable == R"({"state":"NEW","total":"19.99"})")
+      << value_.readable;
 }
 
 TEST_F(Protobuf, MessageIndexes) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Schemas from HTTP exchanges, as Confluent's REST reference describes them.
 #include "kparse/compress.h"
+#include "serde/http_reader.h"
 #include "support.h"
 
 namespace kparse::test {
@@ -8,6 +9,9 @@ namespace {
 
 class Traffic : public SerdeTest {
  protected:
+  void SetUp() override {
+    if (!serde::has_http_parser()) GTEST_SKIP() << "this build has no HTTP parser";
+  }
   static std::string with_body(const std::string& first_line, const std::string& body) {
     return first_line + "\r\nContent-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
   }
@@ -27,6 +31,29 @@ class Traffic : public SerdeTest {
 
   std::unique_ptr<StreamListener> listener_ = serde::watch_registry_traffic(decoder_);
 };
+
+TEST_F(SerdeTest, AMissingSchemaSaysWhetherCapturedTrafficWasSearched) {
+  const std::unique_ptr<StreamListener> listener = serde::watch_registry_traffic(decoder_);
+  (void)listener->on_data(1, 1, "10.0.0.1:8081", as_bytes("GET /schemas/ids/1 HTTP/1.1\r\n\r\n"));
+  id_ = 1;
+  const std::string problem = hex("02");
+  EXPECT_EQ(problem.ends_with("not in the captured HTTP traffic"), serde::has_http_parser()) << problem;
+  EXPECT_EQ(problem.find("has no HTTP parser") == std::string::npos, serde::has_http_parser()) << problem;
+}
+
+// llhttp is stricter than http-parser, and a capture must give the same schemas with both.
+TEST_F(Traffic, BareLineFeedsBlanksAfterAChunkSizeAndAnIgnoredClose) {
+  const std::string body = avro("int");
+  const auto size = static_cast<std::uint8_t>(body.size());
+  exchange("GET /schemas/ids/1 HTTP/1.1\nHost: r\n\n",
+           "HTTP/1.1 200 OK\nContent-Length: " + std::to_string(size) + "\n\n" + body, 1);
+  exchange(
+      get("/schemas/ids/2"),
+      "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n" + to_hex({&size, 1}) + " \r\n" + body + "\r\n0\r\n\r\n",
+      2);
+  exchange("GET /config HTTP/1.1\r\nConnection: close\r\n\r\n" + get("/schemas/ids/3"), ok("{}") + ok(body), 3);
+  for (int id = 1; id <= 3; ++id) EXPECT_TRUE(knows(id)) << id;
+}
 
 TEST_F(Traffic, EachKindOfExchange) {
   EXPECT_FALSE(knows(1));

@@ -87,8 +87,10 @@ class Runner {
 
   /// Each run has a new one, so that it replaces no file.
   void make_folder() {
-    const fs::path name =
-        fs::path(options_.folder) / fmt::format("{:%Y%m%d-%H%M%S}", fmt::localtime(std::time(nullptr)));
+    const std::time_t now = std::time(nullptr);
+    std::tm local{};
+    localtime_r(&now, &local);
+    const fs::path name = fs::path(options_.folder) / fmt::format("{:%Y%m%d-%H%M%S}", local);
     std::error_code error;
     fs::create_directories(options_.folder, error);
     for (int number = 1; !error && folder_.empty(); ++number) {

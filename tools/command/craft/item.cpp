@@ -38,7 +38,7 @@ void Item::only(std::initializer_list<std::string_view> known, std::string_view 
   if (!is(Kind::map)) throw ScriptError(line, fmt::format("{} is a map of names and values", of));
   for (std::size_t n = 0; n < names.size(); ++n)
     if (std::find(known.begin(), known.end(), names[n]) == known.end())
-      throw ScriptError(items[n].line, fmt::format("{} has no '{}': {}", of, names[n], fmt::join(known, ", ")));
+      throw ScriptError(items[n].line, fmt::format("{} has no '{}': {}", of, names[n], fmt::join(known.begin(), known.end(), ", ")));
 }
 
 Value ItemSource::value(const Item& i) noexcept {

@@ -133,7 +133,8 @@ int ValueSetup::load(CommonOptions& options, Diagnostics& diagnostics) {
   if (!schemas.any()) return status_done;
   decoder_ = std::make_unique<serde::SchemaDecoder>();
   decoder_->set_warning_handler([&diagnostics](std::string_view message) {
-    const bool only_traffic = message.ends_with("not in the captured HTTP traffic");
+    const bool only_traffic = message.ends_with("not in the captured HTTP traffic") ||
+                              message.find("is unknown; this build of kparse has no HTTP parser") != message.npos;
     diagnostics.warning("", std::string(message) + (only_traffic ? "; give --registry or --schemas" : ""));
   });
   for (const std::string& folder : schemas.folders) {

@@ -13,25 +13,19 @@
 
 #include "kparse/convert.h"
 #include "serde/protobuf/common_files.h"
+#include "serde/protobuf/versions.h"
 
 namespace kparse::serde {
 namespace {
 
 namespace pb = google::protobuf;
 
-struct FirstError final : pb::io::ErrorCollector, pb::DescriptorPool::ErrorCollector {
+struct FirstError final : ProtobufErrors {
   std::string text;
 
-  void AddError(int line, pb::io::ColumnNumber /*column*/, const std::string& message) override {
-    keep("line " + std::to_string(line + 1), message);
-  }
-  void AddError(const std::string& /*file*/, const std::string& element, const pb::Message* /*descriptor*/,
-                ErrorLocation /*location*/, const std::string& message) override {
-    keep(clipped(element), message);
-  }
-  void keep(const std::string& place, const std::string& message) {
+  void on_error(std::string_view place, std::string_view message) override {
     if (!text.empty()) return;
-    text = place + ": " + clipped(message, 200);
+    text = clipped(place) + ": " + clipped(message, 200);
     if (text.ends_with('.')) text.pop_back();
   }
 };
@@ -49,8 +43,8 @@ void check_brace_depth(const std::string& text) {
   }
 }
 
-/// This libprotobuf is older than editions. Returns a file of an edition in the grammar of proto3, on the same lines,
-/// and nothing for other files.
+/// Returns a file of an edition in the grammar of proto3, on the same lines, and nothing for other files. Every
+/// libprotobuf then reads it alike, whichever editions it knows.
 std::optional<std::string> without_edition(const std::string& text) {
   FirstError ignored;
   pb::io::ArrayInputStream stream(text.data(), static_cast<int>(text.size()));
@@ -78,6 +72,12 @@ std::optional<std::string> without_edition(const std::string& text) {
   return result;
 }
 
+/// For the parts of a descriptor that only editions have. An older libprotobuf ignores them as unknown fields.
+void clear_if_known(pb::Message& descriptor, const std::string& name) {
+  if (const pb::FieldDescriptor* const field = descriptor.GetDescriptor()->FindFieldByName(name))
+    descriptor.GetReflection()->ClearField(&descriptor, field);
+}
+
 /// proto2 has the same wire format, keeps a field that is set to its default as editions do, and has fewer rules.
 void make_proto2(pb::DescriptorProto& message) {
   for (pb::FieldDescriptorProto& field : *message.mutable_field()) field.clear_proto3_optional();
@@ -86,6 +86,8 @@ void make_proto2(pb::DescriptorProto& message) {
 
 void make_proto2(pb::FileDescriptorProto& file) {
   file.set_syntax("proto2");
+  clear_if_known(file, "edition");
+  clear_if_known(file, "option_dependency");
   for (pb::DescriptorProto& message : *file.mutable_message_type()) make_proto2(message);
 }
 
@@ -121,6 +123,7 @@ bool has_true_option(const Options& options, const std::string& name) {
 void strip_enum(pb::EnumDescriptorProto& type) {
   const bool aliases = type.options().allow_alias() || has_true_option(type.options(), "allow_alias");
   type.clear_options();
+  clear_if_known(type, "visibility");
   if (aliases) type.mutable_options()->set_allow_alias(true);
   for (pb::EnumValueDescriptorProto& value : *type.mutable_value()) value.clear_options();
 }
@@ -131,6 +134,7 @@ void strip_message(pb::DescriptorProto& message) {
   const bool map_entry = message.options().map_entry() || has_true_option(message.options(), "map_entry");
   message.clear_options();
   if (map_entry) message.mutable_options()->set_map_entry(true);
+  clear_if_known(message, "visibility");
   message.clear_extension();
   message.clear_extension_range();
   message.clear_reserved_range();
@@ -159,8 +163,8 @@ void strip_file(pb::FileDescriptorProto& file) {
 
 bool has_same_fields(const pb::Descriptor& a, const pb::Descriptor& b) {
   const auto shape = [](const pb::FieldDescriptor& field) {
-    return std::tuple(field.number(), field.name(), field.type(), field.label(), field.is_map(),
-                      field.message_type() != nullptr ? field.message_type()->full_name() : "");
+    return std::tuple(field.number(), field.name(), field.type(), field.is_repeated(), field.is_required(),
+                      field.is_map(), field.message_type() != nullptr ? field.message_type()->full_name() : "");
   };
   if (a.field_count() != b.field_count()) return false;
   for (int i = 0; i < a.field_count(); ++i) {
@@ -179,7 +183,7 @@ void check_well_known_types(const pb::DescriptorPool& pool) {
       if (known.well_known_type() == pb::Descriptor::WELLKNOWNTYPE_UNSPECIFIED) continue;
       const pb::Descriptor* const own = pool.FindMessageTypeByName(known.full_name());
       if (own != nullptr && !has_same_fields(known, *own))
-        fail(ValueProblem::bad_schema, "it redefines " + known.full_name());
+        fail(ValueProblem::bad_schema, "it redefines " + std::string(known.full_name()));
     }
   }
 }

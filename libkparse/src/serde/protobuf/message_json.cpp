@@ -39,7 +39,8 @@ std::string invalid_time(const pb::Message& message) {
       duration ? seconds >= -longest && seconds <= longest : seconds >= year_1 && seconds < year_10000;
   const bool right_sign = duration ? (seconds <= 0 || nanos >= 0) && (seconds >= 0 || nanos <= 0) : nanos >= 0;
   if (in_range && right_sign && nanos > -second && nanos < second) return "";
-  return std::to_string(seconds) + " seconds and " + std::to_string(nanos) + " nanos are no " + type.name();
+  return std::to_string(seconds) + " seconds and " + std::to_string(nanos) + " nanos are no " +
+         std::string(type.name());
 }
 
 /// Whether a path of a FieldMask survives its conversion to camel case.
@@ -54,7 +55,7 @@ bool is_snake_case(const std::string& path) noexcept {
 void inspect_strings(pb::Message& message, const pb::FieldDescriptor& field, Outcome& outcome) {
   const pb::Reflection& reflection = *message.GetReflection();
   const bool mask = message.GetDescriptor()->well_known_type() == pb::Descriptor::WELLKNOWNTYPE_FIELDMASK;
-  if (!mask && field.file()->syntax() == pb::FileDescriptor::SYNTAX_PROTO3) return;
+  if (!mask && parser_checks_utf8(field)) return;
   JsonWriter probe;
   for (int i = 0; i < (field.is_repeated() ? reflection.FieldSize(message, &field) : 1); ++i) {
     const std::string text =
@@ -269,10 +270,10 @@ void MessageJson::decode(const pb::Descriptor& type, Bytes bytes, bool readable,
   pb::util::JsonPrintOptions options;
   options.preserve_proto_field_names = true;
   std::string json;
-  const pb::util::Status status = pb::util::BinaryToJsonString(&types_, ValueTypes::url_of(type.full_name()),
-                                                               normalized(type, bytes, 0, outcome), &json, options);
+  const ProtobufStatus status = pb::util::BinaryToJsonString(&types_, ValueTypes::url_of(type.full_name()),
+                                                             normalized(type, bytes, 0, outcome), &json, options);
   if (!status.ok())
-    fail(ValueProblem::incomplete, "it has no JSON form (" + clipped(status.message().ToString()) + ")");
+    fail(ValueProblem::incomplete, "it has no JSON form (" + clipped(std::string(status.message())) + ")");
   try {
     // The copy has the same escapes as the other formats, which filters rely on.
     (void)copy_json(json, out);

@@ -54,7 +54,7 @@ class ProtobufSchema final : public CompiledSchema {
   [[nodiscard]] std::string_view type() const noexcept override { return "PROTOBUF"; }
 
   void decode(const Payload& payload, JsonWriter& out, Outcome& outcome) override {
-    const pb::LogSilencer quiet;
+    const LogSilencer quiet;
     readable_ = payload.readable;
     if (!payload.has_id) return decode_as({&default_, payload.bytes}, out, outcome);
     if (const std::optional<Reading> named = named_reading(payload)) return decode_as(*named, out, outcome);
@@ -107,7 +107,7 @@ class ProtobufSchema final : public CompiledSchema {
     for (std::size_t n = 0; n < sorted_.size(); ++n) {
       const pb::Descriptor* const type = sorted_[n];
       for (int i = 0; i < type->nested_type_count(); ++i) sorted_.push_back(type->nested_type(i));
-      const auto [entry, added] = by_short_name_.try_emplace(type->name(), type);
+      const auto [entry, added] = by_short_name_.try_emplace(std::string(type->name()), type);
       if (!added && entry->second != nullptr && entry->second->containing_type() != nullptr) entry->second = nullptr;
     }
     std::ranges::sort(sorted_, {}, &pb::Descriptor::full_name);
@@ -144,10 +144,12 @@ class ProtobufSchema final : public CompiledSchema {
     const pb::FileDescriptor& file = *file_.descriptor;
     if (file.message_type_count() == 0) fail(ValueProblem::bad_schema, "it has no message");
     if (name.empty()) return *file.message_type(0);
-    for (const std::string& full : {file.package() + "." + name, name.substr(name.starts_with('.') ? 1 : 0)})
+    for (const std::string& full :
+         {std::string(file.package()) + "." + name, name.substr(name.starts_with('.') ? 1 : 0)})
       if (const pb::Descriptor* const found = pool_.FindMessageTypeByName(full)) return *found;
     std::string names;
-    for (int i = 0; i < file.message_type_count(); ++i) names += (i > 0 ? ", " : "") + file.message_type(i)->name();
+    for (int i = 0; i < file.message_type_count(); ++i)
+      names.append(i > 0 ? ", " : "").append(file.message_type(i)->name());
     fail(ValueProblem::bad_schema, "it has no message " + clipped(name) + "; it has " + clipped(names));
   }
 
@@ -184,7 +186,7 @@ class ProtobufSchema final : public CompiledSchema {
 
 std::unique_ptr<CompiledSchema> compile_protobuf(const SchemaText& schema, Imports& imports,
                                                  const std::string& message) {
-  const pb::LogSilencer quiet;
+  const LogSilencer quiet;
   return std::make_unique<ProtobufSchema>(schema, imports, message);
 }
 

@@ -34,7 +34,7 @@ bool ValueTypes::is_decimal(const pb::FieldDescriptor& field) noexcept {
   return has(0, pb::FieldDescriptor::TYPE_BYTES) && has(2, pb::FieldDescriptor::TYPE_INT32);
 }
 
-pb::util::Status ValueTypes::ResolveMessageType(const std::string& url, pb::Type* type) {
+ProtobufStatus ValueTypes::ResolveMessageType(const std::string& url, pb::Type* type) {
   const std::string name = name_in(url);
   const pb::Descriptor* const descriptor = pool_.FindMessageTypeByName(name);
   if (descriptor == nullptr) {
@@ -58,7 +58,7 @@ pb::util::Status ValueTypes::ResolveMessageType(const std::string& url, pb::Type
   return {};
 }
 
-pb::util::Status ValueTypes::ResolveEnumType(const std::string& url, pb::Enum* type) {
+ProtobufStatus ValueTypes::ResolveEnumType(const std::string& url, pb::Enum* type) {
   const pb::EnumDescriptor* const descriptor = pool_.FindEnumTypeByName(name_in(url));
   if (descriptor == nullptr) return whole_->ResolveEnumType(url, type);
   type->set_name(descriptor->full_name());

@@ -11,6 +11,8 @@
 #include <google/protobuf/type.pb.h>
 #include <google/protobuf/util/type_resolver.h>
 
+#include "serde/protobuf/versions.h"
+
 namespace kparse::serde {
 
 /// The JSON writer copies each type that it meets, for each value. So it is given only the fields and enum symbols
@@ -26,11 +28,11 @@ class ValueTypes final : public google::protobuf::util::TypeResolver {
   void use(const google::protobuf::EnumDescriptor& type, int number);
 
   [[nodiscard]] static bool is_decimal(const google::protobuf::FieldDescriptor& field) noexcept;
-  [[nodiscard]] static std::string url_of(const std::string& name) { return "type.googleapis.com/" + name; }
+  [[nodiscard]] static std::string url_of(std::string_view name) { return "type.googleapis.com/" + std::string(name); }
   [[nodiscard]] static std::string name_in(const std::string& url) { return url.substr(url.rfind('/') + 1); }
 
-  google::protobuf::util::Status ResolveMessageType(const std::string& url, google::protobuf::Type* type) override;
-  google::protobuf::util::Status ResolveEnumType(const std::string& url, google::protobuf::Enum* type) override;
+  ProtobufStatus ResolveMessageType(const std::string& url, google::protobuf::Type* type) override;
+  ProtobufStatus ResolveEnumType(const std::string& url, google::protobuf::Enum* type) override;
 
  private:
   const google::protobuf::DescriptorPool& pool_;

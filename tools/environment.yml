@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: MIT
+# The compiler and the libraries for the command and libkparse, from conda-forge: for any Linux, without root.
+# docs/installing.md says how to use it.
+name: kparse
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  - gxx
+  - binutils
+  - cmake>=3.25
+  - ninja
+  - pkg-config
+  - asio
+  - cli11
+  - fmt
+  - isa-l
+  - libabseil
+  - libarchive
+  - libcurl
+  - libpcap
+  - libprotobuf
+  - lz4-c
+  - openssl>=3
+  - rapidjson>1.1.0  # Release 1.1.0 does not compile with gcc 15 or clang 19.
+  - snappy
+  - tomlplusplus
+  - yaml-cpp
+  - zlib
+  - zstd
