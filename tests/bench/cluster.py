@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Times kparse's report and tshark's io,stat on a real cluster's traffic, and prints a Markdown table.
+"""Times kparse and tshark's io,stat on a real cluster's traffic, and prints a Markdown table for each workload.
 
-The workload is one minute of traffic from tests/data, repeated. The commands take turns, and each figure
-is a median. Exit status: 0, or 2 if a command failed.
+A workload is a capture from tests/data, repeated: "cluster" has small batches, and "busy" is one broker with about
+twenty records for each message. The commands take turns, and each figure is a median.
+Exit status: 0, or 2 if a command failed.
 """
 
 import argparse
@@ -18,7 +19,10 @@ from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[1]
 TILE = TESTS / "bench/tile.py"
-MINUTE = TESTS / "data/captures/incidents/healthy-a.pcap.zst"
+WORKLOADS = {
+    "cluster": TESTS / "data/captures/incidents/healthy-a.pcap.zst",
+    "busy": TESTS / "data/captures/busy/steady-a.broker-3.32-42.pcap.zst",
+}
 TSHARK = "tshark `-z io,stat`"
 
 
@@ -42,6 +46,8 @@ def commands_for(kparse: str, capture: str, with_tshark: bool) -> dict[str, list
         for threads in ("1", "2"):
             words = ["report", *mode, "--threads", threads]
             commands[f"`{' '.join(words)}`"] = [kparse, *words, capture]
+    for words in (["records"], ["records", "--format", "ndjson"]):
+        commands[f"`{' '.join(words)}`"] = [kparse, *words, capture]
     if with_tshark:
         commands[TSHARK] = ["tshark", "-n", "-q", "-z", "io,stat,0", "-d", "tcp.port==9092-9099,kafka", "-r", capture]
     return commands
@@ -58,25 +64,28 @@ def print_table(results: dict[str, list[tuple[float, float]]]) -> None:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("kparse", help="the command to measure")
-    parser.add_argument("--minutes", type=int, default=30, help="copies of the minute, 9.6 MB each (default: 30)")
+    parser.add_argument("--workload", choices=WORKLOADS, help="only this one")
+    parser.add_argument("--copies", "--minutes", type=int, default=30, help="of 8 to 10 MB each (default: 30)")
     parser.add_argument("--runs", type=int, default=3, help="timings of each command (default: 3)")
     parser.add_argument("--no-tshark", action="store_true", help="leave out tshark, which takes most of the time")
     options = parser.parse_args()
-    if options.minutes < 1 or options.runs < 1:
-        parser.error("--minutes and --runs must be at least 1")
+    if options.copies < 1 or options.runs < 1:
+        parser.error("--copies and --runs must be at least 1")
     for program in [options.kparse, "zstd"] + ([] if options.no_tshark else ["tshark"]):
         if not shutil.which(program):
             parser.error(f"{program} was not found")
 
-    with tempfile.TemporaryDirectory() as folder:
-        capture = str(Path(folder) / "cluster.pcap")
-        measure([sys.executable, str(TILE), str(MINUTE), capture, str(options.minutes)])
-        commands = commands_for(options.kparse, capture, not options.no_tshark)
-        results: dict[str, list[tuple[float, float]]] = {name: [] for name in commands}
-        for _ in range(options.runs):
-            for name, command in commands.items():
-                results[name].append(measure(command))
-    print_table(results)
+    for workload in [options.workload] if options.workload else WORKLOADS:
+        with tempfile.TemporaryDirectory() as folder:
+            capture = str(Path(folder) / "workload.pcap")
+            measure([sys.executable, str(TILE), str(WORKLOADS[workload]), capture, str(options.copies)])
+            print(f"\n{workload}, {Path(capture).stat().st_size / 1e6:.0f} MB\n")
+            commands = commands_for(options.kparse, capture, not options.no_tshark)
+            results: dict[str, list[tuple[float, float]]] = {name: [] for name in commands}
+            for _ in range(options.runs):
+                for name, command in commands.items():
+                    results[name].append(measure(command))
+        print_table(results)
     return 0
 
 

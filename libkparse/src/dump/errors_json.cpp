@@ -93,13 +93,12 @@ void write_bytes(JsonWriter& out, Bytes b, BytesAs as) noexcept {
     case BytesAs::hex:
       return out.hex(b);
     case BytesAs::lines:
-      if (is_multiline_text(text(b))) return (void)out.string(text(b));
-      break;
     case BytesAs::nothing:
     case BytesAs::text:
       break;
   }
   if (out.printable_string(text(b))) return;
+  if (as == BytesAs::lines && is_multiline_text(text(b))) return (void)out.string(text(b));
   out.begin_object();
   out.key("base64");
   out.base64(b);

@@ -86,9 +86,11 @@ std::string human_share(std::uint64_t part, std::uint64_t whole) {
 }
 
 std::string human_time(std::int64_t ns) {
-  const Civil c = civil_of(ns);
-  return fmt::format("{:04}-{:02}-{:02} {:02}:{:02}:{:02}.{:03}", c.year, c.month, c.day, c.hours, c.minutes, c.seconds,
-                     c.ns / 1'000'000);
+  constexpr std::size_t date_size = 10, up_to_milliseconds = 23;
+  char out[rfc3339_size];
+  std::string text(rfc3339(ns, out).substr(0, up_to_milliseconds));
+  text[date_size] = ' ';
+  return text;
 }
 
 std::string rfc3339(std::int64_t ns) {

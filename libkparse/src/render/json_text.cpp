@@ -59,13 +59,17 @@ class IndentedLines : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, Ind
   bool Double(double v) { return number(v); }
   bool String(const char* at, SizeType size, bool) {
     const std::string_view text(at, size);
+    if (size > 0 && printable_ascii_prefix(text) == size) return scalar(text);
     if (open_.back().shape == Shape::object && text.find('\n') != text.npos) return lines(text);
     return scalar(size > 0 ? printable(text) : "\"\"");
   }
   bool Key(const char* at, SizeType size, bool) {
     error_code_ = std::string_view(at, size).ends_with("rrorCode");
     begin_line();
-    out_.write(paint_(Style::cyan, printable({at, size})));
+    key_.clear();
+    append_printable(key_, {at, size});
+    paint_.apply(Style::cyan, key_);
+    out_.write(key_);
     return true;
   }
   bool StartObject() {
@@ -139,7 +143,7 @@ class IndentedLines : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, Ind
   const SizeType* sizes_;
   const Painter& paint_;
   std::vector<Open> open_;
-  std::string blanks_;
+  std::string blanks_, key_;
   bool error_code_ = false;  ///< the last key is that of a Kafka error code
   bool dash_ = false;   ///< the next line is the first of a list's element
   bool comma_ = false;  ///< the line has an element already

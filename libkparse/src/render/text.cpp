@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "render/text.h"
 
+#include <cstring>
 #include <iterator>
 
 #include <fmt/format.h>
@@ -58,10 +59,21 @@ bool is_wide(char32_t c) noexcept {
 
 }  // namespace
 
+std::size_t printable_ascii_prefix(std::string_view text) noexcept {
+  constexpr std::uint64_t ones = 0x0101'0101'0101'0101;
+  std::size_t size = 0;
+  for (std::uint64_t word = 0; size + sizeof word <= text.size(); size += sizeof word) {
+    std::memcpy(&word, &text[size], sizeof word);
+    // A byte's top bit is set if it is below 0x20, or above 0x7e.
+    if (((word - 0x20 * ones) | (word + ones) | word) & 0x80 * ones) break;
+  }
+  while (size < text.size() && text[size] >= 0x20 && text[size] < 0x7f) ++size;
+  return size;
+}
+
 void append_printable(std::string& to, std::string_view text) {
   while (!text.empty()) {
-    std::size_t plain = 0;
-    while (plain < text.size() && text[plain] >= 0x20 && text[plain] < 0x7f) ++plain;
+    const std::size_t plain = printable_ascii_prefix(text);
     to.append(text.substr(0, plain));
     text.remove_prefix(plain);
     if (text.empty()) return;
@@ -91,7 +103,8 @@ std::string printable(std::string_view text) {
 }
 
 std::size_t width_of(std::string_view text) noexcept {
-  std::size_t width = 0;
+  std::size_t width = printable_ascii_prefix(text);
+  text.remove_prefix(width);
   while (!text.empty()) {
     if (text.size() > 1 && text[0] == '\x1b' && text[1] == '[') {
       const auto end = text.find('m');
@@ -123,8 +136,13 @@ bool take_style(std::string_view& text, Style& style) noexcept {
 }
 
 std::string Painter::operator()(Style style, std::string_view text) const {
-  if (!on_ || style == Style::plain || text.empty()) return std::string(text);
-  return fmt::format("{}{}{}", style_sequences[static_cast<unsigned>(style)], text, style_sequences[0]);
+  std::string painted(text);
+  apply(style, painted);
+  return painted;
+}
+
+void Painter::surround(Style style, std::string& text) {
+  text.insert(0, style_sequences[static_cast<unsigned>(style)]).append(style_sequences[0]);
 }
 
 }  // namespace kparse::analysis

@@ -16,6 +16,9 @@ namespace kparse::analysis {
 [[nodiscard]] std::string printable(std::string_view text);
 void append_printable(std::string& to, std::string_view text);
 
+/// The number of bytes at the start of `text` that are printable ASCII.
+[[nodiscard]] std::size_t printable_ascii_prefix(std::string_view text) noexcept;
+
 /// Terminal columns that printable text takes (colour sequences take none).
 [[nodiscard]] std::size_t width_of(std::string_view text) noexcept;
 
@@ -29,8 +32,14 @@ class Painter {
   [[nodiscard]] bool on() const noexcept { return on_; }
   /// `text` as it is, or between the sequences for `style`.
   [[nodiscard]] std::string operator()(Style style, std::string_view text) const;
+  /// The same in place.
+  void apply(Style style, std::string& text) const {
+    if (on_ && style != Style::plain && !text.empty()) surround(style, text);
+  }
 
  private:
+  static void surround(Style style, std::string& text);
+
   bool on_;
 };
 

@@ -29,10 +29,11 @@ class FittedLine {
   }
 
   void begin(std::int64_t time_ns) {
-    const std::string time = human_time(time_ns);
-    const std::size_t clock = time.size() - time_width();
-    if (narrow() && !time.starts_with(date_)) out_.write(paint_(Style::dim, date_ = time.substr(0, clock - 1)) + '\n');
-    begin(std::string_view(time).substr(clock));
+    if (time_.empty() || time_ns != time_ns_) time_ = human_time(time_ns_ = time_ns);
+    const std::size_t clock = time_.size() - time_width();
+    if (narrow() && !time_.starts_with(date_))
+      out_.write(paint_(Style::dim, date_ = time_.substr(0, clock - 1)) + '\n');
+    begin(std::string_view(time_).substr(clock));
   }
   void begin(std::string_view text) {
     padding_ = 0;
@@ -49,12 +50,15 @@ class FittedLine {
       out_.write(indent);
       column_ = indent.size();
     } else {
-      out_.write(std::string(padding, ' ').append(separator));
+      write_blanks(padding);
+      out_.write(separator);
       column_ += padding + separator.size();
     }
     out_.write(item);
     column_ += columns;
   }
+  /// Widens the last item by this many columns.
+  void pad(std::size_t columns) noexcept { padding_ += columns; }
   /// A sentence, which may break between its words.
   void add_words(std::string_view text, Style style) {
     if (width_ == 0) return add(paint_(style, text));
@@ -69,11 +73,18 @@ class FittedLine {
  private:
   static constexpr std::string_view indent = "    ";
 
+  void write_blanks(std::size_t count) {
+    constexpr std::string_view blanks = "                                ";
+    for (; count > 0; count -= std::min(count, blanks.size())) out_.write(blanks.substr(0, count));
+  }
+
   Output& out_;
   std::size_t width_;
   Painter paint_;
   std::size_t column_ = 0, padding_ = 0;
   std::string date_ = "none";
+  std::string time_;  ///< The text of time_ns_. All records of a message have the same.
+  std::int64_t time_ns_ = 0;
 };
 
 }  // namespace kparse::analysis

@@ -25,14 +25,19 @@ class RecordText final : public RecordOut {
   void record(const Batch&, const Record&, std::optional<std::int64_t> offset) override;
 
  private:
-  /// `bytes` as text for people, at most `width` columns.
-  std::string shown(Bytes bytes, std::size_t width);
-  std::string header_value(const RecordHeader&, TypedHeaders&, std::size_t width);
+  /// Appends `bytes` to item_ as text for people, at most `width` columns.
+  void append_shown(Bytes bytes, std::size_t width);
+  /// The same for bytes that are not all printable ASCII. `head` is as much of them as can be shown.
+  [[nodiscard]] std::string encoded(Bytes head, std::size_t width);
+  void append_header_value(const RecordHeader&, TypedHeaders&, std::size_t width);
+  void add_column(std::string_view text, std::size_t width);
   void add_headers(const Batch&, const Record&);
   /// How much of a part is shown.
   [[nodiscard]] std::size_t limit(std::size_t on_terminal) const noexcept;
   /// The same, if a terminal shows what is left of a line after `used` columns and the mark of a cut.
   [[nodiscard]] std::size_t room(std::size_t most, std::size_t used) const noexcept;
+  /// The columns of item_, which only matter in a terminal.
+  [[nodiscard]] std::size_t used() const noexcept;
 
   const BytesAs bytes_;
   const RecordExtras extras_;
@@ -45,6 +50,7 @@ class RecordText final : public RecordOut {
   bool stored_ = false;
   std::string topic_;
   std::string_view topic_name_;
+  std::string item_;  ///< The part of the line that is being made.
   JsonWriter scratch_;
 };
 
