@@ -6,7 +6,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
+#include <vector>
 
 #include "kparse/topic_ref.h"
 
@@ -52,20 +54,35 @@ class FetchSession {
   /// `f(const FetchTarget&)` for each; names are those of the wire, often "".
   template <class F>
   void each(F f) const {
-    for (const auto& [topic, places] : targets_)
-      for (const auto& [partition, place] : places)
-        f(FetchTarget{.topic = TopicOrder::ref(topic),
-                      .partition = partition,
+    for (const Block& block : blocks_)
+      for (const Place& place : block)
+        f(FetchTarget{.topic = place.name ? TopicRef{.name = *place.name} : TopicRef{.name = {}, .id = place.id.data()},
+                      .partition = place.partition,
                       .offset = place.offset,
                       .leader_epoch = place.leader_epoch});
   }
 
  private:
   struct Place {
-    std::int64_t offset;
-    std::int32_t leader_epoch;
+    std::shared_ptr<const std::string> name = nullptr;  ///< Null for a topic with an id.
+    std::array<std::uint8_t, 16> id{};
+    std::int64_t offset = -1;
+    std::int32_t partition = -1, leader_epoch = -1;
+
+    [[nodiscard]] int compare(const TopicRef& topic, std::int32_t number) const noexcept;
   };
-  std::map<TopicKept, std::map<std::int32_t, Place>, TopicOrder> targets_;
+  using Block = std::vector<Place>;
+  /// Where a partition is, or would be inserted.
+  struct Position {
+    std::size_t block = 0, index = 0;
+    bool found = false;
+  };
+
+  [[nodiscard]] Position find(const TopicRef& topic, std::int32_t partition) const noexcept;
+  [[nodiscard]] std::shared_ptr<const std::string> share_name(const Position& at, std::string_view name) const;
+  [[nodiscard]] Position split(const Position& at);
+
+  std::vector<Block> blocks_;  ///< Sorted, and none is empty. A tree would take three times the memory.
   std::size_t size_ = 0;
 };
 

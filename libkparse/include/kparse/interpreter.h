@@ -13,6 +13,7 @@
 namespace kparse {
 
 struct BodyFindings;
+struct CutRecords;
 class DetailReader;
 struct RequestFacts;
 struct RoutineBody;
@@ -75,7 +76,8 @@ class Interpreter final : public ConnectionHandler {
   [[nodiscard]] bool tell_fetch_partitions(bool response, bool& data);
   [[gnu::noinline]] void tell_request(const Request&);
   [[gnu::noinline]] void tell_response(const Response&);
-  Error walk_body(const Message&, int version, Bytes body, std::uint64_t serial, bool whole);
+  /// `cut_records` is null for a whole body.
+  Error walk_body(const Message&, int version, Bytes body, std::uint64_t serial, const CutRecords* cut_records);
   /// The body if it is routine, else nullptr.
   template <bool response, class R>
   const RoutineBody* read_body(const Message&, const R&, Error&);

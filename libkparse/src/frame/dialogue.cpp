@@ -228,7 +228,7 @@ void Dialogue::client_frame(const Frame& f) {
   if (!held_.empty() || may_seek_) [[unlikely]]
     release_earlier_responses(f);
   Request r;
-  SaslToken& t = token_;
+  SaslToken t;
   if (tracker_.client(f, r, t) == Tracker::Got::token) {
     handler_.on_sasl(t);
     if (!held_.empty()) release_held(true);
@@ -260,7 +260,7 @@ void Dialogue::client_frame(const Frame& f) {
 // What nobody asked for is an answer whose request is late or lost, or no answer but what a wrong size led to.
 Dialogue::Taken Dialogue::server_frame(const Frame& f, bool may_wait, bool may_deny) {
   Response r;
-  SaslToken& t = token_;
+  SaslToken t;
   const auto denied = [&] {
     return may_deny && client_heard_ && f.whole() && response_seeker_.holds_answer(f.data, tracker_);
   };

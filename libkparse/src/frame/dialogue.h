@@ -80,7 +80,6 @@ class Dialogue final : public FramerHost {
   std::uint64_t searched_requests_ = 0;  ///< Tracker::requests() when the server's search last ran
   Stamp searched_at_;
   std::optional<std::uint64_t> missed_requests_at_;  ///< Tracker::requests() when the capture last missed some
-  SaslToken token_;  ///< for the tracker to fill in: not made anew for each frame
 };
 
 }  // namespace kparse::frame

@@ -2,6 +2,8 @@
 // How the model stores its entities, and how listeners attach their own state to them.
 #pragma once
 
+#include <algorithm>
+#include <array>
 #include <memory>
 #include <optional>
 #include <string>
@@ -89,7 +91,7 @@ class Slot final : SlotBase {
   explicit Slot(Model& model) : SlotBase(E::registry(model)) {}
   explicit Slot(Registry& registry) : SlotBase(registry) {}
   Slot(const Slot& other) : SlotBase(other) {
-    for (const auto& cell : other.cells_) cells_.push_back(cell ? std::make_unique<Cell>(*cell) : nullptr);
+    for (const auto& page : other.pages_) pages_.push_back(page ? std::make_unique<Page>(*page) : nullptr);
   }
 
   /// Adds a default value if the entity has none.
@@ -98,8 +100,8 @@ class Slot final : SlotBase {
     return value != nullptr ? *value : add(entity);
   }
   [[nodiscard]] T* find(const E& entity) noexcept {
-    Cell* const cell = entity.index < cells_.size() ? cells_[entity.index].get() : nullptr;
-    return cell != nullptr && (!E::short_lived || cell->entity != nullptr) ? &cell->value : nullptr;
+    Cell* const cell = cell_at(entity.index);
+    return cell != nullptr && cell->entity != nullptr ? &cell->value : nullptr;
   }
   [[nodiscard]] const T* find(const E& entity) const noexcept { return const_cast<Slot*>(this)->find(entity); }
   void erase(const E& entity) noexcept { clear(entity.index); }
@@ -107,13 +109,14 @@ class Slot final : SlotBase {
   /// Calls f(entity, value) for each value, by index. `f` must not add one.
   template <class F>
   void each(const F& f) {
-    for (const auto& cell : cells_)
-      if (cell && cell->entity != nullptr) f(*cell->entity, cell->value);
+    for (const auto& page : pages_) {
+      for (std::size_t i = 0; i < per_page && page; ++i)
+        if (Cell& cell = (*page)[i]; cell.entity != nullptr) f(*cell.entity, cell.value);
+    }
   }
   template <class F>
   void each(const F& f) const {
-    for (const auto& cell : cells_)
-      if (cell && cell->entity != nullptr) f(*cell->entity, std::as_const(cell->value));
+    const_cast<Slot*>(this)->each([&f](const E& entity, const T& value) { f(entity, value); });
   }
 
  private:
@@ -122,8 +125,9 @@ class Slot final : SlotBase {
     T value{};
 
     void recycle() noexcept {
+      static_assert(E::short_lived || per_page == 1 || noexcept(T{}));
       entity = nullptr;
-      if constexpr (requires {
+      if constexpr (E::short_lived && requires {
                       value.clear();
                       value.capacity();
                     }) {
@@ -133,25 +137,34 @@ class Slot final : SlotBase {
       ::new (static_cast<void*>(&value)) T{};
     }
   };
+  /// An allocation of its own would cost a small value more than its size.
+  static constexpr std::size_t per_page = sizeof(Cell) <= 80 ? 8 : 1;
+  using Page = std::array<Cell, per_page>;
 
+  [[nodiscard]] Cell* cell_at(std::uint32_t index) noexcept {
+    Page* const page = index / per_page < pages_.size() ? pages_[index / per_page].get() : nullptr;
+    return page != nullptr ? &(*page)[index % per_page] : nullptr;
+  }
   [[gnu::noinline]] T& add(const E& entity) {
-    if (entity.index >= cells_.size()) cells_.resize(std::size_t{entity.index} + 1);
-    auto& cell = cells_[entity.index];
-    if (!cell) cell = std::make_unique<Cell>();
-    cell->entity = &entity;
+    const std::size_t number = entity.index / per_page;
+    if (number >= pages_.size()) pages_.resize(number + 1);
+    if (!pages_[number]) pages_[number] = std::make_unique<Page>();
+    Cell& cell = (*pages_[number])[entity.index % per_page];
+    cell.entity = &entity;
     mark(entity);
-    return cell->value;
+    return cell.value;
   }
   void clear(std::uint32_t index) noexcept override {
     constexpr std::uint32_t max_kept = 4'096;
-    if (index >= cells_.size() || !cells_[index]) return;
-    if constexpr (E::short_lived) {
-      if (index < max_kept) return cells_[index]->recycle();
-    }
-    cells_[index].reset();
+    Cell* const cell = cell_at(index);
+    if (cell == nullptr) return;
+    auto& page = pages_[index / per_page];
+    const auto is_in_use = [cell](const Cell& other) { return &other != cell && other.entity != nullptr; };
+    if ((E::short_lived && index < max_kept) || std::ranges::any_of(*page, is_in_use)) return cell->recycle();
+    page.reset();
   }
 
-  std::vector<std::unique_ptr<Cell>> cells_;
+  std::vector<std::unique_ptr<Page>> pages_;
 };
 
 /// Owns the entities of one kind. They keep their addresses.
@@ -170,7 +183,7 @@ class Pool : public Registry {
     if (!quota_.take()) return nullptr;
     if (free_.empty()) grow();
     const std::uint32_t index = free_.back();
-    E& entity = places_[index]->emplace();
+    E& entity = place(index).emplace();
     entity.index = index;
     free_.pop_back();
     return &entity;
@@ -179,33 +192,44 @@ class Pool : public Registry {
     if (entity.slots != 0) clear_slots(entity);
     free_.push_back(entity.index);
     quota_.give_back();
-    places_[entity.index]->reset();
+    place(entity.index).reset();
   }
   /// Removes the entities that nothing holds and that were last seen before this time, each after `unlink(entity)`.
   template <class F>
   void expire(std::int64_t before_ns, const F& unlink) {
-    for (const auto& place : places_) {
-      if (!*place || (*place)->holders > 0 || (*place)->seen_ns >= before_ns) continue;
-      unlink(**place);
-      remove(**place);
+    for (const auto& page : pages_) {
+      for (std::optional<E>& entity : *page) {
+        if (!entity || entity->holders > 0 || entity->seen_ns >= before_ns) continue;
+        unlink(*entity);
+        remove(*entity);
+      }
     }
   }
   template <class F>
   void each(const F& f) const {
-    for (const auto& place : places_)
-      if (*place) f(std::as_const(**place));
+    for (const auto& page : pages_)
+      for (const std::optional<E>& entity : *page)
+        if (entity) f(*entity);
   }
   /// Listeners only get constant entities, and the part that owns the pool changes them through this.
   [[nodiscard]] E& edit(const E& entity) noexcept { return const_cast<E&>(entity); }
 
  private:
+  static constexpr std::uint32_t per_page = 16;
+  using Page = std::array<std::optional<E>, per_page>;
+
+  [[nodiscard]] std::optional<E>& place(std::uint32_t index) noexcept {
+    return (*pages_[index / per_page])[index % per_page];
+  }
   [[gnu::noinline]] void grow() {
-    if (free_.capacity() <= places_.size()) free_.reserve(2 * places_.size() + 8);  // So that remove() cannot fail.
-    places_.push_back(std::make_unique<std::optional<E>>());
-    free_.push_back(static_cast<std::uint32_t>(places_.size() - 1));
+    const auto first = static_cast<std::uint32_t>(pages_.size() * per_page);
+    if (free_.capacity() < first + per_page)
+      free_.reserve(std::size_t{2} * first + per_page);  // So that remove() cannot fail.
+    pages_.push_back(std::make_unique<Page>());
+    for (std::uint32_t index = first + per_page; index > first; --index) free_.push_back(index - 1);
   }
 
-  std::vector<std::unique_ptr<std::optional<E>>> places_;
+  std::vector<std::unique_ptr<Page>> pages_;
   std::vector<std::uint32_t> free_;
   Quota quota_;
 };

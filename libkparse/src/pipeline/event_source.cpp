@@ -28,6 +28,7 @@ void prepare(Cluster& cluster, const PipelineOptions& options) {
   shared.sessions.partition_limit = budget.rows(FetchSessions::max_partitions);
   shared.producers.entry_limit = budget.rows(Producers::limit);
   shared.leader_limit = budget.rows(Leaders::limit);
+  shared.keeps_leaders = &cluster == options.cluster;
 }
 
 }  // namespace

@@ -221,7 +221,8 @@ void BodySink::records(NodeId node, Bytes v, Bytes) {
   slice().bytes = v;
   if (v.empty()) return;
   RecordsSeen seen{.via = Via::snapshot, .topic = l.topic, .partition = l.partition, .records = {}, .position = 0, .unread = 0};
-  const std::uint64_t unread = c_.snapshots.add(slice(), [&](std::uint64_t position, Bytes batches) {
+  if (!c_.snapshots) c_.snapshots = std::make_unique<SnapshotJoiner>();
+  const std::uint64_t unread = c_.snapshots->add(slice(), [&](std::uint64_t position, Bytes batches) {
     seen.position = position;
     seen.records = batches;
     tell_records(seen);

@@ -36,7 +36,7 @@ class BodySink : public Sink {
     const Role* roles;
     Cluster& cluster;
     Observer& observer;
-    SnapshotJoiner& snapshots;
+    std::unique_ptr<SnapshotJoiner>& snapshots;  ///< made for the first slice
     Via via;
     bool response;
     std::uint64_t serial;

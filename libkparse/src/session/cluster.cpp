@@ -89,6 +89,7 @@ const Cluster::Leader* Cluster::leader(const TopicRef& topic, std::int32_t parti
 }
 
 void Cluster::learn_leader(const TopicRef& topic, std::int32_t partition, const Leader& told) noexcept {
+  if (!state_->keeps_leaders) return;
   try {
     const std::size_t most = std::min(limit_, state_->leader_limit);
     if (topic.id && !state_->by_id_.learn(topic, partition, told, most)) ++left_out_;

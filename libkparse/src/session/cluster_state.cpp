@@ -49,26 +49,6 @@ bool Leaders::learn(const TopicRef& topic, std::int32_t partition, const Cluster
   return true;
 }
 
-void FetchSession::put(const FetchTarget& t) {
-  auto it = targets_.find(t.topic);
-  if (it == targets_.end()) it = targets_.emplace(kept(t.topic), std::map<std::int32_t, Place>{}).first;
-  size_ += it->second.insert_or_assign(t.partition, Place{t.offset, t.leader_epoch}).second;
-}
-
-void FetchSession::forget(const TopicRef& t, std::int32_t partition) {
-  const auto it = targets_.find(t);
-  if (it == targets_.end()) return;
-  size_ -= it->second.erase(partition);
-  if (it->second.empty()) targets_.erase(it);
-}
-
-std::int64_t FetchSession::offset(const TopicRef& t, std::int32_t partition) const {
-  const auto topic = targets_.find(t);
-  if (topic == targets_.end()) return -1;
-  const auto it = topic->second.find(partition);
-  return it == topic->second.end() ? -1 : it->second.offset;
-}
-
 const FetchSessions::Entries::iterator* FetchSessions::look_up(std::string_view server, std::int32_t id) const {
   const auto s = servers_.find(server);
   if (s == servers_.end()) return nullptr;

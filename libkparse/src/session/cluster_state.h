@@ -81,6 +81,7 @@ class ClusterState {
   FetchSessions sessions;
   Producers producers;
   std::size_t leader_limit = Leaders::limit;
+  bool keeps_leaders = true;  ///< Only a library user asks a Cluster for them: the analysis has its own model.
   std::uint64_t told_sessions = 0, told_producers = 0;  ///< of what they left out
   std::vector<std::array<std::uint8_t, 16>> inferred;  ///< topic ids that a first pass has named by inference
 

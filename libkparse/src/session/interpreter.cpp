@@ -89,16 +89,22 @@ InterpreterPrograms::~InterpreterPrograms() = default;
 InterpreterPrograms::InterpreterPrograms(InterpreterPrograms&&) noexcept = default;
 
 struct Interpreter::State {
+  struct Login {
+    bool token_awaited = false;  ///< the next token of the client is the first one of an exchange
+    std::string mechanism;       ///< of the last SaslHandshake
+    std::string user;            ///< from a raw token: belongs to the next request
+  };
+
   std::unique_ptr<DetailReader> details;
   bool user_known = false;
-  bool errors = false;         ///< the answer at hand tells of any
-  bool token_awaited = false;  ///< the next token of the client is the first one of an exchange
+  bool errors = false;  ///< the answer at hand tells of any
   RequestMemory requests;
   RoutineObserver* routine_observer = nullptr;
-  SnapshotJoiner snapshots;
-  CutRecords cut;         ///< of the body that is being walked
-  std::string mechanism;  ///< of the last SaslHandshake
-  std::string user;       ///< from a raw token: belongs to the next request
+  // Most connections need neither.
+  std::unique_ptr<SnapshotJoiner> snapshots;
+  std::unique_ptr<Login> login;
+
+  Login& begin_login() { return *(login ? login : login = std::make_unique<Login>()); }
 };
 
 Interpreter::Interpreter(const ConversationInfo& info, Cluster& cluster, InterpreterPrograms& programs,
@@ -197,7 +203,9 @@ void Interpreter::tell_routine_metadata() {
 }
 
 [[gnu::noinline]] Error Interpreter::walk_body(const Message& message, int version, Bytes body, std::uint64_t serial,
-                                               bool whole) {
+                                               const CutRecords* cut_records) {
+  const bool whole = cut_records == nullptr;
+  const CutRecords cut = whole ? CutRecords{} : *cut_records;
   const bool response = message.kind == Kind::response;
   const RequestFacts* facts = response ? state_->requests.find(serial) : nullptr;
   const BodySink::Context context{
@@ -211,7 +219,7 @@ void Interpreter::tell_routine_metadata() {
       .group = facts ? std::string_view(facts->group) : std::string_view{},
       .tell_records = [](void* self, RecordsSeen& r) { static_cast<Interpreter*>(self)->tell_records(r); },
       .with = this,
-      .cut = state_->cut};
+      .cut = cut};
   BodySink sink(context);
   const Layout layout = layout_for(message, version, body);
   const Program& program = programs_.programs.require(layout);
@@ -241,12 +249,11 @@ template <bool response, class R>
       return nullptr;
     }
     if (error) [[unlikely]] {
-      state_->cut = find_cut_records(programs_.programs, message, body_version_of(r), r.body,
-                                     r.frame.size - r.frame.data.size());
-      error = both(error, walk_body(message, body_version_of(r), r.body, r.serial, false));
-      state_->cut = {};
+      const CutRecords cut = find_cut_records(programs_.programs, message, body_version_of(r), r.body,
+                                              r.frame.size - r.frame.data.size());
+      error = both(error, walk_body(message, body_version_of(r), r.body, r.serial, &cut));
     } else {
-      error = walk_body(message, body_version_of(r), r.body, r.serial, true);
+      error = walk_body(message, body_version_of(r), r.body, r.serial, nullptr);
     }
     return nullptr;
   }
@@ -268,9 +275,8 @@ void Interpreter::learn(const RecordsSeen& r) {
 }
 
 void Interpreter::asked(int api_key, std::uint64_t serial, const BodyFindings& found) {
-  State& s = *state_;
   if (found.has_wait || (!found.group.empty() && found.group.size() <= RequestMemory::max_group)) {
-    if (RequestFacts* facts = s.requests.put(serial)) {
+    if (RequestFacts* facts = state_->requests.put(serial)) {
       facts->has_wait = found.has_wait;
       facts->max_wait_ms = found.max_wait_ms;
       facts->group = found.group.size() <= RequestMemory::max_group ? found.group : std::string_view{};
@@ -279,6 +285,8 @@ void Interpreter::asked(int api_key, std::uint64_t serial, const BodyFindings& f
   if (!found.software_name.empty()) {
     observer_.on_client_software({.name = found.software_name, .version = found.software_version});
   }
+  if (api_key != api_key::sasl_authenticate && api_key != api_key::sasl_handshake) return;
+  State::Login& s = state_->begin_login();
   if (api_key == api_key::sasl_authenticate && found.has_auth &&
       s.mechanism.empty()) {  // the handshake wasn't captured
     // It may be a later token: those of GSSAPI are binary.
@@ -329,7 +337,7 @@ void Interpreter::tell_request(const Request& r) {
   if (state_->user_known) [[unlikely]] {
     state_->user_known = false;
     routine_observer_ = state_->routine_observer;
-    observer_.on_principal({.mechanism = state_->mechanism, .user = state_->user});
+    observer_.on_principal({.mechanism = state_->login->mechanism, .user = state_->login->user});
   }
   Error error = r.frame.error;
   if (r.known && r.header_whole && r.api && r.api->request) [[likely]] {
@@ -369,12 +377,12 @@ void Interpreter::tell_response(const Response& r) {
 void Interpreter::on_sasl(const SaslToken& t) {
   if (!announced_) [[unlikely]]
     speaks_kafka();
-  State& s = *state_;
+  State::Login& s = state_->begin_login();
   if (t.frame.from == Side::client && (s.token_awaited || s.mechanism.empty()) && t.frame.whole()) {
     s.token_awaited = false;
     s.mechanism = mechanism_of(t);
     s.user = sasl_user(s.mechanism, t.frame.data);
-    s.user_known = true;
+    state_->user_known = true;
     routine_observer_ = nullptr;
   }
   observer_.on_sasl(info_, t);

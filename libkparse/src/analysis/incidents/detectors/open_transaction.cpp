@@ -62,6 +62,7 @@ class HoldWatcher final : public Tracker {
     model::Ref<model::Topic> topic;
   };
   struct Waiting {
+    Waiting() noexcept = default;
     SmallSet<std::string> clients{Episode::max_clients};
   };
   using Position = std::pair<std::int32_t, std::int64_t>;

@@ -56,7 +56,6 @@ class Watcher final : public Tracker {
     const Subject hosts{.server = std::string(std::max(a, b)), .host = std::string(std::min(a, b))};
     Path* const path = paths_.get(hosts.server + ' ' + hosts.host, at.time_ns, [](Path& /*added*/) {});
     if (path != nullptr && !path->sending) path->sending = log_.slot(sending, hosts);
-    if (path != nullptr && !path->losing) path->losing = log_.slot(losing, hosts);
     return path;
   }
 
@@ -71,6 +70,10 @@ class Watcher final : public Tracker {
   }
 
   void count_loss(Path& path, const model::Connection& link, std::int64_t delay, const Stamp& at) {
+    if (!path.losing) {
+      const std::size_t blank = path.key.find(' ');
+      path.losing = log_.slot(losing, {.server = path.key.substr(0, blank), .host = path.key.substr(blank + 1)});
+    }
     const std::uint64_t earlier = std::exchange(path.recent[path.losses++ % path.recent.size()], path.segments);
     Episode& e = has_rate_changed(path, path.segments - earlier) ? log_.begin(path.losing, at, at)
                                                                  : log_.extend(path.losing, at, at);
