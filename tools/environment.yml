@@ -22,7 +22,7 @@ dependencies:
   - libprotobuf
   - lz4-c
   - openssl>=3
-  - rapidjson>1.1.0  # Release 1.1.0 does not compile with gcc 15 or clang 19.
+  - rapidjson>1.1.0  # Release 1.1.0 does not compile with gcc 16 or clang 19.
   - snappy
   - tomlplusplus
   - yaml-cpp
