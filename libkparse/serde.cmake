@@ -45,11 +45,11 @@ set_source_files_properties(src/serde/registry_client.cpp src/serde/registry_tra
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 if(KPARSE_HTTP_LIBRARY)
-  add_library(http_parser::http_parser INTERFACE IMPORTED GLOBAL)
-  set_target_properties(http_parser::http_parser PROPERTIES
+  add_library(kparse_private::http_parser INTERFACE IMPORTED GLOBAL)
+  set_target_properties(kparse_private::http_parser PROPERTIES
     INTERFACE_INCLUDE_DIRECTORIES ${${http}_INCLUDE_DIR} INTERFACE_LINK_LIBRARIES ${${http}_LIBRARY})
-  kparse_link_archives(http_parser::http_parser)
-  target_link_libraries(kparse_serde PRIVATE http_parser::http_parser)
+  kparse_link_archives(kparse_private::http_parser)
+  target_link_libraries(kparse_serde PRIVATE kparse_private::http_parser)
   target_compile_definitions(kparse_serde PRIVATE ${http_macro})
 else()
   message(STATUS "Without llhttp or http-parser (Debian: libllhttp-dev or libhttp-parser-dev): "

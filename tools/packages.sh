@@ -31,7 +31,7 @@ warnings_are_errors() {
 install_packages() {
   local package missing=() as_root=()
   if ! command -v dpkg-query >/dev/null; then
-    echo "This is not Debian, so nothing is installed. docs/installing.md lists the packages." >&2
+    echo "This is not Debian, so nothing is installed. See \"Any Linux, without root\" in docs/installing.md." >&2
     return 0
   fi
   for package; do

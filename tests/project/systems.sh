@@ -79,6 +79,7 @@ conda() {
   step "cmake --install build/conda >/dev/null"
   # shellcheck disable=SC2016  # The inner shell expands it.
   step 'c++ -std=c++20 samples/code/decode_values.cpp $(pkg-config --cflags --libs --static kparse-analysis kparse-serde) -o build/sample'
+  step "build/sample samples/values/orders.pcapng >/dev/null"
   step "cmake --preset conda -DKPARSE_TESTS=ON -DKPARSE_TEST_PARTS=serde >/dev/null"
   step "cmake --build --preset conda --target serde_test && build/conda/tests/serde_test --gtest_brief=1"
   other=kparse
@@ -95,7 +96,7 @@ compare() {
   local ours theirs
   ours=$("$kparse" "$@" 2>&1 || echo "status $?")
   theirs=$(inside "$other $* 2>&1 || echo status \$?")
-  [ "$ours" != "$theirs" ] || return 0
+  [[ $ours != "$theirs" || $ours == *$'\n'"status "[0-9]* ]] || return 0
   wrong=$((wrong + 1))
   echo "WRONG kparse $*"
   diff <(echo "$ours") <(echo "$theirs") | head -n 10 || true
@@ -106,7 +107,7 @@ step "$other --version"
 while IFS= read -r capture; do
   compare report --details "$capture"
   compare report --format json "$capture"
-done < <(git ls-files 'samples/*.pcap' 'samples/*.pcapng' 'samples/*.zst')
+done < <(git ls-files 'samples/*.pcap*')
 compare records --format ndjson --schemas samples/values/schemas samples/values/orders.pcapng
 echo "$checked checked, $wrong wrong"
 [ $wrong -eq 0 ]

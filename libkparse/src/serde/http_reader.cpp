@@ -25,6 +25,7 @@ using Settings = llhttp_settings_t;
 void start(Parser& parser, bool requests, const Settings& settings) {
   llhttp_init(&parser, requests ? HTTP_REQUEST : HTTP_RESPONSE, &settings);
   // http-parser accepts these too. llhttp refuses them to protect proxies, and kparse forwards nothing.
+  llhttp_set_lenient_headers(&parser, 1);
   llhttp_set_lenient_keep_alive(&parser, 1);
   llhttp_set_lenient_optional_cr_before_lf(&parser, 1);
   llhttp_set_lenient_spaces_after_chunk_size(&parser, 1);

@@ -69,6 +69,11 @@ std::optional<Route> route_of(std::string_view url, bool post) {
   return route;
 }
 
+/// Other services have paths like a registry's too, but hardly one with a schema id or a subject.
+bool names_schema(const std::optional<Route>& route) noexcept {
+  return route && (route->known.id.form != SchemaId::Form::none || !route->known.subject.empty());
+}
+
 struct Exchange {
   std::optional<Route> route;  ///< None if it is not about a schema.
   bool head = false;
@@ -87,9 +92,7 @@ class HttpConnection final : HttpListener {
   ~HttpConnection();
 
   /// False if it is not HTTP/1 any more.
-  bool feed(int direction, Bytes bytes) {
-    return (direction == client_direction_ ? requests_ : responses_).feed(text(bytes));
-  }
+  bool feed(int direction, Bytes bytes);
   /// A response without a length ends with its connection.
   void close() { (void)responses_.feed({}); }
 
@@ -107,6 +110,7 @@ class HttpConnection final : HttpListener {
   HttpReader requests_{HttpReader::Direction::requests, *this}, responses_{HttpReader::Direction::responses, *this};
   std::string url_;
   std::deque<Exchange> pending_;
+  bool to_registry_ = false;  ///< A request has named a schema or a subject.
 };
 
 class RegistryTraffic final : public StreamListener {
@@ -200,6 +204,14 @@ HttpConnection::~HttpConnection() {
   while (!pending_.empty()) pop();
 }
 
+bool HttpConnection::feed(int direction, Bytes bytes) {
+  if ((direction == client_direction_ ? requests_ : responses_).feed(text(bytes))) return true;
+  if (has_http_parser() && (to_registry_ || names_schema(route_of(url_, false))))
+    owner_.warn("the rest of a captured connection to the registry " + server_ +
+                " is not used: it cannot be read as HTTP/1");
+  return false;
+}
+
 void HttpConnection::pop() {
   owner_.buffered -= pending_.front().request_body.size() + pending_.front().response_body.size();
   pending_.pop_front();
@@ -210,6 +222,7 @@ bool HttpConnection::on_request(Method method) {
   Exchange& exchange = pending_.emplace_back();
   exchange.head = method == Method::head;
   if (method == Method::get || method == Method::post) exchange.route = route_of(url_, method == Method::post);
+  to_registry_ = to_registry_ || names_schema(exchange.route);
   url_.clear();
   return true;
 }

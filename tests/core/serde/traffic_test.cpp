@@ -41,7 +41,7 @@ TEST_F(SerdeTest, AMissingSchemaSaysWhetherCapturedTrafficWasSearched) {
   EXPECT_EQ(problem.find("has no HTTP parser") == std::string::npos, serde::has_http_parser()) << problem;
 }
 
-// llhttp is stricter than http-parser, and a capture must give the same schemas with both.
+// By default, llhttp refuses these and http-parser accepts them.
 TEST_F(Traffic, BareLineFeedsBlanksAfterAChunkSizeAndAnIgnoredClose) {
   const std::string body = avro("int");
   const auto size = static_cast<std::uint8_t>(body.size());
@@ -124,6 +124,14 @@ TEST_F(Traffic, OneServerWithTwoSchemasForOneId) {
     EXPECT_TRUE(knows(id));
     EXPECT_TRUE(hex("00").starts_with("!is ambiguous"));
   }
+}
+
+TEST_F(Traffic, OnlyARegistrysConnectionThatIsNotHttpIsReported) {
+  exchange(get("/index.html"), "nonsense\r\n", 1);
+  exchange(get("/schemas/ids/1"), "nonsense\r\n", 2);
+  EXPECT_EQ(warnings_,
+            std::vector<std::string>{"the rest of a captured connection to the registry 10.0.0.2:8081 is not "
+                                     "used: it cannot be read as HTTP/1"});
 }
 
 TEST_F(Traffic, ABrokenResponseIsReported) {
