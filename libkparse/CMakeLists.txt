@@ -80,6 +80,7 @@ foreach(layer wire compress schema decode encode frame records headers dump diag
   include(src/${layer}/layer.cmake)
 endforeach()
 if(OPENSSL_FOUND)
+  kparse_add_private_libraries(OpenSSL::Crypto libcrypto)
   kparse_link_archives(OpenSSL::Crypto)
   include(src/tls/layer.cmake)
   if(NOT PROJECT_IS_TOP_LEVEL)  # as when it is installed

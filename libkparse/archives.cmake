@@ -17,6 +17,24 @@ function(kparse_find_archive variable library)
   endif()
 endfunction()
 
+# kparse_add_private_libraries(TARGET MODULE): adds what the archive of a pkg-config module needs and its shared library
+# brings along. Debian 13's libcrypto needs zlib and zstd.
+function(kparse_add_private_libraries target module)
+  if(NOT PROJECT_IS_TOP_LEVEL)
+    return()
+  endif()
+  pkg_check_modules(KPARSE_${module} QUIET ${module})
+  foreach(name ${KPARSE_${module}_STATIC_LIBRARIES})
+    if(NOT name IN_LIST KPARSE_${module}_LIBRARIES AND NOT name MATCHES "^(c|m|dl|rt|pthread)$")
+      string(REGEX REPLACE "^:" "" name ${name})  # a whole file name
+      find_library(KPARSE_LIBRARY_${name} ${name})
+      if(KPARSE_LIBRARY_${name})
+        set_property(TARGET ${target} APPEND PROPERTY INTERFACE_LINK_LIBRARIES ${KPARSE_LIBRARY_${name}})
+      endif()
+    endif()
+  endforeach()
+endfunction()
+
 # kparse_link_archives(TARGET...): imported targets, and those that they need.
 function(kparse_link_archives)
   if(NOT PROJECT_IS_TOP_LEVEL)  # the targets may be those of the other project

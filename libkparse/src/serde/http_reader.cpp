@@ -28,6 +28,7 @@ void start(Parser& parser, bool requests, const Settings& settings) {
   llhttp_set_lenient_headers(&parser, 1);
   llhttp_set_lenient_keep_alive(&parser, 1);
   llhttp_set_lenient_optional_cr_before_lf(&parser, 1);
+  llhttp_set_lenient_optional_lf_after_cr(&parser, 1);  // Version 9.2 needs it for a request line with a bare LF.
   llhttp_set_lenient_spaces_after_chunk_size(&parser, 1);
 }
 
