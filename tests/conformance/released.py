@@ -124,11 +124,11 @@ def python_facts(*capture):
     )
 
 
-def wireshark_names(plugin):
+def wireshark_names(plugin, protocols=("kparse",)):
     rows = (line.split("\t") for line in output_of(*common.tshark(plugin), "-G", "fields").splitlines())
     preferences = output_of(*common.tshark(plugin), "-G", "defaultprefs")
     return {
-        "tshark fields": {f"{row[2]} {row[3]}" for row in rows if row[0] == "F" and row[4] == "kparse"},
+        "tshark fields": {f"{row[2]} {row[3]}" for row in rows if row[0] == "F" and row[4] in protocols},
         "tshark preferences": set(re.findall(r"^#?(kparse\.[\w.]+):", preferences, re.M)),
     }
 
@@ -254,7 +254,8 @@ def check_python_tables(args, release, facts):
 
 
 def check_wireshark(args, release, facts):
-    for kind, names in wireshark_names(args.plugin).items():
+    # The plugin registers only those kafka.* fields that this version's built-in dissector lacks.
+    for kind, names in wireshark_names(args.plugin, ("kparse", "kafka")).items():
         yield kind, removed(args, facts["names"][kind], names)
 
 

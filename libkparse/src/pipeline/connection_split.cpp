@@ -142,13 +142,14 @@ Status find_capturing_host(const std::string& file, CapturingHost& host) noexcep
     capture::Decoder decoder;
     capture::Segment segment;
     std::map<Endpoint, std::pair<std::uint64_t, std::uint64_t>> counts;  // packets, and those as the server
+    const PortSet no_ports;
     std::uint64_t remote = 0, read = 0;
     host = {};
     for (Packet packet; read < sample_packets && packets.next(packet); ++read) {
       if (decoder.decode(packet, segment) != capture::Decoded::tcp) continue;
       host.has_tcp = true;
       if (is_loopback_address(segment.source) || is_loopback_address(segment.destination)) continue;
-      const auto roles = guess_roles(segment.source, segment.destination, {});
+      const auto roles = guess_roles(segment.source, segment.destination, no_ports);
       const Endpoint client = address_only(roles.first), server = address_only(roles.second);
       ++remote;
       ++counts[server].first;

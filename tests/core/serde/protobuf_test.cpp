@@ -40,6 +40,11 @@ TEST_F(Protobuf, WhatNewerCompilersAccept) {
   EXPECT_EQ(hex("00  08 01  10 02"), R"({"user_id":1,"userid":2})");
 }
 
+TEST_F(Protobuf, WhatOlderCompilersAccept) {
+  use("PROTOBUF", "syntax = 'proto2'; enum Foo { FOO_A = 0; A = 1; } message M { optional Foo f = 1; }");
+  EXPECT_EQ(hex("00  08 01"), R"({"f":"A"})");
+}
+
 TEST_F(Protobuf, ReadableForms) {
   proto3(R"(import "confluent/type/decimal.proto"; enum State { NEW = 0; PAID = 1; }
             message M { State state = 1; confluent.type.Decimal total = 2; })");

@@ -33,7 +33,11 @@ int read_file(Context& context, const std::string& name, bool binary, PasteResul
   if (!binary && bytes.size() >= 24 && capture::starts_capture(bytes))
     return usage_error(context, "decode",
                        fmt::format("{} is a capture. To see its messages, run: kparse dump {}", shown, name));
-  result = binary ? PasteResult{{{"binary", {std::move(content)}}}, ""} : read_pasted_file(std::move(content));
+  if (binary) {
+    result = {{{"binary", {std::move(content)}}}, ""};
+  } else {
+    result = read_pasted_file(std::move(content));
+  }
   if (result.error.empty()) return status_done;
   context.diagnostics.error(shown, result.error);
   return status_input;

@@ -125,6 +125,10 @@ void strip_enum(pb::EnumDescriptorProto& type) {
   type.clear_options();
   clear_if_known(type, "visibility");
   if (aliases) type.mutable_options()->set_allow_alias(true);
+  // Without it, release 22 and later refuse symbols such as A and FOO_A in an enum Foo, also in proto2.
+  if (const auto* const lenient =
+          pb::EnumOptions::descriptor()->FindFieldByName("deprecated_legacy_json_field_conflicts"))
+    pb::EnumOptions::GetReflection()->SetBool(type.mutable_options(), lenient, true);
   for (pb::EnumValueDescriptorProto& value : *type.mutable_value()) value.clear_options();
 }
 
