@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Times kparse and tshark's io,stat on a real cluster's traffic, and prints a Markdown table for each workload.
 
-A workload is a capture from tests/data, repeated: "cluster" has small batches, and "busy" is one broker with about
+A workload is one minute of traffic, repeated: "cluster" has small batches, and "busy" is one broker with about
 twenty records for each message. The commands take turns, and each figure is a median.
 Exit status: 0, or 2 if a command failed.
 """
@@ -19,9 +19,9 @@ from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[1]
 TILE = TESTS / "bench/tile.py"
-WORKLOADS = {
-    "cluster": TESTS / "data/captures/incidents/healthy-a.pcap.zst",
-    "busy": TESTS / "data/captures/busy/steady-a.broker-3.32-42.pcap.zst",
+WORKLOADS = {  # the minute, and its copies
+    "cluster": (TESTS / "data/captures/incidents/healthy-a.pcap.zst", 30),
+    "busy": (TESTS / "bench/busy-broker.pcap.zst", 5),
 }
 TSHARK = "tshark `-z io,stat`"
 
@@ -65,12 +65,12 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("kparse", help="the command to measure")
     parser.add_argument("--workload", choices=WORKLOADS, help="only this one")
-    parser.add_argument("--copies", "--minutes", type=int, default=30, help="of 8 to 10 MB each (default: 30)")
+    parser.add_argument("--minutes", type=int, help="copies of the minute (default: 30 of cluster, 5 of busy)")
     parser.add_argument("--runs", type=int, default=3, help="timings of each command (default: 3)")
     parser.add_argument("--no-tshark", action="store_true", help="leave out tshark, which takes most of the time")
     options = parser.parse_args()
-    if options.copies < 1 or options.runs < 1:
-        parser.error("--copies and --runs must be at least 1")
+    if (options.minutes is not None and options.minutes < 1) or options.runs < 1:
+        parser.error("--minutes and --runs must be at least 1")
     for program in [options.kparse, "zstd"] + ([] if options.no_tshark else ["tshark"]):
         if not shutil.which(program):
             parser.error(f"{program} was not found")
@@ -78,7 +78,8 @@ def main() -> int:
     for workload in [options.workload] if options.workload else WORKLOADS:
         with tempfile.TemporaryDirectory() as folder:
             capture = str(Path(folder) / "workload.pcap")
-            measure([sys.executable, str(TILE), str(WORKLOADS[workload]), capture, str(options.copies)])
+            minute, copies = WORKLOADS[workload]
+            measure([sys.executable, str(TILE), str(minute), capture, str(options.minutes or copies)])
             print(f"\n{workload}, {Path(capture).stat().st_size / 1e6:.0f} MB\n")
             commands = commands_for(options.kparse, capture, not options.no_tshark)
             results: dict[str, list[tuple[float, float]]] = {name: [] for name in commands}

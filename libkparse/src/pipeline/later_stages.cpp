@@ -11,7 +11,6 @@
 #include "kparse/prefetch.h"
 #include "kparse/record_walk.h"
 #include "pipeline/dialog.h"
-#include "session/producers.h"
 #include "session/routine_body.h"
 #include "wire/checksums_ahead.h"
 
@@ -35,7 +34,8 @@ struct BatchesAhead : RecordSink {
     if (checksums != nullptr) {
       constexpr std::size_t checked_header = 40;  // from the attributes on
       checksums->add({batch.payload.data() - checked_header, batch.payload.size() + checked_header});
-      if (produced && Producers::has_sequence(batch)) checksums->add(batch.payload);
+      // That of the payload tells a resent batch from a changed one.
+      if (produced && batch.producer_id >= 0) checksums->add(batch.payload);
     }
     if (has_room && batch.codec != Codec::none && batch.count > 0)
       has_room = decompressed.add(batch.codec, batch.payload);

@@ -69,7 +69,7 @@ void Producers::expire(std::int64_t now_ns, std::int64_t before_ns) {
 }
 
 Sequence Producers::follow(const TopicRef& topic, std::int32_t partition, const Batch& b, std::uint64_t client) {
-  if (!has_sequence(b)) return Sequence::none;
+  if (b.producer_id < 0 || b.base_sequence < 0 || b.control || b.count <= 0) return Sequence::none;
   Entry* const e = entry_of(topic, {.client = client, .producer_id = b.producer_id, .partition = partition});
   if (e == nullptr) return Sequence::first;
   if (e->used && b.producer_epoch < e->epoch) return Sequence::old_epoch;

@@ -23,10 +23,6 @@ class Producers {
   /// forwards the same batch from another host: neither is a resend.
   [[nodiscard]] static std::uint64_t client_of(const ConversationInfo&, const Request&) noexcept;
 
-  /// Whether follow() remembers the batch, with a checksum of its payload.
-  [[nodiscard]] static bool has_sequence(const Batch& b) noexcept {
-    return b.producer_id >= 0 && b.base_sequence >= 0 && !b.control && b.count > 0;
-  }
   /// Classifies a produced batch and remembers it. Throws std::bad_alloc without memory.
   Sequence follow(const TopicRef&, std::int32_t partition, const Batch&, std::uint64_t client = 0);
   [[nodiscard]] std::uint64_t left_out() const noexcept { return left_out_; }
