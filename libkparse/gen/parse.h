@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Reads .k files. The grammar is in docs/schema.md.
+// Reads .k files. The grammar is in docs/development/schema.md.
 #pragma once
 
 #include <filesystem>

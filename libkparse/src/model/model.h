@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// One picture of the traffic, which rules, detectors and reports share. See docs/design.md.
+// One picture of the traffic, which rules, detectors and reports share. See docs/development/design.md.
 //
 // The model holds the present, and its listeners hold history. It consists of parts, such as Connections and Groups,
 // and builds only those that something asks for.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // A rule: one class in one file of rules/, that overrides the events it looks at and says hit() when it found something.
-// docs/contributing.md has the recipe.
+// docs/development/contributing.md has the recipe.
 #pragma once
 
 #include <cstddef>
