@@ -95,10 +95,10 @@ void register_preferences(int proto) {
   prefs_register_bool_preference(m, "verify_crc", "Check the CRC of record batches",
                                  "A batch whose CRC is wrong gets an expert item.", &preferences.verify_crc);
   prefs_register_uint_preference(m, "max_uncompressed", "Largest uncompressed batch (MiB)",
-                                 "A batch that is larger after decompression is not opened, and says so.", 10,
+                                 "A larger batch is not decompressed, and gets an expert item.", 10,
                                  &preferences.max_uncompressed);
   prefs_register_uint_preference(m, "max_records", "Records shown of a batch",
-                                 "0: all of them. What is left out is said.", 10, &preferences.max_records);
+                                 "0 shows all. The tree says how many are left out.", 10, &preferences.max_records);
   prefs_register_uint_preference(m, "max_linked_batches", "Batches linked between Produce and Fetch",
                                  "Each takes about 200 bytes. Later batches have no links or assigned offsets. 0 turns both off.",
                                  10, &preferences.max_linked_batches);

@@ -16,9 +16,8 @@ namespace {
 
 constexpr std::string_view general_examples =
     "kparse capture.pcap  the same as kparse report capture.pcap\n"
-    "kparse report --topic orders captures/  one topic, in a directory of captures\n"
-    "kparse frames -i any --port 9092  live traffic\n"
-    "kparse records --help  the options of one command\n";
+    "kparse headers capture.pcap  who sends which header\n"
+    "kparse records -h  examples and options of one command\n";
 
 /// See CommandInfo::examples.
 std::vector<ExampleLine> parse_examples(std::string_view text) {
@@ -74,7 +73,9 @@ CommandSpec spec_of(const CommandRow& row) {
   CommonOptions options;
   OptionTable table;
   declare_options(table, *command, options);
-  table.rows.push_back({{"--help,-h", "", "Show this help", option_group::output}, Option::Kind::flag});
+  table.rows.push_back(
+      {{"--help,-h", "", "Show this help; -h shows only the command's own options", option_group::output},
+       Option::Kind::flag});
   CommandSpec spec{std::string(row.name),
                    std::string(info.summary),
                    "[OPTION]...",
@@ -95,16 +96,14 @@ CommandSpec spec_of(const CommandRow& row) {
 }
 
 CommandSpec spec_of_kparse() {
-  OptionSection commands{"Commands", {}};
+  std::vector<OptionSection> sections;
   for (const CommandRow& row : command_table())
-    commands.options.push_back({{}, std::string(row.name), std::string(row.make()->info().summary)});
-  const OptionSection options{"Options",
-                              {{{"-h", "--help"}, "", "Show this help, or that of a command"},
-                               {{"-V", "--version"}, "", "Show version and features; --format json for scripts"}}};
-  return {"",
-          "Analyse Kafka traffic in packet captures",
-          "COMMAND [OPTION]... [CAPTURE]...",
-          {commands, options},
+    section_for(sections, std::string(row.use))
+        .push_back({{}, std::string(row.name), std::string(row.make()->info().summary)});
+  section_for(sections, "Options") = {
+      {{"-h", "--help"}, "", "Show this help, or a command's: -h is the short form"},
+      {{"-V", "--version"}, "", "Show version and features; --format json for scripts"}};
+  return {"", "Analyse Kafka traffic in packet captures", "COMMAND [OPTION]... [CAPTURE]...", std::move(sections),
           parse_examples(general_examples)};
 }
 

@@ -42,7 +42,7 @@ struct CommandSpec {
 };
 
 [[nodiscard]] CommandSpec spec_of(const CommandRow& row);
-/// kparse itself: its commands are the first section.
+/// kparse itself: a section for the commands of each use, and then its options.
 [[nodiscard]] CommandSpec spec_of_kparse();
 
 inline constexpr std::string_view exit_status_help =

@@ -32,7 +32,7 @@ constexpr std::uint64_t max_checked = 256u << 20;
 class ExtractCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Copy a capture without its data, or some messages into a small capture",
+    return {.summary = "Copy a capture without its data, or only some of its messages",
             .examples =
                 "kparse extract --redact big.pcap -o shared.pcapng  all Kafka packets, without keys, values and secrets\n"
                 "kparse extract --packet 1234 big.pcap -o one.pcapng  one message, and those that are needed to decode it\n"

@@ -13,7 +13,7 @@ namespace {
 class GroupsCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Show consumer groups: joins, leaves, rebalances, assignments, commits, lag",
+    return {.summary = "Show consumer groups: members, rebalances, commits and lag",
             .examples =
                 "  kparse groups capture.pcap\n"
                 "  kparse groups --group orders --all node*.pcap\n"

@@ -37,7 +37,7 @@ std::string text_of_scheme(const KeyRange& r, std::int64_t key) {
 class HeadersCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Report who sends which record headers, or list the conventions that kparse recognises",
+    return {.summary = "Show who sends which record headers, or list known conventions",
             .examples =
                 "  kparse headers capture.pcapng\n"
                 "  kparse headers --topic orders --require traceparent capture.pcapng\n"

@@ -2,6 +2,7 @@
 #include "command/help.h"
 
 #include <algorithm>
+#include <array>
 
 #include <fmt/format.h>
 
@@ -40,6 +41,21 @@ std::string_view take_shell_word(std::string_view& text) {
   return word;
 }
 
+std::size_t width_for(std::size_t columns) { return std::clamp<std::size_t>(columns == 0 ? 80 : columns, 40, 100); }
+
+std::string heading_lines(const CommandSpec& spec, std::size_t width) {
+  return hanging("", spec.summary + '.', 0, width) +
+         fmt::format("\nUsage: kparse {}{}{}\n", spec.name, spec.name.empty() ? "" : " ", spec.usage);
+}
+
+std::size_t option_column(std::size_t width) { return width < 70 ? 6 : 26; }
+
+bool is_shared(const OptionSection& section) {
+  using namespace option_group;
+  constexpr std::array shared{output, reading, live, values, filters, split, limits};
+  return std::ranges::any_of(shared, [&section](std::string_view title) { return title == section.title; });
+}
+
 }  // namespace
 
 std::string continued_command(std::string_view command, std::size_t indent, std::size_t width) {
@@ -56,10 +72,8 @@ std::string continued_command(std::string_view command, std::size_t indent, std:
 }
 
 std::string help_text(const CommandSpec& spec, std::size_t columns) {
-  const std::size_t width = std::clamp<std::size_t>(columns == 0 ? 80 : columns, 40, 100);
-  std::string text = hanging("", spec.summary + '.', 0, width);
-  text += fmt::format("\nUsage: kparse {}{}{}\n", spec.name, spec.name.empty() ? "" : " ", spec.usage);
-  const std::size_t column = spec.name.empty() ? 17 : width < 70 ? 6 : 26;
+  const std::size_t width = width_for(columns), column = spec.name.empty() ? 17 : option_column(width);
+  std::string text = heading_lines(spec, width);
   for (const OptionSection& section : spec.sections) {
     text += fmt::format("\n{}:\n", section.title);
     for (const OptionSpec& option : section.options) text += option_lines(option, column, width);
@@ -68,6 +82,28 @@ std::string help_text(const CommandSpec& spec, std::size_t columns) {
   for (const ExampleLine& line : spec.examples) text += example_lines(line, width);
   if (spec.name.empty()) text += "\nExit status:\n" + hanging("  ", exit_status_help, 2, width);
   return text;
+}
+
+std::string short_help_text(const CommandSpec& spec, std::size_t columns) {
+  const std::size_t width = width_for(columns);
+  std::string text = heading_lines(spec, width) + "\nExamples:\n";
+  for (const ExampleLine& line : spec.examples)
+    if (line.kind == ExampleLine::Kind::command) text += example_lines(line, width);
+
+  std::string options;
+  for (const OptionSection& section : spec.sections) {
+    for (const OptionSpec& option : section.options) {
+      // The formats differ from one command to the next.
+      if (is_shared(section) ? std::ranges::count(option.names, "--format") > 0 : option.value != "CAPTURE")
+        options += option_lines(option, option_column(width), width);
+    }
+  }
+  if (!options.empty()) text += "\nOptions:\n" + options;
+  const bool has_filters = std::ranges::count(spec.sections, option_group::filters, &OptionSection::title) > 0;
+  return text + '\n' +
+         hanging("",
+                 fmt::format("For all options{}: kparse {} --help", has_filters ? ", such as filters" : "", spec.name),
+                 0, width);
 }
 
 }  // namespace kparse::cli

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The text of --help.
+// The texts of -h and --help.
 #pragma once
 
 #include <cstddef>
@@ -11,6 +11,8 @@ namespace kparse::cli {
 
 /// `columns` is the terminal's width, or 0 for none.
 [[nodiscard]] std::string help_text(const CommandSpec& spec, std::size_t columns);
+/// For -h: the examples, and the options that this command does not share with most others.
+[[nodiscard]] std::string short_help_text(const CommandSpec& spec, std::size_t columns);
 /// A command in lines that a shell joins again. It is broken only between words, and never inside quotes.
 [[nodiscard]] std::string continued_command(std::string_view command, std::size_t indent, std::size_t width);
 

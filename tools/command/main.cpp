@@ -94,6 +94,8 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
     const bool lacks_dashes = info.arguments.ends_with("[-- COMMAND...]") && wrong.starts_with("unknown") && !wrong.ends_with("?") && !has_dashes;
     return usage(name, lacks_dashes ? wrong + "; put -- before a command to run" : wrong);
   }
+  if (line.wants_help && std::ranges::count(args, "-h") > 0 && std::ranges::count(args, "--help") == 0)
+    return say(short_help_text(spec_of(row), terminal_size(STDOUT_FILENO).columns));
   if (line.wants_help) return say(help_for(spec_of(row), STDOUT_FILENO), std::ranges::count(args, "--no-pager") == 0);
   Diagnostics diagnostics;
   // It may find further names of files, so it comes before the guard.
@@ -176,7 +178,7 @@ int run(std::vector<std::string> args) {
   if (option_first && std::ranges::any_of(args, is_command))
     return usage("", fmt::format("options come after the command: move '{}'", args[0]));
   if (option_first ? std::ranges::any_of(args, names_a_capture) : names_a_capture(args[0]))
-    return run_command(command_table().front(), args);
+    return run_command(*std::ranges::find(command_table(), "report", &CommandRow::name), args);
   if (option_first) return usage("", fmt::format("unknown option '{}'", args[0]));
   const std::string near = nearest(args[0], names);
   return usage("", fmt::format("unknown command '{}'{}", args[0],

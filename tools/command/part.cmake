@@ -1,13 +1,22 @@
 # SPDX-License-Identifier: MIT
-# Commands, in the order of `kparse --help`: each is NAME_command.cpp, which defines make_NAME_command().
-set(kparse_commands report merge top proxy conform frames dump records decode encode schema headers xerial groups txns trace diff lint audit rules decrypt craft extract
-  man completions)
+# The commands by their use, as in `kparse --help`: each is NAME_command.cpp, which defines make_NAME_command().
+set(kparse_uses
+  "Inspect messages and record headers: headers records trace frames dump"
+  "Report on captures: report top groups txns diff audit merge"
+  "Debug a client: lint rules proxy conform decode encode schema xerial craft"
+  "Other commands: extract decrypt man completions")
 
+set(kparse_commands "")
 set(declarations "")
 set(rows "")
-foreach(command ${kparse_commands})
-  string(APPEND declarations "std::unique_ptr<Command> make_${command}_command();\n")
-  string(APPEND rows "      {\"${command}\", make_${command}_command},\n")
+foreach(use ${kparse_uses})
+  string(REGEX MATCH "^(.*): (.*)$" use "${use}")
+  string(REPLACE " " ";" commands "${CMAKE_MATCH_2}")
+  list(APPEND kparse_commands ${commands})
+  foreach(command ${commands})
+    string(APPEND declarations "std::unique_ptr<Command> make_${command}_command();\n")
+    string(APPEND rows "      {\"${command}\", make_${command}_command, \"${CMAKE_MATCH_1}\"},\n")
+  endforeach()
 endforeach()
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/commands/table.cpp CONTENT
 [[// Written by CMake from tools/command/part.cmake.

@@ -21,7 +21,7 @@ namespace {
 class ReportCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Summarise a capture: incidents, findings, latency, errors, topics, clients",
+    return {.summary = "Summarise a capture: incidents, latency, errors and clients",
             .examples = "  kparse report capture.pcapng\n"
                         "  kparse report --format html -o report.html capture.pcapng\n"
                         "  kparse report --format json rotated-*.pcap | jq '.apis[] | [.api, .latencyMs.p99]'\n"

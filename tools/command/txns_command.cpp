@@ -13,7 +13,7 @@ namespace {
 class TxnsCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Show producers and transactions: outcomes, errors, blocked partitions",
+    return {.summary = "Show producers, their transactions and the blocked partitions",
             .examples =
                 "  kparse txns capture.pcap\n"
                 "  kparse txns --all node*.pcap\n"

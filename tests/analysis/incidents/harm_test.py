@@ -326,7 +326,9 @@ run.equal("an unknown level", status("report", "--fail-on-incident=some", captur
 
 lines = run.run("report", "--no-lint", captures["healthy"]).stdout.splitlines()
 after = lines[lines.index("Nothing stood out: no incident was found.") + 1]
-run.expect("the all-clear says that no consumer was seen", "Cannot show: lag, followers" in after, after)
+run.expect(
+    "the all-clear says that no consumer was seen", "cannot show: lag, the progress of followers" in after, after
+)
 verdict, _, rest = run.run("report", captures["full disk"]).stdout.partition("\nFindings\n")
 run.expect("an explained finding is listed once", "KP-ERR-REFUSED" in verdict and "KP-ERR-REFUSED" not in rest, verdict)
 run.expect("another finding stays apart", "KP-CRC" in rest and "KP-CRC" not in verdict, rest[:500])

@@ -82,6 +82,7 @@ void declare_options(OptionTable& table, Command& command, CommonOptions& option
 struct CommandRow {
   std::string_view name;
   std::unique_ptr<Command> (*make)();
+  std::string_view use = {};  ///< The heading under which it is listed.
 };
 [[nodiscard]] const std::vector<CommandRow>& command_table();
 // The commands that the C interface runs too.

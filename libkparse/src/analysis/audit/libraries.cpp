@@ -9,7 +9,7 @@
 namespace kparse::analysis::audit {
 namespace {
 
-// docs/commands/audit.md says which of these minimums were measured, and how.
+// docs/development/methods.md says which of these minimums were measured, and how.
 constexpr Library java = {"Apache Kafka Java client", "2.1.0", ""};
 constexpr Library librdkafka = {"librdkafka", "1.8.2", "without broker.version.fallback and api.version.request=false"};
 constexpr Library kafkajs = {"KafkaJS", "1.15.0", ""};

@@ -206,7 +206,7 @@ void compose_top(Page& page, const Found& found, const RunStats& run, const std:
     page.paragraph(printable(marked_message(*f)), 6);
     page.line(6, Style::dim, where(*f, found));
   }
-  if (!notices.empty()) page.paragraph(fmt::format("Notices: {}", fmt::join(notices, ", ")), 2);
+  if (!notices.empty()) page.paragraph(fmt::format("These rules have notices, which are no faults: {}", fmt::join(notices, ", ")), 2);
   if (found.all.findings.size() > shown)
     page.line(2, "{}; for all findings and advice, run kparse lint", plural(found.all.findings.size() - shown, shown > 0 ? "more finding" : "finding"));
 }

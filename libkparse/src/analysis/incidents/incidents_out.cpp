@@ -164,11 +164,12 @@ std::string coverage_text(const Summary& summary) {
                                                                                                            : unseen)
       .emplace_back("network delay");
   if (!lag || length_of(summary) >= least_length_for_trends) (lag ? measured : unseen).emplace_back("lag");
-  (signal_of(summary, signals::following) != nullptr ? measured : unseen).emplace_back("followers");
+  (signal_of(summary, signals::following) != nullptr ? measured : unseen).emplace_back("the progress of followers");
   if (!summary.run.connections.encrypted.empty()) unseen.emplace_back("encrypted requests");
   if (lag) unseen.emplace_back("consumers that stopped earlier or commit elsewhere");
-  unseen.emplace_back("other hosts");
-  return fmt::format("Measured: {}. Cannot show: {}.", fmt::join(measured, ", "), fmt::join(unseen, ", "));
+  unseen.emplace_back("the traffic of other hosts");
+  return fmt::format("These were measured: {}. The capture cannot show: {}.", fmt::join(measured, ", "),
+                     fmt::join(unseen, ", "));
 }
 
 std::string shortcomings_text(const Summary& summary) {

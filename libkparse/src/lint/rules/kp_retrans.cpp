@@ -43,7 +43,7 @@ constexpr std::string_view instead[] = {"KP-MTU"};
 KPARSE_RULE(Retrans, Needs::packets, .id = "KP-RETRANS", .severity = Severity::notice, .scope = RuleScope::connection,
             .condition = "More than retrans-share of the data segments in one direction, and at least retrans-min, "
                          "are retransmissions. It is only an info if most of them are spurious and the rest stay "
-                         "below these limits. The manual's page on incidents defines both terms.",
+                         "below these limits. The manual's definitions explain both terms.",
             .why = "Packet loss or reordering on the network adds latency that the broker does not cause.",
             .fix = "Compare with the interface counters, and check whether packets were captured twice (on two "
                    "interfaces).",
