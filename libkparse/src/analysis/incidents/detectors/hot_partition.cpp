@@ -217,7 +217,8 @@ void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) 
     incident.affected = {member};
   }
   incident.next = fmt::format(
-      "Look for a dominant key in partition {} (kparse records --topic {}), and check the producer's partitioner.",
+      "Look for a dominant key in partition {0} (kparse records --topic {1} -p {0}), and check the producer's "
+      "partitioner.",
       partition, topic.shown());
   if (topic.name.empty()) {
     // No client writes or reads Kafka's own topics.

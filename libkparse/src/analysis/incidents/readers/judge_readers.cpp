@@ -201,8 +201,9 @@ Candidate describe_returns(Facts& facts, const RowList& rows) {
                   incident.culprit.group.empty() ? "" : " of group " + incident.culprit.group, incident.detail);
   incident.evidence = {{worst.first, "It gets those records again."}, {worst.last, "The last time."}};
   incident.next = fmt::format(
-      "Look in its log for a record at or soon after that offset on which it fails (kparse records --topic {}).",
-      incident.culprit.topic);
+      "Look in its log for a record at or soon after that offset on which it fails "
+      "(kparse records --topic {} -p {} --offset {}- -c 10).",
+      incident.culprit.topic, worst.subject->number, worst.value);
   if (worst.note == "session") {
     incident.detail = fmt::format(
         "It was sent the records at {} again {}. Its requests did not name that partition, so the broker used the "
