@@ -73,6 +73,8 @@ CommandSpec spec_of(const CommandRow& row) {
   CommonOptions options;
   OptionTable table;
   declare_options(table, *command, options);
+  OptionTable own;
+  command->declare(own);
   table.rows.push_back(
       {{"--help,-h", "", "Show this help; -h shows only the command's own options", option_group::output},
        Option::Kind::flag});
@@ -84,6 +86,10 @@ CommandSpec spec_of(const CommandRow& row) {
   for (const Option& option : table.rows) {
     OptionSpec entry{option.spellings(), option.is_argument() && option.type.empty() ? option.names : option.type,
                      option.help};
+    // The formats differ from one command to the next, and the options for record values are many.
+    entry.in_short_help = std::ranges::count(own.rows, option.names, &Option::names) > 0
+                              ? std::string_view(option.group) != option_group::values && entry.value != "CAPTURE"
+                              : option.name() == "--format";
     if (entry.names.empty())
       spec.usage += entry.value == "CAPTURE"
                         ? " CAPTURE..."

@@ -14,6 +14,7 @@ struct OptionSpec {
   std::vector<std::string> names;  ///< "-o", "--output". Empty for an argument.
   std::string value;               ///< "FILE" or "text|json". Empty for a flag.
   std::string help;
+  bool in_short_help = false;
 
   /// "-o, --output FILE"
   [[nodiscard]] std::string label() const;

@@ -2,7 +2,6 @@
 #include "command/help.h"
 
 #include <algorithm>
-#include <array>
 
 #include <fmt/format.h>
 
@@ -50,12 +49,6 @@ std::string heading_lines(const CommandSpec& spec, std::size_t width) {
 
 std::size_t option_column(std::size_t width) { return width < 70 ? 6 : 26; }
 
-bool is_shared(const OptionSection& section) {
-  using namespace option_group;
-  constexpr std::array shared{output, reading, live, values, filters, split, limits};
-  return std::ranges::any_of(shared, [&section](std::string_view title) { return title == section.title; });
-}
-
 }  // namespace
 
 std::string continued_command(std::string_view command, std::size_t indent, std::size_t width) {
@@ -91,13 +84,9 @@ std::string short_help_text(const CommandSpec& spec, std::size_t columns) {
     if (line.kind == ExampleLine::Kind::command) text += example_lines(line, width);
 
   std::string options;
-  for (const OptionSection& section : spec.sections) {
-    for (const OptionSpec& option : section.options) {
-      // The formats differ from one command to the next.
-      if (is_shared(section) ? std::ranges::count(option.names, "--format") > 0 : option.value != "CAPTURE")
-        options += option_lines(option, option_column(width), width);
-    }
-  }
+  for (const OptionSection& section : spec.sections)
+    for (const OptionSpec& option : section.options)
+      if (option.in_short_help) options += option_lines(option, option_column(width), width);
   if (!options.empty()) text += "\nOptions:\n" + options;
   const bool has_filters = std::ranges::count(spec.sections, option_group::filters, &OptionSection::title) > 0;
   return text + '\n' +

@@ -56,6 +56,7 @@ class Terminal(KparseCase):
         self.assertIn("  --without-header", short)
         self.assertIn("  --format text|ndjson|csv", short)
         self.assertNotIn("--memory-budget", short)
+        self.assertIn("  --by ", self.run_kparse("trace", "-h"))
 
     def test_listings_fit(self):
         for width in (80, 120):

@@ -35,6 +35,15 @@ class Figures(KparseCase):
         self.has(last["audit"], producedRecords=5, lastError=None)
         self.assertRegex(last[""]["time"], r"00:00:02\.502")
 
+    def test_a_topic_that_is_named_late_has_one_row(self):
+        capture = SAMPLES / "../incidents/broker-stall.pcap.zst"
+        (rows,) = self.intervals(capture, "--interval", "1h")
+        (report,) = self.lines("report", "--format", "json", capture)
+        produced = {topic["topic"]: topic["produced"]["records"] for topic in report["topics"]}
+        for name in ("clicks", "orders", "payments"):
+            self.assertEqual(rows[name]["producedRecords"], produced[name])
+        self.assertNotIn(None, rows)
+
     def test_replication_has_its_own_rows(self):
         first = self.intervals(shop())[0]
         self.has(first["/replication"], requests=1, fetchedRecords=7)

@@ -18,6 +18,7 @@
 #include "kparse/convert.h"
 #include "model/brokers.h"
 #include "model/topic_inference.h"
+#include "model/topics.h"
 #include "pipeline/filter.h"
 #include "pipeline/reading.h"
 #include "render/human.h"
@@ -178,6 +179,9 @@ Sample Monitor::sample(std::int64_t time_ns) {
     window_.name_topic(uuid_text(id.data()), name);
     inferred.insert(name);
   }
+  model_.part<model::Topics>().all().each([this](const model::Topic& topic) {
+    if (topic.has_id && !topic.name.empty()) window_.name_topic(uuid_text(topic.id.data()), topic.name);
+  });
   window_.fill(sample);
   for (Row& row : sample.tables[place(By::topic)]) row.inferred = inferred.contains(row.key.name);
   if (summary.traffic) name_brokers(sample.tables[place(By::broker)], *summary.traffic);

@@ -1,0 +1,3 @@
+#include "kparse/analysis/options.h"
+#include "probe.h"
+USE(std::declval<::kparse::analysis::PipelineOptions&>().archive_limits)
