@@ -212,6 +212,7 @@ void compose(Page& page, const TraceSeen& seen, const Selection& show, bool list
   if (records_first) {
     seen.grouped ? print_marks(page, seen, show, list) : print_list(page, seen, show);
     page.blank();
+    if (!seen.topics.empty()) page.line(0, Style::dim, "The tables below count all records, not only those above.");
   }
   print_delays(page, seen, list);
   print_topics(page, seen, list);

@@ -34,6 +34,7 @@ class Watcher final : public Tracker {
     std::int64_t records = 0;          ///< In the current window.
     model::Ref<Client> producer = {};  ///< The one with most of the records, if any has (Boyer-Moore majority vote).
     std::int64_t lead = 0;
+    Stamp first = {};  ///< Of its first record in the current window.
   };
   struct Topic {
     std::map<std::int32_t, Partition> partitions;
@@ -85,7 +86,10 @@ class Watcher final : public Tracker {
       topic.records = 0;
       topic.window = seen_.now;
     }
-    if (p.records == 0) topic.active.push_back(&p);
+    if (p.records == 0) {
+      topic.active.push_back(&p);
+      p.first = seen_.now;
+    }
     p.records = saturated_sum(p.records, records);
     topic.records = saturated_sum(topic.records, records);
     if (producer == nullptr) return;
@@ -113,6 +117,7 @@ class Watcher final : public Tracker {
   void add_window(const Topic& topic, const Partition& top, std::string_view source) {
     Episode& e = log_.extend(skewed, {.name = std::string(source), .topic = topic.name, .number = top.number},
                              topic.window, seen_.now);
+    if (e.count == 0) e.first = top.first;  // The window may have begun seconds before the skew.
     e.total = saturated_sum(e.total, top.records);
     e.count += static_cast<std::uint64_t>(topic.records);
     e.value = static_cast<std::int64_t>(topic.partitions.size());
@@ -200,12 +205,12 @@ void describe(Facts& facts, const RowList& rows, std::vector<Candidate>& found) 
     incident.culprit.address = row->note;
     incident.culprit.client_id = *row->clients.items().begin();
   }
-  incident.summary =
-      fmt::format("{}-{} was hot: it got {:.0f} % of the topic's records ({} partitions), {:.0f} per second{}.",
-                  topic.shown(), partition, 100 * share, hot.value, rate,
-                  incident.culprit.address.empty()
-                      ? ""
-                      : ", mostly from " + client_name(incident.culprit.client_id, incident.culprit.address));
+  incident.summary = fmt::format(
+      "{}-{} was hot: it got {:.0f} % of the topic's captured records ({} partitions seen), {:.0f} per second{}.",
+      topic.shown(), partition, 100 * share, hot.value, rate,
+      incident.culprit.address.empty()
+          ? ""
+          : ", mostly from " + client_name(incident.culprit.client_id, incident.culprit.address));
   if (rise >= 1.5) incident.summary += fmt::format(" The topic got {:.1f} times its usual rate.", rise);
   incident.evidence = {{hot.first, "The skew begins."},
                        {hot.last, incident.ongoing ? "The skew continues." : "The skew ends."}};
