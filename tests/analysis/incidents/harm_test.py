@@ -345,4 +345,15 @@ for name, end, is_incomplete in (("in flight", 30.1, False), ("overdue", 35, Tru
         ("without a response" in report, "without a request" in report),
         (is_incomplete, False),
     )
+
+# A quiet topic is judged in windows of ten seconds, and the skew begins in the middle of one.
+traffic = Traffic()
+link = traffic.link()
+for n, at in enumerate(every(1, 1, 28)):
+    link.produce(at, n // 8, partition=n % 7)
+for n, at in enumerate(every(0.02, 28.5, 60)):
+    link.produce(at, n, partition=7)
+report = run.json("report", "--no-lint", traffic.write(run.folder / "skew.pcap"))
+began = [(i["cause"], i["start"][11:21]) for i in report["incidents"]]
+run.equal("a hot partition begins with its first record", began, [("hot-partition", "10:00:28.5")])
 run.finish()
