@@ -33,7 +33,7 @@ RUNS = {
 
 def commands(kparse):
     text = subprocess.run([kparse, "--help"], capture_output=True, text=True, check=True).stdout
-    names = re.findall(r"^  ([a-z]+) {2,}", text.split("Commands:")[1].split("Options:")[0], re.M)
+    names = re.findall(r"^  ([a-z]+) {2,}", text.split("Options:")[0], re.M)
     unknown = set(names) ^ set(RUNS)
     if unknown:
         raise RuntimeError(f"commands that this test doesn't know, or that are gone: {sorted(unknown)}")
