@@ -97,7 +97,7 @@ struct Interpreter::State {
 
   std::unique_ptr<DetailReader> details;
   bool user_known = false;
-  bool errors = false;  ///< the answer at hand tells of any
+  bool errors = false;  ///< the current response has an error code
   RequestMemory requests;
   RoutineObserver* routine_observer = nullptr;
   // Most connections need neither.
