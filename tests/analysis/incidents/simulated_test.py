@@ -139,6 +139,25 @@ def check_authentication():
             run.expect("the password is hidden", "hunter2" not in str(found))
 
 
+def check_successors():
+    def member(n, client_id, begin):
+        who = {"groupId": "g", "memberId": f"m{n}"}
+        join = {"request": "JoinGroup", "version": 4, "body": {**who, "protocolType": "consumer"}}
+        steps = [
+            {**join, "at": f"{5 * n + 1}s", "answer": {"generationId": 2 * n + 1, "memberId": f"m{n}"}},
+            {"request": "LeaveGroup", "version": 2, "at": f"{5 * n + 3}s", "body": who, "answer": {}},
+        ]
+        return {"client": f"10.0.0.5:{40000 + n}", "clientId": client_id, "begin": f"{begin}s", "steps": steps}
+
+    restarts = [member(n, f"worker-{n}", 5 * n) for n in range(3)]
+    found = run.incidents(run.craft("renamed", {"connections": restarts}))
+    run.equal("each restart changes the client id", [i["cause"] for i in found], ["rebalance-storm"])
+    run.expect("it says that the ids differ", "later client ids" in str(found), found)
+    neighbours = [member(n, name, 0) for n, name in enumerate(("billing", "admin", "audit"))]
+    found = run.incidents(run.craft("neighbours", {"connections": neighbours}))
+    run.equal("clients that run side by side are not one consumer", brief(found), [])
+
+
 def check_black_hole():
     def connection(begin, limit):
         small = {"request": "Metadata", "version": 4, "answer": {}}
@@ -195,6 +214,7 @@ for name, (_, found, by_host) in results.items():
 check_outages(results["shutdown"][0])
 check_failover()
 check_authentication()
+check_successors()
 check_black_hole()
 check_doubts({name: result[0] for name, result in results.items()})
 run.finish()

@@ -109,14 +109,16 @@ class Watcher final : public Tracker {
   }
 
   /// The consumer that a new member continues: one that has left, or whose connection has closed since it was last
-  /// seen.
+  /// seen. Under another client id, it must also have connected since then, or the two were running side by side.
   const model::Member* predecessor(const model::Member& added, const GroupCall& call) {
+    const model::Connection& on = *seen_.connection;
     const model::Member* best = nullptr;
     std::tuple<bool, bool, std::int64_t> best_rank;
     for (const std::string& id : recent_[*added.group]) {
       const model::Member* const member = groups_.find(*added.group, id);
       const Consumer* const c = member != nullptr ? consumers_.find(*member) : nullptr;
       if (c == nullptr || c->client->host != client()->host) continue;
+      if (c->client != client() && on.segments && on.opened.time_ns < c->seen.time_ns) continue;
       const bool crashed = call.instance.empty() && seen_.find(member->connection.value_or(0)) == nullptr &&
                            c->seen.time_ns <= call.at.time_ns;
       const std::tuple rank(c->client == client(), c->gone, c->seen.time_ns);
@@ -177,6 +179,7 @@ Candidate describe(Facts& facts, const RowList& rows) {
   incident.summary = fmt::format(
       "Group {} kept rebalancing: {} left it {} times{}.", who.name, client_name(who.client_id, who.host), worst.count,
       rows.size() > 1 ? fmt::format(", and {} did the same", plural(rows.size() - 1, "other member")) : "");
+  if (worst.clients.items().size() > 1) incident.summary += " That includes later client ids on its host.";
   incident.next =
       "Find out why that consumer restarts or misses heartbeats: crashes, liveness probes, pauses longer than "
       "session.timeout.ms.";
