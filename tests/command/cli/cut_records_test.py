@@ -120,6 +120,15 @@ class CutRecords(KparseCase):
             self.assertEqual((len(field["batches"]), "cutBatch" in field), (whole, rest >= BATCH_HEADER))
             self.assertEqual(len(field.get("cutBatch", {}).get("records", [])), unverified)
 
+    def test_a_fetch_that_began_before_the_capture(self):
+        later = [(CLIENT, fetch(5, number=2)), (BROKER, fetched(batch(5), number=2))]
+        capture = self.file("late.pcap", pcap([(BROKER, fetched(batch(0))), *later]))
+        self.assertEqual(self.listed(capture), [(n, False) for n in range(5, 10)])
+        self.assertRegex(self.said, "records may be missing.* 1 response without a request")
+        for unaffected in ((capture, "--api", "Produce"), (self.file("whole.pcap", pcap(later)),)):
+            self.listed(*unaffected)
+            self.assertNotIn("may be missing", self.said)
+
     def test_whole_batches_are_counted_everywhere(self):
         capture = self.cut_fetch(batch(0) + batch(5), RECORD + 1)
         self.assertEqual(self.listed(capture), [(n, False) for n in range(5)])

@@ -42,6 +42,8 @@ class RecordObserver final : public Observer, RoutineObserver {
     std::uint64_t cut_records = 0;  ///< the whole ones in those batches
     std::uint64_t cut_and_compressed = 0;  ///< those batches of which compression hides all records
     Stamp cut_at;
+    std::uint64_t unmatched = 0;  ///< responses that may have records, but cannot be decoded without their request
+    Stamp unmatched_at;
   };
   /// Also gives the whole records of batches that the capture has cut.
   void include_unverified() noexcept { unverified_ = true; }
@@ -82,6 +84,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   void on_fetch_partitions(std::span<const PartitionData>) override;
 
   Conversation& state_of(const ConversationInfo& c) { return conversations_.get(c, c); }
+  [[gnu::cold, gnu::noinline]] void count_unmatched(const Response&);
   /// Of the request at hand.
   void hold(const TopicRef&, std::int32_t partition, Bytes records);
   [[nodiscard]] TopicRef named(const TopicRef& t) const { return {t.id ? cluster_.topic_name(t.id) : t.name, t.id}; }

@@ -2,6 +2,7 @@
 #include "kparse/analysis/listing.h"
 
 #include <algorithm>
+#include <array>
 #include <memory>
 
 #include <fmt/format.h>
@@ -178,7 +179,8 @@ std::string cut_batches_text(const RecordObserver::Unread& unread, bool listed) 
   return text;
 }
 
-void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& options, DiagnosticHandler& diagnostics) {
+void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& options, bool lists_fetches,
+                    DiagnosticHandler& diagnostics) {
   const auto file_of = [&](const Stamp& at) {
     return at.file < options.captures.size() ? options.captures[at.file] : "";
   };
@@ -199,6 +201,12 @@ void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& op
                                  name_of(unread.error.code)));
   }
   if (unread.cut_batches > 0) diagnostics.warning(file_of(unread.cut_at), cut_batches_text(unread, options.unverified));
+  if (unread.unmatched > 0 && lists_fetches) {
+    diagnostics.warning(file_of(unread.unmatched_at),
+                        fmt::format("fetched records may be missing: the capture has {} without a request, the first "
+                                    "at packet {}, which cannot be decoded",
+                                    plural(unread.unmatched, "response"), unread.unmatched_at.packet));
+  }
   if (unread.snapshot_bytes > 0) {
     diagnostics.warning(
         "", fmt::format("{} of KRaft snapshots could not be read, because their start is not in the captures",
@@ -254,7 +262,9 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
   for (const std::string& warning : selection.warnings()) diagnostics_of(pipeline).warning("", warning);
   if (filtered && !input.explained && observer.records() == 0)
     diagnostics_of(pipeline).warning("", no_records_match(pipeline));
-  warn_of_unread(observer.unread(), setup, diagnostics_of(pipeline));
+  const bool lists_fetches = std::ranges::any_of(std::array{api_key::fetch, api_key::share_fetch},
+                                                 [&](int key) { return criteria.api(find_api(key), key); });
+  warn_of_unread(observer.unread(), setup, lists_fetches, diagnostics_of(pipeline));
   return status;
 }
 
