@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
-"""What `groups` says of broken assignments."""
+"""What `groups` says of assignments, also of broken ones."""
 
+import re
 import unittest
 from pathlib import Path
 
@@ -27,6 +28,23 @@ class Assignments(KparseCase):
         sync = f"    - {{request: SyncGroup, version: 3, body: {member}, answer: {answer}}}"
         self.assertIn("assigned to two members", self.groups("KP-ASSIGN-TWICE", "hit", sync))
         self.assertNotIn("two members", self.groups("KP-ASSIGN-TWICE", "miss", sync))
+
+    def test_a_move_in_two_generations_counts_once(self):
+        steps = []
+        for generation, plan in enumerate(({"a": [0, 1], "b": []}, {"a": [0], "b": []}, {"a": [0], "b": [1]}), 1):
+            members = [{"memberId": member} for member in plan]
+            for member in plan:
+                body = {"groupId": "g", "memberId": member, "protocolType": "consumer"}
+                answer = {"generationId": generation, "memberId": member, "leader": "a"}
+                answer["members"] = members if member == "a" else []
+                steps.append({"request": "JoinGroup", "version": 4, "body": body, "answer": answer})
+            for member, partitions in plan.items():
+                body = {"groupId": "g", "memberId": member, "generationId": generation}
+                assigned = {"assignedPartitions": [{"topic": "t", "partitions": partitions}]}
+                answer = {"assignment": {"message": "ConsumerProtocolAssignment", "version": 0, "body": assigned}}
+                steps.append({"request": "SyncGroup", "version": 2, "body": body, "answer": answer})
+        text = self.run_kparse("groups", "--all", self.craft("move.pcapng", {"steps": steps}))
+        self.assertEqual(re.findall(r"\d+ partitions? \w+", text), ["1 partition unassigned", "1 partition moved"])
 
 
 if __name__ == "__main__":

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""The text of `groups` and `trace` begins with the worst, and stays short on a large cluster."""
+"""The text of `groups`, `report` and `trace` begins with the worst, and stays short on a large cluster."""
 
 import json
 import unittest
@@ -50,15 +50,24 @@ class Overview(KparseCase):
         text = self.run_kparse("groups", capture)
         lines = text.splitlines()
         self.assertEqual(lines[0], "202 groups, worst first")
-        self.assertRegex(lines[2], r"^  g199 .* 200 +1 of 2 ")
+        self.assertRegex(lines[2], r"^  g199 .* ≥ 200 +1 of 2 ")
+        self.assertRegex(lines[3], r"^  g198 [^≥]* 199 +1 ")
         self.assertRegex(lines[20], r"^  refused ")
         self.assertRegex(lines[21], r"^  restless +classic +1 \D+ 3 ")
         self.assertRegex(lines[22], r"182 more.*--group.*--all")
+        self.assertIn("Only partitions whose offsets were captured", lines[23])
         self.assertLess(len(lines), 60)
         self.assertNotIn("g000", text)
         self.assertEqual(self.run_kparse("groups", "--all", capture).count("Offsets"), 200)
         self.assertIn("Offsets", self.run_kparse("groups", "--group", "g000", capture))
         self.assertEqual(len(json.loads(self.run_kparse("groups", "--format", "json", capture))["groups"]), 202)
+
+    def test_hosts_of_a_client(self):
+        steps = [step("Metadata", 4, {}, {})]
+        connections = [{"client": f"10.0.0.{n}:40000", "clientId": "app", "steps": steps} for n in (11, 12, 13)]
+        capture = self.craft("hosts.pcapng", {"connections": connections})
+        self.assertIn("10.0.0.11 and 2 more", self.run_kparse("report", capture))
+        self.assertRegex(self.run_kparse("report", "--all", capture), r"app .*10.0.0.11.*10.0.0.12.*10.0.0.13")
 
     def test_trace(self):
         steps = [s for n in range(99) for s in deliver(f"t{n:02}", [f"k{n:02}"], 100 + n)]

@@ -139,9 +139,13 @@ struct Printer {
                            ? fmt::format("rebalance {} ({}/{} synced)", e.synced >= e.members ? "complete" : "partly seen", e.synced, e.members)
                            : fmt::format("rebalance partly seen ({} member{} synced)", e.synced, e.synced == 1 ? "" : "s");
     if (e.standstill_ns >= 0) text += e.standstill_ns == 0 ? ", no pause" : ", paused " + human_duration(e.standstill_ns);
-    if (e.moved_known)
-      text += e.moved.empty() ? ", no partitions moved"
-                              : fmt::format(", {} partition{} moved", e.moved.size(), e.moved.size() == 1 ? "" : "s");
+    if (e.moved_known) {
+      // A cooperative move takes two generations, and the partition has no owner in the first.
+      const auto unowned = static_cast<std::size_t>(std::ranges::count(e.moved, 0U, &Moved::to));
+      if (e.moved.empty()) text += ", no partitions moved";
+      if (e.moved.size() > unowned) text += fmt::format(", {} moved", plural(e.moved.size() - unowned, "partition"));
+      if (unowned > 0) text += fmt::format(", {} unassigned", plural(unowned, "partition"));
+    }
     if (const std::vector<PartitionKey> twice = assigned_twice(e); !twice.empty())
       text += "; assigned to two members: " + partitions_text(twice, seen.topics);
     return text;
@@ -369,20 +373,23 @@ void compose_overview(Page& page, const std::vector<OverviewRow>& rows, const Gr
   for (const OverviewRow& row : rows) {
     const Group& g = *row.group;
     std::string partitions = row.partitions == 0 ? "–" : human_count(row.with_lag);
-    if (row.with_lag < row.partitions) partitions += " of " + human_count(row.partitions);
+    const bool partial = row.with_lag < row.partitions;
+    if (partial) partitions += " of " + human_count(row.partitions);
     const bool ambiguous = namesakes[g.name] > 1 && !g.coordinators.empty();
     table.row({printable(ambiguous ? g.name + " at " + *g.coordinators.begin() : g.name),
                g.kind_known ? std::string(kparse::name_of(g.kind)) : "–",
                g.members.empty() ? "–" : human_count(count_current_members(g)),
-               row.lag < 0 ? "–" : human_count(static_cast<std::uint64_t>(row.lag)), partitions,
+               row.lag < 0 ? "–" : (partial ? "≥ " : "") + human_count(static_cast<std::uint64_t>(row.lag)), partitions,
                row.errors == 0 ? "–" : human_count(row.errors), row.rebalances == 0 ? "–" : human_count(row.rebalances),
                g.standstill_ns < 0 ? "–" : g.standstill_ns == 0 ? "none" : human_duration(g.standstill_ns)});
   }
   page.table(table, 2);
-  if (rows.size() == total) return;
-  page.line(2, Style::dim,
-            fmt::format("… {} more. Details follow for the first {} (--group NAME shows one group, --all every group)",
-                        human_count(total - rows.size()), groups_detailed));
+  if (rows.size() < total)
+    page.line(2, Style::dim,
+              fmt::format("… {} more. Details follow for the first {} (--group NAME shows one group, --all every group)",
+                          human_count(total - rows.size()), groups_detailed));
+  if (std::ranges::any_of(rows, [](const OverviewRow& row) { return row.lag >= 0; }))
+    page.line(2, Style::dim, "Only partitions whose offsets were captured are counted. A group may have more, and more lag.");
 }
 
 }  // namespace

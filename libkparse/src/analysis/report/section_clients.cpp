@@ -46,12 +46,12 @@ std::string principal_shown(const ClientIdentity& c) {
                              : fmt::format("{} ({}{})", shown(c.principal), shown(mechanism), refused);
 }
 
-std::string hosts_shown(const ClientRow& c) {
+std::string hosts_shown(const ClientRow& c, std::size_t most) {
   std::vector<std::string> names, behind;
   for (const std::string& h : c.hosts.items()) names.push_back(shown(h));
   for (const std::string& h : c.proxied.items()) behind.push_back(shown(h));
-  const std::string hosts = listed(names, 1, c.hosts.cut());
-  return behind.empty() ? hosts : fmt::format("{} via {}", listed(behind, 1, c.proxied.cut()), hosts);
+  const std::string hosts = listed(names, most, c.hosts.cut());
+  return behind.empty() ? hosts : fmt::format("{} via {}", listed(behind, most, c.proxied.cut()), hosts);
 }
 
 /// For people a client that never said its software on one connection is the one that did on another.
@@ -97,9 +97,10 @@ void text_client_table(Page& page, const Report& r, const char* title, std::span
   if (principals) columns.insert(columns.begin() + 2, {"principal"});
   Table table(std::move(columns));
   const std::size_t most = r.rows_shown(r.shows_all() ? 15 : 6);
+  const std::size_t most_hosts = r.least_rows == SIZE_MAX ? 8 : 1;  // every row is padded to the longest list
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const ClientRow& c = rows[i];
-    std::vector<std::string> cells = {shown(c.identity.name), software_shown(c.identity), hosts_shown(c), human_count(c.connections),
+    std::vector<std::string> cells = {shown(c.identity.name), software_shown(c.identity), hosts_shown(c, most_hosts), human_count(c.connections),
                                       human_count(c.calls.total()), calls_shown(c.calls, r.least_rows == SIZE_MAX ? SIZE_MAX : principals ? 2 : 3)};
     if (principals) cells.insert(cells.begin() + 2, principal_shown(c.identity));
     table.row(std::move(cells));
