@@ -56,8 +56,8 @@ struct Batches : Sink {
   }
 };
 
-bool is_fetch(Bytes b) {
-  const Message& m = *find_api(api_key::fetch)->response;
+bool has_records(std::int16_t key, Bytes b) {
+  const Message& m = *find_api(key)->response;
   thread_local ProgramSet programs(Interest::everything());
   if (b.size() < 26) return false;
   for (int version = m.versions.hi; version >= m.versions.lo; --version) {
@@ -73,7 +73,8 @@ bool is_fetch(Bytes b) {
 
 std::int16_t guess_response(Bytes b) {
   if (is_api_versions(b)) return api_key::api_versions;
-  if (is_fetch(b)) return api_key::fetch;
+  for (const std::int16_t key : {api_key::fetch, api_key::share_fetch})
+    if (has_records(key, b)) return key;
   return -1;
 }
 

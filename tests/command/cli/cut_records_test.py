@@ -125,9 +125,19 @@ class CutRecords(KparseCase):
         capture = self.file("late.pcap", pcap([(BROKER, fetched(batch(0))), *later]))
         self.assertEqual(self.listed(capture), [(n, False) for n in range(5, 10)])
         self.assertRegex(self.said, "records may be missing.* 1 response without a request")
-        for unaffected in ((capture, "--api", "Produce"), (self.file("whole.pcap", pcap(later)),)):
-            self.listed(*unaffected)
+        for selection in (("--api", "Produce"), ("--api", "ShareFetch"), ("--from", "+1h"), ("--host", "192.0.2.9")):
+            self.listed(capture, *selection)
             self.assertNotIn("may be missing", self.said)
+        for without_records in ([], [(BROKER, fetched(b"", topic="t" * 99))]):
+            self.listed(self.file("whole.pcap", pcap(without_records + later)))
+            self.assertNotIn("may be missing", self.said)
+
+    def test_a_share_fetch_without_its_request(self):
+        partitions = [{"records": [{"records": [{"value": "v"}]}]}]
+        step = {"request": "ShareFetch", "version": 1, "answer": {"responses": [{"partitions": partitions}]}}
+        script = {"handshake": False, "acks": False, "lose": [1], "steps": [step, step]}
+        self.assertEqual(len(self.listed(self.craft("share.pcapng", script), "--api", "ShareFetch")), 1)
+        self.assertIn("1 response without a request", self.said)
 
     def test_whole_batches_are_counted_everywhere(self):
         capture = self.cut_fetch(batch(0) + batch(5), RECORD + 1)

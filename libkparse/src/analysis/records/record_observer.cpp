@@ -139,17 +139,18 @@ void RecordObserver::begin_response(const ConversationInfo& c, const Response& r
   sole_ = r.matched ? conversation_->waiting.sole(r.serial) : nullptr;
 }
 
-void RecordObserver::count_unmatched(const Response& r) {
+void RecordObserver::count_unmatched(const ConversationInfo& c, const Response& r) {
   constexpr std::size_t smallest_with_a_record = 59;  // Fetch v0, with an empty message of format 0
-  const bool may_be_fetch = r.guess < 0 || r.guess == api_key::fetch;
-  if (may_be_fetch && r.frame.size >= smallest_with_a_record && unread_.unmatched++ == 0)
-    unread_.unmatched_at = r.frame.first;
+  const bool may_have_records = r.frame.whole() ? r.guess == api_key::fetch || r.guess == api_key::share_fetch
+                                                : r.frame.size >= smallest_with_a_record;
+  if (!may_have_records || (selects_unmatched_ && !selects_unmatched_(c, r))) return;
+  if (unread_.unmatched++ == 0) unread_.unmatched_at = r.frame.first;
 }
 
-void RecordObserver::end_response(const ConversationInfo&, const Response& r, const Error& error) {
+void RecordObserver::end_response(const ConversationInfo& c, const Response& r, const Error& error) {
   response_ = nullptr;
   if (error) cut_.reset();
-  if (!r.matched) return count_unmatched(r);
+  if (!r.matched) return count_unmatched(c, r);
   if (answers_.size() > 1) sort_answers();
   give_held(conversation_->waiting, r.serial);
   sole_ = nullptr;

@@ -49,6 +49,9 @@ class RecordObserver final : public Observer, RoutineObserver {
   void include_unverified() noexcept { unverified_ = true; }
   /// Opens only the fields for which `selects` is true.
   void select(std::function<bool(const RecordsPlace&)> selects) { selects_ = std::move(selects); }
+  using ResponseTest = std::function<bool(const ConversationInfo&, const Response&)>;
+  /// Counts only the responses without a request for which `selects` is true.
+  void select_unmatched(ResponseTest selects) { selects_unmatched_ = std::move(selects); }
   [[nodiscard]] const Unread& unread() const noexcept { return unread_; }
   [[nodiscard]] std::uint64_t records() const noexcept { return records_; }
 
@@ -84,7 +87,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   void on_fetch_partitions(std::span<const PartitionData>) override;
 
   Conversation& state_of(const ConversationInfo& c) { return conversations_.get(c, c); }
-  [[gnu::cold, gnu::noinline]] void count_unmatched(const Response&);
+  [[gnu::cold, gnu::noinline]] void count_unmatched(const ConversationInfo&, const Response&);
   /// Of the request at hand.
   void hold(const TopicRef&, std::int32_t partition, Bytes records);
   [[nodiscard]] TopicRef named(const TopicRef& t) const { return {t.id ? cluster_.topic_name(t.id) : t.name, t.id}; }
@@ -105,6 +108,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   const RecordOptions options_;
   RecordOut& out_;
   std::function<bool(const RecordsPlace&)> selects_;
+  ResponseTest selects_unmatched_;
   Scratch scratch_;
   AbortedBatches aborted_;
   ProduceHold hold_;

@@ -2,7 +2,6 @@
 #include "kparse/analysis/listing.h"
 
 #include <algorithm>
-#include <array>
 #include <memory>
 
 #include <fmt/format.h>
@@ -179,8 +178,7 @@ std::string cut_batches_text(const RecordObserver::Unread& unread, bool listed) 
   return text;
 }
 
-void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& options, bool lists_fetches,
-                    DiagnosticHandler& diagnostics) {
+void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& options, DiagnosticHandler& diagnostics) {
   const auto file_of = [&](const Stamp& at) {
     return at.file < options.captures.size() ? options.captures[at.file] : "";
   };
@@ -201,7 +199,7 @@ void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& op
                                  name_of(unread.error.code)));
   }
   if (unread.cut_batches > 0) diagnostics.warning(file_of(unread.cut_at), cut_batches_text(unread, options.unverified));
-  if (unread.unmatched > 0 && lists_fetches) {
+  if (unread.unmatched > 0) {
     diagnostics.warning(file_of(unread.unmatched_at),
                         fmt::format("fetched records may be missing: the capture has {} without a request, the first "
                                     "at packet {}, which cannot be decoded",
@@ -252,6 +250,12 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
       return (pipeline.filter.groups.empty() || (place.via == Via::share_fetch && input.chosen)) &&
              selects_field(criteria, place);
     });
+  // Such a response names no client, and its topics are unknown.
+  observer.select_unmatched([&](const ConversationInfo& connection, const Response& r) {
+    const auto may_be = [&](int key) { return (r.guess < 0 || r.guess == key) && criteria.api(find_api(key), key); };
+    return criteria.connection(connection) && criteria.time(stamp_of(r.frame)) &&
+           (may_be(api_key::fetch) || may_be(api_key::share_fetch));
+  });
   const auto flush = [&] {
     lines->flush();
     out.flush();
@@ -262,9 +266,7 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
   for (const std::string& warning : selection.warnings()) diagnostics_of(pipeline).warning("", warning);
   if (filtered && !input.explained && observer.records() == 0)
     diagnostics_of(pipeline).warning("", no_records_match(pipeline));
-  const bool lists_fetches = std::ranges::any_of(std::array{api_key::fetch, api_key::share_fetch},
-                                                 [&](int key) { return criteria.api(find_api(key), key); });
-  warn_of_unread(observer.unread(), setup, lists_fetches, diagnostics_of(pipeline));
+  warn_of_unread(observer.unread(), setup, diagnostics_of(pipeline));
   return status;
 }
 
