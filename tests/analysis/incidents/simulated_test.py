@@ -152,10 +152,39 @@ def check_successors():
     restarts = [member(n, f"worker-{n}", 5 * n) for n in range(3)]
     found = run.incidents(run.craft("renamed", {"connections": restarts}))
     run.equal("each restart changes the client id", [i["cause"] for i in found], ["rebalance-storm"])
-    run.expect("it says that the ids differ", "later client ids" in str(found), found)
+    run.expect("it says that the ids differ", "other client ids" in str(found), found)
+    early = [member(n, f"worker-{n}", max(0, 5 * n - 3)) for n in range(4)]
+    found = run.incidents(run.craft("early", {"connections": early}))
+    run.expect("each connects before the last one leaves", "left it 4 times" in str(found), found)
     neighbours = [member(n, name, 0) for n, name in enumerate(("billing", "admin", "audit"))]
     found = run.incidents(run.craft("neighbours", {"connections": neighbours}))
     run.equal("clients that run side by side are not one consumer", brief(found), [])
+
+
+def check_mixed_failures():
+    """A count is not put down to the API, server or error that came last."""
+
+    def summary(name, script):
+        return " ".join(i["summary"] for i in run.incidents(run.craft(name, script)))
+
+    def steps(answer, *apis):
+        return [{"request": api, "version": 1, "answer": answer} for api in apis]
+
+    text = summary("denied", {"steps": steps({"errorCode": 31}, "InitProducerId", "DescribeAcls", "ListGroups")})
+    run.expect("refused APIs", "DescribeAcls and 2 other kinds of requests" in text and "3 times" in text, text)
+    throttled = steps({"throttleTimeMs": 500}, "Produce", "Fetch")
+    throttled[0]["body"], throttled[1]["pause"] = {"acks": 1}, "500ms"
+    text = summary("quota", {"steps": throttled})
+    run.expect("throttled APIs", "2 responses to Fetch and Produce" in text, text)
+    login = [*steps({}, "SaslHandshake"), *steps({"errorCode": 58}, "SaslAuthenticate")]
+    login[0]["body"], login[1]["body"] = {"mechanism": "PLAIN"}, {"authBytes": {"text": "\0alice\0x"}}
+    attempts = [{"client": f"10.0.0.1:4000{n}", "server": f"10.0.1.{n}:9092", "steps": login} for n in (1, 2, 3)]
+    text = summary("logins", {"connections": attempts})
+    run.expect("servers that reject", "3 servers rejected 3 attempts" in text, text)
+    answers = [{"responses": [{"name": "t", "partitionResponses": [{"errorCode": code}]}]} for code in (19, 20)]
+    writes = [{"request": "Produce", "version": 8, "body": {"acks": -1}, "answer": answer} for answer in answers]
+    text = summary("replicas", {"steps": writes})
+    run.expect("errors of writes", "NOT_ENOUGH_REPLICAS and NOT_ENOUGH_REPLICAS_AFTER_APPEND" in text, text)
 
 
 def check_black_hole():
@@ -215,6 +244,7 @@ check_outages(results["shutdown"][0])
 check_failover()
 check_authentication()
 check_successors()
+check_mixed_failures()
 check_black_hole()
 check_doubts({name: result[0] for name, result in results.items()})
 run.finish()

@@ -320,6 +320,15 @@ std::string servers_text(const Facts& facts, const std::set<std::string>& server
   return servers.size() == 1 ? facts.name_of(facts.server(only(servers)), false) : plural(servers.size(), "server");
 }
 
+std::set<std::string> notes_of(const RowList& rows) {
+  std::set<std::string> notes;
+  for (const Row* row : rows) {
+    notes.insert(row->note);  // Summaries that 0.3.0 saved have no others.
+    notes.insert(row->clients.items().begin(), row->clients.items().end());
+  }
+  return notes;
+}
+
 std::string names_text(const std::set<std::string>& names, std::string_view noun) {
   if (names.size() <= 1) return only(names);
   return fmt::format("{} and {}", *names.begin(),

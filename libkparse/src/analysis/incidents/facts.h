@@ -276,6 +276,8 @@ template <class Key>
 [[nodiscard]] std::string clients_text(const Candidate& about);
 /// The name of the only server, or "3 servers".
 [[nodiscard]] std::string servers_text(const Facts& facts, const std::set<std::string>& servers);
+/// All that add_note() gave these episodes.
+[[nodiscard]] std::set<std::string> notes_of(const RowList& rows);
 /// "a", "a and b" or "a and 2 other topics".
 [[nodiscard]] std::string names_text(const std::set<std::string>& names, std::string_view noun);
 /// The episodes in which this host responded, fetched as a follower or acknowledged data.

@@ -84,8 +84,8 @@ void compose_details(Page& page, const Verdict& verdict, std::size_t index, cons
   label = "Findings";
   for (const auto& [finding, count] : by_rule(verdict.findings[index]))
     entry(std::exchange(label, ""),
-          fmt::format("{}{}{}: {}", finding->rule->id, count > 1 ? " ×" + human_count(count) : "",
-                      finding->injected ? " (injected fault)" : "", finding->message));
+          fmt::format("{}{}{}{}: {}", finding->rule->id, count > 1 ? " ×" + human_count(count) : "",
+                      finding->injected ? " (injected fault)" : "", count > 1 ? ", such as" : "", finding->message));
 }
 
 }  // namespace
@@ -175,8 +175,9 @@ std::string coverage_text(const Summary& summary) {
 std::string shortcomings_text(const Summary& summary) {
   std::vector<std::string> sentences;
   if (const double length = length_of(summary); length < least_length_for_trends && !summary.run.analysed_nothing()) {
-    sentences.push_back(fmt::format("A capture of {} is too short to judge {}. Capture for at least a minute.",
-                                    duration_text(length),
+    const bool filtered = summary.observations && summary.observations->filtered;
+    sentences.push_back(fmt::format("A {} of {} is too short to judge {}. Capture for at least a minute.",
+                                    filtered ? "selection" : "capture", duration_text(length),
                                     length < least_length_for_delays ? "lag, slow brokers or open transactions"
                                                                      : "whether readers fall behind or have stopped"));
   }

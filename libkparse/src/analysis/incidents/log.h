@@ -76,6 +76,13 @@ inline void raise_peak(Episode& episode, std::int64_t value, const Stamp& at) no
   episode.peak_at = at;
 }
 
+/// Sets the note of an episode whose subject names its client, and keeps every distinct note in `clients`.
+inline void add_note(Episode& episode, std::string_view note) {
+  if (episode.note == note) return;
+  episode.note = note;
+  episode.clients.add(episode.note);
+}
+
 /// Adds `later` to `episode`.
 void join(Episode& episode, const Episode& later);
 

@@ -15,10 +15,10 @@ namespace kparse::analysis::incidents {
 namespace authentication_failed_detail {
 namespace {
 
-/// Subject: client_id, host, and the user as name. count, total: failures. value: the error code. note: a server.
+/// Subject: client_id, host, and the user as name. count, total: failures. value: the error code. notes: the servers.
 constexpr SignalType rejected{"authentication-rejected", 60 * second, 1};
 /// The server closes the connection instead of replying to a token. Subject: client_id, host. count, total: failures.
-/// value: 1 if the token was bare although no SaslHandshake v0 allowed that. note: a server.
+/// value: 1 if the token was bare although no SaslHandshake v0 allowed that. notes: the servers.
 constexpr SignalType dropped{"authentication-dropped", 60 * second, 1};
 
 class Watcher final : public Tracker {
@@ -35,7 +35,7 @@ class Watcher final : public Tracker {
         r.at, r.at);
     e.total = static_cast<std::int64_t>(++e.count);
     e.value = r.error;
-    e.note = r.server->address;
+    add_note(e, r.server->address);
   }
 
   // The token may be reported after the FIN, if only the end of the connection shows that it is Kafka.
@@ -47,7 +47,7 @@ class Watcher final : public Tracker {
     e.total = static_cast<std::int64_t>(++e.count);
     const int version = c.login->handshake_version();
     e.value = c.login->bare() && (version > 0 || (version < 0 && c.info->syn_seen)) ? 1 : 0;
-    e.note = c.server();
+    add_note(e, c.server());
   }
 };
 
@@ -56,15 +56,21 @@ std::string advice_for(std::int64_t code) {
   return std::string(known != nullptr ? known->advice : "");
 }
 
+std::string rejecters_text(const Facts& facts, const Row& row) {
+  const std::size_t servers = notes_of({&row}).size();
+  if (servers == 1) return facts.name_of(facts.server(row.note), true);
+  return (row.clients.cut() ? "Over " : "") + plural(servers, "server");
+}
+
 Candidate describe_dropped(Facts& facts, const Row& row) {
   const Subject& who = *row.subject;
   Candidate incident = candidate("authentication-failed", row);
   incident.ongoing = facts.near_end(row.last.time_ns, 2 * second);
   incident.culprit = {.address = who.host, .client_id = who.client_id};
-  incident.summary = fmt::format("{} rejected {} by {} to authenticate: it closed the connection after {}.",
-                                 facts.name_of(facts.server(row.note), true), plural(row.count, "attempt"),
-                                 client_name(who.client_id, who.host),
-                                 row.value == 1 ? "a bare SASL token without SaslHandshake v0" : "the SASL token");
+  incident.summary =
+      fmt::format("{} rejected {} by {} to authenticate, by closing the connection after {}.",
+                  rejecters_text(facts, row), plural(row.count, "attempt"), client_name(who.client_id, who.host),
+                  row.value == 1 ? "a bare SASL token without SaslHandshake v0" : "the SASL token");
   incident.affected = {who.client_id.empty() ? who.host : who.client_id};
   incident.evidence.push_back({row.first, "The first token that gets no reply."});
   incident.evidence.push_back({row.last, "The server closes the connection."});
@@ -82,7 +88,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     incident.ongoing = facts.near_end(row->last.time_ns, 2 * second);
     incident.culprit = {.address = who.host, .client_id = who.client_id};
     incident.summary =
-        fmt::format("{} rejected {} by {} to authenticate{}: {}.", facts.name_of(facts.server(row->note), true),
+        fmt::format("{} rejected {} by {} to authenticate{}: {}.", rejecters_text(facts, *row),
                     plural(row->count, "attempt"), client_name(who.client_id, who.host),
                     who.name.empty() ? "" : " as " + who.name, error_text(static_cast<std::int16_t>(row->value)));
     incident.affected = {who.client_id.empty() ? who.host : who.client_id};

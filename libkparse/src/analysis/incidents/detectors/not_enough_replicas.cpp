@@ -17,7 +17,7 @@ namespace kparse::analysis::incidents {
 namespace not_enough_replicas_detail {
 namespace {
 
-/// Subject: topic, and number 1 for transactional writes. count, total: errors. note: the error's name.
+/// Subject: topic, the error as name, and number 1 for transactional writes. count, total: errors. note: the error.
 constexpr SignalType rejecting{"too-few-replicas", 10 * second, 1};
 
 class Watcher final : public Tracker {
@@ -29,9 +29,11 @@ class Watcher final : public Tracker {
     if (producers_.is_brief_wait(f.code)) return;
     const bool in_transaction =
         f.code == error_code::not_enough_replicas && f.exchange != nullptr && f.exchange->transactional;
-    Episode& e = log_.extend(
-        rejecting, {.topic = f.topic != nullptr ? f.topic->kept() : TopicKept(), .number = in_transaction ? 1 : 0},
-        f.at, f.at);
+    Episode& e = log_.extend(rejecting,
+                             {.name = error_text(f.code),
+                              .topic = f.topic != nullptr ? f.topic->kept() : TopicKept(),
+                              .number = in_transaction ? 1 : 0},
+                             f.at, f.at);
     e.total = static_cast<std::int64_t>(++e.count);
     e.note = error_text(f.code);
     if (f.client != nullptr) e.clients.add(f.client->name());
@@ -49,12 +51,16 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     incident.ongoing = facts.near_end(all.last.time_ns, second);
     incident.errors = {error_code::not_enough_replicas, error_code::not_enough_replicas_after_append};
     std::set<std::string>& topics = incident.topics;
-    for (const Row* row : rows) topics.insert(facts.topic(*row->subject).shown());
+    std::set<std::string> errors;
+    for (const Row* row : rows) {
+      topics.insert(facts.topic(*row->subject).shown());
+      errors.insert(row->note);
+    }
     incident.culprit.topic = facts.topic(*(*std::ranges::max_element(rows, {}, &Row::count))->subject).shown();
-    incident.summary =
-        fmt::format("{} to {}{} failed with {}.", plural(all.count, "write"),
-                    incident.culprit.topic.empty() ? "a topic" : incident.culprit.topic,
-                    topics.size() > 1 ? " and " + plural(topics.size() - 1, "other topic") : "", all.note);
+    incident.summary = fmt::format("{} to {}{} failed with {}.", plural(all.count, "write"),
+                                   incident.culprit.topic.empty() ? "a topic" : incident.culprit.topic,
+                                   topics.size() > 1 ? " and " + plural(topics.size() - 1, "other topic") : "",
+                                   names_text(errors, "error"));
     incident.evidence.push_back({all.first, "The first response with this error."});
     if (all.count > 1) incident.evidence.push_back({all.last, "The last one."});
     add_affected(incident, all.clients);

@@ -104,12 +104,11 @@ class Watcher final : public Tracker {
     e.value = consumer.value;
     e.clients.add(consumer.first_client->name());
     e.clients.add(consumer.client->name());
-    e.clients.add(client()->name());
     return e;
   }
 
   /// The consumer that a new member continues: one that has left, or whose connection has closed since it was last
-  /// seen. Under another client id, it must also have connected since then, or the two were running side by side.
+  /// seen. Under another client id, it must have connected after that one joined, or the two were running side by side.
   const model::Member* predecessor(const model::Member& added, const GroupCall& call) {
     const model::Connection& on = *seen_.connection;
     const model::Member* best = nullptr;
@@ -118,7 +117,7 @@ class Watcher final : public Tracker {
       const model::Member* const member = groups_.find(*added.group, id);
       const Consumer* const c = member != nullptr ? consumers_.find(*member) : nullptr;
       if (c == nullptr || c->client->host != client()->host) continue;
-      if (c->client != client() && on.segments && on.opened.time_ns < c->seen.time_ns) continue;
+      if (c->client != client() && on.segments && on.opened.time_ns < c->joined.time_ns) continue;
       const bool crashed = call.instance.empty() && seen_.find(member->connection.value_or(0)) == nullptr &&
                            c->seen.time_ns <= call.at.time_ns;
       const std::tuple rank(c->client == client(), c->gone, c->seen.time_ns);
@@ -151,7 +150,7 @@ class Watcher final : public Tracker {
     if (consumer.gone && !model::joins(call)) return;  // a response from before it left
     if (consumer.gone || restarted) {
       if (!consumer.gone) count_departure(call, consumer, consumer.seen, "its connection closed");
-      if (consumer.departures >= 2) extend(call, consumer, seen_.now);
+      if (consumer.departures >= 2) extend(call, consumer, seen_.now).clients.add(client()->name());
       consumer.joined = seen_.now;
     }
     if (call.rebalance_timeout_ms > 0) consumer.poll_interval = call.rebalance_timeout_ms * millisecond;
@@ -179,7 +178,7 @@ Candidate describe(Facts& facts, const RowList& rows) {
   incident.summary = fmt::format(
       "Group {} kept rebalancing: {} left it {} times{}.", who.name, client_name(who.client_id, who.host), worst.count,
       rows.size() > 1 ? fmt::format(", and {} did the same", plural(rows.size() - 1, "other member")) : "");
-  if (worst.clients.items().size() > 1) incident.summary += " That includes later client ids on its host.";
+  if (worst.clients.items().size() > 1) incident.summary += " It came back under other client ids on its host.";
   incident.next =
       "Find out why that consumer restarts or misses heartbeats: crashes, liveness probes, pauses longer than "
       "session.timeout.ms.";

@@ -18,7 +18,7 @@ namespace throttled_detail {
 namespace {
 
 /// Subject: client_id, host, the user as name, and the topic of the response, if any. count: responses. total, peak:
-/// throttle time in ns. value: the bytes of those requests and of their fetched records.
+/// throttle time in ns. value: the bytes of those requests and of their fetched records. notes: the APIs.
 constexpr SignalType throttling{"throttling", 10 * second, second};
 /// When a pause ends, the broker serves the request that waited, and throttles it or one of the next two.
 constexpr std::uint64_t most_requests_to_throttle = 3;
@@ -52,7 +52,7 @@ class Watcher final : public Tracker {
     e.value =
         saturated_sum(e.value, static_cast<std::int64_t>(fetched + (r.exchange != nullptr ? r.exchange->size : 0)));
     e.total = saturated_sum(e.total, time);
-    e.note = name_or_key(r.api_key);
+    add_note(e, name_or_key(r.api_key));
     raise_peak(e, time, r.first);
     add_earlier_pause(r, time);
   }
@@ -99,7 +99,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
         fmt::format("Brokers throttled {}{} for exceeding a quota: {} to {} told it to wait, for up to {} each.",
                     client_name(main.client_id, main.host),
                     incident.hosts.size() > 1 ? " and " + plural(incident.hosts.size() - 1, "other host") : "",
-                    plural(all.count, "response"), all.note, duration_text(seconds(all.peak)));
+                    plural(all.count, "response"), names_text(notes_of(rows), "API"), duration_text(seconds(all.peak)));
     if (incident.affected.size() > 1)
       incident.summary += fmt::format(" It moved the most bytes of {} of user {}, which may share one quota.",
                                       plural(incident.affected.size(), "throttled client"), main.name);

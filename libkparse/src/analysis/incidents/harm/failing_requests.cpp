@@ -21,14 +21,14 @@ namespace failing_requests_detail {
 namespace {
 
 /// Errors that a retry does not cure. Subject: server, client_id, host, topic, the group as name, and the code as
-/// number. count, total: responses. note: the API.
+/// number. count, total: responses. notes: the APIs.
 constexpr SignalType rejected{"rejected", 35 * second, 3};
 /// The same for errors that outlast the usual retry. peak: the longest time without a success in ns. value: its
 /// partition.
 constexpr SignalType retried{"retried", 35 * second, 10};
 
 /// Retries succeed, but the error comes back. Subject: as above, with the partition as name if there is one. count,
-/// total: times. note: the API.
+/// total: times. notes: the APIs.
 constexpr SignalType recurring{"recurring", 35 * second, 10};
 
 /// An election or a restart makes a partition fail once or twice.
@@ -97,7 +97,7 @@ class Watcher final : public Tracker {
     Episode& e = log_.extend(entry->second, persists ? attempts->first : f.at, f.at);
     if (persists && !std::exchange(attempts->recorded, true) && e.count == 0) e.count = attempts->count - 1;
     if (added) e.total = static_cast<std::int64_t>(++e.count);
-    e.note = api;
+    add_note(e, api);
     if (!persists || f.at.time_ns - attempts->first.time_ns <= e.peak) return;
     raise_peak(e, f.at.time_ns - attempts->first.time_ns, attempts->first);
     e.value = f.partition;
@@ -136,7 +136,7 @@ class Watcher final : public Tracker {
     Episode& e = log_.extend(recurring, std::move(subject), seen.count == 2 ? seen.first : f.at, f.at);
     e.count += seen.count == 2 ? 2 : 1;
     e.total = static_cast<std::int64_t>(e.count);
-    e.note = name_of_api(f.exchange->api_key);
+    add_note(e, name_of_api(f.exchange->api_key));
   }
 
   /// Null while they are no more than the usual retry.
@@ -279,6 +279,12 @@ void add_rivals(Facts& facts, Candidate& incident) {
   }
 }
 
+/// The words before "requests".
+std::string apis_text(const RowList& rows) {
+  const std::set<std::string> apis = notes_of(rows);
+  return names_text(apis, "kind") + (apis.size() > 2 ? " of" : "");
+}
+
 Candidate describe(Facts& facts, const RowList& rows) {
   const std::int16_t code = code_of(rows);
   const Row all = joined(rows);
@@ -291,13 +297,11 @@ Candidate describe(Facts& facts, const RowList& rows) {
                                                            : Fault::rejections;
   incident.errors = {code};
   incident.ongoing = persists(all) && facts.near_end(all.last.time_ns, 5 * second);
-  std::set<std::string> apis;
-  for (const Row* row : rows) apis.insert(row->note);
   const std::string clients = clients_text(incident), target = find_target(facts, rows, incident);
-  incident.summary = fmt::format(
-      "{} requests of {}{} failed {} with {}, on {}.", names_text(apis, "kind") + (apis.size() > 2 ? " of" : ""),
-      clients, target, all.count == 1 ? "once" : (all.peak > 0 ? "at least " : "") + plural(all.count, "time"),
-      error_text(code), servers_text(facts, incident.servers));
+  incident.summary =
+      fmt::format("{} requests of {}{} failed {} with {}, on {}.", apis_text(rows), clients, target,
+                  all.count == 1 ? "once" : (all.peak > 0 ? "at least " : "") + plural(all.count, "time"),
+                  error_text(code), servers_text(facts, incident.servers));
   incident.evidence.push_back({all.first, "The first response with this error."});
   if (all.count > 1) incident.evidence.push_back({all.last, "The last one."});
   const lint::ErrorAdvice* const known = lint::error_advice(code);
@@ -314,7 +318,8 @@ Candidate describe(Facts& facts, const RowList& rows) {
   if (code == error_code::invalid_producer_epoch || code == error_code::producer_fenced) add_rivals(facts, incident);
   if (!persists(all)) {
     incident.tolerable = true;
-    incident.doubt = "The error did not last: the client may have recovered or given up. Its log would settle it.";
+    incident.doubt =
+        "The error was seen only briefly: the client may have recovered or given up. Its log would settle it.";
   } else if (all.peak == 0 && all.period().length() >= 120 * static_cast<double>(all.count - 1)) {
     incident.doubt = "The error is rare, so the application may expect and handle it. Its log would settle it.";
   } else if (has_kind(code, {"conflict", "position"})) {
@@ -335,10 +340,10 @@ Candidate describe_recurrence(Facts& facts, const std::vector<RowList>& series) 
   if (!topic.empty()) incident.culprit.group.clear();
   const std::string target =
       topic.empty() || worst.subject->name.empty() ? topic + worst.subject->name : topic + '-' + worst.subject->name;
-  incident.summary =
-      fmt::format("{} requests of {} kept failing with {}. Retries succeeded, but{} the error came back {} in {}.",
-                  worst.note, clients_text(incident), error_text(code_of(rows)), target.empty() ? "" : " for " + target,
-                  plural(worst.count - 1, "time"), duration_text(worst.period().length()));
+  incident.summary = fmt::format(
+      "{} requests of {} kept failing with {}. Retries succeeded, but{} the error came back {} in {}.", apis_text(rows),
+      clients_text(incident), error_text(code_of(rows)), target.empty() ? "" : " for " + target,
+      plural(worst.count - 1, "time"), duration_text(worst.period().length()));
   incident.doubt = "The capture does not show why the error returns. The controller's log would settle it.";
   return incident;
 }

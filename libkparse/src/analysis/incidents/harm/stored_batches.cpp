@@ -72,7 +72,7 @@ void remove_stored(Facts& facts, RowList& failures) {
     if (static_cast<std::uint64_t>(row->total) == row->count) stored.insert(*row->subject);
   std::erase_if(failures, [&](const Row* row) {
     const Subject& who = *row->subject;
-    return row->note == "Produce" &&
+    return only(notes_of({row})) == "Produce" &&
            stored.contains({.client_id = who.client_id, .host = who.host, .number = who.number});
   });
 }
