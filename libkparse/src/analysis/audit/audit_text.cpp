@@ -36,6 +36,7 @@ std::string served_by(const JudgedClient& j) {
                           end - i > 1 ? fmt::format(" – {}", line_of(releases[end - 1])) : "");
     i = end;
   }
+  if (j.releases.front() == Verdict::ok) text += " (earlier ones were not checked)";
   return text.empty() ? "none of 3.0 – 4.4" : text;
 }
 
