@@ -186,6 +186,25 @@ def check_mixed_failures():
     text = summary("replicas", {"steps": writes})
     run.expect("errors of writes", "NOT_ENOUGH_REPLICAS and NOT_ENOUGH_REPLICAS_AFTER_APPEND" in text, text)
 
+    def closed(n, *served):
+        unanswered = {"request": "ListOffsets" if n else "Fetch", "version": 0}
+        ends = {"client": f"10.0.0.1:4000{n}", "begin": f"{2 * n}s", "closedBy": "server"}
+        return {**ends, "steps": [*served, unanswered]}
+
+    attempts = [closed(0), *(closed(n, *steps({}, "Metadata")) for n in range(1, 6))]
+    text = summary("closed", {"connections": attempts})
+    run.expect("a close after the first request", "6 connections" in text and "Fetch and ListOffsets" in text, text)
+
+
+def check_refused_operations():
+    for api, version in (("ElectLeaders", 1), ("AlterPartitionReassignments", 0)):
+        for code in (0, 31):
+            capture = run.craft(
+                "asked", {"steps": [{"request": api, "version": version, "answer": {"errorCode": code}}]}
+            )
+            text = run.json("report", capture)["operations"][0]["summary"]
+            run.equal(f"{api} with error {code}", "failed" in text, code != 0)
+
 
 def check_black_hole():
     def connection(begin, limit):
@@ -245,6 +264,7 @@ check_failover()
 check_authentication()
 check_successors()
 check_mixed_failures()
+check_refused_operations()
 check_black_hole()
 check_doubts({name: result[0] for name, result in results.items()})
 run.finish()

@@ -300,6 +300,7 @@ constexpr Echo echoes[] = {
     {"KP-THROTTLE", Fault::throttled},
     {"KP-TLS-ALERT", Fault::failed_connections},
     {"KP-TLS-CLOSED", Fault::failed_connections},
+    {"KP-VER-DROPPED", Fault::failed_connections},
     {"KP-ZEROWIN", Fault::lag},
 };
 

@@ -32,7 +32,7 @@ inline constexpr SignalType unreachable{"unreachable", 15 * second, 3};
 inline constexpr SignalType quick_acks{"quick-acks", 3 * second};
 inline constexpr SignalType slow_acks{"slow-acks", 0, 10 * second};
 /// Connections end without useful work. Subject: server, client_id, host, and an Ending as number. count, total:
-/// connections. note: details.
+/// connections. notes: details.
 inline constexpr SignalType failed_connections{"failed-connections", 35 * second, 3};
 enum Ending : std::int32_t {
   refused,

@@ -181,11 +181,15 @@ Candidate describe_refusals(Facts& facts, const RowList& outages) {
   for (const Row* row : outages) closed += static_cast<std::uint64_t>(std::max<std::int64_t>(row->value, 0));
   // Without its beginning or its end, only the attempts to connect show how long it was down.
   const double tried = Period{incident.start_ns, all.peak_at.time_ns}.length() + seconds(all.peak);
-  incident.summary = fmt::format(
-      "{} was down for {}{}: it {}refused {} to connect.", facts.name_of(incident.culprit, true),
-      incident.ongoing || closed == 0 ? "at least " : "",
-      duration_text(incident.ongoing ? tried : incident.period().length()),
-      closed > 0 ? fmt::format("closed {} and then ", plural(closed, "connection")) : "", plural(all.count, "attempt"));
+  const std::set<std::string> listeners = distinct(outages, &Subject::server);
+  const std::string elsewhere =
+      listeners.contains(incident.culprit.address) ? "" : " to " + names_text(listeners, "listener");
+  incident.summary =
+      fmt::format("{} was down for {}{}: it {}refused {} to connect{}.", facts.name_of(incident.culprit, true),
+                  incident.ongoing || closed == 0 ? "at least " : "",
+                  duration_text(incident.ongoing ? tried : incident.period().length()),
+                  closed > 0 ? fmt::format("closed {} and then ", plural(closed, "connection")) : "",
+                  plural(all.count, "attempt"), elsewhere);
   if (incident.ongoing) incident.summary += " It was not seen again.";
   if (closed > 0) incident.evidence.push_back({all.first, "It closes the first connection."});
   incident.evidence.push_back({outages.front()->peak_at, "It refuses a connection (RST in reply to SYN)."});

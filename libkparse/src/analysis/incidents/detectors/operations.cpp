@@ -2,6 +2,7 @@
 // Lists normal operations for the timeline. It finds no incident.
 #include <algorithm>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "analysis/incidents/detector.h"
@@ -17,8 +18,10 @@ namespace kparse::analysis::incidents {
 namespace operations_detail {
 namespace {
 
+/// count: requests. total: those that were refused as a whole.
 constexpr SignalType reassigning{"reassigning", 30 * second, INT64_MAX};
 /// An election is requested, or responses say that a broker no longer is the leader. Subject: topic.
+/// count and total are as above.
 constexpr SignalType electing{"electing", 10 * second, INT64_MAX};
 /// Responses name a new leader. Subject: topic.
 constexpr SignalType leader_moved{"leader-moved", electing.join_ns, INT64_MAX};
@@ -36,11 +39,14 @@ class Watcher final : public Tracker {
       log_.extend(signals::shutting_down, {.host = std::string(host_of(r.connection.client())), .number = r.broker},
                   r.at, r.at);
     } else {
-      log_.extend(r.kind == Kind::election ? electing : reassigning, {}, r.at, r.at);
+      ++log_.extend(r.kind == Kind::election ? electing : reassigning, {}, r.at, r.at).count;
     }
   }
 
   void on_failed(const model::Failed& f) {
+    const std::int16_t key = f.exchange != nullptr ? f.exchange->api_key : -1;
+    if (f.topic == nullptr && (key == api_key::elect_leaders || key == api_key::alter_partition_reassignments))
+      ++log_.extend(key == api_key::elect_leaders ? electing : reassigning, {}, f.at, f.at).total;
     if (f.topic == nullptr ||
         (f.code != error_code::not_leader_or_follower && f.code != error_code::fenced_leader_epoch))
       return;
@@ -67,6 +73,11 @@ void add(Facts& facts, std::string_view kind, const Row& row, std::string summar
   facts.operations.push_back({kind, row.first, row.last.time_ns, std::move(summary)});
 }
 
+std::string requested_text(std::string_view what, const Row& row) {
+  const bool refused = row.count > 0 && std::cmp_greater_equal(row.total, row.count);
+  return fmt::format("{} was requested{}.", what, refused ? ", but the request failed" : "");
+}
+
 /// In a rolling deploy, members leave in good order and others join.
 void add_rebalances(Facts& facts) {
   std::map<std::string_view, RowList> leaves;
@@ -91,7 +102,7 @@ void add_rebalances(Facts& facts) {
 
 void judge(Facts& facts, std::vector<Candidate>& /*found*/) {
   for (const Row* row : facts.rows(reassigning))
-    add(facts, "reassignment", *row, "A reassignment of partitions was requested.");
+    add(facts, "reassignment", *row, requested_text("A reassignment of partitions", *row));
   RowList elections = facts.rows(electing);
   std::ranges::copy(facts.rows(leader_moved), std::back_inserter(elections));
   for (const RowList& rows : bursts(elections, electing.join_ns)) {
@@ -101,7 +112,7 @@ void judge(Facts& facts, std::vector<Candidate>& /*found*/) {
     const bool only_requested = rows.size() == 1 && rows.front()->subject->topic == TopicKept();
     add(facts, "leader-election", joined(rows),
         only_requested
-            ? "A leader election was requested."
+            ? requested_text("A leader election", *rows.front())
             : fmt::format("Partitions{} got new leaders.", topics.empty() ? "" : " of " + names_text(topics, "topic")));
   }
   add_rebalances(facts);

@@ -73,7 +73,7 @@ class Watcher final : public Tracker {
                        failure.alert.empty() ? "an encrypted alert" : "the alert " + failure.alert);
   }
 
-  void add(const model::Connection& c, Ending ending, std::string note) {
+  void add(const model::Connection& c, Ending ending, std::string_view note) {
     const Stamp& at = c.ended[c.closer];
     Episode& e = log_.extend(signals::failed_connections,
                              {.server = std::string(c.server()),
@@ -82,7 +82,7 @@ class Watcher final : public Tracker {
                               .number = ending},
                              at, at);
     e.total = static_cast<std::int64_t>(++e.count);
-    e.note = std::move(note);
+    if (!note.empty()) add_note(e, note);
   }
 
   model::PerConnection<Unanswered> unanswered_{model_};
@@ -113,7 +113,8 @@ Explanation explanation_of(std::int32_t ending) {
           "See the broker's log, and check security.protocol, the SASL settings, and the request's version and size."};
     case Ending::dropped:
       return {"were closed from the server's side in the middle of their work",
-              "See the broker's log, and look for a proxy or firewall that resets connections."};
+              "See the broker's log, check the request's version and size, and look for a proxy or firewall that "
+              "resets connections."};
     case Ending::cut_off:
       return {"were closed from the server's side between two requests",
               "See the broker's log: with acks=0, this is how it refuses a write. Also look for a proxy or firewall."};
@@ -127,15 +128,19 @@ Explanation explanation_of(std::int32_t ending) {
 Candidate describe(Facts& facts, const RowList& rows) {
   const Row all = joined(rows);
   const Row& main = **std::ranges::max_element(rows, {}, &Row::count);
-  const std::int32_t ending = main.subject->number;
+  const std::int32_t ending = rows.front()->subject->number;
   const Explanation text = explanation_of(ending);
   Candidate incident = about_clients(ending == Ending::refused ? "unreachable" : "connections-rejected", rows);
   incident.ongoing = facts.near_end(all.last.time_ns, 5 * second);
   incident.summary = fmt::format("{} from {} to {} {}", plural(all.count, "connection"), clients_text(incident),
                                  servers_text(facts, incident.servers), text.what);
-  if (!main.note.empty())
-    incident.summary +=
-        ending == Ending::handshake_failed ? ": " + main.note : fmt::format("; {} got no response", main.note);
+  std::set<std::string> notes = notes_of(rows);
+  notes.erase("");
+  if (ending == Ending::handshake_failed) {
+    incident.summary += (notes.size() > 1 ? ", for example because " : ": ") + main.note;
+  } else if (!notes.empty()) {
+    incident.summary += fmt::format("; {} got no response", names_text(notes, "API"));
+  }
   incident.summary += '.';
   incident.evidence = {{all.first, "The first of them ends."}, {all.last, "The last one ends."}};
   incident.next = text.next;
@@ -174,6 +179,18 @@ bool keeps_failing(const RowList& rows) {
          (!established && joined(rows).count >= 10);
 }
 
+/// A request that gets its connection closed is sometimes the first on that connection. Adds those to `dropped`.
+void add_first_requests(const RowList& too_few, RowList& dropped) {
+  const Period period = joined(dropped).period().widened(5 * second, 5 * second);
+  std::set<Subject> subjects;
+  for (const Row* row : dropped) subjects.insert(*row->subject);
+  for (const Row* row : too_few) {
+    Subject same = *row->subject;
+    same.number = Ending::dropped;
+    if (!row->note.empty() && row->period().touches(period) && subjects.contains(same)) dropped.push_back(row);
+  }
+}
+
 void judge(Facts& facts, std::vector<Candidate>& found) {
   // A client that resolves "localhost" tries ::1 and 127.0.0.1 in turn, and only one of them needs to work.
   const RowList failed = facts.rows(signals::failed_connections, [&](const Row& row) {
@@ -182,9 +199,18 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   std::vector<RowList> series = bursts_by(failed, 130 * second, [](const Row& row) {
     return std::pair(row.subject->number, row.subject->number == Ending::refused ? row.subject->server : "");
   });
+  RowList in_setup;
+  for (const RowList& rows : series) {
+    const std::int32_t ending = rows.front()->subject->number;
+    if ((ending == Ending::closed_at_once || ending == Ending::closed_in_setup) && !keeps_failing(rows))
+      in_setup.insert(in_setup.end(), rows.begin(), rows.end());
+  }
   std::erase_if(series, std::not_fn(keeps_failing));
   facts.keep_largest(series, [](const RowList& rows) { return rows.size(); });
-  for (const RowList& rows : series) found.push_back(describe(facts, rows));
+  for (RowList& rows : series) {
+    if (rows.front()->subject->number == Ending::dropped) add_first_requests(in_setup, rows);
+    found.push_back(describe(facts, rows));
+  }
 }
 
 }  // namespace
