@@ -75,7 +75,7 @@ Produce  v9   3.00ms  checkout  10.1.0.1:9092  02:41:07.020  10,232 – 10,242 o
 Produce  v9   2.00ms  checkout  10.1.0.1:9092  02:41:07.010  10,231 – 10,241 of node1-2.pcap
 Produce  v9   1.00ms  checkout  10.1.0.1:9092  02:41:07.000  10,230 – 10,240 of node1-2.pcap
 
-Error responses
+Error responses   each partition in a response counts
   NOT_LEADER_OR_FOLLOWER  ×1  Produce  orders-2 · client checkout · first at packet 10,241 of node1-2.pcap
 
 API       requests  no response  errors     p50     p99     max     bytes  versions

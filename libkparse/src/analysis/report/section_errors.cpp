@@ -83,7 +83,7 @@ void describe_errors(Fields& f, const Report& r) {
 void text_errors(Page& page, const Report& r) {
   const std::vector<Kind> rows = kinds(r);
   if (rows.empty()) return;
-  title(page, "Error responses");
+  title(page, "Error responses", "each partition in a response counts");
   const std::size_t most = r.rows_shown(12);
   const std::size_t n = std::min(most, rows.size());
   std::size_t name_width = 0, count_width = 0, api_width = 0;
@@ -97,7 +97,7 @@ void text_errors(Page& page, const Report& r) {
     const std::string_view fine = normal(k.api_key, k.code);
     std::vector<std::string> clients, words;
     for (const ClientName& c : k.clients) clients.push_back(shown(c));
-    if (!k.where.empty()) words.push_back(listed(k.where, 2));
+    if (!k.where.empty()) words.push_back(listed(k.where, r.least_rows == SIZE_MAX ? SIZE_MAX : 2));
     words.push_back((clients.size() > 1 ? "clients " : "client ") + listed(clients, 2, k.clients_cut));
     words.push_back("first at " + place(r, k.first->first));
     if (!fine.empty()) words.push_back(styled(Style::dim, fine));
