@@ -116,11 +116,11 @@ inline bool RecordPass::look_at_numbers() noexcept {
 void RecordPass::end_batch(const Batch& b, const Error& error) noexcept try {
   if (failed_) return;
   // Filler is no fault. Only the batch's header is judged, as if it had not been opened.
-  const bool filler = error.code == Code::redacted && desk_.conn()->info->redacted;
+  const bool is_filler = error.code == Code::redacted && desk_.conn()->info->redacted;
   std::optional<Error> changed;
   if (error.code == Code::redacted) [[unlikely]] {
     // Outside a redacted copy, the marker is data that no codec can read.
-    changed = filler ? Error() : Error{.code = Code::corrupt, .limit = error.limit, .offset = error.offset};
+    changed = is_filler ? Error() : Error{.code = Code::corrupt, .limit = error.limit, .offset = error.offset};
   }
   const Error& e = changed ? *changed : error;
   if (e.code == Code::noMemory) return fail();
@@ -129,7 +129,7 @@ void RecordPass::end_batch(const Batch& b, const Error& error) noexcept try {
   const RecordsSeen& field = *field_;
   const std::uint64_t room = field.records.size() - std::min<std::uint64_t>(b.position, field.records.size());
   const auto size = b.batch_length < 0 ? 12u : static_cast<std::uint64_t>(b.batch_length) + 12;
-  const bool opened = b.readable && options_.open && !filler, any = records_ > 0;
+  const bool opened = b.readable && options_.open && !is_filler, any = records_ > 0;
   const bool numbers = opened && b.magic == 2 && !b.draft && look_at_numbers();
   const BatchFacts f{.batch = b,
                      .index = batches_ - 1,
@@ -157,7 +157,7 @@ void RecordPass::end_batch(const Batch& b, const Error& error) noexcept try {
     desk_.diagnoses().diagnose_batch(b.position, f.index, &b, e);
   const Routine routine = !bad && regular(f, desk_.frames()) ? routine_ : Routine::no;
   for (Rule* r : rules_.of(Hook::end_batch, routine, headers_.take_shown())) r->end_batch(field, f, e);
-  if (b.codec != Codec::none && !filler)
+  if (b.codec != Codec::none && !is_filler)
     for (Rule* r : rules_.of(Hook::end_packed_batch)) r->end_packed_batch(field, f, e);
   // With a second LZ4 frame, the records only seem to be broken.
   if (bad && !(has_unread_frames(b) && desk_.said_here("KP-JOINED-STREAMS"))) [[unlikely]] {
