@@ -107,7 +107,10 @@ class Groups final : public Part, public Channels<GroupRequest, GroupResponse, D
   /// The group that the current message refers to. Null without a name, and beyond the limit.
   const Group* of(std::string_view name) { return get(name); }
   /// The same, but it adds none.
-  [[nodiscard]] const Group* find(std::string_view name) const { return groups_.find(key(traffic_.cluster(), name)); }
+  [[nodiscard]] const Group* find(std::string_view name) const { return find_in(traffic_.cluster(), name); }
+  [[nodiscard]] const Group* find_in(std::uint32_t cluster, std::string_view name) const {
+    return groups_.find(key(cluster, name));
+  }
   [[nodiscard]] const Member* find(const Group& group, std::string_view id) const {
     return members_.find(key(group.index, id));
   }

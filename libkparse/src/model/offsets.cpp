@@ -34,6 +34,22 @@ std::optional<std::int64_t> Offsets::lag_of(const Group& group) const noexcept {
   return sum != nullptr && sum->known > 0 && !sum->moved_ns ? std::optional(sum->lag) : std::nullopt;
 }
 
+const std::string& Offsets::label_of(const Group& group) const noexcept {
+  const OfGroup* const state = by_group_.find(group);
+  return state != nullptr && !state->label.empty() ? state->label : group.name;
+}
+
+void Offsets::add_label(const Group& group) {
+  const bool taken = std::ranges::any_of(clusters_, [&](std::uint32_t cluster) {
+    const Group* const namesake = groups_.find_in(cluster, group.name);
+    const OfGroup* const state = namesake != nullptr ? by_group_.find(*namesake) : nullptr;
+    return state != nullptr && state->label == group.name;
+  });
+  clusters_.insert(group.cluster);
+  std::string& label = by_group_[group].label = group.name;
+  if (taken) label.append(cluster_mark).append(std::to_string(group.cluster + 1)).push_back(')');
+}
+
 bool Offsets::is_current(const Progress& progress) const noexcept {
   return !progress.outdated && !by_group_.find(*progress.group)->moved_ns;
 }
@@ -78,7 +94,10 @@ void Offsets::sample() {
 void Offsets::set(Progress& progress, std::int64_t offset) {
   if (offset != progress.committed.offset) progress.replaced = {progress.committed.offset, traffic_.at};
   progress.committed.offset = offset;
-  if (std::exchange(progress.outdated, false)) by_group_[*progress.group].current.emplace(progress.index, &progress);
+  if (std::exchange(progress.outdated, false)) {
+    if (by_group_[*progress.group].label.empty()) add_label(*progress.group);
+    by_group_[*progress.group].current.emplace(progress.index, &progress);
+  }
   measure(progress);
 }
 

@@ -4,6 +4,8 @@
 
 #include <map>
 #include <optional>
+#include <set>
+#include <string>
 #include <tuple>
 #include <vector>
 
@@ -13,6 +15,9 @@
 namespace kparse::model {
 
 class Offsets;
+
+/// In the label of a group, it stands between the name and the cluster's number.
+inline constexpr std::string_view cluster_mark = " (cluster ";
 
 /// How far a group has come in one partition.
 struct Progress : Entity {
@@ -64,6 +69,8 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Lag
 
   /// Nothing if it is known for none of the group's partitions.
   [[nodiscard]] std::optional<std::int64_t> lag_of(const Group& group) const noexcept;
+  /// Its name, or "billing (cluster 2)" if a group of that name in another cluster had an offset first.
+  [[nodiscard]] const std::string& label_of(const Group& group) const noexcept;
   /// False if the capture may lack later commits.
   [[nodiscard]] bool is_current(const Progress& progress) const noexcept;
   [[nodiscard]] const Pool<Progress>& all() const noexcept { return progress_; }
@@ -85,6 +92,7 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Lag
   struct OfGroup {
     std::map<std::uint32_t, Progress*> current;  ///< By index: those that are not outdated.
     std::map<UnpairedKey, Progress*> unpaired;   ///< From OffsetFetch, of topics that lack a name or an id.
+    std::string label;                           ///< Empty until it has an offset.
     std::int64_t lag = 0;
     std::size_t known = 0;  ///< The partitions in `lag`.
     Ref<Server> coordinator;
@@ -93,6 +101,7 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Lag
 
   Progress* get(std::string_view group, const TopicRef& topic, std::int32_t number, bool has_offset = true);
   void set(Progress& progress, std::int64_t offset);
+  void add_label(const Group& group);
   void outdate(Progress& progress);
   void measure(Progress& progress);
   void set_producer(Progress& progress, std::int64_t producer_id);
@@ -108,6 +117,7 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Lag
   Partitions& partitions_;
   Pool<Progress> progress_;
   std::vector<Progress*> unsampled_;
+  std::set<std::uint32_t> clusters_;  ///< Those of the groups with a label.
   /// Monitoring tools ask every group for every partition, and must not fill the table with empty rows.
   Quota without_offset_{10'000};
   Slot<Group, OfGroup> by_group_;

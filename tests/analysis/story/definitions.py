@@ -112,6 +112,7 @@ class Definitions(unittest.TestCase):
             on("10.0.0.3:9092", metadata("1s", clusterId="b"), commit("3s", 9000), list_end("5s", 9007)),
         )
         self.assertEqual([(group["lag"], group["peak"]) for group in groups], [(3, 7), (7, 7)])
+        self.assertCountEqual(groups[0]["readerLags"], [3, 7])
 
     def test_a_rejected_joiner_is_no_member(self):
         rejected = heartbeat("2s", "b", 0, errorCode=INVALID_REGULAR_EXPRESSION)

@@ -63,7 +63,14 @@ def agreed_groups(test, kparse, capture):
         test.assertEqual(details["transactions"]["producers"], len(producers), name)
         for outcome in ("committed", "aborted", "open"):
             test.assertEqual(details["transactions"][outcome], outcomes.count(outcome), f"{outcome} in {name}")
+    for reader in whole["readers"]:
+        if reader.get("group") and reader["lag"] is not None and not reader["partial"]:
+            lags = [group["lag"] for group in groups if group["group"] == reader["group"].split(" (cluster ")[0]]
+            test.assertIn(reader["lag"], lags, reader["group"])
     for group in groups:
+        group["readerLags"] = [
+            r["lag"] for r in whole["readers"] if r.get("group", "").split(" (")[0] == group["group"]
+        ]
         group["peak"] = max(
             (n for name, n in peaks.items() if name.split(" (cluster ")[0] == group["group"]), default=0
         )

@@ -38,16 +38,14 @@ void PartitionTracker::on_lag(const model::LagMeasured& measured) {
 }
 
 void PartitionTracker::add_results(Timeline& copy) const {
-  std::map<const model::Group*, std::string> names;
+  const model::Offsets& offsets = model_.part<model::Offsets>();
   groups_.each([&](const model::Group& group, History history) {
-    std::string& name = names[&group] = group.name;
-    if (copy.groups.contains(name)) name += " (cluster " + std::to_string(group.cluster + 1) + ")";
     history.widen(copy.doublings);
-    copy.groups[name] = std::move(history.lag);
+    copy.groups[offsets.label_of(group)] = std::move(history.lag);
   });
   peaks_.each([&](const model::Progress& progress, const Peak& peak) {
     const model::Topic& topic = *progress.partition->topic;
-    copy.lags.push_back({.group = names[progress.group],
+    copy.lags.push_back({.group = offsets.label_of(*progress.group),
                          .client_id = peak.client != nullptr ? peak.client->id : "",
                          .topic = keep_topic(topic.ref()),
                          .partition = progress.partition->number,

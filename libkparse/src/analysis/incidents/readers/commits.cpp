@@ -27,7 +27,7 @@ class CommitWatcher final : public Tracker {
     const Sizes sizes = by_group.empty() ? Sizes() : sizes_of_topics();
     for (const auto& [index, partitions] : by_group) {
       const model::Group& group = *partitions.front()->group;
-      Episode& e = copy.extend(group_lag, {.name = group.name}, seen_.now, seen_.now);
+      Episode& e = copy.extend(group_lag, {.name = offsets.label_of(group)}, seen_.now, seen_.now);
       e.total = saturated_sum(e.total, offsets.lag_of(group).value_or(0));
       e.count += static_cast<std::uint64_t>(
           std::ranges::count_if(partitions, [](const model::Progress* p) { return p->lag >= 0; }));
@@ -129,7 +129,7 @@ class CommitWatcher final : public Tracker {
   void sample(const model::Progress& progress, const Stamp& at, std::int64_t end) {
     if (progress.lag < 0) return;
     std::optional<Backlog>& backlog = groups_[*progress.group].backlog;
-    if (!backlog) backlog.emplace(by_commits, Subject{.name = progress.group->name});
+    if (!backlog) backlog.emplace(by_commits, Subject{.name = model_.part<model::Offsets>().label_of(*progress.group)});
     // If the capture lacks the partition's leader, the end is rarely seen, and every commit would look like a gain.
     Place& place = places_[progress];
     const bool stale = place.counted > 0 && progress.lag > 0 && progress.partition->end.at.time_ns < place.seen.time_ns;

@@ -10,6 +10,7 @@
 #include "analysis/incidents/signals.h"
 #include "kparse/convert.h"
 #include "kparse/saturate.h"
+#include "model/offsets.h"
 
 namespace kparse::analysis::incidents::readers {
 namespace {
@@ -164,6 +165,17 @@ Names seen_at_coordinator(Facts& facts) {
   return groups;
 }
 
+/// The names that groups of several clusters have.
+Names shared_names(Facts& facts) {
+  Names names;
+  for (const Row* row : facts.rows(group_lag)) {
+    const std::string_view label = row->subject->name;
+    if (const std::size_t end = label.rfind(model::cluster_mark); end != std::string_view::npos)
+      names.insert(label.substr(0, end));
+  }
+  return names;
+}
+
 void add_state(const Facts& facts, const Names& with_all_members, Reader& reader) {
   ReaderState& state = reader.state;
   if (!reader.lags.empty()) {
@@ -216,12 +228,14 @@ bool all_are(const RowList& rows, std::string_view note) {
 
 std::vector<Reader> measure(Facts& facts) {
   std::map<std::tuple<std::string, std::string, std::string, std::int64_t>, Reader> by_name;
+  const Names ambiguous = shared_names(facts);
   const auto add = [&](const RowList& rows, RowList Reader::*list, const auto& follower_of) {
     for (const Row* row : rows) {
       const Subject& who = *row->subject;
       const std::int64_t follower = follower_of(*row);
       Culprit name{.group = who.name.empty() ? facts.group_of(who) : who.name};
-      if (name.group.empty()) name = {.address = who.host, .client_id = who.client_id};
+      if (name.group.empty() || (!by_commit(row) && ambiguous.contains(name.group)))
+        name = {.address = who.host, .client_id = who.client_id};
       if (follower >= 0) name = {.broker = static_cast<std::int32_t>(follower), .address = who.host};
       Reader& reader = by_name[{name.group, name.client_id, name.address, follower}];
       reader.state.who = std::move(name);
