@@ -41,9 +41,9 @@ void MessageTally::count(const ConversationInfo& c, const Frame& f, std::uint64_
 std::uint64_t MessageTally::differing(const MessageTally& other) const {
   std::uint64_t surplus = 0, missing = 0;
   for (std::size_t i = 0; i < counts_.size(); ++i) {
-    const std::uint32_t common = std::min(counts_[i], other.counts_[i]);
-    surplus += counts_[i] - common;
-    missing += other.counts_[i] - common;
+    const std::uint32_t in_both = std::min(counts_[i], other.counts_[i]);
+    surplus += counts_[i] - in_both;
+    missing += other.counts_[i] - in_both;
   }
   return std::max({surplus, missing, std::uint64_t{hash_sum_ != other.hash_sum_ ? 1U : 0U}});
 }
