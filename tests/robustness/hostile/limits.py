@@ -318,8 +318,8 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (connections, 52_000, 256, 100_000, "clients"),
          (connections_at_once, 4_000, 96, 100_000, None),
          (syn_flood, 80_000, 440, 1_000_000, "connections without data"),  # with threads, 10 MiB are DelayedInfo
-         (topics, 40_000, 152, 2**20, "topics"),
-         (topic_ids, 40_000, 96, 2**20, None),
+         (topics, 40_000, 208, 2**20, "topics"),  # 60 MiB are findings: a topic without partitions is impossible
+         (topic_ids, 40_000, 128, 2**20, None),  # and here 40 MiB
          (header_names, 40_000, 110, 1_000_000, "header names by topic"),
          (endless_api_versions, 52_000, 224, 500_000, "clients"),
          (clock_back, 8_000, 64, 200_000, None),
@@ -330,7 +330,7 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (behind_holes, 80_000_000, 80, 80_000_000, "bytes behind holes"),
          (behind_one_hole, 20_000_000, 64, 20_000_000, "bytes behind the holes of one direction"),
          (tiny_requests_in_midstream, 640_000, 176, 2_000_000, None),
-         (bomb, 2_500, 80, 2_500, None),
+         (bomb, 2_500, 96, 2_500, None),  # each of the two threads decompresses it up to the limit
          (tiny_records, 200_000, 64, 1_000_000, None),
          (many_large_batches, 120, 384, 120, None))
 WARNINGS = {"closed connections": "without a SYN", "bytes behind holes": "out-of-order TCP",
