@@ -84,9 +84,23 @@ def two_passes(c, path):
     return answers
 
 
+def secrets_come_first(path):
+    """Whether a pcapng file has TLS secrets before its first interface, which editcap 4.0 cannot copy."""
+    with open(path, "rb") as file:
+        kind, length = file.read(4), int.from_bytes(file.read(4), "little")
+        if kind != b"\n\r\r\n":
+            return False
+        file.seek(length)
+        return file.read(4) == b"\n\0\0\0"
+
+
 def edited(c, path, *arguments, keep=()):
     """A copy by editcap: `arguments` are its options, and `keep` are ranges of packets."""
     copy = c.scratch("edited-" + os.path.basename(path))
+    if secrets_come_first(path):
+        rewritten = c.scratch("rewritten.pcapng")
+        subprocess.run(["tshark", "-Qn", "-r", path, "-w", rewritten], capture_output=True, check=True)
+        path = rewritten
     subprocess.run(["editcap", *arguments, "-r" if keep else "-Fpcapng", path, copy, *keep], check=True)
     os.chmod(copy, 0o644)
     return copy
