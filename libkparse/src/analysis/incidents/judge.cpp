@@ -9,6 +9,7 @@
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/incidents/signals.h"
 #include "model/error_code.h"
+#include "model/offsets.h"
 #include "render/guard.h"
 #include "render/human.h"
 #include "render/sort_rows.h"
@@ -101,6 +102,9 @@ void keep_what_responses_prove(Facts& facts, std::vector<Candidate>& all) {
 }
 
 void tidy(Incident& incident) {
+  // The summary tells the groups of two clusters apart, but programs need the real name.
+  std::string& group = incident.culprit.group;
+  group.resize(std::min(group.rfind(model::cluster_mark), group.size()));
   std::vector<std::string>& affected = incident.affected;
   std::ranges::sort(affected);
   affected.erase(std::unique(affected.begin(), affected.end()), affected.end());

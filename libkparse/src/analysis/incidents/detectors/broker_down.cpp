@@ -183,7 +183,7 @@ Candidate describe_refusals(Facts& facts, const RowList& outages) {
   const double tried = Period{incident.start_ns, all.peak_at.time_ns}.length() + seconds(all.peak);
   const std::set<std::string> listeners = distinct(outages, &Subject::server);
   const std::string elsewhere =
-      listeners.contains(incident.culprit.address) ? "" : " to " + names_text(listeners, "listener");
+      listeners.contains(incident.culprit.address) ? "" : " at " + names_text(listeners, "listener");
   incident.summary =
       fmt::format("{} was down for {}{}: it {}refused {} to connect{}.", facts.name_of(incident.culprit, true),
                   incident.ongoing || closed == 0 ? "at least " : "",

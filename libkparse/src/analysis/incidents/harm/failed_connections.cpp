@@ -135,7 +135,8 @@ Candidate describe(Facts& facts, const RowList& rows) {
   incident.summary = fmt::format("{} from {} to {} {}", plural(all.count, "connection"), clients_text(incident),
                                  servers_text(facts, incident.servers), text.what);
   std::set<std::string> notes = notes_of(rows);
-  notes.erase("");
+  // Bytes that are no request have a number in place of an API.
+  std::erase_if(notes, [](const std::string& note) { return note.empty() || note.front() < 'A'; });
   if (ending == Ending::handshake_failed) {
     incident.summary += (notes.size() > 1 ? ", for example because " : ": ") + main.note;
   } else if (!notes.empty()) {
