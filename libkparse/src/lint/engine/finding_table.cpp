@@ -291,7 +291,9 @@ void FindingTable::add_finished(Finding f) {
 
 std::vector<Finding> FindingTable::take() {
   const std::vector<char> gone = explained();
+  places_.clear();
   std::vector<Finding> all;
+  all.reserve(rows_.size());
   for (std::size_t i = 0; i < rows_.size(); ++i) {
     if (gone[i]) continue;
     Row& r = rows_[i];
@@ -301,8 +303,7 @@ std::vector<Finding> FindingTable::take() {
                          .settled = r.instead != &r.finding.rule->instead};
     all.push_back(std::move(r.finding));
   }
-  rows_.clear();
-  places_.clear();
+  rows_ = std::vector<Row>();  // clear() would keep the memory while the report is written
   recent_ = {};
   drop_fetched_copies(all);
   std::ranges::stable_sort(all, [](const Finding& a, const Finding& b) {
