@@ -34,6 +34,17 @@ std::optional<std::int64_t> Offsets::lag_of(const Group& group) const noexcept {
   return sum != nullptr && sum->known > 0 && !sum->moved_ns ? std::optional(sum->lag) : std::nullopt;
 }
 
+constexpr std::string_view cluster_mark = " (cluster ";
+
+std::string_view name_in_label(std::string_view label) noexcept {
+  const std::size_t mark = label.rfind(cluster_mark);
+  if (mark == std::string_view::npos) return label;
+  const std::string_view rest = label.substr(mark + cluster_mark.size());
+  const bool numbered =
+      rest.size() > 1 && rest.back() == ')' && rest.find_first_not_of("0123456789") == rest.size() - 1;
+  return numbered ? label.substr(0, mark) : label;
+}
+
 const std::string& Offsets::label_of(const Group& group) const noexcept {
   const OfGroup* const state = by_group_.find(group);
   return state != nullptr && !state->label.empty() ? state->label : group.name;

@@ -16,8 +16,8 @@ namespace kparse::model {
 
 class Offsets;
 
-/// In the label of a group, it stands between the name and the cluster's number.
-inline constexpr std::string_view cluster_mark = " (cluster ";
+/// The group's name in a result of Offsets::label_of().
+[[nodiscard]] std::string_view name_in_label(std::string_view label) noexcept;
 
 /// How far a group has come in one partition.
 struct Progress : Entity {

@@ -104,7 +104,7 @@ void keep_what_responses_prove(Facts& facts, std::vector<Candidate>& all) {
 void tidy(Incident& incident) {
   // The summary tells the groups of two clusters apart, but programs need the real name.
   std::string& group = incident.culprit.group;
-  group.resize(std::min(group.rfind(model::cluster_mark), group.size()));
+  group.resize(model::name_in_label(group).size());
   std::vector<std::string>& affected = incident.affected;
   std::ranges::sort(affected);
   affected.erase(std::unique(affected.begin(), affected.end()), affected.end());

@@ -170,8 +170,7 @@ Names shared_names(Facts& facts) {
   Names names;
   for (const Row* row : facts.rows(group_lag)) {
     const std::string_view label = row->subject->name;
-    if (const std::size_t end = label.rfind(model::cluster_mark); end != std::string_view::npos)
-      names.insert(label.substr(0, end));
+    if (const std::string_view name = model::name_in_label(label); name != label) names.insert(name);
   }
   return names;
 }
