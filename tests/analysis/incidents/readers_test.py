@@ -55,6 +55,18 @@ for limit, wanted in ("1m", ["consumer-lag"]), ("10m", []):
     lines = run.run("top", "--interval", "2m", "--max-lag", limit, "--format", "ndjson", capture).stdout.splitlines()
     run.equal(f"top --max-lag {limit}", causes(json.loads(lines[0])), wanted)
 
+for options, wanted in (
+    (["--from", "+10s"], ""),
+    (["--from", "+20s"], "A capture of 20.2 s"),
+    (["--from", "+30s", "--to", "+34.5s"], "A capture of 4.0 s"),
+    (["--from", "+20s", "--client", "app"], "A selection of 20.2 s"),
+):
+    result = run.json("report", "--no-lint", *options, capture)
+    run.equal(f"the length with {options}", (result["notJudged"] or "").partition(" is too short")[0], wanted)
+    run.equal("a steady trend needs the same length", [r["trend"] for r in result["readers"]] == ["steady"], not wanted)
+    run.run("report", "--no-lint", *options, "--save", saved, capture)
+    run.equal("a merge keeps the time range", run.json("merge", saved)["notJudged"], result["notJudged"])
+
 result = report(consumer(lambda at: 300 * at, lambda at: 30100 + 100 * at))
 run.equal("catching up", (causes(result), result["readers"][0]["trend"]), ([], "gaining"))
 run.expect(

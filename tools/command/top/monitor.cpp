@@ -73,12 +73,12 @@ class WithoutRecords final : public ForwardingObserver {
 };
 
 struct Monitor::Detectors {
-  Detectors(Model& model, bool short_cuts, std::int64_t max_lag_ns)
+  Detectors(Model& model, const PipelineOptions& reading, std::int64_t max_lag_ns)
       : cluster(model.cluster()),
         topics(model.part<model::Topics>()),
-        report({}, report::no_register(), short_cuts, model.budget()),
+        report({}, report::no_register(), reading.short_cuts, model.budget()),
         partitions(model, history),
-        incidents(model, false, max_lag_ns) {
+        incidents(model, false, max_lag_ns, reading.from_ns) {
     model.part<model::TopicInference>();
     model.events().add(to_report);
   }
@@ -111,7 +111,7 @@ Monitor::Monitor(const PipelineOptions& reading, const std::vector<std::string>&
       selection_(reading, cluster, counter_) {
   without_selection_.filter = {.hosts = reading.filter.hosts, .conversations = reading.filter.conversations};
   model_.expiry().idle_ns = options.expiry_ns;
-  detectors_ = std::make_unique<Detectors>(model_, reading.short_cuts, options.max_lag_ns);
+  detectors_ = std::make_unique<Detectors>(model_, reading, options.max_lag_ns);
   model_.part<model::Brokers>().set_given_ports(reading.ports.ranges());
   model_.events().add(clock_, model::Stage::caller);
   model_.events().add(selection_);

@@ -23,7 +23,29 @@ std::int64_t valid_time(std::int64_t ns) noexcept {
   return std::clamp(ns, -capture::max_time_ns, capture::max_time_ns);
 }
 
+/// The earliest `--from`, unless one of the merged summaries was made without it.
+std::optional<std::int64_t> given_start(const Summary& summary) {
+  const Signal* const signal = signal_of(summary, signals::given_start);
+  if (signal == nullptr || signal->tracks.empty()) return std::nullopt;
+  const std::vector<Episode>& starts = signal->tracks.begin()->second.episodes;
+  if (starts.empty() || starts.front().count < coverage_count(summary, "summaries")) return std::nullopt;
+  return starts.front().first.time_ns;
+}
+
 }  // namespace
+
+const Signal* signal_of(const Summary& summary, const SignalType& type) {
+  if (!summary.observations) return nullptr;
+  const auto found = summary.observations->signals.find(type.name);
+  return found != summary.observations->signals.end() ? &found->second : nullptr;
+}
+
+std::uint64_t coverage_count(const Summary& summary, const std::string& name) {
+  const Signal* const counts = signal_of(summary, signals::coverage);
+  if (counts == nullptr) return 0;
+  const auto found = counts->tracks.find({.name = name});
+  return found != counts->tracks.end() && !found->second.episodes.empty() ? found->second.episodes.front().count : 0;
+}
 
 Period Period::widened(std::int64_t before, std::int64_t after) const noexcept {
   return {valid_time(saturated_difference(from, before)), valid_time(saturated_sum(to, after))};
@@ -59,6 +81,10 @@ void Facts::find_captured() {
   std::erase_if(captured_, [end](const Period& period) { return period.from > end; });
   if (captured_.empty()) captured_.push_back({-capture::max_time_ns, end});
   captured_.back().to = end;
+
+  const std::int64_t start = std::min(given_start(summary_).value_or(-capture::max_time_ns), end);
+  std::erase_if(captured_, [start](const Period& period) { return period.to < start; });
+  captured_.front().from = std::max(captured_.front().from, start);
 }
 
 void Facts::name_servers() {

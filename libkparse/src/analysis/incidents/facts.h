@@ -212,6 +212,11 @@ class Facts {
   std::uint64_t not_judged_ = 0;
 };
 
+/// Null if nothing of that type was observed.
+[[nodiscard]] const Signal* signal_of(const Summary& summary, const SignalType& type);
+/// A count of harm/coverage.cpp, or 0.
+[[nodiscard]] std::uint64_t coverage_count(const Summary& summary, const std::string& name);
+
 /// The ranges of ports that `--port` named.
 [[nodiscard]] std::vector<std::pair<std::uint16_t, std::uint16_t>> given_ports(const Observations& observations);
 

@@ -2,10 +2,13 @@
 // Runs the trackers of all detectors, for Summary::observations.
 #pragma once
 
+#include <algorithm>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "analysis/incidents/detector.h"
+#include "analysis/incidents/signals.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/summary.h"
 
@@ -13,9 +16,9 @@ namespace kparse::analysis::incidents {
 
 class IncidentAnalyzer final : public Analyzer {
  public:
-  /// See Observations for the last two.
-  IncidentAnalyzer(Model& model, bool filtered, std::int64_t max_lag_ns)
-      : model_(model), log_(model.budget(), model.expiry().idle_ns > 0) {
+  /// See Observations for `filtered` and `max_lag_ns`. `from_ns` is the time of `--from`.
+  IncidentAnalyzer(Model& model, bool filtered, std::int64_t max_lag_ns, std::optional<std::int64_t> from_ns)
+      : model_(model), from_ns_(from_ns), log_(model.budget(), model.expiry().idle_ns > 0) {
     log_.observations.filtered = filtered;
     log_.observations.max_lag_ns = max_lag_ns;
     for (const Detector* detector : detectors) trackers_.push_back(detector->start(model, log_));
@@ -34,11 +37,17 @@ class IncidentAnalyzer final : public Analyzer {
     copy.observations.last = model_.part<model::Connections>().now;
     merge_limits(copy.observations.limits, limits_of(model_));
     for (const auto& tracker : trackers_) tracker->add_unfinished(copy);
+    if (from_ns_) {
+      Stamp start = copy.observations.last;
+      start.time_ns = std::clamp(*from_ns_, -capture::max_time_ns, capture::max_time_ns);
+      copy.extend(signals::given_start, Subject(), start, start).count = 1;
+    }
     summary.observations = std::move(copy.observations);
   }
 
  private:
   Model& model_;
+  std::optional<std::int64_t> from_ns_;
   Log log_;
   std::vector<std::unique_ptr<Tracker>> trackers_;
 };

@@ -143,19 +143,6 @@ std::string no_incident_text(const Summary& summary) {
                                        : "Nothing stood out: no incident was found.";
 }
 
-static const Signal* signal_of(const Summary& summary, const SignalType& type) {
-  if (!summary.observations) return nullptr;
-  const auto found = summary.observations->signals.find(type.name);
-  return found != summary.observations->signals.end() ? &found->second : nullptr;
-}
-
-std::uint64_t coverage_count(const Summary& summary, const std::string& name) {
-  const Signal* const counts = signal_of(summary, signals::coverage);
-  if (counts == nullptr) return 0;
-  const auto found = counts->tracks.find({.name = name});
-  return found != counts->tracks.end() && !found->second.episodes.empty() ? found->second.episodes.front().count : 0;
-}
-
 std::string coverage_text(const Summary& summary) {
   std::vector<std::string_view> measured = {"errors", "response times", "connections", "load"}, unseen;
   const bool lag =

@@ -33,8 +33,6 @@ void compose(Page& page, const Verdict& found, const Summary& summary, const rep
 [[nodiscard]] std::string coverage_text(const Summary& summary);
 /// What a capture of this length and loss cannot judge, and how to take a better one. Empty for a good one.
 [[nodiscard]] std::string shortcomings_text(const Summary& summary);
-/// A count of harm/coverage.cpp, or 0.
-[[nodiscard]] std::uint64_t coverage_count(const Summary& summary, const std::string& name);
 /// "packet 18975", as Wireshark takes it, with the file if there are several.
 [[nodiscard]] std::string packet_text(const report::Report& report, const Stamp& packet);
 

@@ -11,6 +11,8 @@ namespace kparse::analysis::incidents::signals {
 inline constexpr SignalType identity{"identity", 3'600 * second};
 /// The ports of `--port`. Subject: the first of a range as number. value: the last.
 inline constexpr SignalType given_ports{"given-ports", 3'600 * second};
+/// The time of `--from`, as the first of an episode. count: the summaries that were made with it.
+inline constexpr SignalType given_start{"given-start", INT64_MAX};
 /// A server responds. Subject: server, and as number Server::route(). count: responses in time. total: how long these
 /// took beyond their wait, in ns.
 inline constexpr SignalType responding{"responding", second};

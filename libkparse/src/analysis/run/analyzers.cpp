@@ -157,7 +157,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (options.audit) add<audit::AuditObserver>(model_);
   if (options.incidents)
     incidents_ = &add<incidents::IncidentAnalyzer>(
-        model_, selects_messages(reading_.filter) || reading_.split.shards > 1, options.max_lag_ns);
+        model_, selects_messages(reading_.filter) || reading_.split.shards > 1, options.max_lag_ns, reading_.from_ns);
   if (options.records.open && (options.report || (linter_ && linter_->opens_records())))
     event_options_.opens = options.records;
   if (extension) all_.push_back(own_.emplace_back(extension(model_)).get());

@@ -3,6 +3,7 @@
 
 #include "analysis/common/merge_limits.h"
 #include "analysis/details/everything.h"
+#include "analysis/incidents/facts.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/report/tls_estimates.h"
 #include "render/shell.h"
