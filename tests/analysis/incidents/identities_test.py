@@ -4,6 +4,7 @@
 
 from cluster import START, duration
 from support import Run, brief, instant
+from traffic import Traffic, every
 
 from packets import ACK, ETHERNET, RST, SYN, Packet, ethernet, write_pcap  # isort: skip
 
@@ -114,6 +115,44 @@ def check_two_clusters():
             run.equal(what, {row["group"]: row["peak"] for row in report["peakLag"]}, {"a": 10, "b": 7})
 
 
+def check_refusing_listener():
+    """A broker goes by the listener that was seen at work, which need not be the one that refuses."""
+    traffic, refusing = Traffic(), "10.0.0.1:9092"
+    for at in every(1, LENGTH + 1, LENGTH + 7):
+        traffic.refused(at, "10.0.0.1")
+    refusals = traffic.write(run.folder / "refusals.pcap")
+    for known, ending in ((refusing, "."), ("10.0.0.1:9093", f" at {refusing}.")):
+        connections = readers(known, [metadata("a", [known])], fetch(0), count=1)
+        found = run.incidents(run.craft("listeners", {"start": START, "connections": connections}), refusals)
+        named = [(i["cause"], i["culprit"]) for i in found]
+        run.equal(f"known as {known}", named, [("broker-down", {"broker": 1, "address": known})])
+        run.expect(f"known as {known}: who refused", f"refused 6 attempts to connect{ending}" in str(found), found)
+
+
+def check_group_names():
+    def group(name, cluster, read_per_second):
+        """Its topic grows by 100 records a second. It commits later in a cluster with a higher number."""
+        server = f"10.0.0.{cluster}:9092"
+        steps = [metadata(str(cluster), [server])]
+        answer = {"topics": [{"name": "orders", "partitions": [{"partitionIndex": 0}]}]}
+        for at in range(cluster, 60):
+            partitions = [{"partitionIndex": 0, "committedOffset": read_per_second * at}]
+            body = {"groupId": name, "topics": [{"name": "orders", "partitions": partitions}]}
+            steps.append({**fetch(0, 100 * at), "at": duration(at)})
+            steps.append({"request": "OffsetCommit", "version": 6, "body": body, "answer": answer})
+        return {"client": f"10.9.0.{cluster}:41000", "server": server, "begin": "0us", "steps": steps}
+
+    east = "billing (cluster east)"
+    for name, label, connections in (
+        ("billing", "billing (cluster 2)", [group("billing", 1, 100), group("billing", 2, 10)]),
+        (east, east, [group(east, 1, 10)]),
+        (east, f"{east} (cluster 2)", [group(east, 1, 100), group(east, 2, 10)]),
+    ):
+        found = run.incidents(run.craft("namesakes", {"start": START, "connections": connections}))
+        named = [(i["cause"], i["culprit"].get("group"), label in i["summary"]) for i in found]
+        run.equal(f"{label} falls behind", named, [("consumer-lag", name, True)])
+
+
 def check_ports():
     client, server = 0x0A090001, 0x0A000001
     for port, options, is_kafka in (
@@ -147,6 +186,8 @@ def check_many_connections():
 check_listeners()
 check_one_address()
 check_two_clusters()
+check_refusing_listener()
+check_group_names()
 check_ports()
 check_many_connections()
 run.finish()

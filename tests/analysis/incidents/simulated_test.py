@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from cluster import BROKERS, HOSTS, START, Cluster, duration, host_of
 from support import Run, brief, instant
+from traffic import Traffic
 
 from packets import ACK, ETHERNET, RST, SYN, Packet, ethernet, write_pcap  # isort: skip
 
@@ -196,6 +197,19 @@ def check_mixed_failures():
     run.expect("a close after the first request", "6 connections" in text and "Fetch and ListOffsets" in text, text)
 
 
+def check_unknown_api():
+    for keys, ending in (([999] * 6, "their work."), ([18, 999] * 3, "their work; ApiVersions got no response.")):
+        traffic = Traffic()
+        for n, key in enumerate(keys):
+            link = traffic.link(at=2 * n)
+            link.metadata(2 * n + 0.1)
+            link.request(2 * n + 0.2, key, 0, b"")
+            link.close(2 * n + 0.3, side=1)
+        found = run.incidents(traffic.write(run.folder / "unknown.pcap"))
+        run.equal(f"closed after the API keys {keys}", [i["cause"] for i in found], ["connections-rejected"])
+        run.expect("all count, but 999 is no API", "6 connections" in str(found) and ending in str(found), found)
+
+
 def check_refused_operations():
     for api, version in (("ElectLeaders", 1), ("AlterPartitionReassignments", 0)):
         for code in (0, 31):
@@ -264,6 +278,7 @@ check_failover()
 check_authentication()
 check_successors()
 check_mixed_failures()
+check_unknown_api()
 check_refused_operations()
 check_black_hole()
 check_doubts({name: result[0] for name, result in results.items()})

@@ -61,4 +61,11 @@ text = run.run("groups", run.craft("groups", {"steps": steps})).stdout
 run.expect(
     "a shortened list of events keeps the departure", "more (see --all)" in text and " left" in text, text[-400:]
 )
+
+answer = {"responses": [{"name": "orders", "partitionResponses": [{"index": p, "errorCode": 6} for p in range(5)]}]}
+capture = run.craft("errors", {"steps": [{"request": "Produce", "version": 8, "body": {"acks": 1}, "answer": answer}]})
+for options, count in (([], 2), (["--all"], 5)):
+    section = run.run("report", *options, capture).stdout.partition("Error responses")[2].partition("first at")[0]
+    listed = [p for p in range(5) if f"orders-{p}" in section]
+    run.equal(f"the partitions of an error with {options}", listed, list(range(count)))
 run.finish()
