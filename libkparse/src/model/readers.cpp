@@ -48,9 +48,10 @@ Readers::Progress* Readers::progress_of(const Partition& partition, const Fetche
   if (!progress->reader) {
     progress->reader = {readers_.add(), Remove{&readers_}};
     progress->reader->partition = &partition;
-    progress->reader->client = traffic_.connection->from;
     progress->reader->server = traffic_.connection->to;
   }
+  // With --from, a response may come before the first request that names the client.
+  if (progress->reader->client == nullptr) progress->reader->client = traffic_.connection->from;
   progress->reader->seen_ns = traffic_.now.time_ns;
   return progress;
 }

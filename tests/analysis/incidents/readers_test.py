@@ -76,6 +76,15 @@ result = report(consumer(lambda at: 100 * at, lambda at: 100 + 100 * at))
 run.equal("keeping up", (causes(result), result["readers"][0]["behindMs"]), ([], 0))
 
 
+def without_commits(traffic):
+    link = traffic.link()
+    for at in every(1, 1, 61):
+        link.fetch(at, 100 * at, 30100 + 100 * at, 100)
+
+
+run.equal("--from during a Fetch", causes(report(without_commits, "--from", "+10.001s")), ["consumer-lag"])
+
+
 def replication(follower, leader):
     return lambda traffic: traffic.link("fetcher", follower, leader).fetch(2, 0, 10, topic="other", replica=7)
 
