@@ -2,6 +2,10 @@
 # SPDX-License-Identifier: MIT
 """Incidents name brokers and not addresses: with several listeners, one address, two clusters and unusual ports."""
 
+import contextlib
+import re
+import ssl
+
 from cluster import START, duration
 from support import Run, brief, instant
 from traffic import Traffic, every
@@ -183,6 +187,21 @@ def check_many_connections():
     run.equal("all waiting requests count", ["1,500 requests waited" in i["summary"] for i in found], [True])
 
 
+def check_encrypted_listener():
+    traffic = Traffic()
+    traffic.link().metadata(1)
+    encrypted, record = traffic.link(broker=2), b"\x17\x03\x03\0\x40" + bytes(range(64))
+    hello = ssl.MemoryBIO()
+    with contextlib.suppress(ssl.SSLWantReadError):
+        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).wrap_bio(ssl.MemoryBIO(), hello, server_hostname="b").do_handshake()
+    encrypted.send(1, 0, ACK, hello.read())
+    encrypted.send(2, 1, ACK, record)
+    text = run.run("report", "--all", traffic.write(run.folder / "encrypted.pcap")).stdout
+    found = re.findall(r"^\((.*) seen\) +(\d)", text, re.MULTILINE)
+    run.equal("listeners without readable messages", found, [("only TLS", "2"), ("no messages", "3")])
+
+
+check_encrypted_listener()
 check_listeners()
 check_one_address()
 check_two_clusters()

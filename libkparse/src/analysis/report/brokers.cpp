@@ -9,16 +9,6 @@
 #include "render/sort_rows.h"
 
 namespace kparse::analysis::report {
-namespace {
-
-bool same_place(const EndpointRow& endpoint, const ServerRow& server) {
-  const std::string_view address = server.address, host = host_of(address);
-  const std::string port = std::to_string(endpoint.port);
-  if (!address.ends_with(":" + port)) return false;
-  return endpoint.host == host || (endpoint.host == "localhost" && is_loopback(host));
-}
-
-}  // namespace
 
 bool is_loopback(std::string_view host) noexcept { return host.starts_with("127.") || host == "::1"; }
 
@@ -55,13 +45,19 @@ void EndpointRow::merge(EndpointRow&& o) {
   mentions += o.mentions;
 }
 
+bool is_address_of(const NamedBroker& broker, std::string_view address) {
+  if (!address.ends_with(":" + std::to_string(broker.port))) return false;
+  const std::string_view host = host_of(address);
+  return broker.host == host || (broker.host == "localhost" && is_loopback(host));
+}
+
 std::vector<NamedBroker> named_brokers(const Rows<ServerRow>& servers, const Rows<EndpointRow>& endpoints) {
   std::vector<NamedBroker> out;
   std::set<const ServerRow*> named;
   for (const auto& [endpoint_key, e] : endpoints.by_key) {
     NamedBroker broker{.id = e.id, .host = e.host, .port = e.port, .server = nullptr};
     for (const auto& [key, server] : servers.by_key) {
-      if (!same_place(e, server)) continue;
+      if (!is_address_of(broker, server.address)) continue;
       broker.server = &server;
       named.insert(&server);
       out.push_back(broker);

@@ -48,6 +48,8 @@ struct NamedBroker {
 };
 /// By id, then by address.
 [[nodiscard]] std::vector<NamedBroker> named_brokers(const Rows<ServerRow>&, const Rows<EndpointRow>&);
+/// Whether the broker advertises this "ip:port". No host name but localhost is resolved.
+[[nodiscard]] bool is_address_of(const NamedBroker& broker, std::string_view address);
 
 /// The servers that got requests which only a KRaft controller serves.
 [[nodiscard]] std::set<std::string, std::less<>> controllers_of(const Rows<ClientRow>&);

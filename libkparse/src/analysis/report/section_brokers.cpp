@@ -37,7 +37,8 @@ void text_brokers(Page& page, const Report& r) {
     const std::string advertised = b.id ? fmt::format("{}:{}", shown(b.host), b.port) : std::string(none);
     const std::string id = b.id ? std::to_string(*b.id) : std::string(none);
     if (!b.server) {
-      table.row({"(no traffic seen)", id, std::string(none), std::string(none), std::string(none), std::string(none), advertised});
+      const auto has_tls = [&b](const auto& entry) { return is_address_of(b, entry.second.server); };
+      table.row({std::ranges::any_of(r.data.tls.by_key, has_tls) ? "(only TLS seen)" : "(no messages seen)", id, std::string(none), std::string(none), std::string(none), std::string(none), advertised});
     } else {
       table.row({shown(b.server->address) + (r.controllers.contains(b.server->address) ? " (controller)" : ""), id, human_count(b.server->connections), human_count(b.server->requests),
                  human_bytes(b.server->request_bytes), human_bytes(b.server->response_bytes), advertised});
