@@ -194,7 +194,13 @@ def join(took):
 
 
 case("healthy", writer())
-case("slow broker", writer(took=lambda at: 0.3 if at > 20 else 0.003), "slow-requests", culprit={"broker": 1})
+case(
+    "slow broker",
+    writer(took=lambda at: 0.3 if at > 20 else 0.003),
+    "slow-requests",
+    culprit={"broker": 1},
+    says="behind earlier requests",
+)
 case("slow from the start", writer(took=lambda at: 0.15), "slow-requests", "low", {"broker": 1}, "other brokers")
 case("one slow response", writer(took=lambda at: 0.45 if at == 20 else 0.003))
 case("distant broker", writer(rtt=lambda at: 0.22))

@@ -126,6 +126,9 @@ bool others_wait(Facts& facts, const Row& suspect) {
   });
 }
 
+/// The tables of latency include that time, and so may have higher figures.
+constexpr const char* without_queueing = " Time behind earlier requests on a connection is not counted.";
+
 Candidate describe(Facts& facts, const RowList& rows) {
   const Row all = joined(rows);
   const Row& worst = **std::ranges::max_element(rows, {}, &Row::total);
@@ -145,9 +148,9 @@ Candidate describe(Facts& facts, const RowList& rows) {
                   usual.past ? fmt::format(", and {} at other times", duration_text(*usual.past)) : "",
                   usual.peers ? fmt::format("; other brokers took {}", duration_text(*usual.peers)) : "");
   if (!one) incident.summary += " It was not the only slow broker.";
+  incident.summary += without_queueing;
   incident.evidence = {{worst.first, "Responses become slow."},
-                       {worst.peak_at, fmt::format("The slowest one: {}, without its time behind other requests.",
-                                                   duration_text(seconds(worst.peak)))}};
+                       {worst.peak_at, fmt::format("The slowest one: {}.", duration_text(seconds(worst.peak)))}};
   add_affected(incident, all.clients);
   incident.next =
       one ? "Look at that broker's disk latency, request queue and CPU."
@@ -173,6 +176,7 @@ Candidate describe_writers(Facts& facts, const RowList& rows) {
   incident.summary =
       fmt::format("Produce took {} on average for {} on {}, and less for other clients.", duration_text(mean_of(all)),
                   clients_text(incident), servers_text(facts, incident.servers));
+  incident.summary += without_queueing;
   incident.evidence = {{all.peak_at, "The slowest response."}};
   incident.next = "Look at the disks and the followers of their partitions, and at the size of their batches.";
   incident.doubt = "This may be usual for their topics. A capture of a healthy period would settle it.";
