@@ -114,6 +114,18 @@ class Definitions(unittest.TestCase):
         self.assertEqual([(group["lag"], group["peak"]) for group in groups], [(3, 7), (7, 7)])
         self.assertCountEqual(groups[0]["readerLags"], [3, 7])
 
+    def test_a_lag_should_cover_the_whole_of_each_topic_with_a_commit(self):
+        third = step(
+            "ListOffsets",
+            7,
+            "3s",
+            {"replicaId": -1, **orders(partitionIndex=2, timestamp=-1)},
+            orders(partitionIndex=2, offset=9),
+        )
+        refused = json.loads(json.dumps(commit("4s", 5, error=29)).replace("orders", "refunds"))
+        (group,) = self.groups(client("c", commit("1s", 5), list_end("2s", 8), third, refused))
+        self.assertEqual((group["lag"], group["partitions"]), (3, (1, 4)))
+
     def test_a_rejected_joiner_is_no_member(self):
         rejected = heartbeat("2s", "b", 0, errorCode=INVALID_REGULAR_EXPRESSION)
         self.expect(heartbeat("1s", "a", 0, 1), rejected, members=1, currentMembers=1)

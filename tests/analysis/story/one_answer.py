@@ -6,6 +6,7 @@ usage: one_answer.py KPARSE CAPTURES
 """
 
 import json
+import re
 import sys
 import tempfile
 import unittest
@@ -48,6 +49,14 @@ def check_top(test, kparse, capture, groups):
             test.assertEqual(last.get(name, {}).get(in_top) or 0, expected, f"{in_top} of {name} in top")
 
 
+def partitions_in_overview(kparse, capture):
+    """By group, the partitions with a lag and all of them, which `groups` gives only as text."""
+    overview = output(kparse, "groups", "--quiet", "--all", capture).partition("\n\n")[0]
+    rows = [re.split(r" {2,}", line.strip()) for line in overview.splitlines()]
+    counts = {row[0]: row[4].replace(",", "").split(" of ") for row in rows if len(row) == 8 and row[4][0].isdigit()}
+    return {name: (int(numbers[0]), int(numbers[-1])) for name, numbers in counts.items()}
+
+
 def agreed_groups(test, kparse, capture):
     """Compares the commands, and returns the figures of each group."""
     groups = [figures_of(group) for group in document(kparse, "groups", capture)["groups"]]
@@ -63,11 +72,15 @@ def agreed_groups(test, kparse, capture):
         test.assertEqual(details["transactions"]["producers"], len(producers), name)
         for outcome in ("committed", "aborted", "open"):
             test.assertEqual(details["transactions"][outcome], outcomes.count(outcome), f"{outcome} in {name}")
+    partitions = partitions_in_overview(kparse, capture) if groups else {}
     for reader in whole["readers"]:
+        if reader["partitions"] and reader["group"] in partitions:
+            test.assertEqual((reader["partitionsMeasured"], reader["partitions"]), partitions[reader["group"]], reader)
         if reader.get("group") and reader["lag"] is not None and not reader["partial"]:
             lags = [group["lag"] for group in groups if group["group"] == reader["group"].split(" (cluster ")[0]]
             test.assertIn(reader["lag"], lags, reader["group"])
     for group in groups:
+        group["partitions"] = partitions.get(group["group"])
         group["readerLags"] = [
             r["lag"] for r in whole["readers"] if r.get("group", "").split(" (")[0] == group["group"]
         ]

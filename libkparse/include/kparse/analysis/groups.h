@@ -149,6 +149,9 @@ struct Group {
   std::set<std::string> coordinators;
   std::int64_t standstill_ns = -1;  ///< -1: nothing of the kind was seen
   std::uint64_t generations = 0;
+  /// The partitions that the capture shows of the topics in which the group has an offset or has sent a commit. A lag
+  /// that is known for fewer is a lower bound. It is 0 in summaries that were stored before 0.4.0.
+  std::uint64_t partition_count = 0;
 };
 
 /// Where a partition ends, as the newest Fetch or ListOffsets told.

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "analysis/common/group_partitions.h"
 #include "analysis/common/members.h"
 #include "dump/record_match.h"
 #include "kparse/analysis/summary.h"
@@ -96,9 +97,11 @@ void GroupObserver::finish(Summary& summary) {
   offsets.all().each([&](const model::Progress& p) {
     if (GroupState* g = group(p.group)) g->add_progress(p, offsets.is_current(p));
   });
+  auto totals = count_group_partitions(offsets, model_.part<model::Partitions>());
   groups_.each([&](const model::Group& of, std::optional<GroupState>& state) {
     Group& done = out.groups.emplace_back(state->finish(budget_));
     done.generations = of.rebalances;
+    done.partition_count = static_cast<std::uint64_t>(totals[&of]);
     for (Member& m : done.members) settle(m, known_.find(of, m.member), context_.now.time_ns);
   });
   sort_rows(out.groups, {}, &Group::name);

@@ -22,7 +22,8 @@ class GroupObserver final : public Analyzer {
   void snapshot(Summary& summary) const override { GroupObserver(*this).finish(summary); }
   void finish(Summary&) override;
 
-  Wants wants() const noexcept override { return Wants::share; }
+  /// The leaders show how many partitions a topic has.
+  Wants wants() const noexcept override { return Wants::share | Wants::cluster; }
   void on_share_acquired(const ShareAcquired&) override;
   void on_share_acknowledged(const ShareAcknowledged&) override;
   void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;

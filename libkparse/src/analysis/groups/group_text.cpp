@@ -318,7 +318,7 @@ struct Printer {
 struct OverviewRow {
   const Group* group = nullptr;
   std::int64_t lag = -1;                      ///< -1: unknown for every partition
-  std::size_t partitions = 0, with_lag = 0;  ///< Those with offsets, and those of them whose lag is known.
+  std::size_t partitions = 0, with_lag = 0;  ///< Those of its topics, and those of them whose lag is known.
   std::uint64_t rebalances = 0, errors = 0;
 };
 
@@ -331,6 +331,7 @@ OverviewRow overview_of(const Group& g, const GroupsSeen& seen) {
     ++row.with_lag;
     row.lag = saturated_sum(std::max<std::int64_t>(row.lag, 0), l.lag());
   }
+  if (g.partition_count > 0) row.partitions = g.partition_count;
   for (const Event& e : g.events)
     if (e.what == What::error || e.what == What::fenced) row.errors += e.count;
   for (const auto& [key, delivery] : g.deliveries) row.errors += delivery.failed;

@@ -136,7 +136,7 @@ KPARSE_STORED(audit::Unseen, tls, answers_only, requests_only, begun_before, los
 
 KPARSE_STORED(groups::GroupsSeen, groups, topics, ends, limits);
 KPARSE_STORED(groups::Group, name, kind_known, kind, kinds, protocol_type, protocol, people, members, events, commits,
-              progress, deliveries, coordinators, standstill_ns, generations);
+              progress, deliveries, coordinators, standstill_ns, generations, partition_count);
 KPARSE_STORED(groups::Member, member, instance, person, rack, topic_regex, topics, topics_known, first, last, joined,
               gone, gone_reason, gone_at, generation, heartbeats, status, assigned_known, assigned, held, tasks,
               acknowledged, acquired);

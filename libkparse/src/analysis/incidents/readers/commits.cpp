@@ -2,6 +2,7 @@
 // Measures groups by their commits.
 #include <map>
 
+#include "analysis/common/group_partitions.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/readers/backlog.h"
 #include "kparse/saturate.h"
@@ -24,7 +25,7 @@ class CommitWatcher final : public Tracker {
       if (offsets.is_current(progress) && progress.committed.offset >= 0)
         by_group[progress.group->index].push_back(&progress);
     });
-    const Sizes sizes = by_group.empty() ? Sizes() : sizes_of_topics();
+    auto totals = count_group_partitions(offsets, model_.part<model::Partitions>());
     for (const auto& [index, partitions] : by_group) {
       const model::Group& group = *partitions.front()->group;
       Episode& e = copy.extend(group_lag, {.name = offsets.label_of(group)}, seen_.now, seen_.now);
@@ -33,7 +34,7 @@ class CommitWatcher final : public Tracker {
           std::ranges::count_if(partitions, [](const model::Progress* p) { return p->lag >= 0; }));
       e.peak += std::ranges::count_if(
           partitions, [](const model::Progress* p) { return p->lag >= 0 && p->partition->leader >= 0; });
-      e.value = std::max<std::int64_t>(e.value, 0) + count_partitions(partitions, sizes);
+      e.value = std::max<std::int64_t>(e.value, 0) + totals[&group];
       const OfGroup* const state = groups_.find(group);
       if (state != nullptr && state->compared &&
           (seen_.now.time_ns - state->commit_ns) / 2 <= std::max(state->interval_ns, least_wait))
@@ -64,28 +65,6 @@ class CommitWatcher final : public Tracker {
     bool compared = false;                        ///< Some partition has had two samples.
     std::optional<Backlog> backlog;
   };
-
-  using Sizes = std::map<const model::Topic*, std::int64_t>;
-
-  /// The least number of partitions of each topic. A client may also ask for one that does not exist.
-  [[nodiscard]] Sizes sizes_of_topics() const {
-    Sizes sizes;
-    model_.part<model::Partitions>().all().each([&](const model::Partition& partition) {
-      if (partition.end.offset < 0 && partition.leader < 0) return;
-      std::int64_t& size = sizes[partition.topic];
-      size = std::max(size, std::int64_t{partition.number} + 1);
-    });
-    return sizes;
-  }
-
-  /// A group reads whole topics, but some clients commit only what has changed, and others run on other hosts.
-  static std::int64_t count_partitions(const std::vector<const model::Progress*>& committed, const Sizes& sizes) {
-    Sizes own;
-    for (const model::Progress* progress : committed) ++own[progress->partition->topic];
-    std::int64_t sum = 0;
-    for (const auto& [topic, count] : own) sum += std::max(count, sizes.contains(topic) ? sizes.at(topic) : 0);
-    return sum;
-  }
 
   void on_committed(const model::Committed& c) {
     if (!c.commit.answered || c.commit.error != 0) return;
