@@ -18,7 +18,7 @@ namespace {
 using PartKind = FramingPart::Kind;
 
 /// A part's field, or with a mask one of its bit fields. These follow the part's own row.
-struct PartField {
+struct PartField {  // NOLINT(clang-analyzer-optin.performance.Padding): the rows begin with their key
   PartKind kind;
   const char* name;
   const char* label;

@@ -18,7 +18,7 @@ namespace {
 enum class Family : std::uint8_t { other, tracing, schema, cloudevents };
 
 /// A filterable field for some of the names that describe() reports, in any letter case.
-struct ConventionField {
+struct ConventionField {  // NOLINT(clang-analyzer-optin.performance.Padding): the rows begin with their key
   Family family;
   std::array<std::string_view, 4> sources;
   const char* name;

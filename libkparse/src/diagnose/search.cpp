@@ -14,7 +14,7 @@ constexpr std::size_t max_candidates = 3, max_fits = 256;
 /// A mistake seldom goes unnoticed for long, so single occurrences are tried only this far back from the failure.
 constexpr std::size_t max_occurrences = 512;
 
-struct Variant {
+struct Variant {  // NOLINT(clang-analyzer-optin.performance.Padding): the rows begin with their key
   Form form;
   std::int16_t parameter = 0;
   bool throughout = true;  ///< An encoder may make it in a function that writes many fields.

@@ -44,7 +44,7 @@ LintOptions for_checks(LintOptions options) {
 }
 
 /// Plays messages to the rules as one connection. Message n is in packet n + 1, which tells whose a finding is.
-class Playback {
+class Playback {  // NOLINT(clang-analyzer-optin.performance.Padding): later members are built from earlier ones
  public:
   Playback(const LintOptions& options, Needs available, InterpreterPrograms& programs)
       : engine_(model_, for_checks(options), nullptr, available),

@@ -191,8 +191,8 @@ class ResponseImpossible final : public RequestedPartitionsRule {
 
   void report(const Guarantee& broken, const About& about, const std::string& what) {
     if (!is_read_correctly() || (broken.needs_request && !has_its_request())) return;
+    const std::string cause = joined({conn().server(), frames().response->api->name, broken.cause});
     const Subject response = subject(frames());
-    const std::string cause = joined({conn().server(), response.api->name, broken.cause});
     hit({.topic = about.topic,
          .partition = about.partition,
          .group = about.group,

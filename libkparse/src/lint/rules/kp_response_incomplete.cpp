@@ -14,9 +14,8 @@ class ResponseIncomplete final : public RequestedPartitionsRule {
   void on_missing(std::span<const Pending> missing, std::size_t requested) override {
     const PartitionKey first = missing.front().key;
     const std::string name = topic(missing.front().topic->ref());
-    const Subject asked = subject(frames());
-    hit({.topic = name, .partition = first.partition, .cause = asked.api->name}, [&](Text& t) {
-      t << "The " << asked.text() << " response from " << conn().server() << " lacks "
+    hit({.topic = name, .partition = first.partition, .cause = frames().response->api->name}, [&](Text& t) {
+      t << "The " << subject(frames()).text() << " response from " << conn().server() << " lacks "
         << Partition{name, first.partition} << " (" << missing.size() << " of "
         << Counted{requested, "requested partition", "requested partitions"} << " missing).";
     });
