@@ -20,7 +20,8 @@ from pathlib import Path
 from exempt import ROOT
 
 UNITY_INCLUDE = re.compile(r'^#include "(.*)"$', re.MULTILINE)
-DIAGNOSTIC = re.compile(r"^(?:(\S.*?):\d+:\d+: )?(?:warning|error|fatal error): .*\[(.*)\]$", re.MULTILINE)
+# A message may have several lines, and ends with the name of its check.
+DIAGNOSTIC = re.compile(r"^(?:(\S.*?):\d+:\d+: )?(?:warning|error|fatal error): (?:.*\n)*?.*\[(.*)\]$", re.MULTILINE)
 FLAGS_WITH_VALUE = ("-isystem", "-U", "-D")
 
 
