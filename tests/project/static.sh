@@ -11,9 +11,11 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
 install_packages $build_packages $plugin_packages $static_packages || exit 2
 work=build/static
 cmake --preset release -B $work -DKPARSE_TESTS=OFF -DKPARSE_UNITY=OFF >/dev/null || exit 2  # each file has to stand alone
-cmake --build $work --target libkparse/generated/schema_tables.cpp libkparse/generated-lint/error_severity_table.inc >$work/log ||
-  { cat $work/log; exit 2; }
-sed -i 's/ -mstringop-strategy=[a-z]*//; s/ -fno-devirtualize-speculatively//' $work/compile_commands.json  # gcc's alone
+cmake --build $work --target libkparse/generated/schema_tables.cpp >$work/log || { cat $work/log; exit 2; }
+# The build would compile every layer below lint before it writes this table.
+cmake -DIN=libkparse/src/lint/common/error_severity.txt -DOUT=$work/libkparse/generated-lint/error_severity_table.inc \
+  -P libkparse/src/lint/common/gen/error_severity.cmake || exit 2
+sed -i 's/ -mstringop-strategy=[a-z]*//; s/ -fno-devirtualize-speculatively//; s/ --param=[^ ]*//g' $work/compile_commands.json  # gcc's alone
 
 if [ $# -gt 0 ]; then
   files=("$@")
@@ -24,10 +26,10 @@ fi
 check() {
   local log
   log=$(clang-tidy --quiet -p build/static "$1" 2>&1) && return
-  printf '%s\n%s\n' "$1" "$(grep -vE '^[0-9]+ warnings? ' <<<"$log")"
+  printf 'WRONG %s\n%s\n' "$1" "$(grep -vE '^[0-9]+ warnings? ' <<<"$log")"
 }
 export -f check
 printf '%s\0' "${files[@]}" | xargs -0 -P "$(cmake -P tools/cmake/jobs.cmake)" -n 1 bash -c 'check "$0"' | tee $work/log
-wrong=$(grep -cE '^[^ ]*\.(cpp|h):[0-9]+:[0-9]+: (error|warning):' $work/log)
+wrong=$(grep -c '^WRONG ' $work/log)
 echo "${#files[@]} checked, $wrong wrong"
 [ "$wrong" -eq 0 ]
