@@ -42,8 +42,8 @@ void excuse_restarts(Facts& facts, std::vector<Candidate>& all) {
       harmless = harmless && c.tolerable;
       c.summary += " It had asked for a controlled shutdown.";
       c.next =
-          "Start the broker again. Before the next shutdown, check that its partitions have enough other in-sync "
-          "replicas.";
+          "If the broker is still down, start it. Before the next shutdown, check that its partitions have enough "
+          "other in-sync replicas.";
       c.evidence.push_back({request->first, "It asks for a controlled shutdown."});
       if (c.end_ns <= restart.end_ns) continue;
       restart.end_ns = c.end_ns;
