@@ -10,7 +10,8 @@ function(kparse_library name)
   get_target_property(objects ${name} SOURCES)
   list(FILTER objects INCLUDE REGEX "TARGET_OBJECTS")
   get_target_property(libraries ${name} LINK_LIBRARIES)
-  list(FILTER libraries EXCLUDE REGEX "kparse")
+  # Only our own targets go: the name or path of another library may contain "kparse" too.
+  list(FILTER libraries EXCLUDE REGEX "(^|[:,])kparse[a-z_]*>*$")
   list(TRANSFORM ARGN APPEND _shared)
   string(REPLACE "kparse_" "" export_name ${name})
 

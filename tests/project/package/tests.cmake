@@ -2,6 +2,14 @@
 # Installs to a prefix of its own and builds a program against it, by the CMake package and by pkg-config.
 # Not with sanitizers: the installed library would need them.
 if(NOT KPARSE_SANITIZE)
+  # A shared library that lacks a dependency fails to link. Otherwise only a release would show it.
+  add_custom_target(shared_libraries ALL)
+  foreach(library kparse_shared kparse_tls_shared kparse_analysis_shared kparse_serde_shared)
+    if(TARGET ${library})
+      add_dependencies(shared_libraries ${library})
+    endif()
+  endforeach()
+
   set(has_isal $<IN_LIST:PkgConfig::ISAL,$<TARGET_PROPERTY:kparse,LINK_LIBRARIES>>)
   add_test(NAME package COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR}/tests/project/package -DBUILD=${PROJECT_BINARY_DIR}
            -DCXX=${CMAKE_CXX_COMPILER} "-DGENERATOR=${CMAKE_GENERATOR}" -DVERSION=${PROJECT_VERSION} -DISAL=${has_isal}
