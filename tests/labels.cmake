@@ -26,6 +26,7 @@ foreach(test ${tests})
   get_test_property(${test} LABELS labels)
   if(test IN_LIST slow)
     set_property(TEST ${test} APPEND PROPERTY LABELS slow)
+    set_property(TEST ${test} PROPERTY TIMEOUT 3600)  # Some need ten minutes of processor time.
   elseif(NOT "slow" IN_LIST labels AND (test IN_LIST not_quick OR NOT test MATCHES "^(${quick})$"))
     set_property(TEST ${test} APPEND PROPERTY LABELS extended)
   endif()
