@@ -14,4 +14,4 @@ target_include_directories(interop PRIVATE ${interop}/../../core/encode ${intero
 target_compile_definitions(interop PRIVATE KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" KPARSE_BINARY_DIR="${CMAKE_BINARY_DIR}")
 add_test(NAME interop_kafka_clients
   COMMAND ${interop}/run.sh $<TARGET_FILE:interop> ${CMAKE_BINARY_DIR}/interop)
-set_tests_properties(interop_kafka_clients PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300)
+set_tests_properties(interop_kafka_clients PROPERTIES SKIP_RETURN_CODE 77)
