@@ -45,7 +45,7 @@ ProxyHeader version1(std::string_view s) {
   const auto [stop, error] = std::from_chars(words[4].data(), words[4].data() + words[4].size(), port);
   std::uint8_t address[16];
   if (family != AF_UNSPEC && error == std::errc{} && stop == words[4].data() + words[4].size() && port < 65536 &&
-      inet_pton(family, std::string(words[2]).c_str(), address) == 1)
+      parse_ip(family, words[2], address))
     h.client = endpoint(family, address, port);
   return h;
 }

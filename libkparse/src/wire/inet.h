@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// inet_ntop() and inet_pton().
+// IP addresses as text: inet_ntop() and parse_ip().
 #pragma once
 
 #ifdef _WIN32
@@ -14,3 +14,16 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 #endif
+
+#include <string>
+#include <string_view>
+
+namespace kparse {
+
+/// inet_pton() for the whole text. Alone, it would stop at a NUL byte and accept whatever follows.
+[[nodiscard]] inline bool parse_ip(int family, std::string_view text, void* address) {
+  return text.size() < INET6_ADDRSTRLEN && text.find('\0') == std::string_view::npos &&
+         inet_pton(family, std::string(text).c_str(), address) == 1;
+}
+
+}  // namespace kparse

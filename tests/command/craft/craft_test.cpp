@@ -220,6 +220,7 @@ TEST(Craft, FaultsHaveTheirLine) {
       {"steps:\n  - frame: 00zz\n", 2, "hex digits are needed"},
       {"steps:\n  - pause: 10 parsecs\n", 2, "a time is needed"},
       {"server: nowhere\nsteps: []\n", 1, "'nowhere' is no address and port"},
+      {"server: \"10.0.0.9\\0x:9092\"\nsteps: []\n", 1, "is no address and port"},
       {"start: yesterday\nsteps: []\n", 1, "a time is needed: 2026-01-02T03:04:05Z"},
       {"trouble: {loss: 2}\nsteps: []\n", 1, "from 0 to 1"},
       {"steps: []\nconnections: []\n", 1, "belongs to one of them"},

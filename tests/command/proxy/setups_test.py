@@ -56,6 +56,15 @@ class Setups(ProxyTest):
         self.assertIn(f"--map 127.0.0.1:{port}=", self.notes())
         self.assertRegex((self.folder / "findings").read_text(), "KP-ADVERTISED.*--map")
 
+    def test_an_advertised_host_does_not_end_at_a_nul_byte(self):
+        self.start("--fail-on", "error", "-o", self.folder / "findings")
+        host, port = self.brokers.split(":")
+        self.assertEqual(receive(self.dial(self.advertise((host + "\0", int(port)))), 1), b"")
+        self.stop(status=1)
+        findings = (self.folder / "findings").read_text()
+        self.assertRegex(findings, "KP-ADVERTISED.*NUL byte")
+        self.assertNotIn("\0", findings + self.notes())
+
     def test_a_listener_refuses_while_its_broker_does(self):
         self.start("--fail-on", "error")
         second = self.listen()

@@ -297,6 +297,12 @@ TEST(Detection, proxy_headers) {
   EXPECT_EQ(unknown.finish(), "client is 0\nrequest 3 v1 #1 @15\nunanswered 0\n");
 }
 
+TEST(Detection, proxy_address_with_a_nul_byte_names_no_client) {
+  Talk t;
+  t.c(std::string("PROXY TCP4 10.1.2.3") + '\0' + "4 10.0.0.1 51000 9092\r\n" + metadata(1));
+  EXPECT_EQ(t.finish(), "client is 0\nrequest 3 v1 #1 @43\nunanswered 0\n");
+}
+
 TEST(Orientation, requests_tell_the_client) {
   Talk t(false);  // the higher port is direction 0, and it is the server
   t.send(1, metadata(1)).send(0, metadata_answer(1)).send(1, heartbeat(2)).send(0, heartbeat_answer(2));

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "command/extract/names.h"
 
-#include <arpa/inet.h>
-
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
+
+#include "wire/inet.h"
 
 namespace kparse::cli {
 namespace {
@@ -59,10 +59,8 @@ std::string ipv6_text(const capture::Endpoint& e, std::size_t length) {
 }  // namespace
 
 std::optional<capture::Endpoint> parse_address(std::string_view text) {
-  constexpr std::size_t longest = 45;
-  if (text.size() > longest || text.find('\0') != std::string_view::npos) return std::nullopt;
   capture::Endpoint e{.v6 = text.find(':') != std::string_view::npos};
-  if (inet_pton(e.v6 ? AF_INET6 : AF_INET, std::string(text).c_str(), e.ip.data()) != 1) return std::nullopt;
+  if (!parse_ip(e.v6 ? AF_INET6 : AF_INET, text, e.ip.data())) return std::nullopt;
   return e;
 }
 

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "command/proxy/address.h"
 
-#include <arpa/inet.h>
-
 #include <algorithm>
 #include <charconv>
 
 #include <fmt/format.h>
 
 #include "common/process/words.h"
+#include "wire/inet.h"
 
 namespace kparse::proxy {
 namespace {
@@ -18,20 +17,20 @@ bool parse_port(std::string_view text, std::uint16_t& port) {
   return error == std::errc() && end == text.data() + text.size();
 }
 
-bool is_ipv6(const std::string& host) {
+bool is_ipv6(std::string_view host) {
   in6_addr ignored{};
-  return ::inet_pton(AF_INET6, host.c_str(), &ignored) == 1;
+  return parse_ip(AF_INET6, host, &ignored);
 }
 
 bool is_loopback(const std::string& host) {
-  if (in_addr v4{}; ::inet_pton(AF_INET, host.c_str(), &v4) == 1) return ntohl(v4.s_addr) >> 24 == 127;
+  if (in_addr v4{}; parse_ip(AF_INET, host, &v4)) return ntohl(v4.s_addr) >> 24 == 127;
   in6_addr v6{};
-  return ::inet_pton(AF_INET6, host.c_str(), &v6) == 1 && IN6_IS_ADDR_LOOPBACK(&v6);
+  return parse_ip(AF_INET6, host, &v6) && IN6_IS_ADDR_LOOPBACK(&v6);
 }
 
 /// Replaces the parts of `address` that the text has.
 bool split_address(std::string_view text, Address& address) {
-  if (is_ipv6(std::string(text))) {
+  if (is_ipv6(text)) {
     address.host = text;
     return true;
   }

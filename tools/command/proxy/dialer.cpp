@@ -27,6 +27,8 @@ class Dialer : public std::enable_shared_from_this<Dialer> {
         peer_{Tcp::socket(io), Channel(), {}} {}
 
   void start() {
+    // The resolver would ignore the rest of the name, and so hide the broker's mistake.
+    if (target_.host.find('\0') != std::string::npos) return fail("its name contains a NUL byte");
     timer_.expires_after(connect_timeout);
     timer_.async_wait([self = shared_from_this()](const asio::error_code& cancelled) {
       if (!cancelled)

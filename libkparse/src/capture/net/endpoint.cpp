@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "capture/net/endpoint.h"
 
-#include <arpa/inet.h>
-
 #include <charconv>
 #include <cstring>
+
+#include "wire/inet.h"
 
 namespace kparse::capture {
 namespace {
@@ -37,10 +37,10 @@ std::optional<Endpoint> parse_endpoint(std::string_view text) {
   const std::string_view port = text.substr(colon + 1);
   const auto [end, error] = std::from_chars(port.data(), port.data() + port.size(), e.port);
   if (error != std::errc{} || end != port.data() + port.size()) return std::nullopt;
-  std::string address(text.substr(0, colon));
+  std::string_view address = text.substr(0, colon);
   e.v6 = address.size() > 2 && address.front() == '[' && address.back() == ']';
   if (e.v6) address = address.substr(1, address.size() - 2);
-  if (inet_pton(e.v6 ? AF_INET6 : AF_INET, address.c_str(), e.ip.data()) != 1) return std::nullopt;
+  if (!parse_ip(e.v6 ? AF_INET6 : AF_INET, address, e.ip.data())) return std::nullopt;
   return e;
 }
 
