@@ -40,7 +40,10 @@ fuzz_one() {
   [ ! -e "$(corpus_of "$t")" ] || "$build/tests/fuzz_driver" --unpack "$(corpus_of "$t")" "$work/$t" || return 1
   if "$build/tests/fuzz_$t" "$work/$t" "${limits[@]}" -seed="${KPARSE_FUZZ_SEED:-0}" -max_total_time="$seconds" -dict=tests/robustness/fuzz/kafka.dict \
       -artifact_prefix="$findings/$t-" -print_final_stats=1 >"$log" 2>&1; then
-    echo "$t: $(sed -n 's/^stat::number_of_executed_units: *//p' "$log") inputs, $(grep -o 'cov: [0-9]*' "$log" | tail -n 1), nothing found"
+    local inputs caveat=
+    inputs=$(sed -n 's/^stat::number_of_executed_units: *//p' "$log")
+    if grep -q "^#${inputs}[[:space:]]*INITED" "$log"; then caveat=" (no new input was tried: the corpus took all the time)"; fi
+    echo "$t: $inputs inputs, $(grep -o 'cov: [0-9]*' "$log" | tail -n 1), nothing found$caveat"
   else
     echo "$t: FOUND, see $log"
     tail -n 30 "$log"
