@@ -149,5 +149,48 @@ TEST(Diagnoser, TheSearchOfARunIsBounded) {
   EXPECT_NE(diagnoser.message(input).text().find("reached its limit"), std::string::npos);
 }
 
+/// The kinds of all mistakes that are offered.
+std::string kinds(const std::vector<Finding>& findings) {
+  std::string text;
+  for (const Finding& finding : findings)
+    for (const auto& mistake : finding.mistakes) (text += text.empty() ? "" : " ") += mistake.kind;
+  return text;
+}
+
+/// With its size field, for a message of under 256 bytes.
+std::vector<std::uint8_t> frame_of(const std::string& hex) {
+  auto bytes = bytes_of("00000000" + hex);
+  bytes.at(3) = static_cast<std::uint8_t>(bytes.size() - 4);
+  return bytes;
+}
+
+// A batch without headers ends in a zero, like the tag buffers after it. Only its length tells them apart.
+TEST(Check, BatchLengthsShowWhereRecordsEnd) {
+  const std::string batch =  // 69 bytes
+      "0000000000000000 00000039 ffffffff 02 27293eff 0000 00000000 0000018bcfe56800 0000018bcfe56800"
+      "ffffffffffffffff ffff ffffffff 00000001 0e 00 00 00 01 02 78 00";
+  const auto produce = [](const std::string& rest) {
+    return kinds(check_request(frame_of("0000 0009 00000007 0001 63 00 00 ffff 00000bb8 02 0274 02 00000000" + rest)));
+  };
+  EXPECT_EQ(produce("46" + batch + "00 00 00"), "");
+  EXPECT_EQ(produce("46" + batch + "00 00"), "missing-tag-buffer");
+  EXPECT_EQ(produce("47" + batch + "00 00 00"), "counts-itself");
+  EXPECT_EQ(produce("45" + batch + "00 00 00"), "off-by-one");
+
+  const auto fetch = [](const std::string& rest) {
+    const std::string start =
+        "00000007 00 00000000 0000 00000000 02 0274 02"
+        "00000000 0000 0000000000000002 0000000000000002 0000000000000000 00 ffffffff";
+    return kinds(check_response(frame_of(start + rest), 1, 12));
+  };
+  const std::string second = "0000000000000001" + batch.substr(16);
+  EXPECT_EQ(fetch("8b01" + batch + second + "00 00 00"), "");
+  EXPECT_EQ(fetch("8b01" + batch + second + "00 00"), "missing-tag-buffer");
+  EXPECT_EQ(fetch("8d01" + batch + second + "00 00 00"), "counts-itself");
+  // A broker may cut the last batch anywhere.
+  EXPECT_EQ(fetch("47" + batch + "00 00 00 00"), "");
+  EXPECT_EQ(fetch("52" + batch + "0000000000000001 00000039 00 00"), "missing-tag-buffer");
+}
+
 }  // namespace
 }  // namespace kparse

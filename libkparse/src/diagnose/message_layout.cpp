@@ -45,6 +45,22 @@ std::string default_struct(NodeId node, int version, bool flexible) {
   return bytes.append(flexible ? 1 : 0, '\0');
 }
 
+/// A broker may cut the last batch anywhere, but an end within a few bytes of a batch's end suggests a wrong length.
+bool are_plausible_records(Bytes records) noexcept {
+  constexpr std::size_t length_at = 8, length_end = 12, magic_at = 16, near_miss = 4;
+  constexpr std::int32_t shortest = 14;
+  constexpr int max_batches = 16;  // This runs for every mistake that is tried.
+  if (records.size() <= magic_at || records[magic_at] > 2) return false;
+  for (int batch = 0; batch < max_batches && records.size() >= length_end; ++batch) {
+    const auto length = load_be<std::int32_t>(&records[length_at]);
+    if (length < shortest) return batch > 0;
+    const std::size_t size = length_end + static_cast<std::size_t>(length);
+    if (size > records.size()) return size - records.size() > near_miss;
+    records = records.subspan(size);
+  }
+  return records.empty() || records.size() > near_miss;
+}
+
 /// The fields of a body or a header.
 class StructReader {
  public:
@@ -181,9 +197,7 @@ class StructReader {
     }
     const auto content =
         probe_.counted(length_site(node, type == Type::string ? Role::string_length : Role::bytes_length, written));
-    if (type != Type::records || !content || content->empty()) return;
-    constexpr std::size_t magic_at = 16;
-    probe_.doubt(content->size() <= magic_at || (*content)[magic_at] > 2 || load_be<std::int32_t>(&(*content)[8]) < 14);
+    if (type == Type::records && content && !content->empty()) probe_.doubt(!are_plausible_records(*content));
   }
 
   void array(NodeId node, bool written) {
