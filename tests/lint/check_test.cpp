@@ -176,6 +176,15 @@ TEST(Check, BatchLengthsShowWhereRecordsEnd) {
   EXPECT_EQ(produce("46" + batch + "00 00"), "missing-tag-buffer");
   EXPECT_EQ(produce("47" + batch + "00 00 00"), "counts-itself");
   EXPECT_EQ(produce("45" + batch + "00 00 00"), "off-by-one");
+  for (const char* length : {"01", "3a", "44", "48", "52", "ff01"})
+    EXPECT_EQ(produce(length + batch + "00 00 00"), "wrong-size") << length;
+
+  for (const char* length : {"00000039", "00000044", "00000046"}) {
+    const std::string start = "0000 0007 00000007 0001 63 ffff ffff 00000bb8 00000001 0001 74 00000001 00000000";
+    const std::vector<Finding> findings = check_request(frame_of((start + length).append(batch)));
+    ASSERT_EQ(kinds(findings), "wrong-size") << length;
+    EXPECT_EQ(findings.back().mistakes.at(0).expected, "00000045");
+  }
 
   const auto fetch = [](const std::string& rest) {
     const std::string start =
@@ -187,6 +196,7 @@ TEST(Check, BatchLengthsShowWhereRecordsEnd) {
   EXPECT_EQ(fetch("8b01" + batch + second + "00 00 00"), "");
   EXPECT_EQ(fetch("8b01" + batch + second + "00 00"), "missing-tag-buffer");
   EXPECT_EQ(fetch("8d01" + batch + second + "00 00 00"), "counts-itself");
+  EXPECT_EQ(fetch("8c01" + batch + second + "00 00 00"), "wrong-size");
   // A broker may cut the last batch anywhere.
   EXPECT_EQ(fetch("47" + batch + "00 00 00 00"), "");
   EXPECT_EQ(fetch("52" + batch + "0000000000000001 00000039 00 00"), "missing-tag-buffer");

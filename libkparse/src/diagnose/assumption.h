@@ -55,6 +55,7 @@ struct Site {
   std::int8_t null_value = -1;
   bool counts_records = false;   ///< The number in a batch's header, which is a value in all other respects.
   bool null_is_foreign = false;  ///< Only the assumed version allows null here.
+  bool holds_batches = false;    ///< The length of a message's records.
 };
 
 /// If several forms fit equally well, the earlier one is the likelier.
@@ -81,7 +82,7 @@ enum class Form : std::uint8_t {
   missing,
   width,        ///< parameter: the width.
   extra_bytes,  ///< parameter: their number, or 0 for a string.
-  any_size,
+  any_size,     ///< parameter: 1 for the length of a message's records, which its batches confirm.
 };
 
 /// What an encoder writes for null.

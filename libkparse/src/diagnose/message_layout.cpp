@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "decode/fixed_size.h"
+#include "diagnose/batch_bounds.h"
 #include "diagnose/layout.h"
 #include "diagnose/verify.h"
 #include "kparse/node.h"
@@ -45,22 +46,6 @@ std::string default_struct(NodeId node, int version, bool flexible) {
   return bytes.append(flexible ? 1 : 0, '\0');
 }
 
-/// A broker may cut the last batch anywhere, but an end within a few bytes of a batch's end suggests a wrong length.
-bool are_plausible_records(Bytes records) noexcept {
-  constexpr std::size_t length_at = 8, length_end = 12, magic_at = 16, near_miss = 4;
-  constexpr std::int32_t shortest = 14;
-  constexpr int max_batches = 16;  // This runs for every mistake that is tried.
-  if (records.size() <= magic_at || records[magic_at] > 2) return false;
-  for (int batch = 0; batch < max_batches && records.size() >= length_end; ++batch) {
-    const auto length = load_be<std::int32_t>(&records[length_at]);
-    if (length < shortest) return batch > 0;
-    const std::size_t size = length_end + static_cast<std::size_t>(length);
-    if (size > records.size()) return size - records.size() > near_miss;
-    records = records.subspan(size);
-  }
-  return records.empty() || records.size() > near_miss;
-}
-
 /// The fields of a body or a header.
 class StructReader {
  public:
@@ -71,7 +56,8 @@ class StructReader {
         version_(version),
         written_(written),
         flexible_(message.flexible.has(version)),
-        header_(message.kind == Kind::header) {}
+        header_(message.kind == Kind::header),
+        response_(message.kind == Kind::response) {}
 
   void structure(NodeId node) { rest_of(node, node + 1); }
 
@@ -164,7 +150,8 @@ class StructReader {
             .nullable = nullable || !written,
             .in_other_version = written,
             .default_value = f.default_value == "null" && f.nullable.has(version_) && !is_element ? -1 : 0,
-            .null_is_foreign = nullable && !f.nullable.has(version_) && f.type != Type::records};
+            .null_is_foreign = nullable && !f.nullable.has(version_) && f.type != Type::records,
+            .holds_batches = f.type == Type::records};
   }
 
   void any_field(NodeId node, bool written) {
@@ -197,7 +184,7 @@ class StructReader {
     }
     const auto content =
         probe_.counted(length_site(node, type == Type::string ? Role::string_length : Role::bytes_length, written));
-    if (type == Type::records && content && !content->empty()) probe_.doubt(!are_plausible_records(*content));
+    if (type == Type::records && content) probe_.doubt(!are_plausible_records(*content, response_));
   }
 
   void array(NodeId node, bool written) {
@@ -244,7 +231,7 @@ class StructReader {
   Probe& probe_;
   NodeId root_;
   int version_, written_;
-  bool flexible_, header_;
+  bool flexible_, header_, response_;
 };
 
 Probe::Shift shift_between(bool declared_flexible, bool written_flexible) noexcept {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "decode/plausible.h"
+#include "diagnose/batch_bounds.h"
 #include "dump/utf8.h"
 #include "kparse/varint.h"
 #include "kparse/walker.h"
@@ -82,7 +83,7 @@ bool can_occur(Form form, int parameter, const Site& site) noexcept {
       return role != Role::element && role != Role::absent && role != Role::structure &&
              site.group != group::tag_parts && site.group != group::size;
     case Form::any_size:
-      return role == Role::size;
+      return parameter == 0 ? role == Role::size : site.holds_batches;
     default:
       return false;
   }
@@ -265,7 +266,7 @@ std::int64_t Probe::true_count(const Site& site, std::int64_t written) {
 
 void Probe::correct_number(const Site& site, Form form, std::size_t start, std::int64_t value) {
   const bool foreign_null = site.null_is_foreign && value < 0;
-  if (form == Form::any_size || (form == Form::none && !foreign_null)) return;
+  if ((form == Form::any_size && !site.holds_batches) || (form == Form::none && !foreign_null)) return;
   const std::string right = encoded(foreign_null ? 0 : value, site.encoding);
   if (form == Form::none) {
     if (options_.splices != nullptr) options_.splices->replace(start, at_ - start, right);
@@ -295,10 +296,11 @@ std::int64_t Probe::number(const Site& site, Form form) {
   }
   const std::int64_t written = value;
   if (form == Form::wrong_count) value = true_count(site, written);
+  if (form == Form::any_size && site.holds_batches) value = bytes_of_batches(written);
   if (!ok()) return 0;
   const bool is_first = reading_.edits == 0;
   correct_number(site, form, start, value);
-  if (form == Form::wrong_count && is_first) reading_.first.written = written, reading_.first.value = value;
+  if (value != written && is_first) reading_.first.written = written, reading_.first.value = value;
   if (site.integer) {
     doubt(!is_plausible(site.mark, value));
     reading_.magnitude += (std::bit_width(static_cast<std::uint64_t>(value < 0 ? ~value : value)) + 7U) / 8U;
@@ -322,6 +324,15 @@ std::int64_t Probe::bytes_of_characters(std::int64_t count) noexcept {
   if (!spend(size / 16) || counted != count) return count;  // Binary data has no characters.
   deficit_ += size - static_cast<std::size_t>(count);
   return static_cast<std::int64_t>(size);
+}
+
+std::int64_t Probe::bytes_of_batches(std::int64_t written) noexcept {
+  Bytes left = rest();
+  for (std::size_t size = declared_batch_size(left); size > 0 && size <= left.size() && spend(1);
+       size = declared_batch_size(left))
+    left = left.subspan(size);
+  const std::int64_t total = std::ssize(rest()) - std::ssize(left);
+  return total > 0 ? total : written;
 }
 
 std::optional<Bytes> Probe::counted(const Site& site) {

@@ -156,6 +156,7 @@ class Probe {
   void correct_number(const Site& site, Form form, std::size_t start, std::int64_t value);
   void skip_extra_bytes(const Site& site);
   std::int64_t bytes_of_characters(std::int64_t count) noexcept;
+  std::int64_t bytes_of_batches(std::int64_t written) noexcept;
   void add(Edit edit);
 
   Bytes bytes_;

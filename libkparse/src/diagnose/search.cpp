@@ -55,7 +55,8 @@ constexpr Variant variants[] = {{Form::missing_tags},
                                 {Form::extra_bytes, 8, false},
                                 {Form::extra_bytes, 16, false},
                                 {Form::extra_bytes, 0, false},
-                                {Form::any_size}};
+                                {Form::any_size},
+                                {Form::any_size, 1, false}};
 
 constexpr Groups lengths = group::strings | group::bytes | group::counts;
 constexpr Groups group_sets[] = {group::all,
@@ -182,10 +183,18 @@ bool is_far_fetched(const Fit& fit) noexcept {
          (fit.assumption.parameter == 1 || fit.reading.first.site.role == Role::tag_count);
 }
 
+/// Whether it gives a message's records the length of their batches.
+bool follows_batches(const Fit& fit) noexcept {
+  return fit.assumption.form == Form::any_size && fit.reading.first.site.holds_batches;
+}
+
 /// Whether `fit` says no more than `other` does.
 bool restates(const Fit& fit, const Fit& other) noexcept {
   const Form form = fit.assumption.form, other_form = other.assumption.form;
   if (form == other_form) return false;
+  if (follows_batches(fit))
+    return is_exact(other) && other.reading.oddities <= fit.reading.oddities &&
+           other.reading.first.offset == fit.reading.first.offset;
   // Any particular mistake in a size, or a length within it, also makes it a wrong size.
   if (form == Form::any_size) return other.reading.first.site.role == Role::size || other_form == Form::characters;
   if (!has_same_edits(fit, other)) return false;
@@ -199,7 +208,7 @@ bool restates(const Fit& fit, const Fit& other) noexcept {
 }
 
 /// Any run of numbers fits one of these somewhere.
-bool is_vague(const Fit& fit) noexcept { return fit.assumption.form >= Form::missing; }
+bool is_vague(const Fit& fit) noexcept { return fit.assumption.form >= Form::missing && !follows_batches(fit); }
 
 /// Whether implausible values rule out `fit`, given the best one.
 bool is_accident(const Fit& fit, const Fit& best) noexcept {

@@ -32,7 +32,8 @@ class BatchLen final : public BatchRule {
         t << "Batch at " << at << " declares " << need - 12 << " bytes, but only " << (bytes > 12 ? bytes - 12 : 0)
           << " are present.";
       } else {
-        t << "The records for " << at << " end with " << bytes << " bytes that do not form a batch.";
+        t << "The records for " << at << " end with " << bytes << (bytes == 1 ? " byte that does" : " bytes that do")
+          << " not form a batch.";
       }
     });
   }
