@@ -86,7 +86,7 @@ struct TcpOptions {
   std::size_t max_connections = 1u << 20;  ///< live ones; past it the one idle longest is closed
   /// Of them, those that have carried no data: past it the oldest of these is closed, so that a flood of SYNs costs little.
   std::size_t max_silent = 1u << 16;
-  std::size_t max_closed = 1u << 15;       ///< remembered (1 KiB each), so that stragglers open no conversation
+  std::size_t max_closed = 1u << 15;       ///< remembered, so that stragglers open no conversation
   std::size_t max_held = 32u << 20;        ///< bytes waiting for holes to fill, all connections together
   std::size_t max_held_direction = 16u << 20;
   /// A hole that the peer's ACK covers is given up after so many packets of the connection and so much time (or 16
