@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -164,11 +165,13 @@ std::vector<std::uint8_t> frame_of(const std::string& hex) {
   return bytes;
 }
 
+constexpr const char* batch_of_69_bytes =
+    "0000000000000000 00000039 ffffffff 02 27293eff 0000 00000000 0000018bcfe56800 0000018bcfe56800"
+    "ffffffffffffffff ffff ffffffff 00000001 0e 00 00 00 01 02 78 00";
+
 // A batch without headers ends in a zero, like the tag buffers after it. Only its length tells them apart.
 TEST(Check, BatchLengthsShowWhereRecordsEnd) {
-  const std::string batch =  // 69 bytes
-      "0000000000000000 00000039 ffffffff 02 27293eff 0000 00000000 0000018bcfe56800 0000018bcfe56800"
-      "ffffffffffffffff ffff ffffffff 00000001 0e 00 00 00 01 02 78 00";
+  const std::string batch = batch_of_69_bytes;
   const auto produce = [](const std::string& rest) {
     return kinds(check_request(frame_of("0000 0009 00000007 0001 63 00 00 ffff 00000bb8 02 0274 02 00000000" + rest)));
   };
@@ -176,6 +179,7 @@ TEST(Check, BatchLengthsShowWhereRecordsEnd) {
   EXPECT_EQ(produce("46" + batch + "00 00"), "missing-tag-buffer");
   EXPECT_EQ(produce("47" + batch + "00 00 00"), "counts-itself");
   EXPECT_EQ(produce("45" + batch + "00 00 00"), "off-by-one");
+  EXPECT_EQ(produce(batch + "00 00 00"), "missing-size");
   for (const char* length : {"01", "3a", "44", "48", "52", "ff01"})
     EXPECT_EQ(produce(length + batch + "00 00 00"), "wrong-size") << length;
 
@@ -200,6 +204,29 @@ TEST(Check, BatchLengthsShowWhereRecordsEnd) {
   // A broker may cut the last batch anywhere.
   EXPECT_EQ(fetch("47" + batch + "00 00 00 00"), "");
   EXPECT_EQ(fetch("52" + batch + "0000000000000001 00000039 00 00"), "missing-tag-buffer");
+}
+
+// A high watermark stands where a batch has its length, and the zeros after it where a batch has its magic.
+TEST(Check, TheNextPartitionIsNotABatch) {
+  for (const char* watermark : {"0000000000000002", "00000000000f4240", "00000000004c4b40"}) {
+    for (const char* length : {"", "00000039", "00000046", "00000047"}) {
+      SCOPED_TRACE(std::string(watermark) + " " + length);
+      std::string hex = "00000007 00000000 0000 00000000 00000001 0001 74 00000002";
+      const auto add_partition = [&](const char* index, const char* records_length) {
+        for (const char* part : {index, "0000", watermark, watermark, "0000000000000000 00000000 ffffffff",
+                                 records_length, batch_of_69_bytes})
+          hex += part;
+      };
+      add_partition("00000000", length);
+      add_partition("00000001", "00000045");
+      const std::vector<Finding> findings = check_response(frame_of(hex), 1, 11);
+      const auto found = std::ranges::find_if(findings, [](const Finding& f) { return !f.mistakes.empty(); });
+      ASSERT_NE(found, findings.end());
+      EXPECT_EQ(found->severity(), Severity::error);
+      EXPECT_EQ(found->mistakes[0].field, "responses[0].partitions[0].records");
+      EXPECT_EQ(found->mistakes[0].expected, "00000045");
+    }
+  }
 }
 
 }  // namespace

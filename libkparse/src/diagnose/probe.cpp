@@ -296,7 +296,7 @@ std::int64_t Probe::number(const Site& site, Form form) {
   }
   const std::int64_t written = value;
   if (form == Form::wrong_count) value = true_count(site, written);
-  if (form == Form::any_size && site.holds_batches) value = bytes_of_batches(written);
+  if ((form == Form::any_size || form == Form::missing) && site.holds_batches) value = bytes_of_batches(written);
   if (!ok()) return 0;
   const bool is_first = reading_.edits == 0;
   correct_number(site, form, start, value);
@@ -328,8 +328,7 @@ std::int64_t Probe::bytes_of_characters(std::int64_t count) noexcept {
 
 std::int64_t Probe::bytes_of_batches(std::int64_t written) noexcept {
   Bytes left = rest();
-  for (std::size_t size = declared_batch_size(left); size > 0 && size <= left.size() && spend(1);
-       size = declared_batch_size(left))
+  for (std::size_t size = whole_batch_size(left); size > 0 && spend(1); size = whole_batch_size(left))
     left = left.subspan(size);
   const std::int64_t total = std::ssize(rest()) - std::ssize(left);
   return total > 0 ? total : written;

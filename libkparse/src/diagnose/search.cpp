@@ -185,7 +185,9 @@ bool is_far_fetched(const Fit& fit) noexcept {
 
 /// Whether it gives a message's records the length of their batches.
 bool follows_batches(const Fit& fit) noexcept {
-  return fit.assumption.form == Form::any_size && fit.reading.first.site.holds_batches;
+  const Form form = fit.assumption.form;
+  const Edit& edit = fit.reading.first;
+  return edit.site.holds_batches && (form == Form::any_size || (form == Form::missing && edit.value > 0));
 }
 
 /// Whether `fit` says no more than `other` does.
@@ -224,7 +226,7 @@ bool is_accident(const Fit& fit, const Fit& best) noexcept {
 auto rank_of(const Fit& fit) noexcept {
   const Assumption& a = fit.assumption;
   const bool elsewhere_than_header_tags = fit.reading.first.site.group != group::header_tags;
-  return std::tuple(fit.reading.oddities, is_far_fetched(fit), a.form,
+  return std::tuple(fit.reading.oddities, is_far_fetched(fit), !is_exact(fit) && !follows_batches(fit), a.form,
                     a.form <= Form::extra_tags && elsewhere_than_header_tags,
                     a.form == Form::other_version ? 0 : fit.reading.magnitude,
                     a.form == Form::extra_bytes ? SIZE_MAX - fit.reading.first.offset : 0);
@@ -322,7 +324,7 @@ std::string_view kind_of(const Fit& fit) noexcept {
     case Form::wrong_count:
       return "wrong-count";
     case Form::missing:
-      return site.role == Role::size ? "missing-size" : "missing-field";
+      return site.role == Role::size || follows_batches(fit) ? "missing-size" : "missing-field";
     case Form::width:
       return "width";
     case Form::extra_field:

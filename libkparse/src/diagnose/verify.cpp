@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "diagnose/batch_bounds.h"
 #include "diagnose/layout.h"
 #include "kparse/crc.h"
 #include "kparse/record_walk.h"
@@ -10,7 +11,7 @@
 namespace kparse::diagnose {
 namespace {
 
-constexpr std::size_t batch_length_at = 8, batch_magic_at = 16, smallest_batch = 26;
+constexpr std::size_t smallest_batch = 26;
 
 struct Complaints : Sink {
   Error first;

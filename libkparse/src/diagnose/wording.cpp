@@ -52,7 +52,9 @@ std::string type_name(const Encoding& encoding) {
 std::string missing_text(const Edit& edit, const Message* message) {
   const Role role = edit.site.role;
   if (role == Role::count && message == nullptr) return "the header count of " + edit.path + " is missing";
-  return (role == Role::size || role == Role::null_marker ? site_name(edit, message) : edit.path) + " is missing";
+  const bool only_prefix =
+      role == Role::size || role == Role::null_marker || (edit.site.holds_batches && edit.value > 0);
+  return (only_prefix ? site_name(edit, message) : edit.path) + " is missing";
 }
 
 std::string flexibility_text(Form form) {
