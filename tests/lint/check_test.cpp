@@ -206,6 +206,32 @@ TEST(Check, BatchLengthsShowWhereRecordsEnd) {
   EXPECT_EQ(fetch("52" + batch + "0000000000000001 00000039 00 00"), "missing-tag-buffer");
 }
 
+TEST(Check, MessageSizesShowWhereAMessageSetEnds) {
+  const auto check = [](const std::string& version, const std::string& message, const char* right_length,
+                        const std::vector<std::string>& wrong_lengths) {
+    const auto produce = [&](const std::string& length) {
+      return check_request(frame_of("0000" + version + "00000007 0001 63 ffff 00000bb8 00000001 0001 74" +
+                                    "00000001 00000000" + length + "0000000000000000" + message + "0000000000000001" +
+                                    message));
+    };
+    SCOPED_TRACE(version);
+    EXPECT_EQ(kinds(produce(right_length)), "");
+    for (const std::string& length : wrong_lengths) {
+      SCOPED_TRACE(length);
+      const std::vector<Finding> findings = produce(length);
+      const auto found = std::ranges::find_if(findings, [](const Finding& f) { return !f.mistakes.empty(); });
+      ASSERT_NE(found, findings.end());
+      EXPECT_EQ(found->mistakes[0].field, "topicData[0].partitionData[0].records");
+      EXPECT_EQ(found->mistakes[0].expected, right_length);
+    }
+  };
+  // Two messages of format 0, then two of format 1, each with a null key and the value "abc".
+  check("0000", "00000011 43dc3faf 00 00 ffffffff 00000003 616263", "0000003a",
+        {"", "0000002e", "00000039", "0000003b", "0000003c"});
+  check("0002", "00000019 1cff7dfc 01 00 0000018bcfe56800 ffffffff 00000003 616263", "0000004a",
+        {"", "0000003e", "00000049", "0000004b", "0000004c"});
+}
+
 // A high watermark stands where a batch has its length, and the zeros after it where a batch has its magic.
 TEST(Check, TheNextPartitionIsNotABatch) {
   for (const char* watermark : {"0000000000000002", "00000000000f4240", "00000000004c4b40"}) {
