@@ -26,7 +26,8 @@ void BrokerOptions::declare(OptionTable& table) {
   add_repeated(table, {"broker", "BROKER", "The bootstrap brokers, each as HOST or HOST:PORT"}, append_to(brokers_))
       .input([this] {
         return command && !command->empty() ? Paths{command->front()} : Paths();
-      });  // The program after "--".
+      })  // The program after "--".
+      .urls = Option::Urls::refused;
   const char* const group = "Reaching the brokers";
   add_comma_list(table,
                  {"--map", "ADVERTISED=REACHABLE",

@@ -11,6 +11,7 @@
 #include "common/commands/byte_input.h"
 #include "common/options/command.h"
 #include "common/options/option_kinds.h"
+#include "common/options/result_name.h"
 #include "kparse/convert.h"
 #include "command/craft/item.h"
 #include "command/craft/script.h"
@@ -58,7 +59,11 @@ class CraftCommand final : public Command {
   void declare(OptionTable& table) override {
     add_text(table, {"script", "SCRIPT|-", "The script, or - for standard input"}, script_).input();
     add_text(table, {"out", "OUT",
-                     "The capture to write (pcapng); --output does the same"}, to_).output(Content::capture);
+                     "The capture to write (pcapng). Unlike --output, it replaces only an earlier result"}, to_).output(Content::capture);
+  }
+
+  std::string check_arguments(CommonOptions& options) override {
+    return options.output_file.empty() ? check_result_name(to_, CaptureOrigin::generated) : "";
   }
 
   int run(Context& context) override {

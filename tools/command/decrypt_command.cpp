@@ -121,10 +121,8 @@ class DecryptCommand final : public Command {
       return "--embed-secrets copies the whole capture, and takes no filter";
     if (!options.output_file.empty() || (!streams_.empty() && options.captures.size() == 1)) return "";
     if (!embed_ || options.captures.size() != 2) return take_result_name(options);
-    // The copy looks like any capture, so an earlier result cannot be told from an input.
-    options.output_file = options.captures.back();
-    options.captures.pop_back();
-    return "";
+    const std::string wrong = take_result_name(options, CaptureOrigin::generated);
+    return wrong.empty() || is_copy_with_secrets(options.output_file, options.captures[0]) ? "" : wrong;
   }
   bool reads_twice() const noexcept override { return embed_; }
 
@@ -187,8 +185,9 @@ class DecryptCommand final : public Command {
       context.diagnostics.error(options.captures[0], "there are no secrets for its connections: nothing was written");
       return status_input;
     }
+    const std::string marked = lines.empty() ? "" : std::string(embedded_secrets_mark) + lines;
     const std::string why =
-        embed_secrets(options.captures[0], lines, [&out](std::string_view block) { out.write(block); });
+        embed_secrets(options.captures[0], marked, [&out](std::string_view block) { out.write(block); });
     if (!why.empty()) {
       context.diagnostics.error(options.captures[0], why);
       return status_input;

@@ -34,6 +34,7 @@
 #include "common/process/memory_file.h"
 #include "common/process/terminal.h"
 #include "render/text.h"
+#include "support/url.h"
 
 namespace kparse::cli {
 namespace {
@@ -60,11 +61,11 @@ int say_version(const std::vector<std::string>& args) {
     } else if (args[i].starts_with("--format=")) {
       format = args[i].substr(9);
     } else {
-      return usage("", fmt::format("'{}' does not go with --version", args[i]));
+      return usage("", fmt::format("'{}' does not go with --version", url::shown_argument(args[i])));
     }
   }
   if (format == "json") return say(version_json());
-  if (format != "text") return usage("", invalid_value("--format", format, "text or json"));
+  if (format != "text") return usage("", invalid_value("--format", url::shown_argument(format), "text or json"));
   return say(version_text());
 }
 
@@ -114,7 +115,7 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   options.diagnostics = &diagnostics;
   options.stop = &stop_flag();
   options.memory_hook = tune_heap;
-  if (const char* key_log = std::getenv("SSLKEYLOGFILE")) options.fallback_key_log = key_log;
+  if (const char* key_log = std::getenv("SSLKEYLOGFILE")) options.fallback_key_log = url::shown_argument(key_log);
   handle_interrupts();
   const bool interface = !options.interface.name.empty();
   const std::vector<std::string> named(options.captures.begin(), options.captures.end() - (interface ? 1 : 0));
@@ -176,7 +177,7 @@ int run(std::vector<std::string> args) {
   const auto is_command = [&names](const std::string& word) { return std::ranges::count(names, word) > 0; };
   const bool option_first = args[0].size() > 1 && args[0][0] == '-';
   if (option_first && std::ranges::any_of(args, is_command))
-    return usage("", fmt::format("options come after the command: move '{}'", args[0]));
+    return usage("", fmt::format("options come after the command: move '{}'", url::shown_argument(args[0])));
   if (option_first ? std::ranges::any_of(args, names_a_capture) : names_a_capture(args[0]))
     return run_command(*std::ranges::find(command_table(), "report", &CommandRow::name), args);
   if (option_first) return usage("", fmt::format("unknown option '{}'", args[0]));

@@ -38,7 +38,7 @@ class ReportCommand final : public Command {
               {"--save", "FILE", "Also save the summary, for kparse merge. With -, it is written in place of the report",
                option_group::split, "a file name"},
               [this](const std::string& text) { return !(save_ = text).empty(); })
-        .output();
+        .output(Content::summary);
     setup_.add_options(table);
     gate_.declare(table);
   }

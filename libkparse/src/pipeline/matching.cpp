@@ -8,6 +8,7 @@
 #include "kparse/convert.h"
 #include "render/human.h"
 #include "render/text.h"
+#include "support/url.h"
 
 namespace kparse::analysis {
 namespace {
@@ -26,7 +27,7 @@ bool lists_long_name(const std::vector<std::string>& list, std::string_view name
 std::string filters_as_typed(const PipelineOptions& options) {
   std::string text;
   const auto add = [&text](const char* name, const std::vector<std::string>& values) {
-    for (const std::string& value : values) text += name + printable(value);
+    for (const std::string& value : values) text += name + printable(url::without_credentials(value));
   };
   add(" --host ", options.filter.hosts);
   for (const std::uint64_t number : options.filter.conversations) text += " --conversation " + std::to_string(number);

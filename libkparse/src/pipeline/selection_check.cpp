@@ -9,6 +9,7 @@
 #include "render/human.h"
 #include "render/sort_rows.h"
 #include "render/text.h"
+#include "support/url.h"
 
 namespace kparse::analysis {
 namespace {
@@ -69,7 +70,7 @@ void SelectionCheck::Option::note(std::string_view value, bool matches) {
 
 std::string SelectionCheck::Option::as_typed() const {
   std::string text;
-  for (const std::string& value : given) text += fmt::format(" {} {}", name, printable(value));
+  for (const std::string& value : given) text += fmt::format(" {} {}", name, printable(url::without_credentials(value)));
   return text;
 }
 
@@ -101,7 +102,9 @@ SelectionCheck::SelectionCheck(const PipelineOptions& options, const Cluster& cl
       time_open_(options.from_ns || options.to_ns) {
   if (topic_.open || group_.open) names_.emplace();
   for (Option* option : {&client_, &topic_, &group_}) {
-    for (const std::string& value : option->given) add_items(value, option->absent);
+    // The items are quoted one by one, and a comma may split the password of a URL.
+    for (const std::string& value : option->given)
+      if (url::without_credentials(value) == value) add_items(value, option->absent);
     if (option->absent.size() == 1) option->absent.clear();
   }
   std::erase_if(topic_.absent, [](const std::string& name) { return topic_id_of(name).has_value(); });

@@ -18,6 +18,7 @@
 
 #include "kparse/version.h"
 #include "serde/schema_sources.h"
+#include "support/url.h"
 
 namespace kparse::serde {
 namespace {
@@ -64,11 +65,9 @@ std::string normalize(RegistryOptions& options) {
                  [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
   if (!url.starts_with("http://") && !url.starts_with("https://")) return "the URL must start with http:// or https://";
   if (url.find("://", host) != std::string::npos) return "give one URL, not a list";
-  // The last @, because people do not escape passwords.
-  if (const std::size_t at = url.rfind('@'); at != std::string::npos) {
-    if (options.user.empty()) options.user = percent_decoded(url.substr(host, at - host));
-    url.erase(host, at + 1 - host);
-  }
+  const kparse::url::Parts parts = kparse::url::split(std::string_view(url).substr(host));
+  if (options.user.empty()) options.user = percent_decoded(std::string(parts.credentials));
+  url = url.substr(0, host).append(parts.location).append(parts.query);
   if (url.find_first_of("?#, ") != std::string::npos) return "the URL must have no query, fragment, comma or blank";
   url.erase(url.find_last_not_of('/') + 1);
   if (url.size() <= host) return "the URL has no host";

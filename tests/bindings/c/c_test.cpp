@@ -125,6 +125,37 @@ Taken decode_with(const std::string& bytes, std::vector<const char*> options) {
   return Taken(kparse_decode(bytes.data(), bytes.size(), options.data()));
 }
 
+TEST(CInterface, NothingRepeatsTheCredentialsOfAUrl) {
+  const char* const url = "https://user:hunter2 /?hunter2@host/a?sig=hunter2";
+  const char* const paths[] = {url, java[0], nullptr};
+  std::string all;
+  const auto take = [&all](kparse_result* result) {
+    const Taken taken(result);
+    all += taken.error + taken.warnings + taken.data;
+  };
+  kparse_summary* summary = nullptr;
+  for (const char* option : {"--client", "--topic", "--keylog", "--port", "--select", "--details", url}) {
+    const char* const options[] = {option, url, nullptr};
+    take(kparse_analyze(paths, options, nullptr, &summary));
+    for (const char* format : {"json", "text", "html"}) take(kparse_summary_render(summary, format));
+    kparse_summary_free(summary);
+    take(kparse_decode(request.data(), request.size(), options));
+    take(kparse_check(request.data(), request.size(), options));
+  }
+  const kparse_saved saved{url, "x", 1};
+  take(kparse_merge(&saved, 1, nullptr, nullptr, &summary));
+  take(kparse_find_hosts(paths));
+  EXPECT_TRUE(has(all, "https://host/a"));
+  EXPECT_FALSE(has(all, "hunter2"));
+}
+
+TEST(CInterface, OnlyASummaryMayReplaceASummary) {
+  const char* const saved = KPARSE_SOURCE_DIR "/tests/data/released/0.4.0/stored/0.kps";
+  EXPECT_EQ(Taken(kparse_check_output(saved, nullptr, java, nullptr)).status, KPARSE_OK);
+  for (const char* table : {"records", "timeline"})
+    EXPECT_TRUE(has(Taken(kparse_check_output(saved, table, java, nullptr)).error, "is a saved summary"));
+}
+
 TEST(CInterface, TheStatusOfDecodeDoesNotDependOnWording) {
   EXPECT_EQ(decode_with("\x16\3\1 a TLS record", {}).status, KPARSE_BAD_DATA);
   EXPECT_EQ(decode_with("x", {"--message", "FetchResponse"}).status, KPARSE_BAD_DATA);

@@ -205,6 +205,19 @@ class Credentials(PythonCase):
         self.assert_fails_cleanly(kparse.distributed.report, JAVA, self.client, port=self.signed)
         self.assert_fails_cleanly(kparse.distributed.export, JAVA, self.folder, self.signed, self.client)
 
+    def test_urls_in_local_functions(self) -> None:
+        url = f"http://user:1/{SECRET}@{SECRET}?{SECRET}@{self.http}/a"
+        for name in (url, pathlib.Path(url), pathlib.Path(url).absolute(), url + "\0"):
+            self.assert_fails_cleanly(kparse.report, [JAVA, name])
+            self.assert_fails_cleanly(kparse.records, name)
+            self.assert_fails_cleanly(kparse.merge, name)
+            self.assert_fails_cleanly(kparse.save, JAVA, name)
+            self.assert_fails_cleanly(kparse.records(JAVA).to_parquet, name)
+            for option in ("config", "host", "topic_ids", "threads"):
+                self.assert_fails_cleanly(kparse.report, JAVA, **{option: name})
+        report = kparse.report(JAVA, client_id=url)
+        self.assert_clean([json.dumps(report), report.to_text(), report.to_html()])
+
     def test_urls_as_path_objects(self) -> None:
         for url in (self.signed, f"zip://*::ftp://user:{SECRET}@{self.ftp}/day.zip"):
             self.assert_fails_cleanly(kparse.distributed.report, pathlib.Path(url), self.client)

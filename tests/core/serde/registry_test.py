@@ -207,6 +207,7 @@ class Registry(SerdeCase):
             ([f"file://ann:{PASSWORD}@127.0.0.1"], "must start with http://"),
             ([f"http://ann:{PASSWORD}@127.0.0.1,http://127.0.0.1"], "one URL"),
             ([f"http://127.0.0.1/?token={PASSWORD[2:]}"], "no query"),
+            (["http://ann:secret@127.0.0.1/?mail=a@127.0.0.1"], "no query"),
             (["http://127.0.0.1", "--registry-user", PASSWORD], "USER:PASSWORD"),
             (["http://127.0.0.1", "--registry-token", PASSWORD + "\nX: y"], "line break"),
             (["http://127.0.0.1", "--registry-header", PASSWORD], "NAME: VALUE"),

@@ -6,11 +6,14 @@
 #include "capture/file/source.h"
 #include "common/paste/hex_view.h"
 #include "common/paste/paste.h"
+#include "common/process/capture_origin.h"
+#include "common/process/key_files.h"
 #include "common/process/time_text.h"
 #include "kparse/analysis/inputs.h"
 #include "kparse/convert.h"
 #include "memory_file.h"
 #include "pipeline/selection_values.h"
+#include "support/url.h"
 #include "targets.h"
 
 namespace kparse::fuzz {
@@ -58,9 +61,20 @@ void option_values(Bytes input) {
   std::vector<analysis::TemplatePart> parts;
   (void)analysis::parse_record_template(typed, parts);
   KPARSE_HOLDS(parts.size() <= typed.size());
+  const std::string shown = url::without_credentials(typed);
+  KPARSE_HOLDS(typed.find(":/") != std::string_view::npos || (shown == typed && url::shown_message(typed) == typed));
+  (void)url::shown_message(typed);
+  const std::string with_password = "https://user:" + std::string(typed) + "@host";
+  const std::string without = url::without_credentials(with_password);
+  KPARSE_HOLDS(without == "https://host" || without == "https://...");
 }
 
 void containers(Bytes input) {
+  // The guard of outputs looks at any file that a result would replace.
+  (void)cli::origin_of_capture(text(input));
+  (void)cli::is_key_store(text(input));
+  (void)cli::is_der_private_key(text(input));
+  (void)cli::has_private_key(text(input));
   const MemoryFile file(input);
   std::vector<std::string> names{file.name()};
   const analysis::PipelineOptions options{.archive_limits = {.max_out = 1U << 20}};

@@ -13,6 +13,7 @@
 #include "common/options/inputs.h"
 #include "common/options/topic_id_files.h"
 #include "pipeline/connection_split.h"
+#include "support/url.h"
 
 namespace kparse::c {
 
@@ -56,13 +57,14 @@ int Invocation::parse(const Words& options) {
     return refuse(wrong);
   diagnostics_.set_quiet(options_.quiet);
   diagnostics_.set_verbose(options_.verbose);
-  if (const char* const key_log = std::getenv("SSLKEYLOGFILE")) options_.fallback_key_log = key_log;
+  if (const char* const key_log = std::getenv("SSLKEYLOGFILE")) options_.fallback_key_log = url::shown_argument(key_log);
   return status_done;
 }
 
 int Invocation::set_captures(Words paths) {
   if (paths.empty()) return refuse("no capture was given");
   if (std::ranges::count(paths, "-") > 0) return refuse("standard input is only for the command line");
+  for (std::string& path : paths) path = url::shown_argument(path);
   options_.captures = std::move(paths);
   return status_done;
 }

@@ -8,6 +8,7 @@
 #include "kparse/analysis/inputs.h"
 #include "pipeline/not_seen.h"
 #include "render/json_renderer.h"
+#include "support/url.h"
 
 using namespace kparse;
 using namespace kparse::c;
@@ -35,7 +36,7 @@ Result merge_saved(std::span<const kparse_saved> saved, Invocation& call, kparse
   for (const kparse_saved& file : saved) {
     if (file.name == nullptr || (file.bytes == nullptr && file.size > 0)) return null_argument();
     Part& part = parts.emplace_back();
-    part.name = file.name;
+    part.name = url::shown_argument(file.name);
     Status status = load_part({static_cast<const char*>(file.bytes), file.size}, part);
     if (!status.ok()) return result_of({status.failure, part.name + ": " + status.detail});
     made.view.selection = part.selection;

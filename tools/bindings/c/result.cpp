@@ -6,6 +6,7 @@
 
 #include "kparse/version.h"
 #include "render/text.h"
+#include "support/url.h"
 
 namespace kparse::c {
 namespace {
@@ -54,10 +55,13 @@ Result result_of_exception() noexcept try {
   return {KPARSE_OUT_OF_MEMORY};
 }
 
-kparse_result* hand_over(Result&& result) noexcept {
+kparse_result* hand_over(Result&& result) noexcept try {
   if (result.status == KPARSE_OK && result.warnings.empty() && result.data.empty()) return &plain_success;
+  result.error = url::shown_message(result.error);
   auto* const owned = result.status == KPARSE_OUT_OF_MEMORY ? nullptr : new (std::nothrow) Result(std::move(result));
   return owned != nullptr ? owned : &out_of_memory;
+} catch (const std::bad_alloc&) {
+  return &out_of_memory;
 }
 
 Result null_argument() { return {KPARSE_BAD_ARGUMENT, "a required argument is NULL"}; }

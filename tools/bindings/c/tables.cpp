@@ -186,6 +186,9 @@ kparse_result* kparse_check_output(const char* output, const char* table, const 
     if (const int wrong = call.parse(words_of(options))) return call.take_result(wrong);
     call.options().captures = words_of(paths);
     call.options().output_file = std::string_view(output) == "-" ? "./-" : output;
+    // Without a table, the result may be that of kparse_save.
+    for (cli::Option& row : call.table().rows)
+      if (table == nullptr && row.name() == "--output") row.content = cli::Content::summary;
     const std::string why = cli::check_outputs(call.table());
     return {why.empty() ? KPARSE_OK : KPARSE_BAD_ARGUMENT, why};
   });

@@ -13,7 +13,7 @@ find_package(nanobind CONFIG REQUIRED)
 
 nanobind_add_module(kparse_python NB_SUPPRESS_WARNINGS module.cpp interpreter.cpp rows.cpp)
 set_target_properties(kparse_python PROPERTIES OUTPUT_NAME _native)
-target_include_directories(kparse_python PRIVATE ../.. ../c/include)
+target_include_directories(kparse_python PRIVATE ../.. ../c/include ../../../libkparse/src)
 if(KPARSE_C_LIBRARY)
   target_link_libraries(kparse_python PRIVATE ${KPARSE_C_LIBRARY})
   return()

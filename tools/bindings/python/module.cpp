@@ -13,6 +13,7 @@
 
 #include "bindings/python/interpreter.h"
 #include "bindings/python/rows.h"
+#include "support/url.h"
 
 namespace nb = nanobind;
 
@@ -179,6 +180,10 @@ void define_functions(nb::module_& m) {
             return kparse_check_output(name, table.empty() ? nullptr : table.c_str(), c_paths.data(), c_options.data());
           });
         });
+  m.def("shown_argument", [](const nb::bytes& argument) {
+    const std::string shown = url::shown_argument({argument.c_str(), argument.size()});
+    return nb::bytes(shown.data(), shown.size());
+  });
   m.def("find_hosts",
         [](const Words& paths) { return run([list = c_list(paths)] { return kparse_find_hosts(list.data()); }); });
 }

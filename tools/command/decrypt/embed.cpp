@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "command/decrypt/embed.h"
 
+#include <filesystem>
+#include <fstream>
 #include <memory>
 
 #include "capture/file/pcapng_writer.h"
@@ -50,6 +52,14 @@ std::string copy_packets(capture::Source& source, std::string_view lines, const 
   return "";
 }
 
+/// The size of a Decryption Secrets Block that begins with these bytes, or 0 for another block.
+std::uint32_t size_of_secrets_block(std::string_view block) {
+  if (block.size() < 8) return 0;
+  const auto* const bytes = reinterpret_cast<const std::uint8_t*>(block.data());
+  const auto type = load_be<std::uint32_t>(bytes), size = load_be<std::uint32_t>(bytes + 4);
+  return type == 10 ? size : __builtin_bswap32(type) == 10 ? __builtin_bswap32(size) : 0;
+}
+
 }  // namespace
 
 std::string key_log_lines(const KeyLog& log, const std::set<TlsRandom>& randoms, const KeyLog& except) {
@@ -87,6 +97,32 @@ std::string embed_secrets(const std::string& name, std::string_view lines, const
   (void)window.need(capture::head_size);
   window.consume(capture::leading_text_size(window.rest()));
   return copy_blocks(window, lines, sink);
+}
+
+bool is_copy_with_secrets(const std::string& copy, const std::string& capture) {
+  std::error_code ignored;
+  if (capture == "-" || !std::filesystem::is_regular_file(capture, ignored) ||
+      !std::filesystem::is_regular_file(copy, ignored))
+    return false;
+  std::ifstream file(copy, std::ios::binary);
+  std::string found;
+  const auto next_is = [&](std::string_view block) {
+    found.resize(block.size());
+    return file.read(found.data(), std::ssize(found)) && found == block;
+  };
+  bool same = true, has_secrets = false;
+  std::uint64_t blocks = 0;
+  const std::string why = embed_secrets(capture, "", [&](std::string_view block) {
+    has_secrets = has_secrets || size_of_secrets_block(block) > 0;
+    if (!same) return;
+    same = next_is(block);
+    // The added secrets are the second block.
+    if (++blocks != 2 || same || size_of_secrets_block(found) == 0) return;
+    has_secrets = true;
+    file.seekg(std::streamoff{size_of_secrets_block(found)} - std::ssize(found), std::ios::cur);
+    same = next_is(block);
+  });
+  return why.empty() && same && has_secrets && file.peek() == std::ifstream::traits_type::eof();
 }
 
 }  // namespace kparse::cli

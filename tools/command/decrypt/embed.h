@@ -20,4 +20,8 @@ namespace kparse::cli {
 [[nodiscard]] std::string embed_secrets(const std::string& capture, std::string_view lines,
                                         const std::function<void(std::string_view)>& sink);
 
+/// Whether the file `copy` has secrets, and is what embed_secrets() makes of the file `capture`. This recognises a
+/// result without a mark: one of 0.4.0 or earlier, or one to which nothing had to be added.
+[[nodiscard]] bool is_copy_with_secrets(const std::string& copy, const std::string& capture);
+
 }  // namespace kparse::cli

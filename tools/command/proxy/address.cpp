@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "common/process/words.h"
+#include "support/url.h"
 #include "wire/inet.h"
 
 namespace kparse::proxy {
@@ -73,14 +74,15 @@ std::optional<Address> parse_broker(std::string_view text) {
 }
 
 std::string parse_broker_list(std::string_view text, std::vector<ListedBroker>& brokers) {
+  // This comes before the list is split, since a password may have commas.
+  if (cli::contains(text, "@")) return "a broker's address cannot have a user or a password";
+  if (url::without_credentials(text) != text) return "a broker's address cannot have a query";
   text = cli::trimmed(text);
   if (cli::take_prefix(text, "bootstrap.servers")) text = cli::trimmed(text, " =:");
   if (text.starts_with('[') && text.ends_with(']') && !parse_broker(text)) text = text.substr(1, text.size() - 2);
   while (!(text = cli::trimmed(text, ", \t\r\n\"'")).empty()) {
     std::string_view item = cli::take_while(text, [](char c) { return !cli::contains(", \t\r\n\"'", {&c, 1}); });
     const std::string_view listener = take_listener(item);
-    // It may be a URL with a password.
-    if (cli::contains(item, "@")) return "a broker's address cannot have a user or a password";
     const std::optional<Address> address = parse_broker(item);
     if (!address) return fmt::format("invalid broker '{}' (expected HOST or HOST:PORT)", item);
     brokers.push_back({std::string(listener), *address});

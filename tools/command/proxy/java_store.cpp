@@ -4,10 +4,10 @@
 
 #include <cstdint>
 
+#include "common/process/key_files.h"
+
 namespace kparse::proxy {
 namespace {
-
-constexpr std::string_view jks_magic = "\xfe\xed\xfe\xed", jceks_magic = "\xce\xce\xce\xce";
 
 class JavaStoreReader {
  public:
@@ -49,15 +49,11 @@ JavaStore::Entry take_java_entry(JavaStoreReader& reader, bool has_key, std::uin
 
 }  // namespace
 
-bool is_java_store(std::string_view bytes) noexcept {
-  return bytes.starts_with(jks_magic) || bytes.starts_with(jceks_magic);
-}
-
 JavaStore parse_java_store(std::string_view bytes) {
   constexpr std::uint32_t private_key = 1, trusted_certificate = 2, secret_key = 3;
   constexpr std::size_t digest_size = 20;
   JavaStoreReader reader(bytes);
-  const bool jceks = reader.take(4) == jceks_magic;
+  const bool jceks = reader.take(4) == cli::jceks_magic;
   const std::uint32_t version = reader.number(4);
   JavaStore store;
   store.damaged = version != 1 && version != 2;

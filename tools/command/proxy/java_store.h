@@ -22,7 +22,6 @@ struct JavaStore {
   bool damaged = false;
 };
 
-[[nodiscard]] bool is_java_store(std::string_view bytes) noexcept;
 [[nodiscard]] JavaStore parse_java_store(std::string_view bytes);
 
 }  // namespace kparse::proxy

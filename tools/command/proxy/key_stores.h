@@ -28,9 +28,6 @@ struct StorePasswords {
 inline constexpr std::string_view needs_key_password =
     "its key needs the right ssl.key.password, from the file of --properties";
 
-/// Whether the bytes begin like PKCS#12. They may still be truncated.
-[[nodiscard]] bool is_pkcs12(std::string_view bytes) noexcept;
-
 // These return what is wrong, or "".
 [[nodiscard]] std::string read_pkcs12(std::string_view bytes, const StorePasswords& passwords, Store& store);
 [[nodiscard]] std::string read_java_store(std::string_view bytes, const StorePasswords& passwords, Store& store);

@@ -142,14 +142,6 @@ class Pkcs12Reader {
 
 }  // namespace
 
-bool is_pkcs12(std::string_view bytes) noexcept {
-  // A SEQUENCE that begins with the version 3.
-  if (bytes.size() < 2 || bytes[0] != '\x30') return false;
-  const auto length = static_cast<unsigned char>(bytes[1]);
-  const std::size_t header = length > 0x80 ? 2U + (length & 0x7fU) : 2U;
-  return header < bytes.size() && bytes.substr(header).starts_with("\x02\x01\x03");
-}
-
 std::string read_pkcs12(std::string_view bytes, const StorePasswords& passwords, Store& store) {
   const unsigned char* next = der_of(bytes);
   const std::shared_ptr<PKCS12> file(d2i_PKCS12(nullptr, &next, static_cast<long>(bytes.size())), PKCS12_free);

@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 
 #include "common/process/environment.h"
+#include "support/url.h"
 
 namespace kparse::proxy {
 namespace {
@@ -82,7 +83,8 @@ Spawned spawn(std::vector<std::string> command, const std::string& address, cons
   posix_spawn_file_actions_destroy(&actions);
   if (error == 0) return {pid, "", 0};
   return {0,
-          fmt::format("cannot run '{}': {}", command[0], error == ENOENT ? "command not found" : std::strerror(error)),
+          fmt::format("cannot run '{}': {}", url::shown_argument(command[0]),
+                      error == ENOENT ? "command not found" : std::strerror(error)),
           error == ENOENT ? 127 : 126};
 }
 

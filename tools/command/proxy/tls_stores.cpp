@@ -13,6 +13,7 @@
 
 #include "command/proxy/java_store.h"
 #include "command/proxy/key_stores.h"
+#include "common/process/key_files.h"
 #include "common/process/words.h"
 #include "support/utf8_of.h"
 
@@ -51,7 +52,7 @@ std::string as_latin_1(std::string_view bytes) {
 }
 
 std::string read_binary_store(std::string_view bytes, const StorePasswords& passwords, Store& store) {
-  const auto read = is_java_store(bytes) ? read_java_store : read_pkcs12;
+  const auto read = cli::is_java_store(bytes) ? read_java_store : read_pkcs12;
   std::string wrong = read(bytes, passwords, store);
   const StorePasswords other{as_latin_1(passwords.store), as_latin_1(passwords.key), passwords.wants_key};
   if (wrong.empty() || (other.store == passwords.store && other.key == passwords.key)) return wrong;
@@ -88,7 +89,7 @@ std::string read_content(const TlsSource& source, const std::string* key_passwor
   bytes.resize(static_cast<std::size_t>(file.read(bytes.data(), largest).gcount()));
   if (!file.eof()) return fmt::format("cannot be read: {}", file ? "it is too large" : std::strerror(errno));
   if (bytes.empty()) return "the file is empty";
-  if (is_java_store(bytes) || is_pkcs12(bytes)) {
+  if (cli::is_java_store(bytes) || cli::is_pkcs12(bytes)) {
     const bool wants_key = key_password != nullptr;
     const std::string wrong =
         read_binary_store(bytes, {source.password, wants_key ? *key_password : "", wants_key}, store);

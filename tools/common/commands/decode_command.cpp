@@ -84,6 +84,7 @@ class Decode final : public Command {
     add_repeated(table, {"input", "BYTES|FILE", "Hex, a hex dump, base64 or a byte array from any language; a file with these or with the bytes; or - for standard input (the default)"},
                  append_to(inputs_))
         .input([this] { return inputs_.empty() ? Paths{"-"} : inputs_; })
+        .takes_urls()  // The text column of a hex dump may have one.
         .kind = Option::Kind::remaining;
   }
 

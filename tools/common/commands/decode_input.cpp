@@ -12,6 +12,7 @@
 #include "capture/file/head.h"
 #include "common/commands/byte_input.h"
 #include "common/paste/readings.h"
+#include "support/url.h"
 
 namespace kparse::cli {
 namespace {
@@ -50,7 +51,8 @@ int read_argument(Context& context, const std::string& argument, bool binary, Pa
   if (result.recognised) {
     context.diagnostics.error("", result.error);
   } else {
-    context.diagnostics.error(argument.size() > 200 ? argument.substr(0, 40) + "..." : argument,
+    const std::string shown = url::without_credentials(argument);
+    context.diagnostics.error(shown.size() > 200 ? shown.substr(0, 40) + "..." : shown,
                               "No such file, and not hex, a hex dump, base64 or a byte array either");
   }
   return status_input;

@@ -49,7 +49,8 @@ class Encode final : public Command {
     add_text(table,
              {"input", "JSON|FILE|-", "A file with JSON, - for standard input, or the JSON object itself"},
              input_)
-        .input([this] { return Paths{input_.empty() ? "-" : input_}; });
+        .input([this] { return Paths{input_.empty() ? "-" : input_}; })
+        .takes_urls();
   }
 
   int run(Context& context) override {

@@ -10,6 +10,7 @@
 #include "common/options/parse.h"
 #include "common/options/record_options.h"
 #include "dump/typed_headers.h"
+#include "support/url.h"
 
 namespace kparse::cli {
 namespace {
@@ -38,14 +39,18 @@ class RecordsCommand final : public Command {
   void declare(OptionTable& table) override {
     RecordFilter& filter = listing_.record_filter;
     add_record_options(table, filter, option_group::own);
-    add_repeated(table, {"--value", "TEXT", "Only records whose value contains TEXT, or these bytes after 0x; null also finds tombstones"}, append_to(filter.values));
-    add_repeated(table, {"--header", "NAME[=VALUE]", "Only records with this header; * and ? are wildcards"}, append_to(filter.headers));
-    add_repeated(table, {"--without-header", "NAME[=VALUE]", "Only records that --header would not show"}, append_to(filter.without_headers));
+    add_repeated(table, {"--value", "TEXT", "Only records whose value contains TEXT, or these bytes after 0x; null also finds tombstones"}, append_to(filter.values))
+        .takes_urls();
+    add_repeated(table, {"--header", "NAME[=VALUE]", "Only records with this header; * and ? are wildcards"}, append_to(filter.headers))
+        .takes_urls();
+    add_repeated(table, {"--without-header", "NAME[=VALUE]", "Only records that --header would not show"}, append_to(filter.without_headers))
+        .takes_urls();
     add_flag(table, "--unverified", listing_.unverified, "Also list the whole records of batches that the capture has cut, with a mark");
     add_count_option(table, "records", listing_.count);
     add_text(table,
              {"--template,-f", "FORMAT", "Write each record in this layout, as with kcat -f"},
              listing_.record_template)
+        .takes_urls()
         .command_line_only();
     add_flag(table, "--full", listing_.full, "Do not cut long keys, values and headers in text").command_line_only();
     add_repeated(table,
@@ -64,7 +69,8 @@ class RecordsCommand final : public Command {
     if (listing_.recognise) return "--template and --recognise cannot be used together";
     const std::string& text = *listing_.record_template;
     if (text.find('%') == std::string::npos)
-      return fmt::format("--template '{}' has no token such as %s; did you mean --format?", text);
+      return fmt::format("--template '{}' has no token such as %s; did you mean --format?",
+                         url::without_credentials(text));
     const std::string wrong = check_record_template(text);
     return wrong.empty() ? "" : "--template: " + wrong;
   }

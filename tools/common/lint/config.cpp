@@ -28,6 +28,7 @@
 #include "kparse/releases.h"
 #include "common/lint/settings.h"
 #include "common/process/whole_file.h"
+#include "support/url.h"
 
 namespace kparse::findings {
 namespace {
@@ -78,7 +79,7 @@ class Reader {
   }
 
   std::optional<std::string> string(std::string_view key, const toml::node& value) {
-    if (const auto* text = value.as_string()) return text->get();
+    if (const auto* text = value.as_string()) return url::shown_argument(text->get());
     fail(value, fmt::format("{} must be a quoted string", key));
     return std::nullopt;
   }
@@ -86,13 +87,13 @@ class Reader {
   /// A text or a list of them.
   template <class F>
   void strings(std::string_view key, const toml::node& value, F each) {
-    if (const auto* text = value.as_string()) return each(text->get(), value);
+    if (const auto* text = value.as_string()) return each(url::shown_argument(text->get()), value);
     const auto* list = value.as_array();
     if (!list) return fail(value, fmt::format("{} must be a list of quoted strings", key));
     for (const toml::node& item : *list) {
       const auto* text = item.as_string();
       if (!text) return fail(item, fmt::format("{} must be a list of quoted strings", key));
-      each(text->get(), item);
+      each(url::shown_argument(text->get()), item);
     }
   }
 

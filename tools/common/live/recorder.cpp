@@ -50,7 +50,8 @@ std::string ring_file(const std::filesystem::path& path, std::uint32_t number) {
 std::string recording_header(std::string_view comment, std::uint16_t link_type) {
   std::string header;
   capture::PcapngWriter writer([&header](std::string_view block) { header += block; });
-  writer.section(comment, "kparse " KPARSE_VERSION_STRING);
+  // The last word keeps origin_of_capture() from taking the file for a result that may be replaced.
+  writer.section(comment, "kparse " KPARSE_VERSION_STRING " (recording)");
   writer.interface(link_type, 0);
   return header;
 }

@@ -32,6 +32,7 @@ std::size_t distance(std::string_view a, std::string_view b) {
 std::string released_meaning(std::string_view command, std::string_view typed) {
   constexpr std::pair<std::string_view, std::string_view> released[] = {
 #include "common/options/abbreviations.inc"
+#include "support/url.h"
   };
   for (auto [name, options] : released) {
     for (; name == command && !options.empty(); take_prefix(options, " ")) {
@@ -91,7 +92,8 @@ std::string expand_options(std::string_view command, const std::vector<OptionNam
       continue;
     }
     const auto equals = arg.find('=');
-    std::string name = arg.substr(2, equals == std::string::npos ? equals : equals - 2);
+    const std::string shown = url::without_credentials(arg);  // The name itself may be a URL, and is quoted below.
+    std::string name = shown.substr(2, shown.find('=') - 2);
     if (std::find(names.begin(), names.end(), name) == names.end()) {
       const std::vector<std::string> meant = completions_of(command, names, name);
       const std::string value = equals != std::string::npos ? arg.substr(equals + 1) : i + 1 < args.size() ? args[i + 1] : "";

@@ -9,13 +9,38 @@
 #include <CLI/Formatter.hpp>
 
 #include "common/options/arguments.h"
+#include "support/url.h"
 
 namespace kparse::cli {
 namespace {
 
+bool store_value(Option& row, const std::string& typed) {
+  const bool as_typed = row.urls == Option::Urls::as_typed;
+  const std::string shown = as_typed ? url::without_credentials(typed) : url::shown_argument(typed);
+  if (row.urls == Option::Urls::refused && shown != typed)
+    throw WrongValue(fmt::format("invalid value '{}' for {} (it cannot be a URL with a user, a password or a query)",
+                                 shown, row.name()));
+  row.given.push_back(shown);
+  return row.set(as_typed ? typed : shown);
+}
+
 bool store_values(Option& row, const std::vector<std::string>& values) {
-  row.given = values;
-  return std::ranges::all_of(values, std::ref(row.set));
+  row.given.clear();
+  return std::ranges::all_of(values, [&row](const std::string& value) { return store_value(row, value); });
+}
+
+/// CLI11 quotes words as they were typed. A password may have blanks, so only the words show where a URL ends.
+std::string without_credentials_of(std::vector<std::string> words, std::string message) {
+  std::ranges::sort(words, std::greater(), &std::string::size);
+  for (const std::string& word : words) {
+    const std::string shown = url::shown_argument(word);
+    if (shown == word) continue;
+    const std::size_t same = word.find(":/");
+    const std::string_view typed = std::string_view(word).substr(same);
+    for (std::size_t at = message.find(typed); at != std::string::npos; at = message.find(typed, at + 1))
+      message.replace(at, typed.size(), shown, same);
+  }
+  return message;
 }
 
 void declare_row(CLI::App& app, Option& row) {
@@ -23,8 +48,7 @@ void declare_row(CLI::App& app, Option& row) {
     app.add_flag(row.names, *row.flag)->each([&row](const std::string& value) { row.given.push_back(value); });
   } else if (row.kind == Option::Kind::attached_value) {
     app.add_flag(fmt::format("{}{{{}}}", row.names, row.implied))->each([&row](const std::string& value) {
-      row.given.push_back(value);
-      row.set(value);
+      store_value(row, value);
     });
   } else {
     const CLI::callback_t store = [&row](const CLI::results_t& values) { return store_values(row, values); };
@@ -79,8 +103,8 @@ ParsedLine parse_words(OptionTable& table, const std::vector<std::string>& words
 } catch (const CLI::CallForHelp&) {
   return {.wants_help = true};
 } catch (const std::runtime_error& error) {  // CLI11's errors and WrongValue
-  const std::string_view text = error.what();
-  return {std::string(text.substr(0, text.find('\n')))};
+  const std::string text = without_credentials_of(words, error.what());
+  return {text.substr(0, text.find('\n'))};
 }
 
 }  // namespace
@@ -98,10 +122,12 @@ std::string parse_binding_options(OptionTable& table, std::string_view command, 
   std::vector<std::string> expanded = words;
   if (std::string wrong = expand_options(command, option_names(table), expanded); !wrong.empty()) return wrong;
   if (const auto [typed, full] = std::ranges::mismatch(words, expanded); typed != words.end())
-    return fmt::format("unknown option '{}'; did you mean {}?", *typed, *full);
+    return fmt::format("unknown option '{}'; did you mean {}?", url::shown_argument(*typed),
+                       url::shown_argument(*full));
   Option arguments{{}, Option::Kind::remaining, [](const std::string& word) -> bool {
                      throw WrongValue(fmt::format("'{}' is neither an option nor the value of one", word));
                    }};
+  arguments.urls = Option::Urls::shortened;
   const ParsedLine parsed = parse_words(table, words, &arguments);
   if (!parsed.error.empty()) return parsed.error;
   for (const Option& row : table.rows)

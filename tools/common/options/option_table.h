@@ -45,9 +45,10 @@ struct WrongValue : std::runtime_error {
 
 /// What an output holds. It decides which existing files the output may replace.
 enum class Content : std::uint8_t {
-  result,  ///< Text, data or a saved summary.
+  result,  ///< Text or data.
   capture,
-  bytes,  ///< Bytes of Kafka's formats, which may look like a log segment.
+  bytes,    ///< Bytes of Kafka's formats, which may look like a log segment.
+  summary,  ///< A saved summary.
 };
 
 using Paths = std::vector<std::string>;
@@ -64,7 +65,15 @@ struct Option : OptionText {
   };
 
   /// How a command that a report suggests repeats the option, if it takes it.
-  enum class Repeat : std::uint8_t { as_given, never, without_credentials };
+  enum class Repeat : std::uint8_t { as_given, never };
+
+  /// What the parser does with a URL that has credentials or a query. Unless the option needs them, they never reach
+  /// the command, so that no message, report or saved file can repeat them.
+  enum class Urls : std::uint8_t {
+    refused,
+    shortened,  ///< They are removed. For a file or a topic, which is not found under either name.
+    as_typed,   ///< `set` gets them. Whatever repeats the value must call url::without_credentials().
+  };
 
   Kind kind = Kind::value;
   ValueParser set = {};       ///< Called for each value, in the order of the table. Empty for a flag.
@@ -74,7 +83,8 @@ struct Option : OptionText {
   std::string implied = {};   ///< The value of an attached_value that has none.
   bool required = false;      ///< Only for arguments.
   bool for_bindings = true;
-  std::vector<std::string> given = {};  ///< After parsing: the values as typed, or an entry for each use of a flag.
+  /// After parsing: the values as typed, but URLs without credentials and queries; or an entry for each use of a flag.
+  std::vector<std::string> given = {};
 
   Access access = Access::none;
   Content content = Content::result;  ///< Of an output.
@@ -82,7 +92,13 @@ struct Option : OptionText {
   std::string updates = {};           ///< The one input option whose file this output may replace.
 
   Repeat repeat = Repeat::as_given;
+  Urls urls = Urls::refused;
 
+  /// For a value that is compared with captured data, or sent to a server. Call it after input().
+  Option& takes_urls() noexcept {
+    urls = Urls::as_typed;
+    return *this;
+  }
   /// For an option that holds a secret, or does not change the result: suggested commands leave it out.
   Option& not_repeated() noexcept {
     repeat = Repeat::never;
@@ -91,6 +107,7 @@ struct Option : OptionText {
   /// Marks an option whose files the run reads. They may be patterns, or "-" for standard input.
   Option& input(std::function<Paths()> list = {}) {
     access = Access::input;
+    urls = Urls::shortened;
     files = std::move(list);
     return *this;
   }

@@ -160,9 +160,12 @@ void add_message_filters(OptionTable& table, CommonOptions& o) {
   add_comma_list(table, {"--api", "API", "Only these APIs, by name or key", filters, "an API's name or key; kparse schema lists them"},
            [&f](const std::string& text) { return add_api(text, f.apis); });
   add_comma_list(table, {"--topic", "TOPIC", "Only these topics, by name, id or a pattern such as 'orders.*'", filters},
-           append_to(f.topics));
-  add_repeated(table, {"--group", "GROUP", "Only these groups, by name or a pattern such as 'billing-*'", filters}, append_to(f.groups));
-  add_repeated(table, {"--client", "ID", "Only these client ids, or a pattern such as 'checkout-*'", filters}, append_to(f.clients));
+           append_to(f.topics))
+      .urls = Option::Urls::shortened;
+  add_repeated(table, {"--group", "GROUP", "Only these groups, by name or a pattern such as 'billing-*'", filters}, append_to(f.groups))
+      .takes_urls();
+  add_repeated(table, {"--client", "ID", "Only these client ids, or a pattern such as 'checkout-*'", filters}, append_to(f.clients))
+      .takes_urls();
 }
 
 void add_capture_filters(OptionTable& table, CommonOptions& o) {

@@ -17,7 +17,9 @@
 #include "capture/file/log_segment.h"
 #include "capture/file/source.h"
 #include "capture/file/unwrap.h"
+#include "common/process/key_files.h"
 #include "common/process/words.h"
+#include "kparse/analysis/parts.h"
 #include "kparse/convert.h"
 #include "kparse/key_log.h"
 
@@ -65,15 +67,24 @@ bool has_packet(const std::string& name) {
   return source.open() && source.next(packet);
 }
 
+/// From --save, or the JSON of Summary::serialize(), which someone may have indented.
+bool is_saved_summary(std::string_view head) {
+  if (starts_part(head)) return true;
+  head = trimmed(head);
+  return take_prefix(head, "{") && trimmed(head).starts_with("\"kparseSummary\"");
+}
+
 /// What an existing file is, if `content` must not replace it. Otherwise "".
 std::string_view protected_kind(const std::string& name, Content content) {
   capture::RawSource raw(name, nullptr);
-  if (!raw.open().empty()) return "";
+  if (!raw.open().empty()) return "unreadable";  // Such as another user's private key.
   capture::UnpackedInput unpacked(raw, capture::default_archive_limits);
   // kparse writes no archive, so this is never an earlier result.
   if (!unpacked.error().empty() || contains(unpacked.suffix(), ".tar") || contains(unpacked.suffix(), ".zip"))
     return "an archive";
   const std::vector<std::uint8_t> head = capture::first_bytes(unpacked.bytes(), capture::head_size);
+  if (is_key_store(text(head))) return "a key store";
+  if (is_der_private_key(text(head))) return "a private key";
   const bool named_like_segment = name.ends_with(".log") || name.ends_with(".checkpoint");
   if (capture::log_file_suffix(name) == ".log" ||
       (capture::starts_log_segment(head) && (content != Content::bytes || named_like_segment)))
@@ -82,11 +93,14 @@ std::string_view protected_kind(const std::string& name, Content content) {
                                                                         : capture::may_be_capture(head)) ||
       !capture::why_unusable(head).empty() || (head.empty() && unpacked.bytes().damage()))
     return content == Content::capture ? "" : "a capture";
-  // An application may write its keys into its ordinary log.
+  // An application may write its keys into its ordinary log, and a private key may follow many certificates.
   constexpr std::size_t searched_for_keys = 1 << 20;
   const std::vector<std::uint8_t> more = capture::first_bytes(unpacked.bytes(), searched_for_keys);
+  const std::string start = text_file_to_utf8(std::string(text(head)).append(text(more)));
+  if (is_saved_summary(start)) return content == Content::summary ? "" : "a saved summary";
+  if (has_private_key(start)) return "a private key";
   KeyLog keys;
-  keys.add_text(text_file_to_utf8(std::string(text(head)).append(text(more))));
+  keys.add_text(start);
   return keys.empty() ? "" : "a TLS key log";
 }
 
@@ -115,7 +129,9 @@ std::string check_outputs(const OptionTable& table) {
       if (!inputs) inputs = inputs_except(table, row.updates);
       if (inputs->contains(*id)) return name + ": is also an input; the result needs another name";
       if (const std::string_view kind = protected_kind(name, row.content); !kind.empty())
-        return fmt::format("{}: is {}, and would be replaced; the result needs another name", name, kind);
+        return fmt::format(
+            "{}: is {}, and would be replaced; the result needs another name. To replace it on purpose, delete it first",
+            name, kind);
     }
   }
   return "";

@@ -33,7 +33,8 @@ void add_record_options(OptionTable& table, RecordFilter& filter, const char* gr
   add_repeated(
       table,
       {"--key", "KEY", "Only records with this key: text with * and ? as wildcards, 0x and hex digits, or null", group},
-      append_to(filter.keys));
+      append_to(filter.keys))
+      .takes_urls();
   add_comma_list(table, {"--partition,-p", "N", "Only these partitions, such as 0,3-5", group, expected},
                  ranges(filter.partitions));
   add_repeated(table, {"--offset", "N", "Only offset N, N-M, or N- and later", group, expected},

@@ -15,8 +15,7 @@ namespace kparse::cli {
 namespace {
 
 std::string head_of_file(const std::string& name) {
-  if (name == "-" || is_pipe(name)) return "";
-  std::string head(capture::head_size, '\0');
+  std::string head(capture_origin_bytes, '\0');
   std::ifstream file(name, std::ios::binary);
   file.read(head.data(), static_cast<std::streamsize>(head.size()));
   head.resize(static_cast<std::size_t>(file.gcount()));
@@ -25,17 +24,25 @@ std::string head_of_file(const std::string& name) {
 
 }  // namespace
 
-std::string take_result_name(CommonOptions& options) {
+std::string check_result_name(const std::string& name, CaptureOrigin least) {
+  std::error_code ignored;
+  const std::filesystem::file_status kind = std::filesystem::status(name, ignored);
+  // None of these has content to lose. Opening a directory fails later, with a message of its own.
+  if (name == "-" || !exists(kind) || is_directory(kind) || is_pipe(name)) return "";
+  if (is_regular_file(kind) &&
+      (std::filesystem::file_size(name, ignored) == 0 || origin_of_capture(head_of_file(name)) >= least))
+    return "";
+  return fmt::format(
+      "{}: is not an earlier result of this command, and would be replaced, since the last name is that of the result. "
+      "To replace it on purpose, name it with -o",
+      name);
+}
+
+std::string take_result_name(CommonOptions& options, CaptureOrigin least) {
   if (options.captures.size() < 2) return "missing the name of the result: give it after the capture, or with -o";
   options.output_file = options.captures.back();
   options.captures.pop_back();
-  const std::string head = head_of_file(options.output_file);
-  if (!capture::may_be_capture({reinterpret_cast<const std::uint8_t*>(head.data()), head.size()}) ||
-      contains(head, "Written by kparse"))
-    return "";
-  return fmt::format(
-      "the last name is that of the result, but {} is a capture that kparse did not write. Name the result with -o",
-      options.output_file);
+  return check_result_name(options.output_file, least);
 }
 
 std::string format_hint(const CommonOptions& options, const std::vector<Format>& formats) {

@@ -11,21 +11,8 @@ namespace {
 
 bool is_gone_after_run(const std::string& file) { return names_descriptor(file) || is_pipe(file); }
 
-/// Empty if the URL has a query or a fragment, where any part may be a secret.
-std::string url_without_credentials(std::string url) {
-  if (url.find_first_of("?#") != std::string::npos) return "";
-  const std::size_t at = url.rfind('@'), scheme = url.find("://");
-  if (at == std::string::npos) return url;
-  const std::size_t user = scheme < url.find('@') && scheme == url.find(':') ? scheme + 3 : 0;
-  return url.erase(user, at + 1 - user);
-}
-
 /// The name of the value's type, such as FILE, stands for a value that the user must supply again.
 std::string value_to_repeat(const Option& row, const std::string& value) {
-  if (row.repeat == Option::Repeat::without_credentials) {
-    const std::string url = url_without_credentials(value);
-    return url.empty() ? row.type : url;
-  }
   return row.access == Option::Access::input && is_gone_after_run(value) ? row.type : value;
 }
 

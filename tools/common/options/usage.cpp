@@ -7,12 +7,14 @@
 
 #include "common/options/command.h"
 #include "render/text.h"
+#include "support/url.h"
 
 namespace kparse::cli {
 
 int usage(const std::string& command, std::string_view message) {
   const std::string help = command.empty() ? "kparse --help" : fmt::format("kparse {} --help", command);
-  const std::string line = fmt::format("kparse{}{}: {}", command.empty() ? "" : " ", command, printable(message));
+  const std::string line = fmt::format("kparse{}{}: {}", command.empty() ? "" : " ", command,
+                                       printable(url::shown_message(message)));
   fmt::print(stderr, "{}Try '{}'.\n", fit_to_standard_error(line), help);
   return status_usage;
 }

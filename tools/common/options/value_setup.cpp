@@ -64,21 +64,24 @@ void add_registry_options(OptionTable& table, serde::RegistryOptions& registry) 
   const char* const group = option_group::values;
   add_value(table, {"--registry", "URL", "Ask this schema registry for schemas", group, "a URL"},
             store_text(registry.url))
-      .repeat = Option::Repeat::without_credentials;
+      .takes_urls();
   const auto add = [&](const char* name, const char* type, const char* help, std::string& to) -> Option& {
     add_value(table, {name, type, help, group, "a value that is not empty"}, store_text(to)).needs = "--registry";
     return table.rows.back();
   };
   add("--registry-user", "USER:PASSWORD", "Basic authentication (default: $KPARSE_REGISTRY_USER)", registry.user)
-      .not_repeated();
+      .not_repeated()
+      .takes_urls();
   add("--registry-token", "TOKEN", "Bearer authentication (default: $KPARSE_REGISTRY_TOKEN)", registry.token)
-      .not_repeated();
+      .not_repeated()
+      .takes_urls();
   add_repeated(
       table,
       {"--registry-header", "'NAME: VALUE'",
        "Send this header with each request (default: the lines of $KPARSE_REGISTRY_HEADERS)", group, "NAME: VALUE"},
       [&registry](const std::string& text) { return !registry.headers.emplace_back(text).empty(); })
       .not_repeated()
+      .takes_urls()
       .needs = "--registry";
   add("--registry-ca", "FILE", "Trust these certificates (PEM) for the registry", registry.ca_file).input();
   add("--registry-cert", "FILE", "Client certificate (PEM) for the registry", registry.certificate_file).input();

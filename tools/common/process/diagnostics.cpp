@@ -8,6 +8,7 @@
 #include "common/process/terminal.h"
 #include "render/reflow.h"
 #include "render/text.h"
+#include "support/url.h"
 
 namespace kparse::cli {
 
@@ -50,10 +51,10 @@ void Diagnostics::release() noexcept {
 void Diagnostics::print(std::string_view file, std::string_view message, bool error, std::string_view lines) {
   std::string line = sink_ ? "" : "kparse: ";
   if (!file.empty()) {
-    append_printable(line, file);
+    append_printable(line, url::shown_argument(file));
     line += ": ";
   }
-  append_printable(line, message);
+  append_printable(line, url::shown_message(message));
   if (sink_) return sink_(error, std::move(line));
   (line = fit_to_standard_error(line)) += lines;
   const std::lock_guard lock(mutex_);

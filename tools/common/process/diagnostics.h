@@ -19,7 +19,8 @@ namespace kparse::cli {
 /// Adds the line feed, and breaks the line if standard error is a terminal.
 [[nodiscard]] std::string fit_to_standard_error(const std::string& line);
 
-/// Thread-safe. Control characters in what is printed are shown as escapes (file names, text from captures).
+/// Thread-safe. Control characters in what is printed are shown as escapes (file names, text from captures),
+/// and URLs lose their credentials and queries.
 class Diagnostics final : public DiagnosticHandler {
  public:
   Diagnostics() = default;

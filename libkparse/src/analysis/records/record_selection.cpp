@@ -4,12 +4,13 @@
 #include <fmt/format.h>
 
 #include "render/human.h"
+#include "support/url.h"
 
 namespace kparse::analysis {
 namespace {
 
 void append_option(std::string& text, std::string_view option, const std::vector<std::string>& values) {
-  for (const std::string& value : values) text += fmt::format(" {} '{}'", option, value);
+  for (const std::string& value : values) text += fmt::format(" {} '{}'", option, url::without_credentials(value));
 }
 
 void append_option(std::string& text, std::string_view option, const std::vector<NumberRange>& ranges) {

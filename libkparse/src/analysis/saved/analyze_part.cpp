@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <memory>
 #include <optional>
+#include <type_traits>
 #include <utility>
 
 #include <fmt/format.h>
@@ -12,6 +13,7 @@
 #include "analysis/saved/recorder.h"
 #include "render/guard.h"
 #include "render/human.h"
+#include "support/url.h"
 
 namespace kparse::analysis {
 namespace {
@@ -23,6 +25,8 @@ std::map<std::string, std::string> settings_of(const PipelineOptions& options, c
     if (given) settings[name];
   };
   const auto list = [&](const char* name, auto values) {
+    if constexpr (std::is_same_v<decltype(values), std::vector<std::string>>)
+      for (std::string& value : values) value = url::without_credentials(value);
     std::ranges::sort(values);
     if (!values.empty()) settings[name] = fmt::format("{}", fmt::join(values, ","));
   };

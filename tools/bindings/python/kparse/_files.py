@@ -13,7 +13,7 @@ from ._results import checked
 
 
 def check_output(path: Path, captures: list[bytes], options: list[bytes], table: str = "") -> None:
-    """Raises UsageError if the result of a report, or of this table, must not replace `path`."""
+    """Raises UsageError if this table, or without one a saved summary, must not replace `path`."""
     checked(_native.check_output(path_words(path)[0], table, captures, options))
 
 

@@ -2,13 +2,12 @@
 """Python's arguments as the words of a command line."""
 
 import os
-import re
 from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime, timedelta
 from typing import TypeAlias
 
 from ._results import UsageError
-from ._urls import public_name
+from ._urls import shown_argument
 
 Path: TypeAlias = str | os.PathLike[str]
 Paths: TypeAlias = Path | Iterable[Path]
@@ -22,17 +21,15 @@ _BINARY = {"key", "value"}
 def _encoded(word: Path) -> bytes:
     encoded = os.fsencode(word)
     if b"\0" in encoded:
-        raise UsageError(f"{word!r} has a null character")
+        raise UsageError(f"{shown_argument(os.fsdecode(word))!r} has a null character")
     return encoded
 
 
 def path_text(path: Path) -> str:
     """Refuses a URL with credentials whose "//" pathlib has shortened, since messages would show it as a file name."""
     name = os.fspath(path)
-    if isinstance(name, str) and "://" not in name and re.match(r"[\w+:]+:/", name):
-        url = name.replace(":/", "://")
-        if public_name(url) != url and not os.path.exists(name):
-            raise UsageError(f"{public_name(url)}: a URL needs both slashes; pass it as a string, not a pathlib.Path")
+    if isinstance(name, str) and "://" not in name and (shown := shown_argument(name)) != name:
+        raise UsageError(f"{shown}: a URL needs both slashes; pass it as a string, not a pathlib.Path")
     return name
 
 
@@ -46,7 +43,7 @@ def local(path: Path) -> str:
     name = os.fspath(path)
     if "://" in name and not os.path.exists(name):
         raise UsageError(
-            f"{public_name(name)} is a URL; only the captures and exports of kparse.distributed may be URLs"
+            f"{shown_argument(name)} is a URL; only the captures and exports of kparse.distributed may be URLs"
         )
     return name
 
@@ -68,7 +65,7 @@ def _text(name: str, value: object) -> str:
     if isinstance(value, str | os.PathLike):
         return os.fsdecode(value)
     if isinstance(value, bool) or not hasattr(value, "__float__"):
-        raise TypeError(f"{name} cannot be {value!r}")
+        raise TypeError(f"{name} cannot be {shown_argument(repr(value))}")
     return str(value)
 
 

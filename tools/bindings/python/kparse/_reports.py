@@ -12,6 +12,7 @@ from . import _native
 from ._files import replaced
 from ._options import Path, Paths, option_words, path_list, path_words
 from ._results import Status, checked, exception
+from ._urls import shown_argument
 from .keywords import ReportOptions
 
 
@@ -88,7 +89,8 @@ def merge(files: Paths, *, all: bool = False, topic_ids: Paths | None = None) ->
                 # A capture that was named by mistake may be huge.
                 parts.append((os.fsencode(name), head + file.read(-1 if head == b"kparse" else 32)))
         except OSError as error:
-            raise exception(Status.UNREADABLE_INPUT, f"{name}: {error.strerror}") from None
+            error.filename = shown_argument(name)  # The new exception keeps this one as its context.
+            raise exception(Status.UNREADABLE_INPUT, f"{error.filename}: {error.strerror}") from None
     summary = _native.Summary()
     checked(summary.merge(parts, option_words({"all": all, "topic_ids": topic_ids})))
     return Report(summary)

@@ -2,12 +2,14 @@
 """Keeps the passwords and signatures of URLs out of names, messages and exceptions."""
 
 import logging
+import os
 import re
 import traceback
 from collections.abc import Iterator
 from contextlib import contextmanager
 from urllib.parse import unquote
 
+from . import _native
 from ._results import Error
 
 # Separates the URLs of a chain, such as zip://*.pcap::https://host/day.zip, but not the groups of an IPv6 address.
@@ -40,6 +42,11 @@ def _split(url: str) -> tuple[str, list[str]]:
 def public_name(url: str) -> str:
     """The URL without its credentials and its query. A local path is returned unchanged."""
     return "::".join(_split(link)[0] for link in _CHAIN.split(url))
+
+
+def shown_argument(argument: str) -> str:
+    """As the command repeats it. Unlike public_name(), it assumes the worst of a URL that is not going to be opened."""
+    return os.fsdecode(_native.shown_argument(os.fsencode(argument)))
 
 
 def redacted(text: str, *urls: str) -> str:

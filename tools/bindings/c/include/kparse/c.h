@@ -113,8 +113,9 @@ KPARSE_C_API kparse_result* kparse_save(const char* const* paths, const char* co
                                         const kparse_callbacks* callbacks);
 
 /* No function here writes a file. Before you write a result to `output`, this applies the command's guard: it gives
- * KPARSE_BAD_ARGUMENT if that would replace a capture, a key log, a log segment, or a file that the call with these
- * `paths` and `options` reads. `table` is as for kparse_table, or NULL for kparse_analyze and kparse_save. */
+ * KPARSE_BAD_ARGUMENT if that would replace a capture, a key, a key store, a key log, a log segment, or a file that the
+ * call with these `paths` and `options` reads. `table` is as for kparse_table, or NULL for kparse_analyze and
+ * kparse_save. Only NULL lets a saved summary be replaced, so pass "timeline" to protect one from a rendered report. */
 KPARSE_C_API kparse_result* kparse_check_output(const char* output, const char* table, const char* const* paths,
                                                 const char* const* options);
 

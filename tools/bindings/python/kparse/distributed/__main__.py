@@ -4,6 +4,7 @@
 import argparse
 import json
 import os
+import re
 import sys
 import warnings
 from collections.abc import Sequence
@@ -13,7 +14,7 @@ from .._files import replaced
 from .._options import option_words
 from .._reports import Report
 from .._results import Error, InputError, UsageError
-from .._urls import redacted
+from .._urls import redacted, shown_argument
 from ._jobs import Inputs, export, report
 
 # The options of the kparse command that make sense here.
@@ -33,7 +34,7 @@ _CLUSTER_OPTIONS = ("client", "workers", "shards", "progress")
 class _Parser(argparse.ArgumentParser):
     def error(self, message: str) -> NoReturn:
         """The message may quote a misplaced URL."""
-        super().error(redacted(message))
+        super().error(redacted(re.sub(r"\S*:/\S*[^\s')]", lambda word: shown_argument(word[0]), message)))
 
 
 def _add_command(commands: Any, name: str, summary: str) -> argparse.ArgumentParser:
@@ -110,7 +111,7 @@ def _report(parsed: argparse.Namespace, options: dict[str, Any]) -> None:
     words = option_words({name: value for name, value in options.items() if name not in _CLUSTER_OPTIONS})
     # The file is opened first, so that a wrong name shows before the work.
     with (
-        replaced(parsed.output, captures, words)
+        replaced(parsed.output, captures, words, "timeline")  # That table has the options of a report.
         if parsed.output
         else open(sys.stdout.fileno(), "wb", closefd=False) as output
     ):

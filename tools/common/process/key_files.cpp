@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: MIT
+// Sources: RFC 5958 (PKCS#8), RFC 8017 (PKCS#1), RFC 5915 (SEC1), RFC 7292 (PKCS#12) and RFC 7468 (PEM).
+#include "common/process/key_files.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+
+#include "common/process/words.h"
+
+namespace kparse::cli {
+namespace {
+
+enum class DerTag : char { integer = 0x02, octet_string = 0x04, object_id = 0x06, sequence = 0x30 };
+
+/// Removes an ASN.1 element with this tag, and returns as much of its content as `bytes` has.
+std::optional<std::string_view> take_element(std::string_view& bytes, DerTag tag) noexcept {
+  constexpr std::size_t long_form = 0x80;
+  if (bytes.size() < 2 || bytes[0] != static_cast<char>(tag)) return std::nullopt;
+  std::size_t length = static_cast<std::uint8_t>(bytes[1]);
+  const std::size_t digits = length > long_form ? length - long_form : 0;
+  if (digits > 4 || bytes.size() < 2 + digits) return std::nullopt;
+  // Some programs write PKCS#12 with an indefinite length.
+  if (length >= long_form) length = digits == 0 ? bytes.size() : 0;
+  for (const char digit : bytes.substr(2, digits)) length = length << 8U | static_cast<std::uint8_t>(digit);
+  const std::string_view content = bytes.substr(2 + digits, length);
+  bytes.remove_prefix(2 + digits + content.size());
+  return content;
+}
+
+/// The content of the SEQUENCE at the start, or nothing.
+std::string_view sequence_of(std::string_view bytes) noexcept {
+  return take_element(bytes, DerTag::sequence).value_or("");
+}
+
+/// An algorithm and encrypted bytes. A public key has a BIT STRING in their place.
+bool is_encrypted_der(std::string_view bytes) noexcept {
+  std::string_view fields = sequence_of(bytes);
+  std::string_view algorithm = take_element(fields, DerTag::sequence).value_or("");
+  return take_element(algorithm, DerTag::object_id) && take_element(fields, DerTag::octet_string);
+}
+
+/// Whether `text` is what precedes the value in `ssl.keystore.key=` or `"private_key": "`.
+bool names_key_setting(std::string_view text) noexcept {
+  const std::string_view name = trimmed(text, " \t\"'=:");
+  const auto in_name = [](char c) { return is_letter(c) || is_digit(c) || c == '.' || c == '_' || c == '-'; };
+  // A listing has the bare word "key" before the key of a record.
+  return name.size() > 3 && std::ranges::all_of(name, in_name) && contains(name, "key");
+}
+
+bool begins_private_key(std::string_view line) noexcept {
+  if (line.starts_with("PuTTY-User-Key-File-")) return true;
+  const std::size_t dashes = line.find("----");
+  if (dashes == std::string_view::npos) return false;
+  const std::string_view before = trimmed(line.substr(0, dashes), " \t\xef\xbb\xbf");  // With a byte order mark.
+  std::string_view label = trimmed(line.substr(dashes), "- ");
+  label = label.substr(0, label.find('-'));
+  return label.starts_with("BEGIN ") && contains(label, "PRIVATE KEY") && (before.empty() || names_key_setting(before));
+}
+
+}  // namespace
+
+bool is_pkcs12(std::string_view bytes) noexcept {
+  std::string_view fields = sequence_of(bytes);
+  return take_element(fields, DerTag::integer) == "\3";
+}
+
+bool is_key_store(std::string_view bytes) noexcept {
+  constexpr std::string_view keytab("\5\2\0\0", 4);  // The version, and the first half of an entry's size.
+  return is_java_store(bytes) || is_pkcs12(bytes) || is_encrypted_der(sequence_of(bytes)) || bytes.starts_with(keytab);
+}
+
+bool is_der_private_key(std::string_view bytes) noexcept {
+  std::string_view fields = sequence_of(bytes);
+  const std::string_view version = take_element(fields, DerTag::integer).value_or("");
+  if (version.size() != 1 || static_cast<std::uint8_t>(version[0]) > 1) return is_encrypted_der(bytes);
+  return take_element(fields, DerTag::sequence) || take_element(fields, DerTag::integer) ||
+         take_element(fields, DerTag::octet_string);
+}
+
+bool has_private_key(std::string_view text) noexcept {
+  // Binary data, such as a decrypted stream, may carry a key without being a key file.
+  for (text = text.substr(0, text.find('\0')); !text.empty();)
+    if (begins_private_key(take_line(text))) return true;
+  return false;
+}
+
+}  // namespace kparse::cli
