@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "check.h"
+#include "classes.h"
 #include "emit.h"
 #include "lua.h"
 #include "parse.h"
@@ -51,6 +52,7 @@ int compile(const fs::path& dir, const fs::path* out, std::string& messages) {
   Diagnostics d;
   const Schema schema = parse_folder(dir, d);
   if (d.ok()) check(schema, d);
+  if (d.ok()) check_classes(schema, d);
   if (!d.ok() || !out) return report(d, messages);
   const Emitted e = emit(schema);
   return write(*out / "schema_tables.cpp", e.tables, messages) && write(*out / "schema/rows.h", e.rows, messages) &&

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "classes.h"
 #include "text.h"
 
 namespace kschema {
@@ -55,6 +56,7 @@ class Emitter {
     record_types();
     lists();
     releases();
+    list("FieldClass", "field_classes", classes_);
     span("Field", "fields", "field_rows");
     span("Message", "messages", "message_rows");
     Emitted out;
@@ -100,6 +102,7 @@ class Emitter {
     const int at = next_++;
     rows_ += "{" + string_literal(name) + ",Type::structure,false,false,false,false,false,Mark::none,-1," +
              range_of(versions) + ",{},{},no_node," + std::to_string(count(list)) + ",\"\"},\n";
+    classes_ += "FieldClass::none,\n";
     return at;
   }
 
@@ -113,6 +116,7 @@ class Emitter {
                range_of(f.versions) + "," + range_of(f.nullable) + "," + range_of(f.tagged) + "," +
                std::to_string(parent) + "," + std::to_string(count(f.fields)) + "," +
                string_literal(f.default_value.value_or("")) + "},\n";
+      classes_ += "FieldClass::" + class_of(f) + ",\n";
       if (!path.empty()) node_of_[path + "." + f.name] = at;
       const std::string id = identifier(f.name);
       if (f.type == "struct") {
@@ -265,7 +269,7 @@ class Emitter {
 
   const Schema& s_;
   int next_ = 0;
-  std::string rows_, messages_, tail_, spans_, nodes_, api_keys_;
+  std::string rows_, classes_, messages_, tail_, spans_, nodes_, api_keys_;
   std::map<std::string, int> node_of_;
   std::map<std::string, int> api_names_;
   std::map<int, std::pair<const Message*, const Message*>> apis_;

@@ -135,6 +135,7 @@ class Marker {
       if (before) {
         f.mark = before->mark;
         f.secret = before->secret;
+        if (before->type == f.type) f.field_class = before->field_class;
       } else {
         f.mark = mark(f, config, endpoint);
         f.secret = is_secret(m_, f);

@@ -39,6 +39,7 @@ struct Field {
   std::optional<std::string> default_value;
   std::string entity;
   std::string mark;
+  std::string field_class;  ///< as written after `class`; see class_of()
   bool key = false;
   bool ignorable = false;
   bool zero_copy = false;

@@ -211,13 +211,15 @@ class Parser {
         f.tag = static_cast<int>(*tag);
         ++at;
         f.tagged = take_range(w, at).value_or(f.versions);
-      } else if (word == "default" || word == "entity") {
+      } else if (word == "default" || word == "entity" || word == "class") {
         if (at == w.size()) {
           say(line, "'" + word + "' needs a value");
           break;
         }
         if (word == "entity")
           f.entity = w[at++];
+        else if (word == "class")
+          f.field_class = w[at++];
         else
           default_text = w[at++], has_default = true;
       } else if (word == "key")

@@ -45,6 +45,7 @@ std::string attributes(const Field& f, int last) {
   if (f.ignorable) add("ignorable");
   if (f.zero_copy) add("zerocopy");
   if (f.noflex) add("noflex");
+  if (!f.field_class.empty()) add("class " + f.field_class);
   if (f.secret) add("secret");
   if (!f.mark.empty()) add("@" + f.mark);
   return out;

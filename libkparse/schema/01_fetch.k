@@ -3,7 +3,7 @@
 api 1 Fetch  0-18  flexible 12+  removed 0-3  listeners broker,controller
 
 request
-  clusterId               string   12+   null  tag 0  default null  ignorable  @clusterId
+  clusterId               string   12+   null  tag 0  default null  ignorable  class name  @clusterId
   replicaState            struct   15+   tag 1
     replicaId             int32          default -1  entity brokerId
     replicaEpoch          int64          default -1
@@ -16,7 +16,7 @@ request
   sessionEpoch            int32    7+    default -1  ignorable  @sessionEpoch
   topics                  []
     topicId               uuid     13+   ignorable  @topicId
-    topic                 string   0-12  entity topicName  ignorable  @topic
+    topic                 string   0-12  entity topicName  ignorable  class name  @topic
     partitions            []
       partition           int32          @partition
       currentLeaderEpoch  int32    9+    default -1  ignorable
@@ -28,9 +28,9 @@ request
       highWatermark       int64    18+   tag 1  default 9223372036854775807  ignorable
   forgottenTopicsData     []       7+
     topicId               uuid     13+   ignorable  @topicId
-    topic                 string   7-12  entity topicName  ignorable  @topic
+    topic                 string   7-12  entity topicName  ignorable  class name  @topic
     partitions            []int32        @partition
-  rackId                  string   11+   ignorable
+  rackId                  string   11+   ignorable  class name
 
 response
   throttleTimeMs            int32    1+    ignorable  @throttle
@@ -38,7 +38,7 @@ response
   sessionId                 int32    7+    @sessionId
   responses                 []
     topicId                 uuid     13+   ignorable  @topicId
-    topic                   string   0-12  entity topicName  ignorable  @topic
+    topic                   string   0-12  entity topicName  ignorable  class name  @topic
     partitions              []
       partitionIndex        int32          @partition
       errorCode             int16          @error
@@ -61,6 +61,6 @@ response
       records               records        null
   nodeEndpoints             []       16+   tag 0
     nodeId                  int32          entity brokerId  key  @brokerId
-    host                    string         @host
+    host                    string         class name  @host
     port                    int32          @port
-    rack                    string         null  default null
+    rack                    string         null  default null  class name

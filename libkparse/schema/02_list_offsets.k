@@ -6,7 +6,7 @@ request
   replicaId               int32        entity brokerId
   isolationLevel          int8    2+
   topics                  []
-    name                  string       entity topicName  @topic
+    name                  string       entity topicName  class name  @topic
     partitions            []
       partitionIndex      int32        @partition
       currentLeaderEpoch  int32   4+   default -1  ignorable
@@ -17,7 +17,7 @@ request
 response
   throttleTimeMs       int32    2+  ignorable  @throttle
   topics               []
-    name               string       entity topicName  @topic
+    name               string       entity topicName  class name  @topic
     partitions         []
       partitionIndex   int32        @partition
       errorCode        int16        @error

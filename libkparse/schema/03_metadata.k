@@ -5,7 +5,7 @@ api 3 Metadata  0-13  flexible 9+  listeners broker
 request
   topics                              []            null 1+
     topicId                           uuid    10+   ignorable  @topicId
-    name                              string        null 10+  entity topicName  @topic
+    name                              string        null 10+  entity topicName  class name  @topic
   allowAutoTopicCreation              bool    4+    default true
   includeClusterAuthorizedOperations  bool    8-10
   includeTopicAuthorizedOperations    bool    8+
@@ -14,14 +14,14 @@ response
   throttleTimeMs               int32    3+    ignorable  @throttle
   brokers                      []
     nodeId                     int32          entity brokerId  key  @brokerId
-    host                       string         @host
+    host                       string         class name  @host
     port                       int32          @port
-    rack                       string   1+    null  default null  ignorable
-  clusterId                    string   2+    null  default null  ignorable  @clusterId
+    rack                       string   1+    null  default null  ignorable  class name
+  clusterId                    string   2+    null  default null  ignorable  class name  @clusterId
   controllerId                 int32    1+    default -1  entity brokerId  ignorable
   topics                       []
     errorCode                  int16          @error
-    name                       string         null 12+  entity topicName  key  @topic
+    name                       string         null 12+  entity topicName  key  class name  @topic
     topicId                    uuid     10+   ignorable  @topicId
     isInternal                 bool     1+    ignorable
     partitions                 []

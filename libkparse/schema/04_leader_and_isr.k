@@ -9,7 +9,7 @@ request
   brokerEpoch               int64    2+   default -1  ignorable
   type                      int8     5+
   topicStates               []       2+
-    topicName               string        entity topicName  @topic
+    topicName               string        entity topicName  class name  @topic
     topicId                 uuid     5+   ignorable  @topicId
     partitionStates         []
       partitionIndex        int32         @partition
@@ -24,7 +24,7 @@ request
       isNew                 bool          ignorable
       leaderRecoveryState   int8     6+
   ungroupedPartitionStates  []       0-1
-    topicName               string        entity topicName  ignorable  @topic
+    topicName               string        entity topicName  ignorable  class name  @topic
     partitionIndex          int32         @partition
     controllerEpoch         int32
     leader                  int32         entity brokerId
@@ -35,7 +35,7 @@ request
     isNew                   bool     1    ignorable
   liveLeaders               []
     brokerId                int32         entity brokerId  @brokerId
-    hostName                string        @host
+    hostName                string        class name  @host
     port                    int32         @port
 
 response
@@ -46,6 +46,6 @@ response
       partitionIndex  int32        @partition
       errorCode       int16        @error
   partitionErrors     []      0-4
-    topicName         string       entity topicName  ignorable  @topic
+    topicName         string       entity topicName  ignorable  class name  @topic
     partitionIndex    int32        @partition
     errorCode         int16        @error

@@ -9,7 +9,7 @@ request
   controllerEpoch           int32
   brokerEpoch               int64    5+   default -1  ignorable
   topicStates               []       5+
-    topicName               string        entity topicName  @topic
+    topicName               string        entity topicName  class name  @topic
     topicId                 uuid     7+   ignorable  @topicId
     partitionStates         []
       partitionIndex        int32         @partition
@@ -21,7 +21,7 @@ request
       replicas              []int32       entity brokerId
       offlineReplicas       []int32       entity brokerId  ignorable
   ungroupedPartitionStates  []       0-4
-    topicName               string        entity topicName  ignorable  @topic
+    topicName               string        entity topicName  ignorable  class name  @topic
     partitionIndex          int32         @partition
     controllerEpoch         int32
     leader                  int32         entity brokerId
@@ -34,11 +34,11 @@ request
     id                      int32         entity brokerId  @brokerId
     endpoints               []       1+   ignorable
       port                  int32         @port
-      host                  string        @host
-      listener              string   3+   ignorable
+      host                  string        class name  @host
+      listener              string   3+   ignorable  class name
       securityProtocol      int16
-    rack                    string   2+   null  ignorable
-    v0Host                  string   0    ignorable  @host
+    rack                    string   2+   null  ignorable  class name
+    v0Host                  string   0    ignorable  class name  @host
     v0Port                  int32    0    ignorable  @port
 
 response

@@ -9,5 +9,5 @@ request
 response
   errorCode            int16   @error
   remainingPartitions  []
-    topicName          string  entity topicName  key  @topic
+    topicName          string  entity topicName  key  class name  @topic
     partitionIndex     int32   key  @partition

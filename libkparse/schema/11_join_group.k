@@ -3,27 +3,27 @@
 api 11 JoinGroup  0-9  flexible 6+  listeners broker
 
 request
-  groupId             string      entity groupId  @group
+  groupId             string      entity groupId  class name  @group
   sessionTimeoutMs    int32
   rebalanceTimeoutMs  int32   1+  default -1  ignorable
-  memberId            string      @member
-  groupInstanceId     string  5+  null  default null
-  protocolType        string      @protocolType
+  memberId            string      class name  @member
+  groupInstanceId     string  5+  null  default null  class name
+  protocolType        string      class word  @protocolType
   protocols           []
-    name              string      key  @protocolName
-    metadata          bytes       @metadata
-  reason              string  8+  null  default null  ignorable
+    name              string      key  class word  @protocolName
+    metadata          bytes       class data  @metadata
+  reason              string  8+  null  default null  ignorable  class text
 
 response
   throttleTimeMs     int32   2+  ignorable  @throttle
   errorCode          int16       @error
   generationId       int32       default -1  @generation
-  protocolType       string  7+  null  default null  ignorable  @protocolType
-  protocolName       string      null 7+  @protocolName
-  leader             string      @member
+  protocolType       string  7+  null  default null  ignorable  class word  @protocolType
+  protocolName       string      null 7+  class word  @protocolName
+  leader             string      class name  @member
   skipAssignment     bool    9+
-  memberId           string      @member
+  memberId           string      class name  @member
   members            []
-    memberId         string      @member
-    groupInstanceId  string  5+  null  default null  ignorable
-    metadata         bytes       @metadata
+    memberId         string      class name  @member
+    groupInstanceId  string  5+  null  default null  ignorable  class name
+    metadata         bytes       class data  @metadata

@@ -3,10 +3,10 @@
 api 12 Heartbeat  0-4  flexible 4+  listeners broker
 
 request
-  groupId          string      entity groupId  @group
+  groupId          string      entity groupId  class name  @group
   generationId     int32       @generation
-  memberId         string      @member
-  groupInstanceId  string  3+  null  default null
+  memberId         string      class name  @member
+  groupInstanceId  string  3+  null  default null  class name
 
 response
   throttleTimeMs  int32  1+  ignorable  @throttle

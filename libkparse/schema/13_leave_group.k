@@ -3,17 +3,17 @@
 api 13 LeaveGroup  0-5  flexible 4+  listeners broker
 
 request
-  groupId            string       entity groupId  @group
+  groupId            string       entity groupId  class name  @group
   members            []      3+
-    memberId         string       @member
-    groupInstanceId  string       null  default null
-    reason           string  5+   null  default null  ignorable
-  memberId           string  0-2  @member
+    memberId         string       class name  @member
+    groupInstanceId  string       null  default null  class name
+    reason           string  5+   null  default null  ignorable  class text
+  memberId           string  0-2  class name  @member
 
 response
   throttleTimeMs     int32   1+  ignorable  @throttle
   errorCode          int16       @error
   members            []      3+
-    memberId         string      @member
-    groupInstanceId  string      null
+    memberId         string      class name  @member
+    groupInstanceId  string      null  class name
     errorCode        int16       @error

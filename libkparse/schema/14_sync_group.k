@@ -3,19 +3,19 @@
 api 14 SyncGroup  0-5  flexible 4+  listeners broker
 
 request
-  groupId          string      entity groupId  @group
+  groupId          string      entity groupId  class name  @group
   generationId     int32       @generation
-  memberId         string      @member
-  groupInstanceId  string  3+  null  default null
-  protocolType     string  5+  null  default null  ignorable  @protocolType
-  protocolName     string  5+  null  default null  ignorable  @protocolName
+  memberId         string      class name  @member
+  groupInstanceId  string  3+  null  default null  class name
+  protocolType     string  5+  null  default null  ignorable  class word  @protocolType
+  protocolName     string  5+  null  default null  ignorable  class word  @protocolName
   assignments      []
-    memberId       string      @member
-    assignment     bytes       @assignment
+    memberId       string      class name  @member
+    assignment     bytes       class data  @assignment
 
 response
   throttleTimeMs  int32   1+  ignorable  @throttle
   errorCode       int16       @error
-  protocolType    string  5+  null  default null  ignorable  @protocolType
-  protocolName    string  5+  null  default null  ignorable  @protocolName
-  assignment      bytes       @assignment
+  protocolType    string  5+  null  default null  ignorable  class word  @protocolType
+  protocolName    string  5+  null  default null  ignorable  class word  @protocolName
+  assignment      bytes       class data  @assignment

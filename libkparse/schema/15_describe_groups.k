@@ -3,23 +3,23 @@
 api 15 DescribeGroups  0-6  flexible 5+  listeners broker
 
 request
-  groups                       []string      entity groupId  @group
+  groups                       []string      entity groupId  class name  @group
   includeAuthorizedOperations  bool      3+
 
 response
   throttleTimeMs          int32   1+  ignorable  @throttle
   groups                  []
     errorCode             int16       @error
-    errorMessage          string  6+  null  default null
-    groupId               string      entity groupId  @group
-    groupState            string
-    protocolType          string      @protocolType
-    protocolData          string      @protocolName
+    errorMessage          string  6+  null  default null  class text
+    groupId               string      entity groupId  class name  @group
+    groupState            string      class word
+    protocolType          string      class word  @protocolType
+    protocolData          string      class word  @protocolName
     members               []
-      memberId            string      @member
-      groupInstanceId     string  4+  null  default null  ignorable
-      clientId            string
-      clientHost          string
-      memberMetadata      bytes       @metadata
-      memberAssignment    bytes       @assignment
+      memberId            string      class name  @member
+      groupInstanceId     string  4+  null  default null  ignorable  class name
+      clientId            string      class name
+      clientHost          string      class name
+      memberMetadata      bytes       class data  @metadata
+      memberAssignment    bytes       class data  @assignment
     authorizedOperations  int32   3+  default -2147483648

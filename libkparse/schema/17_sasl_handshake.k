@@ -3,8 +3,8 @@
 api 17 SaslHandshake  0-1  listeners broker,controller
 
 request
-  mechanism  string  @mechanism
+  mechanism  string  class word  @mechanism
 
 response
   errorCode   int16     @error
-  mechanisms  []string
+  mechanisms  []string  class word

@@ -4,7 +4,7 @@ api 21 DeleteRecords  0-2  flexible 2+  listeners broker
 
 request
   topics              []
-    name              string  entity topicName  @topic
+    name              string  entity topicName  class name  @topic
     partitions        []
       partitionIndex  int32   @partition
       offset          int64
@@ -13,7 +13,7 @@ request
 response
   throttleTimeMs      int32   @throttle
   topics              []
-    name              string  entity topicName  key  @topic
+    name              string  entity topicName  key  class name  @topic
     partitions        []
       partitionIndex  int32   key  @partition
       lowWatermark    int64

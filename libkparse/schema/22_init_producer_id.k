@@ -3,7 +3,7 @@
 api 22 InitProducerId  0-6  flexible 2+  unstable 6  listeners broker
 
 request
-  transactionalId       string      null  entity transactionalId  @transactionalId
+  transactionalId       string      null  entity transactionalId  class name  @transactionalId
   transactionTimeoutMs  int32
   producerId            int64   3+  default -1  entity producerId  @producerId
   producerEpoch         int16   3+  default -1  @producerEpoch

@@ -3,10 +3,10 @@
 api 25 AddOffsetsToTxn  0-4  flexible 3+  listeners broker
 
 request
-  transactionalId  string  entity transactionalId  @transactionalId
+  transactionalId  string  entity transactionalId  class name  @transactionalId
   producerId       int64   entity producerId  @producerId
   producerEpoch    int16   @producerEpoch
-  groupId          string  entity groupId  @group
+  groupId          string  entity groupId  class name  @group
 
 response
   throttleTimeMs  int32  @throttle

@@ -3,7 +3,7 @@
 api 26 EndTxn  0-5  flexible 3+  listeners broker
 
 request
-  transactionalId  string  entity transactionalId  @transactionalId
+  transactionalId  string  entity transactionalId  class name  @transactionalId
   producerId       int64   entity producerId  @producerId
   producerEpoch    int16   @producerEpoch
   committed        bool

@@ -8,7 +8,7 @@ request
     producerEpoch       int16        @producerEpoch
     transactionResult   bool
     topics              []
-      name              string       entity topicName  @topic
+      name              string       entity topicName  class name  @topic
       partitionIndexes  []int32      @partition
     coordinatorEpoch    int32
     transactionVersion  int8     2+  ignorable
@@ -17,7 +17,7 @@ response
   markers               []
     producerId          int64   entity producerId  @producerId
     topics              []
-      name              string  entity topicName  @topic
+      name              string  entity topicName  class name  @topic
       partitions        []
         partitionIndex  int32   @partition
         errorCode       int16   @error

@@ -5,10 +5,10 @@ api 31 DeleteAcls  0-3  flexible 2+  removed 0  listeners broker,controller
 request
   filters               []
     resourceTypeFilter  int8
-    resourceNameFilter  string      null
+    resourceNameFilter  string      null  class name
     patternTypeFilter   int8    1+  default 3
-    principalFilter     string      null
-    hostFilter          string      null
+    principalFilter     string      null  class name
+    hostFilter          string      null  class name
     operation           int8
     permissionType      int8
 
@@ -16,14 +16,14 @@ response
   throttleTimeMs      int32       @throttle
   filterResults       []
     errorCode         int16       @error
-    errorMessage      string      null
+    errorMessage      string      null  class text
     matchingAcls      []
       errorCode       int16       @error
-      errorMessage    string      null
+      errorMessage    string      null  class text
       resourceType    int8
-      resourceName    string
+      resourceName    string      class name
       patternType     int8    1+  default 3
-      principal       string
-      host            string
+      principal       string      class name
+      host            string      class name
       operation       int8
       permissionType  int8

@@ -5,8 +5,8 @@ api 32 DescribeConfigs  0-4  flexible 4+  removed 0  listeners broker,controller
 request
   resources             []
     resourceType        int8
-    resourceName        string
-    configurationKeys   []string      null
+    resourceName        string        class name
+    configurationKeys   []string      null  class word
   includeSynonyms       bool      1+
   includeDocumentation  bool      3+
 
@@ -14,19 +14,19 @@ response
   throttleTimeMs     int32       @throttle
   results            []
     errorCode        int16       @error
-    errorMessage     string      null
+    errorMessage     string      null  class text
     resourceType     int8
-    resourceName     string
+    resourceName     string      class name
     configs          []
-      name           string      @configName
-      value          string      null  @configValue
+      name           string      class word  @configName
+      value          string      null  class data  @configValue
       readOnly       bool
       configSource   int8    1+  default -1  ignorable
       isDefault      bool    0
       isSensitive    bool        @configSensitive
       synonyms       []      1+  ignorable
-        name         string      @configName
-        value        string      null  @configValue
+        name         string      class word  @configName
+        value        string      null  class data  @configValue
         source       int8
       configType     int8    3+  ignorable
-      documentation  string  3+  null  ignorable
+      documentation  string  3+  null  ignorable  class text

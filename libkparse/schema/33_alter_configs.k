@@ -5,16 +5,16 @@ api 33 AlterConfigs  0-2  flexible 2+  listeners broker,controller
 request
   resources       []
     resourceType  int8    key
-    resourceName  string  key
+    resourceName  string  key  class name
     configs       []
-      name        string  key  @configName
-      value       string  null  @configValue
+      name        string  key  class word  @configName
+      value       string  null  class data  @configValue
   validateOnly    bool
 
 response
   throttleTimeMs  int32   @throttle
   responses       []
     errorCode     int16   @error
-    errorMessage  string  null
+    errorMessage  string  null  class text
     resourceType  int8
-    resourceName  string
+    resourceName  string  class name

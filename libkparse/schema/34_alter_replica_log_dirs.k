@@ -4,15 +4,15 @@ api 34 AlterReplicaLogDirs  0-2  flexible 2+  removed 0  listeners broker
 
 request
   dirs            []
-    path          string   key
+    path          string   key  class name
     topics        []
-      name        string   entity topicName  key  @topic
+      name        string   entity topicName  key  class name  @topic
       partitions  []int32  @partition
 
 response
   throttleTimeMs      int32   @throttle
   results             []
-    topicName         string  entity topicName  @topic
+    topicName         string  entity topicName  class name  @topic
     partitions        []
       partitionIndex  int32   @partition
       errorCode       int16   @error

@@ -4,7 +4,7 @@ api 35 DescribeLogDirs  0-5  flexible 2+  removed 0  listeners broker
 
 request
   topics        []       null
-    topic       string   entity topicName  key  @topic
+    topic       string   entity topicName  key  class name  @topic
     partitions  []int32  @partition
 
 response
@@ -12,9 +12,9 @@ response
   errorCode             int16   3+  ignorable  @error
   results               []
     errorCode           int16       @error
-    logDir              string
+    logDir              string      class name
     topics              []
-      name              string      entity topicName  @topic
+      name              string      entity topicName  class name  @topic
       partitions        []
         partitionIndex  int32       @partition
         partitionSize   int64

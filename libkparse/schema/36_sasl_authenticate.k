@@ -7,6 +7,6 @@ request
 
 response
   errorCode          int16       @error
-  errorMessage       string      null
+  errorMessage       string      null  class text
   authBytes          bytes       secret  @authBytes
   sessionLifetimeMs  int64   1+  ignorable

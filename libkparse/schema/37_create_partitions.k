@@ -4,7 +4,7 @@ api 37 CreatePartitions  0-3  flexible 2+  listeners broker,controller
 
 request
   topics         []
-    name         string   entity topicName  key  @topic
+    name         string   entity topicName  key  class name  @topic
     count        int32
     assignments  []       null
       brokerIds  []int32  entity brokerId
@@ -14,6 +14,6 @@ request
 response
   throttleTimeMs  int32   @throttle
   results         []
-    name          string  entity topicName  @topic
+    name          string  entity topicName  class name  @topic
     errorCode     int16   @error
-    errorMessage  string  null  default null
+    errorMessage  string  null  default null  class text

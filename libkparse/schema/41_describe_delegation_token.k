@@ -4,22 +4,22 @@ api 41 DescribeDelegationToken  0-3  flexible 2+  removed 0  listeners broker,co
 
 request
   owners           []      null
-    principalType  string
-    principalName  string
+    principalType  string  class word
+    principalName  string  class name
 
 response
   errorCode                      int16       @error
   tokens                         []
-    principalType                string
-    principalName                string
-    tokenRequesterPrincipalType  string  3+
-    tokenRequesterPrincipalName  string  3+
+    principalType                string      class word
+    principalName                string      class name
+    tokenRequesterPrincipalType  string  3+  class word
+    tokenRequesterPrincipalName  string  3+  class name
     issueTimestamp               int64
     expiryTimestamp              int64
     maxTimestamp                 int64
-    tokenId                      string
+    tokenId                      string      class name
     hmac                         bytes       secret
     renewers                     []
-      principalType              string
-      principalName              string
+      principalType              string      class word
+      principalName              string      class name
   throttleTimeMs                 int32       @throttle

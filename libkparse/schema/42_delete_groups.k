@@ -3,11 +3,11 @@
 api 42 DeleteGroups  0-3  flexible 2+  listeners broker
 
 request
-  groupsNames  []string  entity groupId  @group
+  groupsNames  []string  entity groupId  class name  @group
 
 response
   throttleTimeMs  int32       @throttle
   results         []
-    groupId       string      entity groupId  key  @group
+    groupId       string      entity groupId  key  class name  @group
     errorCode     int16       @error
-    errorMessage  string  3+  null  default null  ignorable
+    errorMessage  string  3+  null  default null  ignorable  class text

@@ -5,17 +5,17 @@ api 44 IncrementalAlterConfigs  0-1  flexible 1+  listeners broker,controller
 request
   resources            []
     resourceType       int8    key
-    resourceName       string  key
+    resourceName       string  key  class name
     configs            []
-      name             string  key  @configName
+      name             string  key  class word  @configName
       configOperation  int8    key
-      value            string  null  @configValue
+      value            string  null  class data  @configValue
   validateOnly         bool
 
 response
   throttleTimeMs  int32   @throttle
   responses       []
     errorCode     int16   @error
-    errorMessage  string  null
+    errorMessage  string  null  class text
     resourceType  int8
-    resourceName  string
+    resourceName  string  class name

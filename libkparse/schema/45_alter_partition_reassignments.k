@@ -6,7 +6,7 @@ request
   timeoutMs                     int32        default 60000
   allowReplicationFactorChange  bool     1+  default true
   topics                        []
-    name                        string       entity topicName  @topic
+    name                        string       entity topicName  class name  @topic
     partitions                  []
       partitionIndex            int32        @partition
       replicas                  []int32      null  default null  entity brokerId
@@ -15,10 +15,10 @@ response
   throttleTimeMs                int32       @throttle
   allowReplicationFactorChange  bool    1+  default true  ignorable
   errorCode                     int16       @error
-  errorMessage                  string      null
+  errorMessage                  string      null  class text
   responses                     []
-    name                        string      entity topicName  @topic
+    name                        string      entity topicName  class name  @topic
     partitions                  []
       partitionIndex            int32       @partition
       errorCode                 int16       @error
-      errorMessage              string      null
+      errorMessage              string      null  class text

@@ -5,15 +5,15 @@ api 46 ListPartitionReassignments  0  flexible 0+  listeners broker,controller
 request
   timeoutMs           int32    default 60000
   topics              []       null  default null
-    name              string   entity topicName  @topic
+    name              string   entity topicName  class name  @topic
     partitionIndexes  []int32  @partition
 
 response
   throttleTimeMs        int32    @throttle
   errorCode             int16    @error
-  errorMessage          string   null
+  errorMessage          string   null  class text
   topics                []
-    name                string   entity topicName  @topic
+    name                string   entity topicName  class name  @topic
     partitions          []
       partitionIndex    int32    @partition
       replicas          []int32  entity brokerId

@@ -3,9 +3,9 @@
 api 47 OffsetDelete  0  listeners broker
 
 request
-  groupId             string  entity groupId  @group
+  groupId             string  entity groupId  class name  @group
   topics              []
-    name              string  entity topicName  key  @topic
+    name              string  entity topicName  key  class name  @topic
     partitions        []
       partitionIndex  int32   @partition
 
@@ -13,7 +13,7 @@ response
   errorCode           int16   @error
   throttleTimeMs      int32   ignorable  @throttle
   topics              []
-    name              string  entity topicName  key  @topic
+    name              string  entity topicName  key  class name  @topic
     partitions        []
       partitionIndex  int32   key  @partition
       errorCode       int16   @error

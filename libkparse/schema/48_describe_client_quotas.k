@@ -4,19 +4,19 @@ api 48 DescribeClientQuotas  0-1  flexible 1+  listeners broker
 
 request
   components    []
-    entityType  string
+    entityType  string  class word
     matchType   int8
-    match       string  null
+    match       string  null  class name
   strict        bool
 
 response
   throttleTimeMs  int32    @throttle
   errorCode       int16    @error
-  errorMessage    string   null
+  errorMessage    string   null  class text
   entries         []       null
     entity        []
-      entityType  string
-      entityName  string   null
+      entityType  string   class word
+      entityName  string   null  class name
     values        []
-      key         string
+      key         string   class word
       value       float64

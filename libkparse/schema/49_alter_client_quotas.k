@@ -5,10 +5,10 @@ api 49 AlterClientQuotas  0-1  flexible 1+  listeners broker,controller
 request
   entries         []
     entity        []
-      entityType  string
-      entityName  string   null
+      entityType  string   class word
+      entityName  string   null  class name
     ops           []
-      key         string
+      key         string   class word
       value       float64
       remove      bool
   validateOnly    bool
@@ -17,7 +17,7 @@ response
   throttleTimeMs  int32   @throttle
   entries         []
     errorCode     int16   @error
-    errorMessage  string  null
+    errorMessage  string  null  class text
     entity        []
-      entityType  string
-      entityName  string  null
+      entityType  string  class word
+      entityName  string  null  class name

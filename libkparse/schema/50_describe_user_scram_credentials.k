@@ -4,16 +4,16 @@ api 50 DescribeUserScramCredentials  0  flexible 0+  listeners broker,controller
 
 request
   users   []      null
-    name  string
+    name  string  class name
 
 response
   throttleTimeMs     int32   @throttle
   errorCode          int16   @error
-  errorMessage       string  null
+  errorMessage       string  null  class text
   results            []
-    user             string
+    user             string  class name
     errorCode        int16   @error
-    errorMessage     string  null
+    errorMessage     string  null  class text
     credentialInfos  []
       mechanism      int8
       iterations     int32

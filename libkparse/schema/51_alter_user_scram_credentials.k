@@ -4,10 +4,10 @@ api 51 AlterUserScramCredentials  0  flexible 0+  listeners broker,controller
 
 request
   deletions         []
-    name            string
+    name            string  class name
     mechanism       int8
   upsertions        []
-    name            string
+    name            string  class name
     mechanism       int8
     iterations      int32
     salt            bytes   secret
@@ -16,6 +16,6 @@ request
 response
   throttleTimeMs  int32   @throttle
   results         []
-    user          string
+    user          string  class name
     errorCode     int16   @error
-    errorMessage  string  null
+    errorMessage  string  null  class text

@@ -3,10 +3,10 @@
 api 52 Vote  0-2  flexible 0+  listeners controller
 
 request
-  clusterId               string      null  default null  @clusterId
+  clusterId               string      null  default null  class name  @clusterId
   voterId                 int32   1+  default -1  entity brokerId  ignorable
   topics                  []
-    topicName             string      entity topicName  @topic
+    topicName             string      entity topicName  class name  @topic
     partitions            []
       partitionIndex      int32       @partition
       replicaEpoch        int32
@@ -20,7 +20,7 @@ request
 response
   errorCode           int16       @error
   topics              []
-    topicName         string      entity topicName  @topic
+    topicName         string      entity topicName  class name  @topic
     partitions        []
       partitionIndex  int32       @partition
       errorCode       int16       @error
@@ -29,5 +29,5 @@ response
       voteGranted     bool
   nodeEndpoints       []      1+  tag 0
     nodeId            int32       entity brokerId  key  @brokerId
-    host              string      @host
+    host              string      class name  @host
     port              uint16      @port

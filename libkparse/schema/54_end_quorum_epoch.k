@@ -3,9 +3,9 @@
 api 54 EndQuorumEpoch  0-1  flexible 1+  listeners controller
 
 request
-  clusterId                   string       null  default null  @clusterId
+  clusterId                   string       null  default null  class name  @clusterId
   topics                      []
-    topicName                 string       entity topicName  @topic
+    topicName                 string       entity topicName  class name  @topic
     partitions                []
       partitionIndex          int32        @partition
       leaderId                int32        entity brokerId
@@ -15,14 +15,14 @@ request
         candidateDirectoryId  uuid
       preferredSuccessors     []int32  0   ignorable
   leaderEndpoints             []       1+  ignorable
-    name                      string       key
-    host                      string
+    name                      string       key  class name
+    host                      string       class name
     port                      uint16
 
 alternative 0 plain in 2.7.0 .. 2.7.2
-  clusterId                string   null  @clusterId
+  clusterId                string   null  class name  @clusterId
   topics                   []
-    topicName              string   @topic
+    topicName              string   class name  @topic
     partitions             []
       partitionIndex       int32    @partition
       replicaId            int32
@@ -33,7 +33,7 @@ alternative 0 plain in 2.7.0 .. 2.7.2
 response
   errorCode           int16       @error
   topics              []
-    topicName         string      entity topicName  @topic
+    topicName         string      entity topicName  class name  @topic
     partitions        []
       partitionIndex  int32       @partition
       errorCode       int16       @error
@@ -41,5 +41,5 @@ response
       leaderEpoch     int32
   nodeEndpoints       []      1+  tag 0
     nodeId            int32       entity brokerId  key  @brokerId
-    host              string      @host
+    host              string      class name  @host
     port              uint16      @port

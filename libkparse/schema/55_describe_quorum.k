@@ -4,19 +4,19 @@ api 55 DescribeQuorum  0-2  flexible 0+  listeners broker,controller
 
 request
   topics              []
-    topicName         string  entity topicName  @topic
+    topicName         string  entity topicName  class name  @topic
     partitions        []
       partitionIndex  int32   @partition
 
 response
   errorCode                    int16       @error
-  errorMessage                 string  2+  null  ignorable
+  errorMessage                 string  2+  null  ignorable  class text
   topics                       []
-    topicName                  string      entity topicName  @topic
+    topicName                  string      entity topicName  class name  @topic
     partitions                 []
       partitionIndex           int32       @partition
       errorCode                int16       @error
-      errorMessage             string  2+  null  ignorable
+      errorMessage             string  2+  null  ignorable  class text
       leaderId                 int32       entity brokerId
       leaderEpoch              int32
       highWatermark            int64
@@ -35,6 +35,6 @@ response
   nodes                        []      2+
     nodeId                     int32       entity brokerId  key
     listeners                  []
-      name                     string      key
-      host                     string
+      name                     string      key  class name
+      host                     string      class name
       port                     uint16

@@ -7,7 +7,7 @@ request
   brokerEpoch              int64         default -1
   topics                   []
     topicId                uuid     2+   ignorable  @topicId
-    topicName              string   0-1  entity topicName  ignorable  @topic
+    topicName              string   0-1  entity topicName  ignorable  class name  @topic
     partitions             []
       partitionIndex       int32         @partition
       leaderEpoch          int32
@@ -23,7 +23,7 @@ response
   errorCode                int16         @error
   topics                   []
     topicId                uuid     2+   ignorable  @topicId
-    topicName              string   0-1  entity topicName  ignorable  @topic
+    topicName              string   0-1  entity topicName  ignorable  class name  @topic
     partitions             []
       partitionIndex       int32         @partition
       errorCode            int16         @error

@@ -3,10 +3,10 @@
 api 58 Envelope  0  flexible 0+  listeners controller
 
 request
-  requestData        bytes  zerocopy
-  requestPrincipal   bytes  null
-  clientHostAddress  bytes
+  requestData        bytes  zerocopy  class data
+  requestPrincipal   bytes  null  class data
+  clientHostAddress  bytes  class data
 
 response
-  responseData  bytes  null  default null  zerocopy
+  responseData  bytes  null  default null  zerocopy  class data
   errorCode     int16  @error

@@ -3,11 +3,11 @@
 api 59 FetchSnapshot  0-1  flexible 0+  listeners controller
 
 request
-  clusterId               string      null  tag 0  default null  @clusterId
+  clusterId               string      null  tag 0  default null  class name  @clusterId
   replicaId               int32       default -1  entity brokerId
   maxBytes                int32       default 2147483647
   topics                  []
-    name                  string      entity topicName  @topic
+    name                  string      entity topicName  class name  @topic
     partitions            []
       partition           int32       @partition
       currentLeaderEpoch  int32
@@ -21,7 +21,7 @@ response
   throttleTimeMs        int32        ignorable  @throttle
   errorCode             int16        @error
   topics                []
-    name                string       entity topicName  @topic
+    name                string       entity topicName  class name  @topic
     partitions          []
       index             int32        @partition
       errorCode         int16        @error
@@ -36,5 +36,5 @@ response
       unalignedRecords  records
   nodeEndpoints         []       1+  tag 0
     nodeId              int32        entity brokerId  key  @brokerId
-    host                string       @host
+    host                string       class name  @host
     port                uint16       @port

@@ -10,14 +10,14 @@ request
 response
   throttleTimeMs               int32       @throttle
   errorCode                    int16       @error
-  errorMessage                 string      null  default null
+  errorMessage                 string      null  default null  class text
   endpointType                 int8    1+  default 1
-  clusterId                    string      @clusterId
+  clusterId                    string      class name  @clusterId
   controllerId                 int32       default -1  entity brokerId
   brokers                      []
     brokerId                   int32       entity brokerId  key  @brokerId
-    host                       string      @host
+    host                       string      class name  @host
     port                       int32       @port
-    rack                       string      null  default null
+    rack                       string      null  default null  class name
     isFenced                   bool    2+
   clusterAuthorizedOperations  int32       default -2147483648

@@ -4,17 +4,17 @@ api 61 DescribeProducers  0  flexible 0+  listeners broker
 
 request
   topics              []
-    name              string   entity topicName  key  @topic
+    name              string   entity topicName  key  class name  @topic
     partitionIndexes  []int32  @partition
 
 response
   throttleTimeMs               int32   @throttle
   topics                       []
-    name                       string  entity topicName  @topic
+    name                       string  entity topicName  class name  @topic
     partitions                 []
       partitionIndex           int32   @partition
       errorCode                int16   @error
-      errorMessage             string  null  default null
+      errorMessage             string  null  default null  class text
       activeProducers          []
         producerId             int64   entity producerId  @producerId
         producerEpoch          int32

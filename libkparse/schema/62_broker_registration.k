@@ -4,18 +4,18 @@ api 62 BrokerRegistration  0-4  flexible 0+  listeners controller
 
 request
   brokerId               int32       entity brokerId
-  clusterId              string      @clusterId
+  clusterId              string      class name  @clusterId
   incarnationId          uuid
   listeners              []
-    name                 string      key
-    host                 string
+    name                 string      key  class name
+    host                 string      class name
     port                 uint16
     securityProtocol     int16
   features               []
-    name                 string      key
+    name                 string      key  class word
     minSupportedVersion  int16
     maxSupportedVersion  int16
-  rack                   string      null
+  rack                   string      null  class name
   isMigratingZkBroker    bool    1+
   logDirs                []uuid  2+  ignorable
   previousBrokerEpoch    int64   3+  default -1  ignorable

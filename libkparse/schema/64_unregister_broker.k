@@ -8,4 +8,4 @@ request
 response
   throttleTimeMs  int32   @throttle
   errorCode       int16   @error
-  errorMessage    string  null
+  errorMessage    string  null  class text

@@ -3,16 +3,16 @@
 api 66 ListTransactions  0-2  flexible 0+  listeners broker
 
 request
-  stateFilters            []string
+  stateFilters            []string      class word
   producerIdFilters       []int64       entity producerId  @producerId
   durationFilter          int64     1+  default -1
-  transactionalIdPattern  string    2+  null  default null
+  transactionalIdPattern  string    2+  null  default null  class name
 
 response
   throttleTimeMs       int32     @throttle
   errorCode            int16     @error
-  unknownStateFilters  []string
+  unknownStateFilters  []string  class word
   transactionStates    []
-    transactionalId    string    entity transactionalId  @transactionalId
+    transactionalId    string    entity transactionalId  class name  @transactionalId
     producerId         int64     entity producerId  @producerId
-    transactionState   string
+    transactionState   string    class word

@@ -3,36 +3,36 @@
 api 68 ConsumerGroupHeartbeat  0-1  flexible 0+  listeners broker
 
 request
-  groupId               string        entity groupId  @group
-  memberId              string        @member
+  groupId               string        entity groupId  class name  @group
+  memberId              string        class name  @member
   memberEpoch           int32         @generation
-  instanceId            string        null  default null
-  rackId                string        null  default null
+  instanceId            string        null  default null  class name
+  rackId                string        null  default null  class name
   rebalanceTimeoutMs    int32         default -1
-  subscribedTopicNames  []string      null  default null  entity topicName  @topic
-  subscribedTopicRegex  string    1+  null  default null
-  serverAssignor        string        null  default null
+  subscribedTopicNames  []string      null  default null  entity topicName  class name  @topic
+  subscribedTopicRegex  string    1+  null  default null  class name
+  serverAssignor        string        null  default null  class word
   topicPartitions       []            null  default null
     topicId             uuid          @topicId
     partitions          []int32       @partition
 
 alternative 0 flexible in 3.5.0 .. 3.6.2
-  groupId               string    @group
-  memberId              string    @member
+  groupId               string    class name  @group
+  memberId              string    class name  @member
   memberEpoch           int32     @generation
-  instanceId            string    null
-  rackId                string    null
+  instanceId            string    null  class name
+  rackId                string    null  class name
   rebalanceTimeoutMs    int32
-  subscribedTopicNames  []string  null  @topic
-  subscribedTopicRegex  string    null
-  serverAssignor        string    null
+  subscribedTopicNames  []string  null  class name  @topic
+  subscribedTopicRegex  string    null  class name
+  serverAssignor        string    null  class word
   clientAssignors       []        null
-    name                string
+    name                string    class word
     minimumVersion      int16
     maximumVersion      int16
     reason              int8
     metadataVersion     int16
-    metadataBytes       bytes
+    metadataBytes       bytes     class data
   topicPartitions       []        null
     topicId             uuid      @topicId
     partitions          []int32   @partition
@@ -40,8 +40,8 @@ alternative 0 flexible in 3.5.0 .. 3.6.2
 response
   throttleTimeMs       int32    @throttle
   errorCode            int16    @error
-  errorMessage         string   null  default null
-  memberId             string   null  default null  @member
+  errorMessage         string   null  default null  class text
+  memberId             string   null  default null  class name  @member
   memberEpoch          int32    @generation
   heartbeatIntervalMs  int32
   assignment           struct   null  default null
@@ -52,8 +52,8 @@ response
 alternative 0 flexible in 3.5.0 .. 3.6.2
   throttleTimeMs             int32    @throttle
   errorCode                  int16    @error
-  errorMessage               string   null
-  memberId                   string   null  @member
+  errorMessage               string   null  class text
+  memberId                   string   null  class name  @member
   memberEpoch                int32    @generation
   shouldComputeAssignment    bool
   heartbeatIntervalMs        int32
@@ -66,4 +66,4 @@ alternative 0 flexible in 3.5.0 .. 3.6.2
       topicId                uuid     @topicId
       partitions             []int32  @partition
     metadataVersion          int16
-    metadataBytes            bytes
+    metadataBytes            bytes    class data

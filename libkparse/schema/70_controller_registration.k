@@ -7,16 +7,16 @@ request
   incarnationId          uuid
   zkMigrationReady       bool
   listeners              []
-    name                 string  key
-    host                 string
+    name                 string  key  class name
+    host                 string  class name
     port                 uint16
     securityProtocol     int16
   features               []
-    name                 string  key
+    name                 string  key  class word
     minSupportedVersion  int16
     maxSupportedVersion  int16
 
 response
   throttleTimeMs  int32   @throttle
   errorCode       int16   @error
-  errorMessage    string  null
+  errorMessage    string  null  class text

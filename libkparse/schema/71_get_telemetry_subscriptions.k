@@ -14,4 +14,4 @@ response
   pushIntervalMs            int32
   telemetryMaxBytes         int32
   deltaTemporality          bool
-  requestedMetrics          []string
+  requestedMetrics          []string  class word

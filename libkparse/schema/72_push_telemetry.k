@@ -7,7 +7,7 @@ request
   subscriptionId    int32
   terminating       bool
   compressionType   int8
-  metrics           bytes  zerocopy
+  metrics           bytes  zerocopy  class data
 
 response
   throttleTimeMs  int32  @throttle

@@ -9,5 +9,5 @@ response
   throttleTimeMs   int32       @throttle
   errorCode        int16       @error
   configResources  []
-    resourceName   string
+    resourceName   string      class name
     resourceType   int8    1+  default 16  ignorable

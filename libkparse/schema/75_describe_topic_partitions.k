@@ -4,17 +4,17 @@ api 75 DescribeTopicPartitions  0  flexible 0+  listeners broker
 
 request
   topics                  []
-    name                  string  entity topicName  @topic
+    name                  string  entity topicName  class name  @topic
   responsePartitionLimit  int32   default 2000
   cursor                  struct  null  default null
-    topicName             string  entity topicName  @topic
+    topicName             string  entity topicName  class name  @topic
     partitionIndex        int32   @partition
 
 response
   throttleTimeMs               int32    ignorable  @throttle
   topics                       []
     errorCode                  int16    @error
-    name                       string   null  entity topicName  key  @topic
+    name                       string   null  entity topicName  key  class name  @topic
     topicId                    uuid     ignorable  @topicId
     isInternal                 bool     ignorable
     partitions                 []
@@ -29,5 +29,5 @@ response
       offlineReplicas          []int32  entity brokerId  ignorable
     topicAuthorizedOperations  int32    default -2147483648
   nextCursor                   struct   null  default null
-    topicName                  string   entity topicName  @topic
+    topicName                  string   entity topicName  class name  @topic
     partitionIndex             int32    @partition

@@ -3,8 +3,8 @@
 api 78 ShareFetch  0-2  flexible 0+  removed 0  listeners broker
 
 request
-  groupId                     string       null  default null  entity groupId  @group
-  memberId                    string       null  @member
+  groupId                     string       null  default null  entity groupId  class name  @group
+  memberId                    string       null  class name  @member
   shareSessionEpoch           int32        @sessionEpoch
   maxWaitMs                   int32        @maxWait
   minBytes                    int32        @minBytes
@@ -29,16 +29,16 @@ request
 response
   throttleTimeMs               int32        @throttle
   errorCode                    int16        @error
-  errorMessage                 string       null  default null
+  errorMessage                 string       null  default null  class text
   acquisitionLockTimeoutMs     int32    1+
   responses                    []
     topicId                    uuid         key  @topicId
     partitions                 []
       partitionIndex           int32        @partition
       errorCode                int16        @error
-      errorMessage             string       null  default null
+      errorMessage             string       null  default null  class text
       acknowledgeErrorCode     int16        @error
-      acknowledgeErrorMessage  string       null  default null
+      acknowledgeErrorMessage  string       null  default null  class text
       currentLeader            struct
         leaderId               int32
         leaderEpoch            int32
@@ -49,6 +49,6 @@ response
         deliveryCount          int16
   nodeEndpoints                []
     nodeId                     int32        entity brokerId  key  @brokerId
-    host                       string       @host
+    host                       string       class name  @host
     port                       int32        @port
-    rack                       string       null  default null
+    rack                       string       null  default null  class name

@@ -3,11 +3,11 @@
 api 81 RemoveRaftVoter  0  flexible 0+  listeners controller,broker
 
 request
-  clusterId         string  null  @clusterId
+  clusterId         string  null  class name  @clusterId
   voterId           int32
   voterDirectoryId  uuid
 
 response
   throttleTimeMs  int32   @throttle
   errorCode       int16   @error
-  errorMessage    string  null  ignorable
+  errorMessage    string  null  ignorable  class text

@@ -3,13 +3,13 @@
 api 82 UpdateRaftVoter  0  flexible 0+  listeners controller
 
 request
-  clusterId              string  null  @clusterId
+  clusterId              string  null  class name  @clusterId
   currentLeaderEpoch     int32
   voterId                int32
   voterDirectoryId       uuid
   listeners              []
-    name                 string  key
-    host                 string
+    name                 string  key  class name
+    host                 string  class name
     port                 uint16
   kRaftVersionFeature    struct
     minSupportedVersion  int16
@@ -21,5 +21,5 @@ response
   currentLeader   struct  tag 0
     leaderId      int32   default -1  entity brokerId
     leaderEpoch   int32   default -1
-    host          string
+    host          string  class name
     port          int32

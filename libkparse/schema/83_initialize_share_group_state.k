@@ -3,7 +3,7 @@
 api 83 InitializeShareGroupState  0  flexible 0+  listeners broker
 
 request
-  groupId          string  @group
+  groupId          string  class name  @group
   topics           []
     topicId        uuid    @topicId
     partitions     []
@@ -17,4 +17,4 @@ response
     partitions      []
       partition     int32   @partition
       errorCode     int16   @error
-      errorMessage  string  null  default null
+      errorMessage  string  null  default null  class text

@@ -3,7 +3,7 @@
 api 85 WriteShareGroupState  0-1  flexible 0+  listeners broker
 
 request
-  groupId                    string      @group
+  groupId                    string      class name  @group
   topics                     []
     topicId                  uuid        @topicId
     partitions               []
@@ -24,4 +24,4 @@ response
     partitions      []
       partition     int32   @partition
       errorCode     int16   @error
-      errorMessage  string  null  default null
+      errorMessage  string  null  default null  class text

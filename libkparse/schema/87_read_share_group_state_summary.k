@@ -3,7 +3,7 @@
 api 87 ReadShareGroupStateSummary  0-1  flexible 0+  listeners broker
 
 request
-  groupId          string  @group
+  groupId          string  class name  @group
   topics           []
     topicId        uuid    @topicId
     partitions     []
@@ -16,7 +16,7 @@ response
     partitions               []
       partition              int32       @partition
       errorCode              int16       @error
-      errorMessage           string      null  default null
+      errorMessage           string      null  default null  class text
       stateEpoch             int32
       leaderEpoch            int32
       startOffset            int64
@@ -28,6 +28,6 @@ alternative 0 flexible in 3.9.0-rc3 .. br-4.0
     partitions      []
       partition     int32   @partition
       errorCode     int16   @error
-      errorMessage  string  null
+      errorMessage  string  null  class text
       stateEpoch    int32
       startOffset   int64

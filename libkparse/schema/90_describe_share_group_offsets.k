@@ -4,17 +4,17 @@ api 90 DescribeShareGroupOffsets  0-1  flexible 0+  listeners broker
 
 request
   groups          []
-    groupId       string   entity groupId  @group
+    groupId       string   entity groupId  class name  @group
     topics        []       null
-      topicName   string   entity topicName  @topic
+      topicName   string   entity topicName  class name  @topic
       partitions  []int32  @partition
 
 response
   throttleTimeMs        int32       @throttle
   groups                []
-    groupId             string      entity groupId  @group
+    groupId             string      entity groupId  class name  @group
     topics              []
-      topicName         string      entity topicName  @topic
+      topicName         string      entity topicName  class name  @topic
       topicId           uuid        @topicId
       partitions        []
         partitionIndex  int32       @partition
@@ -22,6 +22,6 @@ response
         leaderEpoch     int32
         lag             int64   1+  default -1  ignorable
         errorCode       int16       @error
-        errorMessage    string      null  default null
+        errorMessage    string      null  default null  class text
     errorCode           int16       @error
-    errorMessage        string      null  default null
+    errorMessage        string      null  default null  class text

@@ -3,9 +3,9 @@
 api 91 AlterShareGroupOffsets  0  flexible 0+  listeners broker
 
 request
-  groupId             string  entity groupId  @group
+  groupId             string  entity groupId  class name  @group
   topics              []
-    topicName         string  entity topicName  key  @topic
+    topicName         string  entity topicName  key  class name  @topic
     partitions        []
       partitionIndex  int32   @partition
       startOffset     int64
@@ -13,11 +13,11 @@ request
 response
   throttleTimeMs      int32   @throttle
   errorCode           int16   @error
-  errorMessage        string  null  default null
+  errorMessage        string  null  default null  class text
   responses           []
-    topicName         string  entity topicName  key  @topic
+    topicName         string  entity topicName  key  class name  @topic
     topicId           uuid    @topicId
     partitions        []
       partitionIndex  int32   @partition
       errorCode       int16   @error
-      errorMessage    string  null  default null
+      errorMessage    string  null  default null  class text

@@ -3,36 +3,36 @@
 api 93 StreamsGroupTopologyDescriptionUpdate  0  flexible 0+  listeners broker
 
 request
-  groupId              string    entity groupId  @group
-  memberId             string    @member
+  groupId              string    entity groupId  class name  @group
+  memberId             string    class name  @member
   topologyEpoch        int32
   topologyDescription  struct
     subtopologies      []
-      subtopologyId    string
+      subtopologyId    string    class name
       nodes            []
-        name           string
+        name           string    class name
         nodeType       int8
-        sourceTopics   []string  entity topicName  @topic
-        sinkTopic      string    null  default null  entity topicName  @topic
-        stores         []string
-        successors     []string
+        sourceTopics   []string  entity topicName  class name  @topic
+        sinkTopic      string    null  default null  entity topicName  class name  @topic
+        stores         []string  class name
+        successors     []string  class name
     globalStores       []
       source           struct
-        name           string
+        name           string    class name
         nodeType       int8
-        sourceTopics   []string  entity topicName  @topic
-        sinkTopic      string    null  default null  entity topicName  @topic
-        stores         []string
-        successors     []string
+        sourceTopics   []string  entity topicName  class name  @topic
+        sinkTopic      string    null  default null  entity topicName  class name  @topic
+        stores         []string  class name
+        successors     []string  class name
       processor        struct
-        name           string
+        name           string    class name
         nodeType       int8
-        sourceTopics   []string  entity topicName  @topic
-        sinkTopic      string    null  default null  entity topicName  @topic
-        stores         []string
-        successors     []string
+        sourceTopics   []string  entity topicName  class name  @topic
+        sinkTopic      string    null  default null  entity topicName  class name  @topic
+        stores         []string  class name
+        successors     []string  class name
 
 response
   throttleTimeMs  int32   @throttle
   errorCode       int16   @error
-  errorMessage    string  null  default null
+  errorMessage    string  null  default null  class text

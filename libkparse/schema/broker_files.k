@@ -23,7 +23,7 @@ data ProducerSnapshot  1
 area raft
 
 data QuorumStateData  0-1  flexible 0+
-  clusterId         string  0   @clusterId
+  clusterId         string  0   class name  @clusterId
   leaderId          int32       default -1
   leaderEpoch       int32       default -1
   votedId           int32       default -1

@@ -2,15 +2,15 @@
 
 data ConsumerProtocolAssignment  0-3
   assignedPartitions  []
-    topic             string   entity topicName  key  @topic
+    topic             string   entity topicName  key  class name  @topic
     partitions        []int32  @partition
-  userData            bytes    null  default null  zerocopy
+  userData            bytes    null  default null  zerocopy  class data
 
 data ConsumerProtocolSubscription  0-3
-  topics           []string      @topic
-  userData         bytes         null  default null  zerocopy
+  topics           []string      class name  @topic
+  userData         bytes         null  default null  zerocopy  class data
   ownedPartitions  []        1+  ignorable
-    topic          string        entity topicName  key  @topic
+    topic          string        entity topicName  key  class name  @topic
     partitions     []int32       @partition
   generationId     int32     2+  default -1  ignorable  @generation
-  rackId           string    3+  null  default null  ignorable
+  rackId           string    3+  null  default null  ignorable  class name

@@ -45,8 +45,8 @@ data VotersRecord  0  flexible 0+
     voterId                int32   entity brokerId
     voterDirectoryId       uuid
     endpoints              []
-      name                 string  key
-      host                 string
+      name                 string  key  class name
+      host                 string  class name
       port                 uint16
     kRaftVersionFeature    struct
       minSupportedVersion  int16

@@ -8,15 +8,15 @@ metadata 0 RegisterBrokerRecord  0-4  flexible 0+
   incarnationId          uuid
   brokerEpoch            int64
   endPoints              []
-    name                 string      key
-    host                 string
+    name                 string      key  class name
+    host                 string      class name
     port                 uint16
     securityProtocol     int16
   features               []
-    name                 string      key
+    name                 string      key  class word
     minSupportedVersion  int16
     maxSupportedVersion  int16
-  rack                   string      null
+  rack                   string      null  class name
   fenced                 bool        default true
   inControlledShutdown   bool    1+
   logDirs                []uuid  3+  tag 0
@@ -27,15 +27,15 @@ alternative 0 plain in 2.8.0 .. 2.8.2
   incarnationId          uuid
   brokerEpoch            int64
   endPoints              []
-    name                 string
-    host                 string
+    name                 string  class name
+    host                 string  class name
     port                 uint16
     securityProtocol     int16
   features               []
-    name                 string
+    name                 string  class word
     minSupportedVersion  int16
     maxSupportedVersion  int16
-  rack                   string  null
+  rack                   string  null  class name
 
 metadata 1 UnregisterBrokerRecord  0  flexible 0+
   brokerId     int32  entity brokerId
@@ -46,11 +46,11 @@ alternative 0 plain in 2.8.0 .. 2.8.2
   brokerEpoch  int64
 
 metadata 2 TopicRecord  0  flexible 0+
-  name     string  entity topicName  @topic
+  name     string  entity topicName  class name  @topic
   topicId  uuid    @topicId
 
 alternative 0 plain in 2.8.0 .. 2.8.2
-  name     string  @topic
+  name     string  class name  @topic
   topicId  uuid    @topicId
 
 metadata 3 PartitionRecord  0-2  flexible 0+
@@ -81,15 +81,15 @@ alternative 0 plain in 2.8.0 .. 2.8.2
 
 metadata 4 ConfigRecord  0  flexible 0+
   resourceType  int8
-  resourceName  string
-  name          string  @configName
-  value         string  null  @configValue
+  resourceName  string  class name
+  name          string  class word  @configName
+  value         string  null  class data  @configValue
 
 alternative 0 plain in 2.8.0 .. 2.8.2
   resourceType  int8
-  resourceName  string
-  name          string  @configName
-  value         string  @configValue
+  resourceName  string  class name
+  name          string  class word  @configName
+  value         string  class data  @configValue
 
 metadata 5 PartitionChangeRecord  0-2  flexible 0+
   partitionId             int32        default -1  @partition
@@ -106,10 +106,10 @@ metadata 5 PartitionChangeRecord  0-2  flexible 0+
 
 metadata 6 AccessControlRecord  0  flexible 0+  removed 0
   resourceType    int8
-  resourceName    string  null
+  resourceName    string  null  class name
   patternType     int8
-  principal       string
-  host            string
+  principal       string  class name
+  host            string  class name
   operation       int8
   permissionType  int8
 
@@ -136,32 +136,32 @@ alternative 0 plain in 2.8.0 .. 2.8.2
   topicId  uuid  @topicId
 
 metadata 10 DelegationTokenRecord  0  flexible 0+
-  owner                string
-  requester            string
-  renewers             []string
+  owner                string    class name
+  requester            string    class name
+  renewers             []string  class name
   issueTimestamp       int64
   maxTimestamp         int64
   expirationTimestamp  int64
-  tokenId              string
+  tokenId              string    class name
 
 alternative 0 plain in 2.8.0 .. 2.8.2
-  owner                string
-  renewers             []string
+  owner                string    class name
+  renewers             []string  class name
   issueTimestamp       int64
   maxTimestamp         int64
   expirationTimestamp  int64
-  tokenId              string
+  tokenId              string    class name
 
 alternative 0 flexible in 3.0.0 .. 3.5.2
-  owner                string
-  renewers             []string
+  owner                string    class name
+  renewers             []string  class name
   issueTimestamp       int64
   maxTimestamp         int64
   expirationTimestamp  int64
-  tokenId              string
+  tokenId              string    class name
 
 metadata 11 UserScramCredentialRecord  0  flexible 0+
-  name        string
+  name        string  class name
   mechanism   int8
   salt        bytes   secret
   storedKey   bytes   secret
@@ -169,7 +169,7 @@ metadata 11 UserScramCredentialRecord  0  flexible 0+
   iterations  int32
 
 alternative 0 plain in 2.8.0 .. 2.8.2
-  name              string
+  name              string  class name
   credentialInfos   []
     mechanism       int8
     salt            bytes   secret
@@ -177,7 +177,7 @@ alternative 0 plain in 2.8.0 .. 2.8.2
     iterations      int32
 
 alternative 0 flexible in 3.0.0 .. 3.4.1
-  name              string
+  name              string  class name
   credentialInfos   []
     mechanism       int8
     salt            bytes   secret
@@ -185,32 +185,32 @@ alternative 0 flexible in 3.0.0 .. 3.4.1
     iterations      int32
 
 metadata 12 FeatureLevelRecord  0  flexible 0+
-  name          string
+  name          string  class word
   featureLevel  int16
 
 alternative 0 plain in 2.8.0 .. 2.8.2
-  name             string
+  name             string  class word
   minFeatureLevel  int16
   maxFeatureLevel  int16
 
 alternative 0 flexible in 3.0.0 .. 3.2.3
-  name             string
+  name             string  class word
   minFeatureLevel  int16
   maxFeatureLevel  int16
 
 metadata 14 ClientQuotaRecord  0  flexible 0+  was QuotaRecord
   entity        []
-    entityType  string
-    entityName  string   null
-  key           string
+    entityType  string   class word
+    entityName  string   null  class name
+  key           string   class word
   value         float64
   remove        bool
 
 alternative 0 plain in 2.8.0 .. 2.8.2
   entity        []
-    entityType  string
-    entityName  string   null
-  key           string
+    entityType  string   class word
+    entityName  string   null  class name
+  key           string   class word
   value         float64
   remove        bool
 
@@ -220,7 +220,7 @@ metadata 15 ProducerIdsRecord  0  flexible 0+
   nextProducerId  int64
 
 metadata 16 RemoveFeatureLevelRecord  0  flexible 0+  removed 0
-  name  string
+  name  string  class word
 
 metadata 17 BrokerRegistrationChangeRecord  0-3  flexible 0+
   brokerId              int32       entity brokerId
@@ -233,10 +233,10 @@ metadata 17 BrokerRegistrationChangeRecord  0-3  flexible 0+
 metadata 18 AccessControlEntryRecord  0  flexible 0+
   id              uuid
   resourceType    int8
-  resourceName    string
+  resourceName    string  class name
   patternType     int8
-  principal       string
-  host            string
+  principal       string  class name
+  host            string  class name
   operation       int8
   permissionType  int8
 
@@ -249,36 +249,36 @@ metadata 21 ZkMigrationStateRecord  0  flexible 0+
   zkMigrationState  int8
 
 metadata 22 RemoveUserScramCredentialRecord  0  flexible 0+
-  name       string
+  name       string  class name
   mechanism  int8
 
 metadata 23 BeginTransactionRecord  0  flexible 0+
-  name  string  null  tag 0  default null
+  name  string  null  tag 0  default null  class text
 
 metadata 24 EndTransactionRecord  0  flexible 0+
 
 metadata 25 AbortTransactionRecord  0  flexible 0+
-  reason  string  null  tag 0  default null
+  reason  string  null  tag 0  default null  class text
 
 metadata 26 RemoveDelegationTokenRecord  0  flexible 0+
-  tokenId  string
+  tokenId  string  class name
 
 metadata 27 RegisterControllerRecord  0  flexible 0+
   controllerId           int32
   incarnationId          uuid
   zkMigrationReady       bool
   endPoints              []
-    name                 string  key
-    host                 string
+    name                 string  key  class name
+    host                 string  class name
     port                 uint16
     securityProtocol     int16
   features               []
-    name                 string  key
+    name                 string  key  class word
     minSupportedVersion  int16
     maxSupportedVersion  int16
 
 metadata 28 ClearElrRecord  0  flexible 0+
-  topicName  string  entity topicName  @topic
+  topicName  string  entity topicName  class name  @topic
 
 metadata 29 UnregisterControllerRecord  0  flexible 0+
   controllerId  int32

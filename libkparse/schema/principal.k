@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 
 data DefaultPrincipalData  0  flexible 0+
-  type                string
-  name                string
+  type                string  class word
+  name                string  class name
   tokenAuthenticated  bool

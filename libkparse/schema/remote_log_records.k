@@ -5,7 +5,7 @@ area storage
 metadata 0 RemoteLogSegmentMetadataRecord  0  flexible 0+
   remoteLogSegmentId     struct
     topicIdPartition     struct
-      name               string  @topic
+      name               string  class name  @topic
       id                 uuid    @topicId
       partition          int32   @partition
     id                   uuid
@@ -18,14 +18,14 @@ metadata 0 RemoteLogSegmentMetadataRecord  0  flexible 0+
     leaderEpoch          int32
     offset               int64
   segmentSizeInBytes     int32
-  customMetadata         bytes   null  default null
+  customMetadata         bytes   null  default null  class data
   remoteLogSegmentState  int8
   txnIndexEmpty          bool    tag 0
 
 alternative 0 flexible in 3.0.0 .. 3.5.2
   remoteLogSegmentId     struct
     topicIdPartition     struct
-      name               string  @topic
+      name               string  class name  @topic
       id                 uuid    @topicId
       partition          int32   @partition
     id                   uuid
@@ -43,19 +43,19 @@ alternative 0 flexible in 3.0.0 .. 3.5.2
 metadata 1 RemoteLogSegmentMetadataUpdateRecord  0  flexible 0+
   remoteLogSegmentId     struct
     topicIdPartition     struct
-      name               string  @topic
+      name               string  class name  @topic
       id                 uuid    @topicId
       partition          int32   @partition
     id                   uuid
   brokerId               int32
   eventTimestampMs       int64
-  customMetadata         bytes   null  default null
+  customMetadata         bytes   null  default null  class data
   remoteLogSegmentState  int8
 
 alternative 0 flexible in 3.0.0 .. 3.5.2
   remoteLogSegmentId     struct
     topicIdPartition     struct
-      name               string  @topic
+      name               string  class name  @topic
       id                 uuid    @topicId
       partition          int32   @partition
     id                   uuid
@@ -65,7 +65,7 @@ alternative 0 flexible in 3.0.0 .. 3.5.2
 
 metadata 2 RemotePartitionDeleteMetadataRecord  0  flexible 0+
   topicIdPartition            struct
-    name                      string  @topic
+    name                      string  class name  @topic
     id                        uuid    @topicId
     partition                 int32   @partition
   brokerId                    int32
@@ -83,7 +83,7 @@ metadata 3 RemoteLogSegmentMetadataSnapshotRecord  0  flexible 0+
     leaderEpoch          int32
     offset               int64
   segmentSizeInBytes     int32
-  customMetadata         bytes  null  default null
+  customMetadata         bytes  null  default null  class data
   remoteLogSegmentState  int8
   txnIndexEmpty          bool   tag 0
 

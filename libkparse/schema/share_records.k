@@ -3,7 +3,7 @@
 area share-coordinator
 
 key 0 ShareSnapshotKey  0
-  groupId    string  @group
+  groupId    string  class name  @group
   topicId    uuid    @topicId
   partition  int32   @partition
 
@@ -33,7 +33,7 @@ alternative 0 flexible in 4.0.0 .. br-4.0
     deliveryCount  int16
 
 key 1 ShareUpdateKey  0
-  groupId    string  @group
+  groupId    string  class name  @group
   topicId    uuid    @topicId
   partition  int32   @partition
 

@@ -12,17 +12,17 @@ data SubscriptionInfoData  1-11  was SubscriptionInfo
   standbyTasks            []      1-6
     topicGroupId          int32
     partition             int32        @partition
-  userEndPoint            bytes   2+
+  userEndPoint            bytes   2+   class data
   taskOffsetSums          []      7+
     topicGroupId          int32
     partition             int32   10+  @partition
     offsetSum             int64   10+
-    namedTopology         string  10+  null
+    namedTopology         string  10+  null  class name
     partitionToOffsetSum  []      7-9
       partition           int32        @partition
       offsetSum           int64
   uniqueField             int8    8+
   errorCode               int32   9+
   clientTags              []      11+
-    key                   bytes
-    value                 bytes
+    key                   bytes        class data
+    value                 bytes        class data

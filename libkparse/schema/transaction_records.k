@@ -3,7 +3,7 @@
 area transaction-coordinator
 
 key 0 TransactionLogKey  0
-  transactionalId  string  @transactionalId
+  transactionalId  string  class name  @transactionalId
 
 value 0 TransactionLogValue  0-1  flexible 1+
   producerId                        int64        @producerId
@@ -14,7 +14,7 @@ value 0 TransactionLogValue  0-1  flexible 1+
   transactionTimeoutMs              int32
   transactionStatus                 int8
   transactionPartitions             []           null
-    topic                           string       @topic
+    topic                           string       class name  @topic
     partitionIds                    []int32      @partition
   transactionLastUpdateTimestampMs  int64
   transactionStartTimestampMs       int64

@@ -40,6 +40,18 @@ TEST(BrokerMessages, EachTopicGetsItsOwn) {
   EXPECT_TRUE(has_part(found, "for c. The broker says \"third\"."));
 }
 
+TEST(BrokerMessages, OtherTextBesideAnErrorIsNotQuoted) {
+  for (const char* const step :
+       {"{request: DescribeConfigs, version: 4, answer: {results: [{errorCode: 29, errorMessage: refused, "
+        "configs: [{name: a, value: other, documentation: other}]}]}}",
+        "{request: StreamsGroupHeartbeat, version: 0, answer: {errorCode: 30, errorMessage: refused, "
+        "status: [{statusDetail: other}]}}"}) {
+    const std::string found = error_findings(step);
+    EXPECT_TRUE(has_part(found, "The broker says \"refused\"."));
+    EXPECT_FALSE(has_part(found, "\"other\""));
+  }
+}
+
 TEST(BrokerMessages, RecordErrorsOfAPartition) {
   const std::string found = error_findings(
       "{request: Produce, version: 9, body: {acks: 1}, answer: {responses: [{name: a, partitionResponses: ["

@@ -3,7 +3,7 @@
 set(gen ${CMAKE_CURRENT_SOURCE_DIR}/gen)
 add_library(kschema_core STATIC
   ${gen}/command.cpp ${gen}/parse.cpp ${gen}/parse_lists.cpp ${gen}/check.cpp ${gen}/emit.cpp ${gen}/print.cpp
-  ${gen}/text.cpp ${gen}/lua.cpp)
+  ${gen}/classes.cpp ${gen}/text.cpp ${gen}/lua.cpp)
 target_include_directories(kschema_core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})  # the tests see it as "gen/file.h"
 if(PROJECT_IS_TOP_LEVEL)
   find_package(RapidJSON QUIET)

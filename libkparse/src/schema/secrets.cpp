@@ -3,7 +3,9 @@
 
 #include <algorithm>
 
+#include "schema/field_class.h"
 #include "schema/secret_names.h"
+#include "schema/tables.h"
 
 namespace kparse {
 namespace {
@@ -40,6 +42,8 @@ bool has_last_word(std::string_view name, std::string_view word) noexcept {
 }
 
 }  // namespace
+
+FieldClass class_of(NodeId node) noexcept { return tables::field_classes[node]; }
 
 bool is_secret_config(std::string_view name, std::string_view value) noexcept {
   for (; !name.empty(); name.remove_prefix(1)) {

@@ -9,6 +9,7 @@
 #include "kparse/enums.h"
 #include "kparse/releases.h"
 #include "kparse/schema.h"
+#include "schema/field_class.h"
 
 namespace kparse::tables {
 
@@ -30,6 +31,7 @@ struct EnumUse {
 };
 
 extern const std::span<const Field> fields;
+extern const std::span<const FieldClass> field_classes;  ///< by node
 extern const std::span<const Message> messages;
 extern const std::span<const AltLayout> alt_layouts;
 extern const std::span<const Api> apis;                 ///< by key

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "gen/check.h"
+#include "gen/classes.h"
 #include "gen/parse.h"
 #include "gen/print.h"
 #include "gen/text.h"
@@ -51,6 +52,25 @@ TEST(Compile, Syntax) {
   EXPECT_EQ(complaints("thing D 0\n"), "t.k:1: unknown word 'thing'");
   EXPECT_EQ(complaints("  a  int32\n"), "t.k:1: indented, but nothing is open above");
   EXPECT_EQ(complaints("alternative 0 plain in 1 .. 2\n"), "t.k:1: an alternative needs a message above it");
+}
+
+TEST(Compile, EveryStringAndBytesFieldNeedsAClass) {
+  const auto about_classes = [](const std::string& rows) {
+    Schema schema;
+    Diagnostics d;
+    parse("t.k", "data D  0-3  flexible 2+\n" + rows, schema, d);
+    check_classes(schema, d);
+    return d.ok() ? "" : d.lines.front();
+  };
+  const std::string missing = "'a' needs 'secret', or 'class' with name, word, text or data";
+  EXPECT_EQ(about_classes("  a  string  class name\n  b  bytes  secret\n  c  records\n  d  bytes  class data\n"), "");
+  EXPECT_EQ(about_classes("  a  string  entity topicName  @topic\n"), "t.k:2: " + missing);
+  EXPECT_EQ(about_classes("  s  []\n    a  []string  2+  tag 0\n"), "t.k:3: " + missing);
+  EXPECT_EQ(about_classes("  n  int8\nalternative 0 plain in 1 .. 2\n  a  bytes\n"), "t.k:4: " + missing);
+  EXPECT_EQ(about_classes("  a  string  class safe\n"), "t.k:2: unknown class 'safe'");
+  EXPECT_EQ(about_classes("  a  bytes  class name\n"), "t.k:2: bytes are 'class data' or 'secret'");
+  EXPECT_EQ(about_classes("  a  string  class name  secret\n"), "t.k:2: a secret has no other class");
+  EXPECT_EQ(about_classes("  a  int32  class name\n"), "t.k:2: 'class' is for strings and bytes");
 }
 
 TEST(Compile, GoesOnAfterAnError) {

@@ -291,6 +291,14 @@ TEST_F(Import, HeaderVersionsMustBeThoseOfTheDecoder) {
   }
 }
 
+TEST_F(Import, ANewFieldDoesNotCompileWithoutItsClass) {
+  write("ParkRequest.json", request_v2);
+  write("ParkResponse.json", response_v2);
+  ASSERT_EQ(import({"ParkRequest.json", "ParkResponse.json"}), 0) << said_;
+  EXPECT_EQ(run({"compile", (dir_ / "k").string(), (dir_ / "out").string()}, said_), 1);
+  EXPECT_NE(said_.find("'gate' needs 'secret', or 'class'"), std::string::npos) << said_;
+}
+
 /// The committed files say what the study of 46 releases found: importing it changes nothing.
 TEST_F(Import, NoDriftFromTheMergedForm) {
   const fs::path shared = kparse::test::data_folder();

@@ -2,6 +2,7 @@
 #include "lint/common/broker_messages.h"
 
 #include <algorithm>
+#include <optional>
 #include <unordered_map>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "kparse/walker.h"
 #include "lint/common/keys.h"
 #include "lint/common/message_secrets.h"
+#include "schema/field_class.h"
 
 namespace kparse::lint {
 namespace {
@@ -19,8 +21,8 @@ constexpr std::size_t max_quoted_bytes = 400;
 constexpr std::size_t max_secret_words = 1000;
 constexpr std::size_t uuid_bytes = 16;
 
-bool is_error_message(const Field& f) noexcept {
-  return f.type == Type::string && (f.name == "errorMessage" || f.name.ends_with("ErrorMessage"));
+bool is_free_text(const Field& f) noexcept {
+  return class_of(static_cast<NodeId>(&f - fields().data())) == FieldClass::text;
 }
 
 /// errorMessage explains errorCode, and acknowledgeErrorMessage explains acknowledgeErrorCode.
@@ -44,7 +46,7 @@ bool is_key_of_coordinator(const Field& f) noexcept {
 bool belongs_to_error(const Field& f) noexcept {
   const bool is_place =
       f.mark == Mark::topic || f.mark == Mark::topic_id || f.mark == Mark::partition || f.mark == Mark::group;
-  return (is_place && !f.array) || f.mark == Mark::error || is_error_message(f) || f.name == "batchIndex" ||
+  return (is_place && !f.array) || f.mark == Mark::error || is_free_text(f) || f.name == "batchIndex" ||
          is_key_of_coordinator(f);
 }
 
@@ -84,7 +86,7 @@ class ErrorMessageSink : public Sink {
     else if (field(node).mark == Mark::partition)
       level.subject.partition = static_cast<std::int32_t>(value);
     else
-      level.record = value;
+      level.batch_index = value;
   }
 
   void uuid(NodeId /*node*/, Bytes id) {
@@ -96,7 +98,7 @@ class ErrorMessageSink : public Sink {
   void string(NodeId node, std::string_view value, Bytes /*span*/) {
     Level& level = levels_.back();
     if (value.empty()) return;
-    if (is_error_message(field(node)))
+    if (is_free_text(field(node)))
       level.messages.emplace_back(node, value);
     else
       (field(node).mark == Mark::topic ? level.subject.topic : level.subject.group) = value;
@@ -107,11 +109,11 @@ class ErrorMessageSink : public Sink {
     levels_.pop_back();
     for (const auto& [node, code] : level.codes)
       if (code != 0) add(level, node, code);
-    // A message without a code of its own is a detail of the error around it.
+    // The text about one record has no code of its own, and is a detail of the error around it.
     Level& outer = levels_.back();
-    if (!level.codes.empty() || level.messages.empty() || !outer.record_message.empty()) return;
+    if (!level.batch_index || level.messages.empty() || !outer.record_message.empty()) return;
     outer.record_message = level.messages.front().second;
-    outer.record = level.record;
+    outer.record = *level.batch_index;
   }
 
  private:
@@ -124,6 +126,7 @@ class ErrorMessageSink : public Sink {
     Subject subject;
     std::vector<std::pair<NodeId, std::int16_t>> codes;
     std::vector<std::pair<NodeId, std::string_view>> messages;
+    std::optional<std::int64_t> batch_index;
     std::string_view record_message;
     std::int64_t record = -1;
   };
@@ -219,7 +222,7 @@ class BrokerMessages::Reader {
     read_ = desk_.responses();
     errors_ = {};
     const Message& message = *response.api->response;
-    if (std::ranges::none_of(fields().subspan(message.root, field(message.root).below + 1U), is_error_message)) return;
+    if (std::ranges::none_of(fields().subspan(message.root, field(message.root).below + 1U), is_free_text)) return;
     misplaces_secret_ = may_misplace_secret(response_programs_, message, response.version, response.body);
     ErrorMessageSink sink(errors_);
     (void)walk(response_programs_.require(layout_for(message, response.version, response.body)), response.body, sink);
