@@ -50,8 +50,8 @@ class ExtractCommand final : public Command {
   void declare(OptionTable& table) override {
     packets_.add_to(table);
     add_flag(table, "--redact", redact_,
-             "Replace keys, values, header values, secrets, configuration values, offset metadata, error messages "
-             "and other opaque bytes. Names, ids and numbers stay");
+             "Replace keys, values, header values, secrets, configuration values, error messages and all other text "
+             "and bytes. Names, protocol words, ids and numbers stay");
     add_flag(table, "--redact-names", redact_names_,
              "Also replace topics, groups, client ids, users, hosts, addresses and header names");
   }
@@ -152,7 +152,7 @@ class ExtractCommand final : public Command {
                         human_count(copier.conversations()), human_count(selection != nullptr ? selection->asked() : all)));
     if (const auto n = redactor.records().recompressed(); n > 0)
       context.diagnostics.detail("", fmt::format("{} batches were recompressed, which changed their length", human_count(n)));
-    report_filler(context, redactor.records());
+    report_filler(context, redactor);
     if (copy.whole()) return check(context, copier.messages(), copy.name(), {});
     context.diagnostics.warning("", "the result is too large to be checked");
     return status_done;
@@ -187,7 +187,7 @@ class ExtractCommand final : public Command {
       context.diagnostics.error("", "there is no Kafka connection to copy");
       return status_findings;
     }
-    report_filler(context, redactor.records());
+    report_filler(context, redactor);
     return write_whole(context, job, plan, input, streams.messages());
   }
 
@@ -233,7 +233,11 @@ class ExtractCommand final : public Command {
     blocks.section("Written by kparse extract.\n" + extract_mark::section_comment(marks), fmt::format("kparse {}", KPARSE_VERSION_STRING));
   }
 
-  static void report_filler(Context& context, const RecordRedactor& records) {
+  static void report_filler(Context& context, FrameRedactor& redactor) {
+    const RecordRedactor& records = redactor.records();
+    if (const Pseudonyms* const names = redactor.names(); names != nullptr && names->unreplaced() > 0)
+      context.diagnostics.warning("", fmt::format("there was no replacement left for a name in {}, so different names became the same filler",
+                                                  plural(names->unreplaced(), "field", "fields")));
     if (const auto n = records.marked(); n > 0)
       context.diagnostics.detail("", fmt::format("{} compressed batches have marked filler in place of their records", human_count(n)));
     if (const auto n = records.closed(); n > 0)

@@ -10,6 +10,7 @@ if(KPARSE_TOOLS)
   kparse_script_test(extract_samples_redacted every_frame.py ${PROJECT_SOURCE_DIR}/samples/captures --redact)
   kparse_script_test(extract_real every_frame.py ${shared}/captures/real --frames 4)
   kparse_script_test(extract_whole_copy whole_copy_test.py ${PROJECT_SOURCE_DIR}/tests/data/captures/tls)
+  kparse_script_test(extract_field_classes field_classes_test.py)
   kparse_script_test(extract_whole_samples whole_captures.py ${PROJECT_SOURCE_DIR}/samples/captures)
   kparse_script_test(extract_whole_real whole_captures.py ${shared}/captures/real ${shared}/captures/mangled ${shared}/captures/ooo
     ${shared}/captures/incidents ${shared}/captures/outages ${shared}/captures/field)

@@ -25,7 +25,7 @@ std::string redact_proxy_text(std::string_view header, Pseudonyms* names) {
     const bool keyword = word == "PROXY" || word == "TCP4" || word == "TCP6" || word == "UNKNOWN";
     if (!address && !port && !keyword) break;
     copy.replace(at, word.size(), word);
-    if (address && names != nullptr) names->replace(&copy[at], word.size());
+    if (address && names != nullptr) names->replace_host(&copy[at], word.size());
     at += word.size();
     if (at < copy.size()) copy[at++] = ' ';
   }
@@ -57,7 +57,8 @@ void generate_hello(std::uint8_t type, unsigned size, const TlsHellos& tls, Writ
     for (const unsigned value : values) out.be(static_cast<std::uint16_t>(value));
   };
   words({unsigned{type} << 8, size - 4, type == server_hello ? std::min<unsigned>(tls.version, tls12) : tls12});
-  out.text(std::string(32, static_cast<char>(filling)) + '\0');  // random, and no session id
+  out.text(std::string(32, static_cast<char>(filling)));  // random
+  out.be(std::uint8_t{0});                                // no session id
   if (type == client_hello) {
     words({2, tls.suite, 0x0100});
   } else {

@@ -56,7 +56,29 @@ std::string ipv6_text(const capture::Endpoint& e, std::size_t length) {
   return out + group(last);
 }
 
+constexpr std::string_view name_alphabet = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+constexpr std::string_view small_letters = name_alphabet.substr(0, 26);
+
+/// `number` with `length` digits, or "" if it needs more.
+std::string numbered_name(std::uint64_t number, std::size_t length, std::string_view digits) {
+  std::string name(length, digits[0]);
+  for (std::size_t i = length; i-- > 0; number /= digits.size()) name[i] = digits[number % digits.size()];
+  return number == 0 ? name : "";
+}
+
 }  // namespace
+
+bool is_standard_word(std::string_view word) noexcept {
+  static constexpr std::string_view words[] = {
+      // protocol and group types
+      "consumer", "connect", "share", "streams", "classic",
+      // assignors, and Connect's protocols
+      "range", "roundrobin", "sticky", "cooperative-sticky", "stream", "uniform", "simple", "compatible", "sessioned",
+      "eager", "default",
+      // SASL mechanisms
+      "PLAIN", "GSSAPI", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"};
+  return std::ranges::count(words, word) > 0;
+}
 
 std::optional<capture::Endpoint> parse_address(std::string_view text) {
   capture::Endpoint e{.v6 = text.find(':') != std::string_view::npos};
@@ -64,10 +86,15 @@ std::optional<capture::Endpoint> parse_address(std::string_view text) {
   return e;
 }
 
-bool Pseudonyms::replace_host(char* text, std::size_t size) {
+void Pseudonyms::replace_host(char* text, std::size_t size) {
   const std::optional<capture::Endpoint> host = parse_address({text, size});
-  if (!host) return std::string_view(text, size) == "localhost";
-  if (is_anonymous(*host)) return true;
+  const bool is_local = host ? is_anonymous(*host) : std::string_view(text, size) == "localhost";
+  if (!matching_hosts_ || !is_local) replace(text, size);
+}
+
+bool Pseudonyms::replace_address(char* text, std::size_t size) {
+  const std::optional<capture::Endpoint> host = parse_address({text, size});
+  if (!host || is_anonymous(*host)) return false;
   const capture::Endpoint other = address(*host);
   const std::string written = other.v6 ? ipv6_text(other, size) : other.text().substr(0, dotted_length(other));
   if (written.size() != size) return false;
@@ -83,12 +110,39 @@ void Pseudonyms::replace_link_address(std::span<std::uint8_t> address) {
   address[0] = 2;  // locally administered
 }
 
+std::string Pseudonyms::next_name(std::size_t length) {
+  UsedNames& used = used_[length];
+  std::string name = numbered_name(used.of_small_letters++, length, small_letters);
+  if (!name.empty()) return name;
+  do {
+    name = numbered_name(used.of_alphabet++, length, name_alphabet);
+  } while (!name.empty() && name.find_first_not_of(small_letters) == std::string::npos);
+  return name;
+}
+
+const std::string* Pseudonyms::replacement(std::string_view name) {
+  constexpr std::size_t max_bytes = 256U << 20, bytes_of_entry = 96;
+  std::string key(name);
+  if (const auto known = replacements_.find(key); known != replacements_.end()) return &known->second;
+  if (bytes_ > max_bytes) return nullptr;
+  const std::string filler(name.size(), filling);
+  std::string other;
+  do {
+    other = next_name(name.size());
+  } while (other == name || other == filler);
+  if (other.empty()) return nullptr;
+  bytes_ += 2 * name.size() + bytes_of_entry;
+  return &replacements_.emplace(std::move(key), std::move(other)).first->second;
+}
+
 void Pseudonyms::replace(char* text, std::size_t size) {
-  if (size == 0 || (matching_hosts_ && replace_host(text, size))) return;
-  const auto [entry, fresh] = numbers_.try_emplace(std::string(text, size), 0);
-  if (fresh) entry->second = used_[size]++;
-  std::uint64_t number = entry->second;
-  for (std::size_t i = size; i-- > 0; number /= 26) text[i] = static_cast<char>('a' + number % 26);
+  if (size == 0 || (matching_hosts_ && replace_address(text, size))) return;
+  if (const std::string* const other = replacement({text, size})) {
+    other->copy(text, size);
+    return;
+  }
+  std::fill_n(text, size, filling);
+  ++unreplaced_;
 }
 
 capture::Endpoint Pseudonyms::address(capture::Endpoint e) {

@@ -132,7 +132,7 @@ std::string redact_comment_line(std::string_view line, Pseudonyms* names) {
   }
   line.remove_prefix(comment::unreachable.size());
   std::string address(line.substr(0, line.find(": ")));
-  names->replace(address.data(), std::min(address.rfind(':'), address.size()));
+  names->replace_host(address.data(), std::min(address.rfind(':'), address.size()));
   return std::string(comment::unreachable) + address + ": redacted";
 }
 

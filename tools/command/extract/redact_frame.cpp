@@ -6,26 +6,13 @@
 #include <cstring>
 
 #include "command/extract/stand_ins.h"
+#include "command/extract/trusted_part.h"
 #include "diagnose/diagnoser.h"
 #include "kparse/api_key.h"
+#include "schema/field_class.h"
 
 namespace kparse::cli {
 namespace {
-
-/// Texts that decoding goes by.
-bool protocol_word(std::string_view v) noexcept {
-  static constexpr std::string_view words[] = {
-      "consumer", "connect",      "share",     "streams",     "range",    "roundrobin", "sticky", "cooperative-sticky",
-      "stream",   "compatible",   "sessioned", "eager",       "default",  "uniform",    "simple", "PLAIN",
-      "GSSAPI",   "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"};
-  return std::find(std::begin(words), std::end(words), v) != std::end(words);
-}
-
-/// Texts that are content: the user's own words beside an offset, a config's value, and messages, which quote values.
-bool content(const Field& f) noexcept {
-  return f.secret || f.mark == Mark::config_value || f.name == "committedMetadata" || f.name == "metadata" ||
-         f.name == "value" || f.name == "errorMessage";
-}
 
 /// Finds the integers at the very start of a body, such as an error code. No wrong length can have moved a secret there.
 struct LeadingIntegers : Sink {
@@ -57,36 +44,39 @@ bool has_harmless_surplus(const Program& program, const Message& m, int version,
 class FrameRedactor::Keeper : public Sink {
  public:
   Keeper(FrameRedactor& of, Bytes from, std::uint8_t* to, PayloadGuide& guide, bool compact,
-         std::vector<Replacement>* replacements, std::size_t base) noexcept
-      : of_(of), from_(from), to_(to), guide_(guide), compact_(compact), replacements_(replacements), base_(base) {}
+         std::vector<Replacement>* replacements, std::size_t base, std::size_t trusted) noexcept
+      : of_(of), from_(from), to_(to), guide_(guide), compact_(compact), replacements_(replacements), base_(base),
+        trusted_(trusted) {}
 
   void null(NodeId, Bytes span) noexcept { keep(span); }
-  void boolean(NodeId, bool, Bytes span) noexcept { keep(span); }
-  void float64(NodeId, double, Bytes span) noexcept { keep(span); }
+  void boolean(NodeId, bool, Bytes span) noexcept { number(span); }
+  void float64(NodeId, double, Bytes span) noexcept { number(span); }
   void integer(NodeId n, std::int64_t v, Bytes span) noexcept {
     guide_.integer(field(n), v);
-    keep(span);
+    number(span);
   }
   void uuid(NodeId n, Bytes id) noexcept {
     guide_.uuid(field(n), id.data());
-    keep(id);
+    number(id);
   }
   void string(NodeId n, std::string_view v, Bytes span) noexcept {
     const Field& f = field(n);
     guide_.string(f, v);
     prefix(span, v.size());
-    if (content(f)) return;
-    const bool word = (f.mark == Mark::protocol_type || f.mark == Mark::protocol_name || f.mark == Mark::mechanism ||
-                       f.name == "mechanisms" || f.name == "name") &&
-                      protocol_word(v);
+    const FieldClass what = class_of(n);
+    if (what != FieldClass::name && what != FieldClass::word) return;
     const Bytes value = span.last(v.size());
-    keep(value);
-    if (of_.how_ == Redact::names && !word) of_.names_.replace(reinterpret_cast<char*>(at(value)), value.size());
+    const Bytes kept = value.first(std::min(value.size(), trusted_ - std::min(trusted_, offset(value.data()))));
+    keep(kept);
+    if (of_.how_ != Redact::names || (what == FieldClass::word && is_standard_word(text(kept)))) return;
+    char* const copy = reinterpret_cast<char*>(at(kept));
+    if (f.mark == Mark::host || f.name == "host") return of_.names_.replace_host(copy, kept.size());
+    of_.names_.replace(copy, kept.size());
   }
   void bytes(NodeId n, Bytes v, Bytes span) noexcept {
     prefix(span, v.size());
-    const Field& f = field(n);
-    const PayloadKind kind = f.secret || guide_.guessed() ? PayloadKind::none : guide_.kind_of(f);
+    if (class_of(n) != FieldClass::data || guide_.guessed() || offset(span.data()) >= trusted_) return;
+    const PayloadKind kind = guide_.kind_of(field(n));
     if (kind == PayloadKind::consumer_subscription) return protocol("ConsumerProtocolSubscription", v);
     if (kind == PayloadKind::consumer_assignment) return protocol("ConsumerProtocolAssignment", v);
   }
@@ -137,6 +127,15 @@ class FrameRedactor::Keeper : public Sink {
     std::memcpy(at(span), span.data(), span.size());
     kept_ = std::max(kept_, offset(span.data()) + span.size());
   }
+  /// A number that may be misread data stays only if it is small, like a partition or an error code. Others become
+  /// zero, because filler would be taken for an offset or a delay.
+  void number(Bytes span) noexcept {
+    keep(span);
+    if (offset(span.data()) < trusted_ || span.size() == 1) return;
+    const Bytes high = span.first(std::max<std::size_t>(span.size() - 2, 1));
+    const auto all_are = [high](std::uint8_t sign) { return std::ranges::count(high, sign) == std::ssize(high); };
+    if (!all_are(0) && !all_are(0xff)) std::fill_n(at(span), span.size(), 0);
+  }
   void prefix(Bytes span, std::size_t value) noexcept { keep(span.first(span.size() - value)); }
 
   /// A consumer's own bytes: topics and partitions stay, its user data doesn't.
@@ -148,7 +147,8 @@ class FrameRedactor::Keeper : public Sink {
     const Bytes inner = v.subspan(2);
     std::uint8_t* const to = at(v) + 2;
     PayloadGuide guide(*m, {});
-    if (of_.part(of_.programs_.require(*m, version), inner, to, guide, m->flexible.has(version), nullptr, 0)) {
+    const Program& program = of_.programs_.require(*m, version);
+    if (of_.part(program, inner, to, guide, m->flexible.has(version), nullptr, 0, trusted_size(program, inner, false))) {
       std::fill(to, to + inner.size(), filling);
       return;
     }
@@ -163,18 +163,20 @@ class FrameRedactor::Keeper : public Sink {
   std::size_t kept_ = 0;  ///< up to here something was
   std::vector<Replacement>* replacements_;
   std::size_t base_;
+  std::size_t trusted_;  ///< See trusted_size().
 };
 
 Error FrameRedactor::part(const Program& program, Bytes from, std::uint8_t* to, PayloadGuide& guide, bool compact,
-                          std::vector<Replacement>* replacements, std::size_t base, bool cut) {
-  Keeper keeper(*this, from, to, guide, compact, replacements, base);
+                          std::vector<Replacement>* replacements, std::size_t base, std::size_t trusted, bool cut) {
+  Keeper keeper(*this, from, to, guide, compact, replacements, base, trusted);
   const Error e = walk(program, from, keeper);
   if (cut) keeper.length_of_cut_field(e);
   return e;
 }
 
 void FrameRedactor::body(std::uint64_t conversation, const Message* m, int version, bool known, Bytes body,
-                         std::uint8_t* to, std::size_t base, bool cut, std::vector<Replacement>& replacements) {
+                         std::uint8_t* to, std::size_t base, bool cut, std::vector<Replacement>& replacements,
+                         bool misplaced) {
   if (!known || m == nullptr) return;
   const Layout layout = layout_for(*m, version, body);
   std::string& protocol = protocols_[conversation];
@@ -201,7 +203,9 @@ void FrameRedactor::body(std::uint64_t conversation, const Message* m, int versi
     std::ranges::copy(body, to);
     return;
   }
-  (void)part(programs_.require(layout), body, to, guide, compact, &replacements, base, cut);
+  const Program& program = programs_.require(layout);
+  const std::size_t trusted = misplaced ? 0 : trusted_size(program, body, cut);
+  (void)part(program, body, to, guide, compact, &replacements, base, trusted, cut);
   if (!guide.protocol_type().empty() && guide.protocol_type() != protocol) protocol = std::string(guide.protocol_type());
 }
 
@@ -245,12 +249,17 @@ void FrameRedactor::request(std::uint64_t conversation, const Request& r, Writer
   if (r.header_whole && header.versions.has(r.header_version)) {
     PayloadGuide guide(header, {});
     const std::size_t size = r.frame.data.size() - r.body.size();
-    (void)part(programs_.require(header, r.header_version), r.frame.data.first(size), copy_.data(), guide, false, nullptr, 0);
-    // A client id with a wrong length may hold a secret after the zero byte at which Request::client_id ends.
+    const Message* const message = r.api != nullptr ? r.api->request : nullptr;
+    // A client id with a wrong length takes in the start of the body. Request::client_id ends before a secret.
+    constexpr std::size_t id_at = 10;
     const std::size_t id_size = r.client_id_null ? 0 : load_be<std::uint16_t>(r.frame.data.data() + 8);
-    if (id_size > r.client_id.size()) std::fill_n(copy_.data() + 11 + r.client_id.size(), id_size - r.client_id.size() - 1, filling);
-    body(conversation, r.api != nullptr ? r.api->request : nullptr, r.body_version(), r.known, r.body, copy_.data() + size, size,
-         !r.frame.whole(), replacements);
+    const std::size_t printable = printable_size(r.client_id);
+    const bool misplaced = printable < id_size && (r.client_id.size() < id_size || !r.known || message == nullptr ||
+                                                   is_malformed(programs_, *message, r.body_version(), r.body));
+    (void)part(programs_.require(header, r.header_version), r.frame.data.first(size), copy_.data(), guide, false, nullptr, 0,
+               misplaced ? id_at + printable + 1 : size);
+    body(conversation, message, r.body_version(), r.known, r.body, copy_.data() + size, size, !r.frame.whole(),
+         replacements, misplaced);
   } else {  // API, version, correlation id
     std::copy_n(r.frame.data.begin(), std::min<std::size_t>(8, r.frame.data.size()), copy_.begin());
     // A header that was cut within its client id is only recognised with a possible length of that id.
@@ -270,7 +279,7 @@ void FrameRedactor::response(std::uint64_t conversation, const Response& r, Writ
   if (r.matched && r.header_whole && header.versions.has(r.header_version)) {
     PayloadGuide guide(header, {});
     const std::size_t size = r.frame.data.size() - r.body.size();
-    (void)part(programs_.require(header, r.header_version), r.frame.data.first(size), copy_.data(), guide, false, nullptr, 0);
+    (void)part(programs_.require(header, r.header_version), r.frame.data.first(size), copy_.data(), guide, false, nullptr, 0, size);
     body(conversation, r.api != nullptr ? r.api->response : nullptr, r.version, r.known, r.body, copy_.data() + size, size,
          !r.frame.whole(), replacements);
   } else {

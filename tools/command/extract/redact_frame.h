@@ -18,8 +18,8 @@ namespace kparse::cli {
 /// How much is taken out.
 enum class Redact : std::uint8_t {
   nothing,
-  content,  ///< records, secrets, configs' values, other opaque bytes, metadata of offsets
-  names,    ///< and all texts: topics, groups, clients, hosts, ...
+  content,  ///< every string and bytes field but names and protocol words (FieldClass)
+  names,    ///< also names, and protocol words that are not Kafka's own
 };
 
 /// A frame is built anew from nothing: filling, over which goes what may stay (numbers, lengths, ids, and texts unless
@@ -51,9 +51,11 @@ class FrameRedactor {
     std::string bytes;
   };
   [[nodiscard]] Error part(const Program&, Bytes from, std::uint8_t* to, PayloadGuide&, bool compact,
-                           std::vector<Replacement>* replacements, std::size_t base, bool cut = false);
+                           std::vector<Replacement>* replacements, std::size_t base, std::size_t trusted,
+                           bool cut = false);
+  /// `misplaced`: the header has a wrong length, so the body starts elsewhere.
   void body(std::uint64_t conversation, const Message*, int version, bool known, Bytes body, std::uint8_t* to,
-            std::size_t base, bool cut, std::vector<Replacement>&);
+            std::size_t base, bool cut, std::vector<Replacement>&, bool misplaced = false);
   void unmatched_body(std::uint64_t conversation, const Response&);
   void finish(const Frame&, const std::vector<Replacement>&, Writer& out);
 
