@@ -13,6 +13,13 @@ constexpr std::int64_t max_lag = std::int64_t{1} << 40;
 /// A group that takes longer to reach its new coordinator may have committed elsewhere meanwhile.
 constexpr std::int64_t max_move_ns = 10'000'000'000;
 
+/// -1 if it is not known.
+std::int64_t present_lag(const Progress& progress) noexcept {
+  const std::int64_t end = progress.partition->end.offset;
+  if (progress.outdated || progress.committed.offset < 0 || end < 0) return -1;
+  return std::clamp<std::int64_t>(end - progress.committed.offset, 0, max_lag);
+}
+
 bool is_paired(const Topic& topic) noexcept { return topic.has_id && !topic.name.empty(); }
 
 }  // namespace
@@ -24,6 +31,7 @@ Offsets::Offsets(Model& model)
       groups_(model.part<Groups>()),
       partitions_(model.part<Partitions>()),
       progress_(model, "partitions of groups", 200'000),
+      sweeps_(model, "groups that read one partition"),
       by_group_(model),
       by_partition_(model) {
   model.listen(this, &Offsets::on_group_response, &Offsets::on_end_moved, &Offsets::on_partitions_joined);
@@ -31,7 +39,11 @@ Offsets::Offsets(Model& model)
 
 std::optional<std::int64_t> Offsets::lag_of(const Group& group) const noexcept {
   const OfGroup* const sum = by_group_.find(group);
-  return sum != nullptr && sum->known > 0 && !sum->moved_ns ? std::optional(sum->lag) : std::nullopt;
+  if (sum == nullptr || sum->known == 0 || sum->moved_ns) return std::nullopt;
+  if (!sweeps_.any_left_out()) return sum->lag;
+  std::int64_t lag = 0;
+  for (const auto& [index, progress] : sum->current) lag += std::max<std::int64_t>(present_lag(*progress), 0);
+  return lag;
 }
 
 constexpr std::string_view cluster_mark = " (cluster ";
@@ -69,7 +81,7 @@ Progress* Offsets::get(std::string_view group, const TopicRef& topic, std::int32
   const Group* const owner = groups_.of(group);
   const Partition* const partition = owner != nullptr ? partitions_.of(topic, number) : nullptr;
   if (partition == nullptr) return nullptr;
-  auto& readers = by_partition_[*partition];
+  auto& readers = by_partition_[*partition].readers;
   if (const auto known = readers.find(owner->index); known != readers.end()) return known->second;
   Progress* const added = has_offset || without_offset_.take() ? progress_.add() : nullptr;
   if (added == nullptr) return nullptr;
@@ -84,9 +96,8 @@ void Offsets::measure(Progress& progress) {
     sum.lag -= std::exchange(progress.lag, -1);
     --sum.known;
   }
-  const std::int64_t end = progress.partition->end.offset;
-  if (progress.outdated || progress.committed.offset < 0 || end < 0) return;
-  progress.lag = std::clamp<std::int64_t>(end - progress.committed.offset, 0, max_lag);
+  progress.lag = present_lag(progress);
+  if (progress.lag < 0) return;
   sum.lag += progress.lag;
   ++sum.known;
   if (sum.moved_ns) return;
@@ -97,12 +108,14 @@ void Offsets::measure(Progress& progress) {
 void Offsets::sample() {
   for (Progress* progress : std::exchange(unsampled_, {})) {
     progress->unsampled = false;
-    if (const std::optional<std::int64_t> of_group = lag_of(*progress->group); of_group && progress->lag >= 0)
-      emit(LagMeasured{*progress, progress->lag, *of_group, traffic_.now});
+    if (const OfGroup& sum = by_group_[*progress->group]; !sum.moved_ns && progress->lag >= 0)
+      emit(LagMeasured{*progress, progress->lag, sum.lag, traffic_.now});
   }
 }
 
 void Offsets::set(Progress& progress, std::int64_t offset) {
+  // The lag peaks just before a commit.
+  if (sweeps_.any_left_out() && progress.lag != present_lag(progress)) measure(progress);
   if (offset != progress.committed.offset) progress.replaced = {progress.committed.offset, traffic_.at};
   progress.committed.offset = offset;
   if (std::exchange(progress.outdated, false)) {
@@ -214,20 +227,25 @@ void Offsets::on_group_response(const GroupResponse& response) {
 }
 
 void Offsets::on_end_moved(const EndMoved& moved) {
-  if (const auto* const readers = by_partition_.find(moved.partition))
-    for (const auto& [group, progress] : *readers) measure(*progress);
+  OfPartition* const known = by_partition_.find(moved.partition);
+  if (known == nullptr) return;
+  sweeps_.run(known->debt, [&] {
+    for (const auto& [group, progress] : known->readers) measure(*progress);
+    return known->readers.size();
+  });
 }
 
 // Of two, the older one stays as outdated, so that listeners keep its history.
 void Offsets::on_partitions_joined(const PartitionsJoined& joined) {
-  for (auto [group, other] : std::exchange(by_partition_[joined.merged], {})) {
+  for (auto [group, other] : std::exchange(by_partition_[joined.merged].readers, {})) {
     other->partition = &joined.kept;
-    Progress*& kept = by_partition_[joined.kept].try_emplace(group, other).first->second;
+    Progress*& kept = by_partition_[joined.kept].readers.try_emplace(group, other).first->second;
     if (kept == other) continue;
     if (other->committed.at.time_ns > kept->committed.at.time_ns) std::swap(kept, other);
     set_producer(*other, -1);
     outdate(*other);
   }
+  by_partition_[joined.kept].debt = 0;
   on_end_moved({joined.kept, joined.kept.end.offset});
 }
 
@@ -236,7 +254,7 @@ void Offsets::unlink(Progress& progress) {
   outdate(progress);
   for (const bool by_id : {false, true})
     by_group_[*progress.group].unpaired.erase({by_id, progress.partition->number, progress.index});
-  auto& readers = by_partition_[*progress.partition];
+  auto& readers = by_partition_[*progress.partition].readers;
   if (const auto found = readers.find(progress.group->index); found != readers.end() && found->second == &progress)
     readers.erase(found);
 }

@@ -11,6 +11,7 @@
 
 #include "model/groups.h"
 #include "model/partitions.h"
+#include "model/sweeps.h"
 
 namespace kparse::model {
 
@@ -31,7 +32,7 @@ struct Progress : Entity {
   bool by_commit = false;  ///< `committed` is from a commit, and not only from OffsetFetch.
   bool outdated = true;    ///< See Offsets::is_current().
   bool unsampled = false;  ///< Its lag waits for Offsets::sample().
-  std::int64_t lag = -1;   ///< -1 if it is not known.
+  std::int64_t lag = -1;   ///< -1 if it is not known. If very many groups read the partition, it may be old.
   std::uint64_t commits = 0, failed = 0;
   // While a transaction that has committed an offset is open.
   std::int64_t producer_id = -1;
@@ -99,6 +100,11 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Lag
     std::optional<std::int64_t> moved_ns;  ///< When the coordinator last said that it no longer is one.
   };
 
+  struct OfPartition {
+    std::map<std::uint32_t, Progress*> readers;  ///< By the group's index.
+    Sweeps::Debt debt = 0;
+  };
+
   Progress* get(std::string_view group, const TopicRef& topic, std::int32_t number, bool has_offset = true);
   void set(Progress& progress, std::int64_t offset);
   void add_label(const Group& group);
@@ -120,8 +126,9 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Lag
   std::set<std::uint32_t> clusters_;  ///< Those of the groups with a label.
   /// Monitoring tools ask every group for every partition, and must not fill the table with empty rows.
   Quota without_offset_{10'000};
+  Sweeps sweeps_;
   Slot<Group, OfGroup> by_group_;
-  Slot<Partition, std::map<std::uint32_t, Progress*>> by_partition_;             ///< By the group's index.
+  Slot<Partition, OfPartition> by_partition_;
   std::map<std::pair<std::int64_t, std::uint32_t>, Progress*> in_transactions_;  ///< By producer id and index.
 };
 

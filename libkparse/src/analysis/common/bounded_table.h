@@ -89,7 +89,8 @@ class BoundedTable {
   template <class Plain = Row>
   [[nodiscard]] Rows<Plain> take() {
     Rows<Plain> rows{{}, left_out_, too_long_};
-    for (Slot& slot : slots_) rows.by_key.emplace(slot.key, std::move(slot.row));
+    // Slots are freed on the way, so that the rows do not take their memory twice.
+    for (; !slots_.empty(); slots_.pop_front()) rows.by_key.emplace(slots_.front().key, std::move(slots_.front().row));
     return rows;
   }
 

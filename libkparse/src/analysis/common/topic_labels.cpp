@@ -5,6 +5,9 @@ namespace kparse::analysis {
 
 TopicLabels labels_of(const model::Topics& topics) {
   TopicLabels labels;
+  std::size_t count = 0;
+  topics.all().each([&count](const model::Topic& topic) { count = topic.index + std::size_t{1}; });
+  labels.entries.reserve(count);
   topics.all().each([&labels](const model::Topic& topic) {
     const model::Topic& same = topic.joined != nullptr ? *topic.joined : topic;
     labels.entries.resize(topic.index);

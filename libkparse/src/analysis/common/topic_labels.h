@@ -20,7 +20,8 @@ namespace kparse::analysis {
   return {partition.topic->index, partition.number};
 }
 
-/// TopicLabels::same() leads from a topic that was joined to the one that was kept.
+/// TopicLabels::same() leads from a topic that was joined to the one that was kept. The labels of a large cluster take
+/// megabytes, so a result that refers to no topic should do without them.
 [[nodiscard]] TopicLabels labels_of(const model::Topics& topics);
 
 }  // namespace kparse::analysis

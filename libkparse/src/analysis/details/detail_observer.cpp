@@ -104,7 +104,8 @@ void DetailObserver::finish(Summary& summary) {
   }
   // Metadata names what Fetch calls by id: one row for both.
   std::map<PartitionKey, Leadership> leaders;
-  for (const auto& [key, l] : seen_.leaders) {
+  for (; !seen_.leaders.empty(); seen_.leaders.erase(seen_.leaders.begin())) {
+    const auto& [key, l] = *seen_.leaders.begin();
     Leadership& mine = leaders[seen_.topics.same(key)];
     mine.changes += l.changes;
     mine.errors += l.errors;

@@ -73,8 +73,11 @@ void GroupState::joined(const GroupCall& c, const GroupAnswer& a, const Speaker&
     if (!a.members.empty() && !now_.complete) {
       if (!now_.synced.empty()) now_.patched = true;  // the list is of later than what was heard
       now_.members.clear();
+      now_.listed.clear();
+      now_.awaited.clear();
+      now_.instances.clear();
       for (const GroupMember& listed : a.members)
-        if (const std::uint32_t n = member(listed.member, listed.instance, nullptr, s.at)) now_.members.push_back(n);
+        if (const std::uint32_t n = member(listed.member, listed.instance, nullptr, s.at)) list(n);
     }
   }
   if (Event* e = add(What::joined, s, m, a.generation)) {
@@ -82,6 +85,25 @@ void GroupState::joined(const GroupCall& c, const GroupAnswer& a, const Speaker&
     e->leader = clipped(a.leader);
     e->protocol = clipped(a.protocol, 128);
   }
+}
+
+void GroupState::list(std::uint32_t m) {
+  if (const std::string& instance = row(m)->instance; !instance.empty())
+    now_.instances.try_emplace(instance, now_.members.size());
+  now_.members.push_back(m);
+  now_.listed.insert(m);
+  if (!now_.synced.contains(m)) now_.awaited.insert(m);
+}
+
+// A static member that came back is another one with the same part.
+void GroupState::list_or_replace(std::uint32_t m) {
+  const auto place = now_.instances.find(row(m)->instance);
+  if (place == now_.instances.end()) return list(m);
+  const std::uint32_t old = std::exchange(now_.members[place->second], m);
+  now_.plan.erase(old);
+  for (std::set<std::uint32_t>* members : {&now_.synced, &now_.listed, &now_.awaited}) members->erase(old);
+  now_.listed.insert(m);
+  now_.patched = true;
 }
 
 static bool undecodable(const GroupAnswer& answer) {
@@ -111,28 +133,16 @@ void GroupState::synced(const GroupCall& c, const GroupAnswer& a, const Speaker&
     now_.later.insert(m);
     return;
   }
-  // A static member that came back is another one with the same part.
-  auto& members = now_.members;
-  if (!members.empty() && std::find(members.begin(), members.end(), m) == members.end()) {
-    const auto old = std::find_if(members.begin(), members.end(), [&](std::uint32_t n) { return same_member(n, m); });
-    if (old == members.end()) {
-      members.push_back(m);
-    } else {
-      now_.plan.erase(*old);
-      now_.synced.erase(*old);
-      *old = m;
-      now_.patched = true;
-    }
-  }
+  if (!now_.members.empty() && !now_.listed.contains(m)) list_or_replace(m);
   now_.plan[m] = std::move(assignment);
   if (now_.synced.empty() || earlier(s.at, now_.first_sync)) now_.first_sync = s.at;
   now_.synced.insert(m);
+  now_.awaited.erase(m);
   if (earlier(now_.last_sync, s.at)) {
     now_.last_sync = s.at;
     now_.last_sync_first = s.first;
   }
-  now_.complete = !members.empty() &&
-                  std::all_of(members.begin(), members.end(), [&](std::uint32_t n) { return now_.synced.contains(n); });
+  now_.complete = !now_.members.empty() && now_.awaited.empty();
 }
 
 void GroupState::refused_leave(const GroupCall& c, const GroupAnswer& a, const Speaker& s) {

@@ -32,6 +32,27 @@ void GroupState::owner(const PartitionKey& p, std::uint32_t member, const Stamp&
   o.now = member;
 }
 
+// What a member has given up is free for others now.
+void GroupState::release_partitions(std::uint32_t member, const Partitions& owned, const Stamp& at) {
+  const Member& m = *row(member);
+  const auto [entry, added] = revoked_.try_emplace(member);
+  if (added)
+    std::set_difference(m.held.begin(), m.held.end(), m.assigned.begin(), m.assigned.end(),
+                        std::back_inserter(entry->second));
+  std::erase_if(entry->second, [&](const PartitionKey& p) {
+    if (owned.contains(p)) return false;
+    if (m.held.contains(p)) owner(p, 0, at);
+    return true;
+  });
+}
+
+bool GroupState::replace_texts(std::set<std::string>& kept, std::set<std::string> texts) {
+  budget_->texts.give_back(kept.size());
+  const bool fits = budget_->texts.take(texts.size());
+  kept = fits ? std::move(texts) : std::set<std::string>();
+  return fits;
+}
+
 void GroupState::heartbeat_call(const GroupCall& c, const Speaker& s) {
   const std::uint32_t m = member(c.member, c.instance, &s, s.at);
   Member* r = row(m);
@@ -46,6 +67,7 @@ void GroupState::heartbeat_call(const GroupCall& c, const Speaker& s) {
       r->generation = -1;
       r->assigned_known = false;
       r->assigned.clear();
+      revoked_.erase(m);
       r->tasks.clear();
     }
   }
@@ -64,18 +86,13 @@ void GroupState::heartbeat_call(const GroupCall& c, const Speaker& s) {
         e->reason = kept_text(e->reason);
       }
     }
-    r->topics = std::move(topics);
+    r->topics_known = replace_texts(r->topics, std::move(topics));
     r->topic_regex = std::move(regex);
-    r->topics_known = true;
   }
   if (r && c.owned_told && c.generation > joins && group_.kind != GroupKind::share) {
     Partitions owned;
     for (const PartitionRef& p : c.owned) owned.insert({number_of(topics_, p.topic), p.partition});
-    // What it has given up is free for others now.
-    Partitions free;
-    for (const PartitionKey& p : r->held)
-      if (!owned.contains(p) && !r->assigned.contains(p)) free.insert(p);
-    for (const PartitionKey& p : free) owner(p, 0, s.at);
+    release_partitions(m, owned, s.at);
     if (Event* e = add(What::owns, s, m, c.generation)) {
       e->assignment.told = true;
       if (budget_->partitions.take(owned.size() + c.tasks.size())) {
@@ -117,7 +134,7 @@ void GroupState::heartbeat_answer(const GroupCall& c, const GroupAnswer& a, cons
       if (Event* e = add(What::status, s, m, a.generation)) e->reason = kept_text(told);
     status.insert(std::move(text));
   }
-  if (r) r->status = std::move(status);
+  if (r) replace_texts(r->status, std::move(status));
 }
 
 }  // namespace kparse::analysis::groups

@@ -30,7 +30,7 @@ void settle(Member& row, const model::Member* member, std::int64_t now_ns) {
 GroupObserver::GroupObserver(Model& model, std::vector<std::string> only, const Budget& budget)
     : only_(std::move(only)), budget_(budget), model_(model) {
   for (Quota* quota : {&budget_.events, &budget_.members, &budget_.people, &budget_.commits, &budget_.partitions,
-                       &budget_.rows, &budget_.bytes})
+                       &budget_.rows, &budget_.bytes, &budget_.texts})
     *quota = Quota(model.budget().rows(quota->limit()));
   model.listen(this, &GroupObserver::on_request, &GroupObserver::on_response, &GroupObserver::on_departed,
                &GroupObserver::on_committed);
@@ -88,7 +88,6 @@ void GroupObserver::on_unanswered(const ConversationInfo&, std::uint64_t) {
 void GroupObserver::finish(Summary& summary) {
   GroupsSeen& out = summary.shards.back().groups.emplace();
   model_.part<model::Topics>().learn_names();
-  out.topics = labels_of(model_.part<model::Topics>());
   model_.part<model::Partitions>().all().each([&out](const model::Partition& p) {
     if (p.end.offset >= 0 && !p.topic->joined) out.ends[key_of(p)] = {p.end.offset, p.end.at};
   });
@@ -105,13 +104,15 @@ void GroupObserver::finish(Summary& summary) {
     for (Member& m : done.members) settle(m, known_.find(of, m.member), context_.now.time_ns);
   });
   sort_rows(out.groups, {}, &Group::name);
+  if (!out.groups.empty() || !out.ends.empty()) out.topics = labels_of(model_.part<model::Topics>());
   out.limits = {limit_of("members of groups", budget_.members),
                 limit_of("clients of groups", budget_.people),
                 limit_of("events of groups", budget_.events),
                 limit_of("commits", budget_.commits),
                 limit_of("partitions in assignments", budget_.partitions),
                 limit_of("owners and deliveries of partitions", budget_.rows),
-                limit_of("long texts of groups", budget_.bytes)};
+                limit_of("long texts of groups", budget_.bytes),
+                limit_of("subscriptions and statuses of members", budget_.texts)};
   add_model_limits(out.limits, model_);
 }
 

@@ -162,6 +162,7 @@ void GroupState::departed(const model::Departed& d, const Speaker& s) {
   m->gone_reason = reason;
   m->gone_at = s.at;
   m->assigned.clear();
+  revoked_.erase(number);
   m->tasks.clear();
   if (d.why == Why::replaced) return;  // Its partitions stay with its instance.
   const Partitions held = std::move(m->held);
@@ -198,6 +199,7 @@ void GroupState::assign(std::uint32_t number, const Assignment& a, Event* event,
       if (!to.contains(p)) owner(p, 0, at);
   m->assigned_known = a.raw.empty() || group_.protocol_type != "consumer";
   m->assigned = to;
+  revoked_.erase(number);
   m->tasks = {a.tasks.begin(), a.tasks.end()};
   if (group_.kind == GroupKind::consumer || (group_.kind == GroupKind::classic && cooperative()))
     for (const PartitionKey& p : to) owner(p, number, at);

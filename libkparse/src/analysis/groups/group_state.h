@@ -17,7 +17,7 @@ namespace kparse::analysis::groups {
 /// How much may still be kept, of all groups together.
 struct Budget {
   Quota events{100'000}, members{50'000}, people{50'000}, commits{100'000}, partitions{2'000'000}, rows{200'000},
-      bytes{16u << 20};
+      bytes{16u << 20}, texts{500'000};
 };
 
 /// Who speaks, and where.
@@ -56,6 +56,8 @@ class GroupState {
     std::map<std::uint32_t, Assignment> plan;       ///< by member, as they heard it or as the leader made it
     std::vector<std::uint32_t> members;             ///< as the leader was told; empty: not known
     std::set<std::uint32_t> joined, synced, later;  ///< later: again, after all had their part
+    std::set<std::uint32_t> listed, awaited;        ///< `members`, and those of them that are not in `synced`
+    std::map<std::string, std::size_t> instances;   ///< The place of each static member in `members`.
     bool complete = false;                          ///< all of them have been told
     bool patched = false;                           ///< one of them only after it had gone and come back
   };
@@ -80,12 +82,17 @@ class GroupState {
   void joined(const GroupCall&, const GroupAnswer&, const Speaker&);
   void synced(const GroupCall&, const GroupAnswer&, const Speaker&);
   void refused_leave(const GroupCall&, const GroupAnswer&, const Speaker&);
+  void list(std::uint32_t member);
+  void list_or_replace(std::uint32_t member);
   void close_generation();
   /// Partitions that don't move go on being read all the while (KIP-429).
   [[nodiscard]] bool cooperative() const;
   void heartbeat_call(const GroupCall&, const Speaker&);
   void heartbeat_answer(const GroupCall&, const GroupAnswer&, const Speaker&);
 
+  void release_partitions(std::uint32_t member, const Partitions& owned, const Stamp& at);
+  /// Replaces a member's topics or statuses. If they do not fit the budget, it has none, and the result is false.
+  bool replace_texts(std::set<std::string>& kept, std::set<std::string> texts);
   // Partitions without an owner (KIP-848, KIP-1071).
   void owner(const PartitionKey&, std::uint32_t member, const Stamp& at);
 
@@ -104,6 +111,8 @@ class GroupState {
     std::int64_t since = 0;
   };
   std::map<PartitionKey, Owner> owners_;
+  /// By member, what it holds but is no longer assigned. An entry is removed when the assignment changes.
+  std::map<std::uint32_t, std::vector<PartitionKey>> revoked_;
   std::vector<std::pair<std::int64_t, std::int64_t>> ownerless_;  ///< from, to: on the way from one member to another
   std::map<std::tuple<std::uint32_t, std::string_view, std::int16_t>, std::size_t> faults_;  ///< event of that fault
 };

@@ -28,7 +28,9 @@ constexpr double least_share_of_waits = 0.25, least_share = 0.5, least_share_of_
 
 template <class T>
 bool intersect(const std::set<T>& a, const std::set<T>& b) {
-  return std::ranges::any_of(a, [&](const T& item) { return b.contains(item); });
+  // An incident with thousands of topics or hosts is compared with every finding.
+  const std::set<T>&smaller = a.size() < b.size() ? a : b, &larger = a.size() < b.size() ? b : a;
+  return std::ranges::any_of(smaller, [&](const T& item) { return larger.contains(item); });
 }
 
 /// The conditions that a row of the table can set.
@@ -100,9 +102,7 @@ struct Pair {
   /// A fault of one client's path leaves the broker's other clients alone.
   [[nodiscard]] bool path() const {
     const bool of_broker = (cause.culprit.broker && (Fault::packet_loss | Fault::slow_path).has(cause.fault)) ||
-                           std::ranges::any_of(cause.hosts, [&](const std::string& host) {
-                             return !is_loopback(host) && !facts.on_host(host).address.empty();
-                           });
+                           facts.any_has_server(cause.hosts);
     if (!of_broker) return clients();
     if (faults::delays.has(effect.fault)) return anybody();
     if ((faults::stuck_clients | Fault::load).has(effect.fault))

@@ -23,6 +23,13 @@ std::int64_t valid_time(std::int64_t ns) noexcept {
   return std::clamp(ns, -capture::max_time_ns, capture::max_time_ns);
 }
 
+std::vector<Period> periods_of(const RowList& rows) {
+  std::vector<Period> periods;
+  periods.reserve(rows.size());
+  for (const Row* row : rows) periods.push_back(row->period());
+  return periods;
+}
+
 /// The earliest `--from`, unless one of the merged summaries was made without it.
 std::optional<std::int64_t> given_start(const Summary& summary) {
   const Signal* const signal = signal_of(summary, signals::given_start);
@@ -49,6 +56,18 @@ std::uint64_t coverage_count(const Summary& summary, const std::string& name) {
 
 Period Period::widened(std::int64_t before, std::int64_t after) const noexcept {
   return {valid_time(saturated_difference(from, before)), valid_time(saturated_sum(to, after))};
+}
+
+PeriodSet::PeriodSet(std::vector<Period> periods) : periods_(std::move(periods)) {
+  std::ranges::sort(periods_, {}, &Period::from);
+  for (std::size_t i = 1; i < periods_.size(); ++i) periods_[i].to = std::max(periods_[i].to, periods_[i - 1].to);
+}
+
+PeriodSet::PeriodSet(const RowList& rows) : PeriodSet(periods_of(rows)) {}
+
+std::int64_t PeriodSet::reach(std::int64_t time_ns) const {
+  const auto later = std::ranges::upper_bound(periods_, time_ns, {}, &Period::from);
+  return later == periods_.begin() ? INT64_MIN : (later - 1)->to;
 }
 
 Losses losses_of(const Summary& summary) {
@@ -103,6 +122,7 @@ void Facts::name_servers() {
   std::map<std::string_view, std::set<std::int32_t>> followers;
   for (const Row* row : rows(signals::following)) followers[row->subject->host].insert(row->subject->number);
   for (auto& [address, id] : brokers_) {
+    addresses_.emplace(host_of(address), address);
     const auto on_host = followers.find(host_of(address));
     if (!id && on_host != followers.end() && on_host->second.size() == 1 && !is_loopback(host_of(address)))
       id = *on_host->second.begin();
@@ -170,6 +190,28 @@ const RowList& Facts::rows(const SignalType& type) {
   return loaded.list;
 }
 
+Facts::OfClient* Facts::of_client(const SignalType& type, std::string_view client_id, std::string_view host) {
+  const RowList& all = rows(type);
+  auto& clients = loaded_[type.name].by_client;
+  if (clients.empty())
+    for (const Row* row : all) clients[{row->subject->client_id, row->subject->host}].rows.push_back(row);
+  const auto found = clients.find({client_id, host});
+  return found != clients.end() ? &found->second : nullptr;
+}
+
+const RowList& Facts::rows_of_client(const SignalType& type, std::string_view client_id, std::string_view host) {
+  static const RowList none;
+  const OfClient* const known = of_client(type, client_id, host);
+  return known != nullptr ? known->rows : none;
+}
+
+bool Facts::client_has(const SignalType& type, const Subject& client, const Period& period) {
+  OfClient* const known = of_client(type, client.client_id, client.host);
+  if (known == nullptr) return false;
+  if (!known->periods) known->periods.emplace(known->rows);
+  return known->periods->any_touches(period);
+}
+
 bool Facts::complete(const SignalType& type) const {
   const auto signal = observations_.signals.find(type.name);
   return signal == observations_.signals.end() || signal->second.left_out == 0;
@@ -215,19 +257,27 @@ bool Facts::same_broker(const Culprit& a, const Culprit& b) const {
 }
 
 Culprit Facts::broker(std::int32_t id, const std::string& host) const {
-  for (const auto& [address, known] : brokers_)
-    if (known == id && host_of(address) == host && !controllers_.contains(address)) return server(address);
+  for (auto [next, end] = addresses_.equal_range(host); next != end; ++next)
+    if (Culprit known = server(next->second); known.broker == id && !controllers_.contains(known.address)) return known;
   return {.broker = id, .address = host};
 }
 
 Culprit Facts::on_host(const std::string& host) const {
   Culprit found;
-  for (const auto& [address, id] : brokers_) {
-    if (host_of(address) != host) continue;
-    if (found.address.empty()) found = server(address);
-    if (id && found.broker != id) found.broker = std::nullopt;
+  for (auto [next, end] = addresses_.equal_range(host); next != end; ++next) {
+    const Culprit known = server(next->second);
+    if (found.address.empty()) found = known;
+    if (known.broker && found.broker != known.broker) found.broker = std::nullopt;
   }
   return found;
+}
+
+bool Facts::any_has_server(const std::set<std::string>& hosts) const {
+  const auto is_in_both = [&](const std::string& host) {
+    return !is_loopback(host) && hosts.contains(host) && addresses_.contains(host);
+  };
+  if (hosts.size() < addresses_.size()) return std::ranges::any_of(hosts, is_in_both);
+  return std::ranges::any_of(addresses_, [&](const auto& entry) { return is_in_both(entry.first); });
 }
 
 std::string Facts::name_of(const Culprit& server, bool capital) const {
@@ -390,9 +440,7 @@ void add_affected(Candidate& to, const SmallSet<std::string>& clients) {
 }
 
 bool lacks_traffic(Facts& facts, const Subject& client, const Period& period) {
-  const RowList gaps = facts.rows(signals::missing, [&](const Row& row) {
-    return row.subject->client_id == client.client_id && row.subject->host == client.host;
-  });
+  const RowList& gaps = facts.rows_of_client(signals::missing, client.client_id, client.host);
   return !gaps.empty() && covered(gaps, period) >= period.length() / 2;
 }
 

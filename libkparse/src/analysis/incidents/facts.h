@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -44,6 +45,22 @@ struct Row : Episode {
   [[nodiscard]] Period period() const noexcept { return {first.time_ns, last.time_ns}; }
 };
 using RowList = std::vector<const Row*>;
+
+/// Periods that are asked about often. Each question takes logarithmic time.
+class PeriodSet {
+ public:
+  explicit PeriodSet(std::vector<Period> periods);
+  explicit PeriodSet(const RowList& rows);
+
+  [[nodiscard]] bool any_touches(const Period& period) const { return reach(period.to) >= period.from; }
+  [[nodiscard]] bool any_contains(const Period& period) const { return reach(period.from) >= period.to; }
+
+ private:
+  /// The latest end of those that have begun by this time.
+  [[nodiscard]] std::int64_t reach(std::int64_t time_ns) const;
+
+  std::vector<Period> periods_;  ///< By their start. Each has the latest end so far.
+};
 
 /// An incident before it is known whether another one explains it.
 struct Candidate : Incident {
@@ -113,6 +130,11 @@ class Facts {
     std::erase_if(found, [&](const Row* row) { return !wanted(*row); });
     return found;
   }
+  /// The episodes with this client id and host.
+  [[nodiscard]] const RowList& rows_of_client(const SignalType& type, std::string_view client_id,
+                                              std::string_view host);
+  /// Whether one of that client's episodes touches `period`.
+  [[nodiscard]] bool client_has(const SignalType& type, const Subject& client, const Period& period);
   /// Keeps the max_judged items with the largest `weight(item)`, and reports the others.
   template <class T, class Weight>
   void keep_largest(std::vector<T>& items, const Weight& weight) {
@@ -148,6 +170,8 @@ class Facts {
   [[nodiscard]] Culprit broker(std::int32_t id, const std::string& host) const;
   /// The only broker on this host, or else the host's first server. Empty if the host has none.
   [[nodiscard]] Culprit on_host(const std::string& host) const;
+  /// Whether one of these hosts has a server. Loopback addresses do not count.
+  [[nodiscard]] bool any_has_server(const std::set<std::string>& hosts) const;
   /// "Broker 2 (10.0.0.2:9092)", "Controller 100 (…)" or "The server at …". `capital` is for the start of a sentence.
   [[nodiscard]] std::string name_of(const Culprit& server, bool capital) const;
   /// Whether the address has spoken Kafka, or was advertised as a broker.
@@ -190,10 +214,18 @@ class Facts {
   std::vector<ReaderState> readers;   ///< The furthest behind first.
 
  private:
+  struct OfClient {
+    RowList rows;
+    std::optional<PeriodSet> periods;
+  };
   struct Loaded {
     std::vector<Row> rows;
     RowList list;
+    std::map<std::pair<std::string_view, std::string_view>, OfClient> by_client;  ///< Filled on first use.
   };
+
+  /// Null if it has no episode.
+  OfClient* of_client(const SignalType& type, std::string_view client_id, std::string_view host);
   void find_captured();
   void name_servers();
   void read_identities();
@@ -204,7 +236,8 @@ class Facts {
   Losses losses_ = losses_of(summary_);
   std::vector<Period> captured_;
   std::map<std::string_view, Loaded> loaded_;
-  std::map<std::string, std::optional<std::int32_t>> brokers_;  ///< By address.
+  std::map<std::string, std::optional<std::int32_t>> brokers_;      ///< By address.
+  std::multimap<std::string, std::string, std::less<>> addresses_;  ///< Those of `brokers_`, by host.
   std::set<std::string, std::less<>> controllers_;
   std::map<std::string_view, std::string_view> clusters_;  ///< By address and by host. Empty if it has several.
   std::map<std::pair<std::string_view, std::string_view>, std::string_view> groups_;  ///< By client id and host.

@@ -142,6 +142,7 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
   attribute_to_faults(facts, all);
   for (Candidate& c : all) add_lag(facts, c);
   std::erase_if(facts.operations, [&](const Operation& o) {
+    if (o.group.empty() && o.kind != "leader-election") return false;
     return std::ranges::any_of(all, [&](const Candidate& c) {
       const bool stale = o.kind == "leader-election" && faults::errors.has(c.fault) &&
                          c.errors.contains(error_code::not_leader_or_follower);

@@ -24,8 +24,10 @@ void ConversationState::Client::settle(std::uint32_t next) {
 ConversationState::Client& ConversationState::find_client(const Request& r, ClientTable& table, KeyBuilder& key) {
   const std::string_view id = kept_name(r.client_id);
   if (current_ && current_->name.null == r.client_id_null && current_->name.id == id) return *current_;
-  const auto found = std::find_if(clients_.begin(), clients_.end(),
-                                  [&](const Client& c) { return c.name.null == r.client_id_null && c.name.id == id; });
+  const std::size_t hash = std::hash<std::string_view>()(id);
+  const auto found = std::find_if(clients_.begin(), clients_.end(), [&](const Client& c) {
+    return c.hash == hash && c.name.null == r.client_id_null && c.name.id == id;
+  });
   if (found != clients_.end()) {
     current_ = &*found;
   } else {
@@ -35,6 +37,7 @@ ConversationState::Client& ConversationState::find_client(const Request& r, Clie
     }
     current_ = &clients_.emplace_back();
     current_->name = {r.client_id_null, std::string(id)};
+    current_->hash = hash;
   }
   changes_.add(r.serial, current_);
   current_from_ = r.serial;
@@ -57,6 +60,7 @@ bool ConversationState::first_meeting(std::uint64_t uid, bool way, Client& clien
   client.met_last = n;
   for (std::uint64_t& met : client.met_first)
     if (met == n || met == 0) return std::exchange(met, n) == 0;
+  if (met_.size() == max_met) met_.clear();  // A second meeting only costs time.
   return met_.insert({n, &client}).second;
 }
 

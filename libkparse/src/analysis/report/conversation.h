@@ -30,6 +30,7 @@ class ConversationState {
       : connection(&info), server(info.server), host(host_of(info.client)), role_guessed(info.role_guessed) {}
 
   struct Client {
+    std::size_t hash = 0;  ///< Of the id, since ids on one connection often differ only at their end.
     ClientName name;
     std::string software, software_version;
     Calls calls;  ///< all of them, once first_calls was too small: few clients make more kinds on a connection
@@ -96,6 +97,8 @@ class ConversationState {
   [[nodiscard]] Client* earlier_client(std::uint64_t serial) const noexcept;
   void give(Client&, std::string_view proxied, ClientTable&, KeyBuilder&);
   void forget();
+
+  static constexpr std::size_t max_met = 65'536;
 
   std::list<Client> clients_;                               ///< addresses stay
   RequestMap<Client*, max_changes> changes_;                ///< first serial, from there on this client

@@ -290,7 +290,7 @@ void TraceObserver::finish_lists(const std::vector<std::uint32_t>& actors_of_rea
 void TraceObserver::finish(Summary& summary) {
   TraceSeen& s = seen_;
   topics_.learn_names();
-  s.names = labels_of(topics_);
+  if (has_topics_ || !options_.delays_only) s.names = labels_of(topics_);
   s.redacted = extract_mark::of_inputs(summary.run).content;
   s.grouped = options_.by != Options::By::offset;
   const std::vector<std::uint32_t> actors_of_readers = clients_.actors_of_readers();

@@ -70,7 +70,10 @@ class TraceObserver final : public Analyzer {
   };
 
   void begin_frame();
-  PartitionKey key_for(const TopicRef& t, std::int32_t partition) { return {number_of(topics_.of(t)), partition}; }
+  PartitionKey key_for(const TopicRef& t, std::int32_t partition) {
+    has_topics_ = true;
+    return {number_of(topics_.of(t)), partition};
+  }
   std::uint32_t actor();
   void add_ranges(const PartitionKey&, std::span<const OffsetRange>);
   void add_produced(const TopicRef&, const PartitionKey&, std::uint32_t count, std::int64_t timestamp);
@@ -106,6 +109,7 @@ class TraceObserver final : public Analyzer {
   std::vector<OffsetRange> ranges_;  ///< of the current records field
   std::size_t trimmed_ = 0;  ///< entries of fetched_ that were compared with their fetch offset
   std::string share_group_;
+  bool has_topics_ = false;  ///< Whether any result can refer to one.
 };
 
 }  // namespace kparse::analysis::trace

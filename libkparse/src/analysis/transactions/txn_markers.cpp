@@ -56,7 +56,8 @@ void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type,
   Producer* p = writer && histories_.find(*writer) ? producer(writer) : nullptr;
   if (p) {
     std::size_t patience = 10'000;
-    for (std::size_t i = p->transactions.size(); i > 0 && patience > 0; --i, --patience) {
+    const auto [oldest, after_newest] = transactions_with(*p, key);
+    for (std::size_t i = after_newest; i > oldest && patience > 0; --i, --patience) {
       Txn& t = p->transactions[i - 1];
       const auto part = find_partition(t.partitions, key);
       if (part == t.partitions.end() || !can_end(t, part->second, seen, written_ns)) continue;
@@ -84,7 +85,7 @@ void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type,
   if (!p) p = producer(writer);
   if (!p || !budget_.markers.take()) return;
   p->transactional = true;
-  p->epochs.insert(epoch);
+  note(p->epochs, epoch);
   p->markers.push_back(seen);
 }
 
@@ -158,10 +159,11 @@ void TxnObserver::match_remaining_markers(Producer& p, const TopicLabels& topics
 void TxnObserver::finish(Summary& summary) {
   TxnsSeen& out = summary.shards.back().transactions.emplace();
   topics_.learn_names();
-  out.topics = labels_of(topics_);
   model_.part<model::Holds>().all().each([this](const model::Hold& hold) { on_hold({hold}); });
   sort_rows(held_, [](const Held& a, const Held& b) { return earlier(a.since, b.since); });
   out.held = std::move(held_);
+  if (!producers_.empty() || !out.held.empty()) out.topics = labels_of(topics_);
+  sort_gaps();
   for (Producer& p : producers_) {
     doubt(p);
     merge_partitions(p, out.topics);
@@ -184,7 +186,9 @@ void TxnObserver::finish(Summary& summary) {
                 limit_of("partitions and offsets of transactions", budget_.rows),
                 limit_of("errors of producers", budget_.faults),
                 limit_of("markers", budget_.markers),
-                limit_of("held back partitions", held_quota_)};
+                limit_of("held back partitions", held_quota_),
+                limit_of("partitions and epochs of producers", list_quota_),
+                limit_of("connections of producers", people_quota_)};
   add_model_limits(out.limits, model_);
 }
 

@@ -102,26 +102,33 @@ void TxnObserver::answered() {
   if (Met* const met = met_at_.find(*context_.connection)) met->answered = std::max(met->answered, context_.at.time_ns);
 }
 
+// Afterwards, the last gap that begins before some time also reaches furthest.
+void TxnObserver::sort_gaps() {
+  for (auto& [conversation, lost] : gaps_) {
+    std::ranges::sort(lost, {}, &Lost::from);
+    for (std::size_t i = 1; i < lost.size(); ++i) lost[i].to = std::max(lost[i].to, lost[i - 1].to);
+  }
+}
+
+bool TxnObserver::may_lack(const Producer& p, std::int64_t from_ns, std::int64_t to_ns) const {
+  return std::ranges::any_of(p.conversations, [&](std::uint64_t conversation) {
+    const auto lost = gaps_.find(conversation);
+    if (lost == gaps_.end()) return false;
+    const auto after = std::ranges::lower_bound(lost->second, to_ns, {}, &Lost::from);
+    return after != lost->second.begin() && std::prev(after)->to > from_ns;
+  });
+}
+
 // Settled at the end, since what was lost on one connection may be told late. A transaction began with what was seen of
 // it only if nothing can have been lost since the one before it ended.
 void TxnObserver::doubt(Producer& p) const {
-  std::vector<Lost> lost;
-  for (const std::uint64_t c : p.conversations)
-    if (const auto it = gaps_.find(c); it != gaps_.end()) lost.insert(lost.end(), it->second.begin(), it->second.end());
-  std::sort(lost.begin(), lost.end(), [](const Lost& a, const Lost& b) { return a.from < b.from; });
-  for (std::size_t i = 1; i < lost.size(); ++i) lost[i].to = std::max(lost[i].to, lost[i - 1].to);
   for (Txn& t : p.transactions) {
     if (t.by_marker) {  // no answer to its EndTxn was seen; and nobody commits without one
-      const auto after = std::lower_bound(lost.begin(), lost.end(), t.told,
-                                          [](const Lost& l, std::int64_t told) { return l.from < told; });
-      const bool lacks = after != lost.begin() && std::prev(after)->to > t.begin.time_ns;
+      const bool lacks = may_lack(p, t.begin.time_ns, t.told);
       if (lacks || (t.outcome == Outcome::committed && !t.end_asked)) t.whole = false;
     }
     if (!t.begin_known) continue;
-    // The last of those that may have been lost before it began also reaches furthest.
-    const auto after = std::lower_bound(lost.begin(), lost.end(), t.begin.time_ns,
-                                        [](const Lost& l, std::int64_t begin) { return l.from < begin; });
-    t.begin_known = !t.by_broker && (after == lost.begin() || std::prev(after)->to < t.idle_since);
+    t.begin_known = !t.by_broker && !may_lack(p, saturated_difference(t.idle_since, std::int64_t{1}), t.begin.time_ns);
   }
 }
 
@@ -129,7 +136,9 @@ void TxnObserver::met(Producer& p) {
   p.requests_seen = true;
   Met& met = met_at_[*context_.connection];
   met.asked = std::max(met.asked, context_.at.time_ns);
-  if (p.conversations.size() >= max_people || !p.conversations.insert(context_.connection->number).second) return;
+  const std::uint64_t number = context_.connection->number;
+  if (p.conversations.size() >= max_people || p.conversations.contains(number) || !people_quota_.take()) return;
+  p.conversations.insert(number);
   Person who = person_of(*context_.connection);
   std::pair key{who.address, who.client_id};
   p.people.insert_or_assign(std::move(key), std::move(who));
@@ -176,10 +185,26 @@ Txn* TxnObserver::open(Producer& p, std::int16_t epoch, const Stamp& first, cons
   return &t;
 }
 
-TxnPartition* TxnObserver::part(Txn& t, const PartitionKey& key) {
+TxnPartition* TxnObserver::part(Producer& p, Txn& t, const PartitionKey& key) {
   const auto it = find_partition(t.partitions, key);
   if (it != t.partitions.end()) return &it->second;
-  return budget_.rows.take() ? &t.partitions[key] : nullptr;
+  if (!budget_.rows.take()) return nullptr;
+  const auto index = static_cast<std::size_t>(&t - p.transactions.data());
+  auto& [first, end] = spans_.try_emplace({&p, key}, index, index).first->second;
+  first = std::min(first, index);
+  end = std::max(end, index + 1);
+  return &t.partitions[key];
+}
+
+std::pair<std::size_t, std::size_t> TxnObserver::transactions_with(const Producer& p, const PartitionKey& key) const {
+  std::size_t first = SIZE_MAX, end = 0;
+  for (const PartitionKey& form : {key, former(key)}) {
+    const auto span = spans_.find({&p, form});
+    if (span == spans_.end()) continue;
+    first = std::min(first, span->second.first);
+    end = std::max(end, span->second.second);
+  }
+  return {first, end};
 }
 
 void TxnObserver::fault(Producer& p, Txn* t, std::string_view call, std::int16_t error) {
@@ -215,7 +240,7 @@ void TxnObserver::on_request(const model::TxnRequested& request) {
   const bool by_broker = c.kind == TxnCall::Kind::add_partitions && c.version >= 4 &&
                          context_.connection->client_id.starts_with("AddPartitionsManager-");
   if (!by_broker) met(*p);
-  if (c.producer_epoch >= 0) p->epochs.insert(c.producer_epoch);
+  if (c.producer_epoch >= 0) note(p->epochs, c.producer_epoch);
   if (c.kind != TxnCall::Kind::end) return;
   if (Txn* t = current(*p); t && (c.producer_epoch < 0 || t->epoch == c.producer_epoch)) t->end_asked = true;
   if (context_.exchange) ends_[*context_.exchange] = p;
@@ -232,7 +257,7 @@ void TxnObserver::init(const model::TxnResponded& response) {
   Producer* p = producer(response.granted);
   if (!p) return;
   met(*p);
-  p->epochs.insert(a.producer_epoch);
+  note(p->epochs, a.producer_epoch);
   if (p->transactional) p->timeout_ms = c.timeout_ms;
   idle(*p);
 }
@@ -264,7 +289,7 @@ void TxnObserver::end(Producer& p, const model::TxnResponded& response) {
     }
     return;
   }
-  if (a.producer_epoch >= 0) p.epochs.insert(a.producer_epoch);
+  if (a.producer_epoch >= 0) note(p.epochs, a.producer_epoch);
   if (!t) {
     if (!budget_.transactions.take()) {
       ++(c.committed ? p.committed : p.aborted);
@@ -282,7 +307,7 @@ void TxnObserver::end(Producer& p, const model::TxnResponded& response) {
       met(*next);
       next->timeout_ms = p.timeout_ms;
       idle(*next);
-      if (a.producer_epoch >= 0) next->epochs.insert(a.producer_epoch);
+      if (a.producer_epoch >= 0) note(next->epochs, a.producer_epoch);
     }
 }
 
@@ -317,8 +342,8 @@ void TxnObserver::on_response(const model::TxnResponded& response) {
   if (c.kind != TxnCall::Kind::add_partitions) return;
   for (const PartitionResult& r : a.partitions) {
     const PartitionKey key = key_for(r.topic, r.partition);
-    if (p->partitions.size() < max_partitions) p->partitions.insert(key);
-    if (TxnPartition* row = part(*t, key)) {
+    note(p->partitions, key);
+    if (TxnPartition* row = part(*p, *t, key)) {
       row->added = row->added || r.error == 0;
       row->error = r.error;
     }
@@ -362,18 +387,18 @@ void TxnObserver::on_sent(const model::ProducerSent& b) {
   Producer* p = producer(&b.producer);
   if (!p) return;
   met(*p);
-  p->epochs.insert(batch.producer_epoch);
+  note(p->epochs, batch.producer_epoch);
   const auto records = static_cast<std::uint64_t>(std::max(batch.count, 0));
   ++p->batches;
   p->records += records;
-  if (p->partitions.size() < max_partitions) p->partitions.insert(key);
+  note(p->partitions, key);
   if (b.sequence == Sequence::repeated) ++p->repeated;
   if (b.sequence == Sequence::gap) ++p->gaps;
   if (b.sequence == Sequence::old_epoch) ++p->old_epochs;
   p->transactional = p->transactional || batch.transactional;
   Txn* t = batch.transactional ? open(*p, batch.producer_epoch, context_.first, context_.at) : nullptr;
   if (b.write) sent_[*b.write] = {p, t ? t - p->transactions.data() : -1};
-  TxnPartition* row = t ? part(*t, key) : nullptr;
+  TxnPartition* row = t ? part(*p, *t, key) : nullptr;
   if (!row) return;
   if (!p->own_adds) p->implied_adds = true;
   ++row->batches;
@@ -384,7 +409,8 @@ void TxnObserver::on_sent(const model::ProducerSent& b) {
 void TxnObserver::on_rejected(const model::BatchRejected& a) {
   const Sent* const s = sent_.find(*a.write);
   if (!s || s->transaction < 0) return;
-  if (TxnPartition* row = part(s->producer->transactions[static_cast<std::size_t>(s->transaction)], key_of(a.partition)))
+  Txn& t = s->producer->transactions[static_cast<std::size_t>(s->transaction)];
+  if (TxnPartition* row = part(*s->producer, t, key_of(a.partition)))
     row->records -= std::min(row->records, static_cast<std::uint64_t>(a.records));
 }
 
@@ -396,7 +422,7 @@ void TxnObserver::on_appended(const model::Appended& a) {
   Txn* t = s->transaction >= 0 ? &p.transactions[static_cast<std::size_t>(s->transaction)] : nullptr;
   if (a.error != 0) fault(p, t, "produce", a.error);
   if (!t) return;
-  if (TxnPartition* row = part(*t, key_of(a.partition))) {
+  if (TxnPartition* row = part(p, *t, key_of(a.partition))) {
     row->error = a.error;
     if (a.error == 0 && a.base_offset >= 0) {
       if (row->first_offset < 0 || a.base_offset < row->first_offset) row->first_offset = a.base_offset;

@@ -5,6 +5,7 @@
 #include <deque>
 #include <limits>
 #include <map>
+#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -40,7 +41,7 @@ class TxnObserver final : public Analyzer {
   void on_resync(const ConversationInfo&, Side, std::uint64_t) override;
 
  private:
-  static constexpr std::size_t max_people = 64, max_partitions = 4096, max_gaps = 100'000;
+  static constexpr std::size_t max_people = 64, max_gaps = 100'000;
   /// A produced batch that waits for its offset.
   struct Sent {
     Producer* producer = nullptr;
@@ -60,6 +61,10 @@ class TxnObserver final : public Analyzer {
   void idle(Producer&);
   void lost(const ConversationInfo&, Side, std::int64_t shown_ns);
   void answered();
+  void sort_gaps();
+  /// Whether bytes of the producer's connections may have been lost before `to_ns` and after `from_ns`. It needs
+  /// sort_gaps().
+  [[nodiscard]] bool may_lack(const Producer&, std::int64_t from_ns, std::int64_t to_ns) const;
   void doubt(Producer&) const;
   void met(Producer&);
   Txn* current(Producer&) noexcept;
@@ -75,7 +80,14 @@ class TxnObserver final : public Analyzer {
     const auto it = rows.find(key);
     return it != rows.end() ? it : rows.find(former(key));
   }
-  TxnPartition* part(Txn&, const PartitionKey&);
+  TxnPartition* part(Producer&, Txn&, const PartitionKey&);
+  /// From the first of the producer's transactions that has this partition to the one after the last.
+  [[nodiscard]] std::pair<std::size_t, std::size_t> transactions_with(const Producer&, const PartitionKey&) const;
+  /// Adds to a producer's partitions or epochs, within the limit for all producers.
+  template <class T>
+  void note(std::set<T>& list, const std::type_identity_t<T>& item) {
+    if (!list.contains(item) && list_quota_.take()) list.insert(item);
+  }
   void fault(Producer&, Txn*, std::string_view call, std::int16_t error);
   void end(Producer&, const model::TxnResponded&);
   static std::uint64_t& counter(Producer&, Outcome) noexcept;
@@ -90,14 +102,17 @@ class TxnObserver final : public Analyzer {
   Budget budget_;
   Model& model_;
   Quota held_quota_{model_.budget().rows(100'000)};
+  Quota list_quota_{model_.budget().rows(1'000'000)}, people_quota_{model_.budget().rows(200'000)};
   model::Topics& topics_ = model_.part<model::Topics>();
   model::Producers& identities_ = model_.part<model::Producers>();
   const model::Connections& context_ = model_.part<model::Connections>();
   std::deque<Producer> producers_;
-  // In the copy for a snapshot, these three point into the original, and are not used.
+  // In the copy for a snapshot, these four point into the original, and are not used.
   model::Slot<model::Producer, Producer*> histories_{model_};
   model::PerWrite<Sent> sent_{model_};
   model::PerRequest<Producer*> ends_{model_};  ///< Of EndTxn requests.
+  /// See transactions_with().
+  std::map<std::pair<const Producer*, PartitionKey>, std::pair<std::size_t, std::size_t>> spans_;
   std::map<TopicNumber, TopicNumber> former_;
   std::map<std::tuple<std::int64_t, PartitionKey, std::int64_t>, bool> markers_;  ///< already told
   /// Bytes that the capture lacks were on the wire after `from` and before `to`.

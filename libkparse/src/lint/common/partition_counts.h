@@ -15,7 +15,8 @@ namespace kparse::lint {
 /// capture may have topics of the same name. The rule that owns it passes on on_leader().
 class PartitionCounts {
  public:
-  PartitionCounts(Rule& rule, const Desk& desk) : desk_(desk), room_(rule, "partition counts", 200'000) {}
+  PartitionCounts(Rule& rule, Desk& desk)
+      : desk_(desk), room_(rule, "partition counts", 200'000), counts_(desk.shared<Counts>()) {}
 
   void add(const LeaderTold& leader) {
     if (leader.source != LeaderTold::Source::metadata || leader.partition < 0 || leader.partition >= max_partitions)
@@ -62,9 +63,11 @@ class PartitionCounts {
     }
   };
 
+  using Counts = Bounded<std::uint64_t, Count>;
+
   const Desk& desk_;
   ExpiringRoom room_;
-  Bounded<std::uint64_t, Count> counts_;
+  Counts& counts_;  ///< Rules share it, since adding a partition of one response twice changes nothing.
 };
 
 }  // namespace kparse::lint

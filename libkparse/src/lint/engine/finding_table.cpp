@@ -2,12 +2,14 @@
 #include "lint/engine/finding_table.h"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <set>
 #include <tuple>
 
 #include "kparse/convert.h"
 #include "lint/common/keys.h"
+#include "lint/engine/place_index.h"
 
 namespace kparse::lint {
 namespace {
@@ -41,8 +43,6 @@ void drop_fetched_copies(std::vector<Finding>& all) {
     return f.folding.any_client && f.cause == "fetched" && of_client.contains({f.rule->id, f.topic});
   });
 }
-
-bool agree(std::string_view a, std::string_view b) noexcept { return a.empty() || b.empty() || a == b; }
 
 }  // namespace
 
@@ -188,13 +188,15 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
 
 namespace {
 
-/// Where a finding that is better than others of its topic and group holds.
-struct Better {
-  std::vector<const Finding*> anywhere;                                 ///< of no connection
-  std::unordered_multimap<std::uint64_t, const Finding*> by_conversation;
-  std::unordered_multimap<std::string, const Finding*> by_client;      ///< by host and client id
-  std::vector<const Finding*> all;
-};
+/// Which of a rule's findings a set has.
+enum class Among : std::uint8_t { all, no_connection, connection, client, client_everywhere };
+/// The rule, whether they are injected, and the connection, or the host and the client id, as far as `Among` needs them.
+using FindingSet = std::tuple<int, bool, Among, std::uint64_t, std::string_view, std::string_view>;
+
+FindingSet set_of(int rule, bool injected, Among among, const Finding& f, std::string_view host) {
+  if (among >= Among::client) return {rule, injected, among, 0, host, f.client_id};
+  return {rule, injected, among, among == Among::connection ? f.conversation : 0, {}, {}};
+}
 
 std::string client_of(const std::string& host, const Finding& f) { return host + '\0' + f.client_id; }
 
@@ -203,43 +205,37 @@ std::string client_of(const std::string& host, const Finding& f) { return host +
 // Of the rules that are named as better, at most a few: found by what has to be the same, since a capture may have as
 // many findings as connections.
 std::vector<char> FindingTable::explained() const {
-  std::vector<std::unique_ptr<Better>> better(max_rules);
+  std::vector<char> better(max_rules);
   for (const Row& r : rows_)
     for (const std::string_view id : *r.instead)
-      if (const int n = rule_number(id); n >= 0 && !better[static_cast<std::size_t>(n)])
-        better[static_cast<std::size_t>(n)] = std::make_unique<Better>();
+      if (const int n = rule_number(id); n >= 0) better[static_cast<std::size_t>(n)] = true;
+  std::map<FindingSet, std::uint32_t> sets;
+  PlaceIndex places;
   for (const Row& r : rows_) {
-    Better* const mine = better[static_cast<std::size_t>(r.number)].get();
-    if (!mine) continue;
-    const Finding* const f = &r.finding;
-    mine->all.push_back(f);
-    if (!f->in_conversation) {
-      mine->anywhere.push_back(f);
-      continue;
-    }
-    mine->by_conversation.emplace(f->conversation, f);
-    mine->by_client.emplace(client_of(r.host, *f), f);
+    if (!better[static_cast<std::size_t>(r.number)]) continue;
+    const Finding& f = r.finding;
+    const auto add = [&](Among among) {
+      const auto next = static_cast<std::uint32_t>(sets.size());
+      places.add(sets.try_emplace(set_of(r.number, f.injected, among, f, r.host), next).first->second, f.topic, f.group);
+    };
+    add(Among::all);
+    add(f.in_conversation ? Among::connection : Among::no_connection);
+    if (f.in_conversation) add(beyond_connections(f.rule->scope) ? Among::client_everywhere : Among::client);
   }
+  places.sort();
   std::vector<char> gone(rows_.size());
   for (std::size_t i = 0; i < rows_.size(); ++i) {
     const Finding& b = rows_[i].finding;
-    const auto same_place = [&](const Finding* a) {
-      return agree(a->topic, b.topic) && agree(a->group, b.group) && (b.injected || !a->injected);
-    };
-    const bool beyond = beyond_connections(b.rule->scope);
-    const auto explains = [&](const Better& by) {
-      if (!b.in_conversation) return std::ranges::any_of(by.all, same_place);
-      if (std::ranges::any_of(by.anywhere, same_place)) return true;
-      const auto [first, last] = by.by_conversation.equal_range(b.conversation);
-      if (std::any_of(first, last, [&](const auto& a) { return same_place(a.second); })) return true;
-      const auto [one, end] = by.by_client.equal_range(client_of(rows_[i].host, b));
-      return std::any_of(one, end, [&](const auto& a) {
-        return (beyond || beyond_connections(a.second->rule->scope)) && same_place(a.second);
-      });
-    };
     for (const std::string_view id : *rows_[i].instead) {
       const int n = rule_number(id);
-      gone[i] = n >= 0 && explains(*better[static_cast<std::size_t>(n)]);
+      const auto in_set = [&](bool injected, Among among) {
+        const auto set = sets.find(set_of(n, injected, among, b, rows_[i].host));
+        return set != sets.end() && places.any_agrees(set->second, b.topic, b.group);
+      };
+      const auto is = [&](Among among) { return in_set(false, among) || (b.injected && in_set(true, among)); };
+      gone[i] = !b.in_conversation ? is(Among::all)
+                                   : is(Among::no_connection) || is(Among::connection) || is(Among::client_everywhere) ||
+                                         (beyond_connections(b.rule->scope) && is(Among::client));
       if (gone[i]) break;
     }
   }

@@ -43,6 +43,8 @@ class Mixed final : public AdvertisedRule {
   }
 
   void on_finish(const Stamp&) override {
+    by_port_.clear();
+    for (const auto& [server, r] : servers_) by_port_.emplace(model::port_of(server), server);
     for (const auto& [brokers, named] : clusters_)
       if (compare(brokers, named)) return;
   }
@@ -57,6 +59,8 @@ class Mixed final : public AdvertisedRule {
   /// broker and one server have.
   std::map<std::string, const Ranges*> members(const std::set<Endpoint>& brokers) const {
     std::map<std::string, const Ranges*> found;
+    std::map<std::int32_t, int> brokers_at;
+    for (const Endpoint& b : brokers) ++brokers_at[b.second];
     for (const Endpoint& b : brokers) {
       const std::string port = std::to_string(b.second);
       if (const Ranges* const r = servers_.find(b.first + ':' + port)) {
@@ -67,18 +71,9 @@ class Mixed final : public AdvertisedRule {
         found['[' + b.first + "]:" + port] = r;
         continue;
       }
-      int same_port = 0;
-      for (const Endpoint& other : brokers) same_port += other.second == b.second;
-      const std::string* name = nullptr;
-      const Ranges* ranges = nullptr;
-      int servers = 0;
-      for (const auto& [server, r] : servers_) {
-        if (model::port_of(server) != b.second) continue;
-        ++servers;
-        name = &server;
-        ranges = &r;
-      }
-      if (same_port == 1 && servers == 1) found[*name] = ranges;
+      if (brokers_at[b.second] != 1 || by_port_.count(b.second) != 1) continue;
+      const std::string& name = by_port_.find(b.second)->second;
+      found[name] = servers_.find(name);
     }
     return found;
   }
@@ -113,6 +108,7 @@ class Mixed final : public AdvertisedRule {
 
   std::uint64_t metadata_ = UINT64_MAX;  ///< the newest Metadata answer, by Desk::responses()
   std::set<Endpoint> brokers_;
+  std::multimap<std::int32_t, std::string> by_port_;  ///< The servers, during on_finish().
   std::map<std::set<Endpoint>, Named> clusters_;
   Room room_for_brokers_{*this, "a cluster's brokers", 1000};
   Room room_for_clusters_{*this, "clusters", 1000};

@@ -142,7 +142,7 @@ class Watcher final : public Tracker {
 
 /// Everything that one client did.
 struct Consumer {
-  RowList fetches, receipts, beats, leaves, commits, acknowledgements;
+  RowList fetches, receipts, beats, commits, acknowledgements;
 
   /// It then stands for all encrypted consumers of its host.
   [[nodiscard]] bool is_estimated() const {
@@ -223,6 +223,7 @@ void find_stops(Facts& facts, const Consumer& consumer, std::vector<Stop>& stops
   // A client that prefetches goes on fetching while its application hangs.
   std::vector<Stop> without_commits;
   add_stops(facts, consumer, consumer.commits, least, without_commits, true);
+  facts.keep_largest(without_commits, [](const Stop& stop) { return stop.gap.period().length(); });
   for (const Stop& stop : without_commits) {
     const Period period = stop.gap.period();
     if (covered(consumer.receipts, period) >= 0.6 * period.length() && consumer.is_alive(period)) stops.push_back(stop);
@@ -351,18 +352,20 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
 
 void judge(Facts& facts, std::vector<Candidate>& found) {
   std::map<std::pair<std::string_view, std::string_view>, Consumer> consumers;
-  const std::pair<const SignalType&, RowList Consumer::*> parts[] = {
-      {fetching, &Consumer::fetches}, {signals::receiving, &Consumer::receipts},    {heartbeats, &Consumer::beats},
-      {leaving, &Consumer::leaves},   {acknowledging, &Consumer::acknowledgements}, {committing, &Consumer::commits}};
+  const std::pair<const SignalType&, RowList Consumer::*> parts[] = {{fetching, &Consumer::fetches},
+                                                                     {signals::receiving, &Consumer::receipts},
+                                                                     {heartbeats, &Consumer::beats},
+                                                                     {acknowledging, &Consumer::acknowledgements},
+                                                                     {committing, &Consumer::commits}};
   for (const auto& [type, list] : parts)
     for (const Row* row : facts.rows(type))
       (consumers[{row->subject->client_id, row->subject->host}].*list).push_back(row);
   std::vector<Stop> stops;
   for (const auto& [key, consumer] : consumers) find_stops(facts, consumer, stops);
   // Most stops are orderly exits, and must not count towards the limit.
-  std::erase_if(stops, [](const Stop& stop) {
-    return any_in(stop.consumer->leaves,
-                  Period{stop.gap.first.time_ns, stop.gap.first.time_ns}.widened(2 * second, 5 * second));
+  std::erase_if(stops, [&](const Stop& stop) {
+    const std::int64_t since_ns = stop.gap.first.time_ns;
+    return facts.client_has(leaving, *stop.gap.subject, Period{since_ns, since_ns}.widened(2 * second, 5 * second));
   });
   facts.keep_largest(stops, [](const Stop& stop) { return stop.gap.period().length(); });
   std::vector<const Stop*> reported;

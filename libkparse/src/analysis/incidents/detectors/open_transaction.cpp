@@ -224,6 +224,7 @@ class IdleWatcher final : public Tracker {
 };
 
 constexpr double least_incident = 8;
+constexpr std::size_t max_affected = 1'000;
 
 /// The mean time for which the topic's offsets were held, apart from this incident. Negative if they never were.
 double usual_hold(Facts& facts, const Row& hold) {
@@ -276,9 +277,12 @@ Candidate begin(Facts& facts, const Row& all, const Subject& who) {
   incident.next =
       "Find what that producer was waiting for. If it is gone, kafka-transactions.sh find-hanging and abort release "
       "the partition.";
-  for (const Row* row : facts.rows(signals::receiving))
-    if (row->value == 1 && facts.topic(*row->subject).shown() == incident.culprit.topic)
-      incident.affected.push_back(row->subject->client_id.empty() ? row->subject->host : row->subject->client_id);
+  for (const Row* row : facts.rows(signals::receiving)) {
+    if (row->value != 1 || facts.topic(*row->subject).shown() != incident.culprit.topic) continue;
+    incident.more_affected = incident.affected.size() == max_affected;
+    if (incident.more_affected) break;
+    incident.affected.push_back(row->subject->client_id.empty() ? row->subject->host : row->subject->client_id);
+  }
   return incident;
 }
 

@@ -10,6 +10,7 @@
 #include "kparse/api_key.h"
 #include "kparse/saturate.h"
 #include "model/partitions.h"
+#include "model/replicas.h"
 #include "model/tcp.h"
 #include "render/human.h"
 
@@ -89,6 +90,7 @@ class Watcher final : public Tracker {
     Fetchers& fetchers = fetchers_[*r.client];
     const std::pair key(r.server->index, replica);
     if (const auto known = fetchers.find(key); known != fetchers.end()) return &known->second;
+    if (!replicas_.admit(*r.client, replica)) return nullptr;
     const Subject subject{
         .server = r.server->address, .client_id = r.client->id, .host = r.client->host, .number = replica};
     const Slot following = log_.slot(signals::following, subject);
@@ -108,6 +110,7 @@ class Watcher final : public Tracker {
     raise_peak(e, pause, open ? response : seen_.now);
   }
 
+  model::Replicas& replicas_ = model_.part<model::Replicas>();
   model::Slot<Client, Fetchers> fetchers_{model_};
   std::optional<bool> in_sync_;  ///< For any partition of the current response.
 };
@@ -116,23 +119,43 @@ bool same_follower(const Row& a, const Row& b) {
   return a.subject->number == b.subject->number && a.subject->host == b.subject->host;
 }
 
-/// For each other follower that was active, the seconds that its worst fetcher paused during `period`.
-std::vector<double> pauses_of_others(Facts& facts, const Row& follower, const Period& period) {
-  std::map<const Subject*, double> fetchers;
-  std::map<std::pair<std::int32_t, std::string_view>, double> followers;
-  for (const Row* row : facts.rows(signals::following))
-    if (!same_follower(*row, follower) && row->period().touches(period))
-      followers[{row->subject->number, row->subject->host}];
-  for (const Row* row : facts.rows(pausing)) {
-    if (same_follower(*row, follower) || !row->period().touches(period)) continue;
-    double& worst = followers[{row->subject->number, row->subject->host}];
-    worst = std::max(worst, fetchers[row->subject] += part_in(*row, seconds(row->total), period));
+/// Numbers the followers once, since every suspect is compared with all the others.
+class Followers {
+ public:
+  explicit Followers(Facts& facts) {
+    for (const Row* row : facts.rows(signals::following)) activity_.emplace_back(row, number_of(*row));
+    for (const Row* row : facts.rows(pausing)) pauses_.emplace_back(row, number_of(*row));
   }
-  std::vector<double> pauses;
-  pauses.reserve(followers.size());
-  for (const auto& [key, pause] : followers) pauses.push_back(pause);
-  return pauses;
-}
+
+  /// For each other follower that was active, the seconds that its worst fetcher paused during `period`.
+  [[nodiscard]] std::vector<double> pauses_of_others(const Row& follower, const Period& period) {
+    const std::size_t own = number_of(follower);
+    std::vector<double> worst(numbers_.size(), inactive);
+    for (const auto& [row, number] : activity_)
+      if (row->period().touches(period)) worst[number] = 0;
+    const Subject* fetcher = nullptr;
+    double paused = 0;
+    for (const auto& [row, number] : pauses_) {
+      if (!row->period().touches(period)) continue;
+      if (std::exchange(fetcher, row->subject) != row->subject) paused = 0;
+      paused += part_in(*row, seconds(row->total), period);
+      worst[number] = std::max({worst[number], paused, 0.0});
+    }
+    worst[own] = inactive;
+    std::erase(worst, inactive);
+    return worst;
+  }
+
+ private:
+  static constexpr double inactive = -1;
+
+  std::size_t number_of(const Row& row) {
+    return numbers_.try_emplace({row.subject->number, row.subject->host}, numbers_.size()).first->second;
+  }
+
+  std::map<std::pair<std::int32_t, std::string_view>, std::size_t> numbers_;
+  std::vector<std::pair<const Row*, std::size_t>> activity_, pauses_;
+};
 
 Candidate describe(Facts& facts, const RowList& pauses, const Row& worst, bool compared) {
   const Row all = joined(pauses);
@@ -177,6 +200,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   const RowList suspects = facts.suspects(pausing, [](const Row& row) {
     return seconds(row.total) >= 4 && seconds(row.total) >= row.period().length() / 2;
   });
+  if (suspects.empty()) return;
+  Followers followers(facts);
   for (const RowList& pauses : bursts(suspects, longest_respite, same_follower)) {
     const Row& worst = **std::ranges::max_element(pauses, {}, &Row::total);
     // A distant follower always needs a round trip, so it must also be much slower than it usually is.
@@ -187,7 +212,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     // Nothing waits for a replica that is out of sync, as under a reassignment's quota. Its lag is measured apart.
     if (seconds(worst.peak) < 15 && std::ranges::all_of(pauses, [](const Row* row) { return row->value == 0; }))
       continue;
-    const std::vector<double> others = pauses_of_others(facts, worst, worst.period());
+    const std::vector<double> others = followers.pauses_of_others(worst, worst.period());
     const auto as_slow = std::ranges::count_if(others, [&](double pause) { return pause >= seconds(worst.total) / 3; });
     // If most followers are slow, the fault is not this one's. slow_requests reports that.
     if (!others.empty() && 2 * static_cast<std::size_t>(as_slow) > others.size()) continue;

@@ -61,6 +61,7 @@ class Watcher final : public Tracker {
     Stamp first;
     std::int64_t last_ns = 0;
     std::uint64_t count = 0;
+    std::uint64_t gaps = 0;  ///< Of its client, as of the last attempt.
     bool recorded = false;
   };
   /// The API, group_key(), the index of the topic plus one, and the partition.
@@ -150,7 +151,11 @@ class Watcher final : public Tracker {
       if (partition == f.partition) count_recurrence(f, target);
     }
     Attempts& attempts = failing[target];
-    if (attempts.count == 0 || f.at.time_ns - attempts.last_ns > longest_pause) attempts = {f.at};
+    // A lost response may have been a success.
+    const std::uint64_t gaps = gaps_[*f.client];
+    const bool interrupted = attempts.gaps != gaps && !attempts.recorded;
+    if (attempts.count == 0 || interrupted || f.at.time_ns - attempts.last_ns > longest_pause) attempts = {f.at};
+    attempts.gaps = gaps;
     if (std::exchange(attempts.last_ns, f.at.time_ns) != f.at.time_ns) ++attempts.count;
     return attempts.count >= least && f.at.time_ns - attempts.first.time_ns >= least_failing ? &attempts : nullptr;
   }
@@ -176,11 +181,8 @@ class Watcher final : public Tracker {
       for (const std::int32_t number : {partition.number, -1})
         quota_.give_back(failing->erase({key, 0, partition.topic->index + 1, number}));
   }
-  // A lost response may have been a success.
   void on_missed(const model::BytesMissed& r) {
-    if (r.gap.cut || of(r) == nullptr) return;
-    for (auto& [target, attempts] : *of(r))
-      if (!attempts.recorded) attempts.count = 0;
+    if (!r.gap.cut && of(r) != nullptr) ++gaps_[*r.client];
   }
   void on_appended(const model::Appended& a) {
     if (a.error == 0) succeed(a, api_key::produce, a.partition);
@@ -222,6 +224,7 @@ class Watcher final : public Tracker {
   const model::Producers& producers_ = model_.part<model::Producers>();
   Quota quota_{model_.budget().rows(100'000)};
   model::Slot<Client, Failing> failing_{model_};
+  model::Slot<Client, std::uint64_t> gaps_{model_};
   model::Slot<Client, std::map<Target, Recurrences>> recurrences_{model_};
   std::map<std::pair<std::int16_t, const model::Topic*>, Slot> current_;  ///< The tracks of the current response.
   std::int64_t removed_ns_ = model::never_ns;

@@ -194,7 +194,9 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   const RowList writers = facts.rows(slow_writes, [&](const Row& row) {
     return lasts(row) && covered(suspects, row.period()) < row.period().length() / 2;
   });
-  for (const RowList& rows : bursts(writers, 10 * second)) found.push_back(describe_writers(facts, rows));
+  std::vector<RowList> series = bursts(writers, 10 * second);
+  facts.keep_largest(series, [](const RowList& rows) { return joined(rows).total; });
+  for (const RowList& rows : series) found.push_back(describe_writers(facts, rows));
 }
 
 }  // namespace

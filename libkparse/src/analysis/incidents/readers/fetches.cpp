@@ -7,6 +7,8 @@
 #include "analysis/incidents/readers/reader.h"
 #include "kparse/saturate.h"
 #include "model/readers.h"
+#include "model/replicas.h"
+#include "model/sweeps.h"
 #include "model/tcp.h"
 
 namespace kparse::analysis::incidents {
@@ -29,23 +31,67 @@ Subject subject_of(const model::Reader& reader) {
 
 bool is_known(const model::Reader& reader) { return reader.client != nullptr && reader.server != nullptr; }
 
+/// Finds the readers whose client has since read their partition from another server.
+class Moves {
+ public:
+  explicit Moves(model::Readers& readers) noexcept : readers_(readers) {}
+
+  [[nodiscard]] bool has_moved(const model::Reader& reader) {
+    const auto [clients, added] = partitions_.try_emplace(reader.partition);
+    if (added)
+      readers_.each_of(*reader.partition,
+                       [&all = clients->second](const model::Reader& other) { all[other.client].add(other); });
+    const Newest& newest = clients->second[reader.client];
+    const model::Reader* const other =
+        newest.first != nullptr && newest.first->server != reader.server ? newest.first : newest.elsewhere;
+    return other != nullptr && other->seen_ns - reader.seen_ns > least_wait;
+  }
+
+ private:
+  /// Of a client's readers of one partition, the newest, and the newest at another server than that.
+  struct Newest {
+    const model::Reader *first = nullptr, *elsewhere = nullptr;
+
+    void add(const model::Reader& reader) noexcept {
+      const bool other_server = first != nullptr && first->server != reader.server;
+      if (first == nullptr || reader.seen_ns > first->seen_ns) {
+        if (other_server) elsewhere = first;
+        first = &reader;
+      } else if (other_server && (elsewhere == nullptr || reader.seen_ns > elsewhere->seen_ns)) {
+        elsewhere = &reader;
+      }
+    }
+  };
+
+  model::Readers& readers_;
+  std::map<const model::Partition*, std::map<const Client*, Newest>> partitions_;
+};
+
 class FetchWatcher final : public Tracker {
  public:
   FetchWatcher(Model& model, Log& log) : Tracker(model, log) {
+    model.add_limit("clients that are behind at a server", quota_);
     model.listen(this, &FetchWatcher::on_served, &FetchWatcher::on_window);
+  }
+
+  // The fetchers of an expired client have gone with it.
+  void expire(std::int64_t /*before_ns*/) override {
+    quota_.give_back(quota_.limit());
+    fetchers_.each([this](const Client& /*client*/, const Fetchers& fetchers) { (void)quota_.take(fetchers.size()); });
   }
 
   void add_unfinished(Log& copy) const override {
     std::map<const Fetcher*, std::vector<std::pair<const model::Reader*, const State*>>> places;
     states_.each(
         [&](const model::Reader& reader, const State& state) { places[state.fetcher].emplace_back(&reader, &state); });
+    Moves moves(model_.part<model::Readers>());
     fetchers_.each([&](const Client& client, const Fetchers& fetchers) {
       for (const auto& [key, fetcher] : fetchers) {
         Backlog backlog = fetcher.backlog;
         std::int64_t age_ns = 0;
         for (const auto& [reader, state] : places[&fetcher]) {
           const Place& place = state->place;
-          if (place.counted == 0 || has_moved(*reader)) continue;
+          if (place.counted == 0 || moves.has_moved(*reader)) continue;
           backlog.include(place);
           if (place.counted > 0) age_ns = std::max(age_ns, state->age_ns);
           // A session leaves out a partition for which nothing has changed.
@@ -87,16 +133,6 @@ class FetchWatcher final : public Tracker {
     std::uint64_t count = 0;
   };
 
-  /// Whether its client has since read the partition from another server.
-  [[nodiscard]] bool has_moved(const model::Reader& reader) const {
-    bool moved = false;
-    model_.part<model::Readers>().each_of(*reader.partition, [&](const model::Reader& other) {
-      moved = moved || (other.client == reader.client && other.server != reader.server &&
-                        other.seen_ns - reader.seen_ns > least_wait);
-    });
-    return moved;
-  }
-
   void on_served(const model::ReaderServed& r) {
     const model::Reader& reader = r.reader;
     if (reader.end < 0 || !is_known(reader) || r.connection.purpose == Purpose::controller) return;
@@ -110,11 +146,11 @@ class FetchWatcher final : public Tracker {
     }
     Fetchers& fetchers = fetchers_[*reader.client];
     auto found = fetchers.find(key);
-    if (found == fetchers.end())
-      found = fetchers
-                  .emplace(key, Fetcher{reader.server,
-                                        {by_fetches, {.server = reader.server->address, .number = key.second}}})
-                  .first;
+    if (found == fetchers.end()) {
+      if (!replicas_.admit(*reader.client, key.second) || !quota_.take()) return;
+      const Subject owner{.server = reader.server->address, .number = key.second};
+      found = fetchers.emplace(key, Fetcher{reader.server, {by_fetches, owner}}).first;
+    }
     Fetcher& fetcher = found->second;
     fetcher.served = r.at;
     fetcher.session = reader.session;
@@ -178,6 +214,8 @@ class FetchWatcher final : public Tracker {
     e.total = saturated_sum(e.total, r.at.time_ns - since.time_ns);
   }
 
+  model::Replicas& replicas_ = model_.part<model::Replicas>();
+  Quota quota_{model_.budget().rows(Signal::max_tracks)};
   model::Slot<Client, Fetchers> fetchers_{model_};
   model::Slot<model::Reader, State> states_{model_};
   model::Slot<model::Reader, Returns> returns_{model_};
@@ -196,6 +234,10 @@ class StarvationWatcher final : public Tracker {
     Stamp since;
     std::uint64_t checks = 0;
   };
+  struct Checked {
+    std::int64_t time_ns = 0;
+    model::Sweeps::Debt debt = 0;
+  };
 
   void on_served(const model::ReaderServed& r) {
     if (r.result.record_bytes == 0 && r.next < r.reader.partition->end.offset)
@@ -206,12 +248,17 @@ class StarvationWatcher final : public Tracker {
   void on_end_moved(const model::EndMoved& moved) {
     const std::int64_t watermark = moved.partition.high_watermark.offset, now_ns = seen_.now.time_ns;
     if (watermark < 0 || now_ns - moved.partition.high_watermark.at.time_ns < step_time) return;
-    if (std::int64_t& checked_ns = checked_[moved.partition]; now_ns - checked_ns >= step_time) {
-      checked_ns = now_ns;
-      readers_.each_of(moved.partition, [this](const model::Reader& reader) {
+    Checked& checked = checked_[moved.partition];
+    if (now_ns - checked.time_ns < step_time) return;
+    checked.time_ns = now_ns;
+    sweeps_.run(checked.debt, [&] {
+      std::size_t visited = 0;
+      readers_.each_of(moved.partition, [&](const model::Reader& reader) {
+        ++visited;
         if (const auto last = readers_.confirmation_of(reader)) check(reader, *last);
       });
-    }
+      return visited;
+    });
   }
 
   void check(const model::Reader& reader, const model::Readers::Confirmation& last) {
@@ -234,7 +281,8 @@ class StarvationWatcher final : public Tracker {
 
   model::Readers& readers_ = model_.part<model::Readers>();
   model::Slot<model::Reader, Wait> waits_{model_};
-  model::Slot<model::Partition, std::int64_t> checked_{model_};
+  model::Slot<model::Partition, Checked> checked_{model_};
+  model::Sweeps sweeps_{model_, "readers that wait for one partition"};
 };
 
 }  // namespace

@@ -63,13 +63,6 @@ void add_doubt_of_growth(const Facts& facts, const Reader& reader, Candidate& in
     incident.doubt = "It may be working off a burst of records. A longer capture would settle it.";
 }
 
-bool gets_records(Facts& facts, const Subject& client, const Period& period) {
-  return std::ranges::any_of(facts.rows(signals::receiving), [&](const Row* row) {
-    return row->subject->client_id == client.client_id && row->subject->host == client.host &&
-           row->period().touches(period);
-  });
-}
-
 Candidate describe_setback(Facts& facts, const Reader& reader, const RowList& rows) {
   RowList stills, trends;
   for (const Row* row : rows) (row->note == "still" || row->note == "left" ? stills : trends).push_back(row);
@@ -104,7 +97,7 @@ Candidate describe_setback(Facts& facts, const Reader& reader, const RowList& ro
       incident.next =
           "Look in that application's log for a record that keeps failing, and in a thread dump for calls of pause().";
       incident.doubt =
-          gets_records(facts, *worst.subject, period)
+          facts.client_has(signals::receiving, *worst.subject, period)
               ? "It may have been stopped on purpose, be busy with other partitions, or wait for a transaction or for "
                 "replication. Its log would settle it."
               : "It was not seen to get any records, but it may have been stopped on purpose, or be held back by a "
@@ -118,9 +111,8 @@ Candidate describe_setback(Facts& facts, const Reader& reader, const RowList& ro
 
 Candidate describe_waits(Facts& facts, const RowList& waits) {
   Candidate incident = begin(facts, waits, "consumer-lag", -1);
-  for (const Row* row : facts.rows(signals::receiving))
-    if (row->subject->client_id == incident.culprit.client_id && row->subject->host == incident.culprit.address)
-      incident.topics.insert(facts.topic(*row->subject).shown());
+  for (const Row* row : facts.rows_of_client(signals::receiving, incident.culprit.client_id, incident.culprit.address))
+    incident.topics.insert(facts.topic(*row->subject).shown());
   incident.ongoing = true;
   incident.start_ns = std::max(waits.front()->period().widened(waits.front()->peak, 0).from,
                                facts.captured_around(incident.start_ns).from);

@@ -29,19 +29,43 @@ constexpr std::int64_t starvation_ends = 2 * step_time;
 
 bool by_commit(const Row* row) { return !row->subject->name.empty(); }
 
+/// The rebalances of the groups whose captured members are all on one host.
+std::map<std::string_view, RowList> rebalances_on_one_host(Facts& facts) {
+  std::map<std::string_view, std::set<std::string_view>> hosts;
+  for (const Row* row : facts.rows(signals::heartbeats))
+    if (!row->subject->host.empty()) hosts[row->subject->name].insert(row->subject->host);
+  std::map<std::string_view, RowList> rebalances;
+  for (const Row* row : facts.rows(signals::rebalancing))
+    if (hosts[row->subject->name].size() == 1) rebalances[row->subject->name].push_back(row);
+  return rebalances;
+}
+
 /// On a consumer's host, a partition's commits also end when a rebalance gives it to another host.
-bool has_moved_away(Facts& facts, const Row& still) {
-  if (!by_commit(&still) || still.note == "left") return false;
-  const auto of_group = [&](const Row& row) { return row.subject->name == still.subject->name; };
+bool has_moved_away(const std::map<std::string_view, RowList>& rebalances, const Row& still) {
+  const auto of_group = rebalances.find(still.subject->name);
+  if (!by_commit(&still) || still.note == "left" || of_group == rebalances.end()) return false;
   const Period last_commit = Period{still.peak_at.time_ns, still.peak_at.time_ns}.widened(least_wait, least_wait);
   return still.last.time_ns > last_commit.to &&
-         std::ranges::any_of(facts.rows(signals::rebalancing),
-                             [&](const Row* row) { return of_group(*row) && row->period().touches(last_commit); }) &&
-         distinct(facts.rows(signals::heartbeats, of_group), &Subject::host).size() == 1;
+         std::ranges::any_of(of_group->second, [&](const Row* row) { return row->period().touches(last_commit); });
+}
+
+/// Some clients drain one partition or broker after the other. A trend already includes its own source's gains.
+bool is_made_up_elsewhere(const Reader& reader, const RowList& setback) {
+  bool has_all_gains = false;
+  std::set<std::string_view> servers;
+  for (const Row* row : setback) {
+    const bool trend = row->note == "advancing";
+    has_all_gains = has_all_gains || row->note == "troughs" || (trend && by_commit(row));
+    if (trend) servers.insert(row->subject->server);
+  }
+  RowList gains = has_all_gains ? RowList() : reader.catching_up;
+  std::erase_if(gains, [&](const Row* gain) { return servers.contains(gain->subject->server); });
+  const Period period = joined(setback).period();
+  return change_in(gains, period) >= change_in(setback, period);
 }
 
 /// Leaves out what the reader regularly does and recovers from.
-std::vector<RowList> setbacks_of(const Reader& reader) {
+std::vector<RowList> setbacks_of(Facts& facts, const Reader& reader) {
   RowList both = reader.behind;
   both.insert(both.end(), reader.still.begin(), reader.still.end());
   std::vector<RowList> setbacks = bursts(both, step_time);
@@ -53,17 +77,14 @@ std::vector<RowList> setbacks_of(const Reader& reader) {
   std::erase_if(setbacks, [&](const RowList& rows) {
     const Row all = joined(rows);
     if (all.period().length() < rate_tolerance * usual && (all.open || ended.size() >= least_steps)) return true;
-    if (all.count < least_steps || (all_are(rows, "pausing") && !all.open)) return true;
-    // Some clients drain one partition or broker after the other. A trend already includes its own source's gains.
-    RowList gains = reader.catching_up;
-    std::erase_if(gains, [&](const Row* gain) {
-      return std::ranges::any_of(rows, [&](const Row* row) {
-        return row->note == "troughs" ||
-               (row->note == "advancing" && (by_commit(row) || row->subject->server == gain->subject->server));
-      });
-    });
-    return change_in(gains, all.period()) >= change_in(rows, all.period());
+    return all.count < least_steps || (all_are(rows, "pausing") && !all.open);
   });
+  facts.keep_largest(setbacks, [](const RowList& rows) {
+    const Row all = joined(rows);
+    return std::pair(all.open, all.period().length());
+  });
+  sort_rows(setbacks, {}, [](const RowList& rows) { return rows.front()->first.time_ns; });
+  std::erase_if(setbacks, [&](const RowList& rows) { return is_made_up_elsewhere(reader, rows); });
   return setbacks;
 }
 
@@ -143,6 +164,19 @@ void add_withheld(const Facts& facts, Reader& reader) {
   if (sum <= reader.state.lag.value_or(0)) return;
   reader.state.lag = sum;
   reader.state.partial = true;
+}
+
+/// For each topic and partition, when an open transaction can explain that a group does not advance there.
+std::map<std::pair<std::string, std::int32_t>, PeriodSet> times_held(Facts& facts) {
+  std::map<std::pair<std::string, std::int32_t>, std::vector<Period>> periods;
+  for (const Row* row : facts.rows(signals::held)) {
+    if (row->total < least_trend) continue;
+    periods[{facts.topic(*row->subject).shown(), row->subject->number}].push_back(
+        row->period().widened(2 * least_wait, least_wait));
+  }
+  std::map<std::pair<std::string, std::int32_t>, PeriodSet> sets;
+  for (auto& [partition, times] : periods) sets.emplace(partition, std::move(times));
+  return sets;
 }
 
 using Names = std::set<std::string_view>;
@@ -245,16 +279,12 @@ std::vector<Reader> measure(Facts& facts) {
   const auto in_subject = [](const Row& row) { return row.subject->number; };
   const auto nowhere = [](const Row& /*row*/) { return -1; };
   // A group that waits for a transaction is not at fault. Whether the transaction is, its own judge decides.
-  std::map<std::pair<std::string, std::int32_t>, RowList> holds;
-  for (const Row* row : facts.rows(signals::held))
-    if (row->total >= least_trend) holds[{facts.topic(*row->subject).shown(), row->subject->number}].push_back(row);
+  const auto holds = times_held(facts);
   const auto is_free = [&](const Row& row) {
     const auto held = holds.find({facts.topic(*row.subject).shown(), row.subject->number});
-    return !by_commit(&row) || held == holds.end() || std::ranges::none_of(held->second, [&](const Row* hold) {
-      const Period period = hold->period().widened(2 * least_wait, least_wait);
-      return period.contains(row.first.time_ns) && period.contains(row.last.time_ns);
-    });
+    return !by_commit(&row) || held == holds.end() || !held->second.any_contains(row.period());
   };
+  const auto rebalances = rebalances_on_one_host(facts);
   for (const LagSignals& source : {by_commits, by_fetches}) {
     RowList still = facts.rows(source.still, is_free);
     std::map<std::pair<std::string_view, std::int64_t>, bool> moved;  // One commit has many partitions.
@@ -262,7 +292,7 @@ std::vector<Reader> measure(Facts& facts) {
       // Two lost commits look like a short one.
       if (facts.drops_packets() && row->period().length() < least_length_for_trends) return true;
       const auto [known, added] = moved.try_emplace({row->subject->name, row->peak_at.time_ns});
-      return known->second = added ? has_moved_away(facts, *row) : known->second;
+      return known->second = added ? has_moved_away(rebalances, *row) : known->second;
     });
     add(still, &Reader::still, in_value);
     add(facts.rows(source.behind, is_free), &Reader::behind, in_value);
@@ -290,7 +320,7 @@ std::vector<Reader> measure(Facts& facts) {
     std::erase_if(reader.behind, drifts);
     std::erase_if(reader.catching_up, drifts);
     reader.overstated = facts.cuts_packets() && std::ranges::none_of(reader.catching_up, by_commit);
-    reader.setbacks = setbacks_of(reader);
+    reader.setbacks = setbacks_of(facts, reader);
     reader.longer_waits = longer_waits_of(facts, reader.late_reads);
     add_state(facts, with_all_members, reader);
     all.push_back(std::move(reader));
