@@ -127,7 +127,9 @@ def topics(n):
     t = Connection(c, 0).open()
     names = [b"topic-%d" % i for i in range(n)]
     t.say(0, request(3, 1, 1, b"c", struct.pack(">i", -1)))
-    t.say(1, answer(1, struct.pack(">ii", 0, 1) + struct.pack(">i", n) + b"".join(struct.pack(">h", 0) + string(x) + b"\0" + struct.pack(">i", 0) for x in names)))
+    broker = struct.pack(">i", 1) + string(b"10.100.0.1") + struct.pack(">ih", PORT, -1)
+    partition = struct.pack(">hii", 0, 0, 1) + 2 * array([struct.pack(">i", 1)])
+    t.say(1, answer(1, array([broker]) + struct.pack(">i", 1) + array(struct.pack(">h", 0) + string(x) + b"\0" + array([partition]) for x in names)))
     for k in range(0, n, 1000):
         some = names[k:k + 1000]
         body = struct.pack(">hi", -1, 1000) + struct.pack(">i", len(some)) + b"".join(string(x) + struct.pack(">iii", 1, 0, 0) for x in some)
@@ -141,12 +143,14 @@ def topic_ids(n):
     """Metadata version 12: each has an id."""
     c = Capture()
     t = Connection(c, 0).open()
+    broker = struct.pack(">i", 1) + b"\x0b10.100.0.1" + struct.pack(">i", PORT) + b"\0\0"
+    partition = struct.pack(">hiii", 0, 0, 1, 0) + 2 * (b"\2" + struct.pack(">i", 1)) + b"\1\0"
     for k in range(0, n, 10000):
         t.say(0, request(3, 12, k, b"c", b"\0" + b"\0\1\0\0"))
         some = range(k, min(n, k + 10000))
-        one = b"".join(b"\0\0" + bytes([len(x) + 1]) + x + struct.pack(">QQ", 77, i + 1) + b"\0\1" + b"\x80\0\0\0\0" for i in some for x in [b"topic-%d" % i])
+        one = b"".join(b"\0\0" + bytes([len(x) + 1]) + x + struct.pack(">QQ", 77, i + 1) + b"\0\2" + partition + b"\x80\0\0\0\0" for i in some for x in [b"topic-%d" % i])
         count = len(some) + 1
-        t.say(1, answer(k, b"\0" + struct.pack(">i", 0) + b"\1" + b"\0" + struct.pack(">i", 1) + bytes([count & 127 | 128, count >> 7 & 127 | 128, count >> 14]) + one + b"\0"))
+        t.say(1, answer(k, b"\0" + struct.pack(">i", 0) + b"\2" + broker + b"\0" + struct.pack(">i", 1) + bytes([count & 127 | 128, count >> 7 & 127 | 128, count >> 14]) + one + b"\0"))
     t.close()
     return c
 
@@ -318,8 +322,8 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (connections, 52_000, 256, 100_000, "clients"),
          (connections_at_once, 4_000, 96, 100_000, None),
          (syn_flood, 80_000, 440, 1_000_000, "connections without data"),  # with threads, 10 MiB are DelayedInfo
-         (topics, 40_000, 208, 2**20, "topics"),  # 60 MiB are findings: a topic without partitions is impossible
-         (topic_ids, 40_000, 128, 2**20, None),  # and here 40 MiB
+         (topics, 40_000, 152, 2**20, "topics"),
+         (topic_ids, 40_000, 96, 2**20, None),
          (header_names, 40_000, 110, 1_000_000, "header names by topic"),
          (endless_api_versions, 52_000, 224, 500_000, "clients"),
          (clock_back, 8_000, 64, 200_000, None),
