@@ -2,6 +2,14 @@
 #include "session/group_sink.h"
 
 namespace kparse {
+namespace {
+
+/// A redacted copy has filler there, which must not be quoted as the client's words.
+std::string_view reason_unless_filler(std::string_view reason) noexcept {
+  return reason.find_first_not_of('x') == std::string_view::npos ? std::string_view() : reason;
+}
+
+}  // namespace
 
 void GroupFacts::clear() noexcept {
   call = {};
@@ -129,7 +137,7 @@ void GroupSink::string(NodeId node, std::string_view v, Bytes) {
       (response_ ? f_.answer.protocol : f_.call.protocol) = v;
       break;
     case Part::reason:
-      f_.call.reason = v;
+      f_.call.reason = reason_unless_filler(v);
       break;
     case Part::error_message:
       f_.answer.error_message = v;
@@ -159,7 +167,7 @@ void GroupSink::string(NodeId node, std::string_view v, Bytes) {
       if (f_.members.size() > 0) f_.members.items().back().instance = v;
       break;
     case Part::member_reason:
-      if (f_.members.size() > 0) f_.members.items().back().reason = v;
+      if (f_.members.size() > 0) f_.members.items().back().reason = reason_unless_filler(v);
       break;
     case Part::task_subtopology:
       subtopology_ = v;

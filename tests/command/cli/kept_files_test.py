@@ -122,6 +122,9 @@ class KeptFiles(KparseCase):
             "tls.key: |\n  " + PEM.replace("\n", "\n  "),
             "ssl.keystore.key=" + PEM.replace("\n", " \\\n"),
             json.dumps({"private_key": PEM}, indent=2),
+            json.dumps({"certificate": PEM.replace("PRIVATE KEY", "CERTIFICATE"), "privateKey": PEM}),
+            "KAFKA_SSL_KEYSTORE_KEY=" + PEM,
+            'export ssl_key="' + PEM,
             "---- BEGIN SSH2 ENCRYPTED PRIVATE KEY ----\n",
             "PuTTY-User-Key-File-3: ssh-ed25519\n",
         ):

@@ -161,7 +161,7 @@ class UrlCredentials(KparseCase):
         for url in self.urls:
             for form in "text", "json", "html":
                 self.assert_clean("report", "--format", form, TLS / "tls13.pcap", SSLKEYLOGFILE=url)
-            self.assert_clean("extract", "--redact", CAPTURE, "out.pcapng", TMPDIR=url.replace(" ", ""))
+            self.assert_clean("extract", "--redact", CAPTURE, "out.pcapng", TMPDIR=url)
             for key in "baseline", "fail-on", "select", "ignore", "audit.target":
                 self.assert_clean("lint", "--config", self.file("c.toml", f'{key} = "{url}"\n'), CAPTURE)
             for key in "bootstrap.servers", "security.protocol", "ssl.truststore.location", "ssl.keystore.type":

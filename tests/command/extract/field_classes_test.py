@@ -29,7 +29,9 @@ def all_fields(fields):
 
 
 def payload(name, version, content):
-    return version.to_bytes(2, "big") + Encoder(BY_NAME[name], version, content).body()
+    """A version after the last has one more field."""
+    later = b"a new field" if version not in BY_NAME[name].versions else b""
+    return version.to_bytes(2, "big") + Encoder(BY_NAME[name], version, content).body() + later
 
 
 class Markers:
@@ -66,9 +68,9 @@ class Redaction(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stderr[-2000:])
         return done
 
-    def craft(self, connections):
+    def craft(self, connections, **settings):
         hello = {"request": "ApiVersions", "version": 0, "answer": {}, "clientId": None}
-        script = {"mss": 32768, "connections": [{"steps": [hello, *some]} for some in connections]}
+        script = {"mss": 32768, "connections": [{"steps": [hello, *some]} for some in connections], **settings}
         self.kparse("craft", "-", "-o", self.original, stdin=json.dumps(script).encode())
 
     def redact(self, *options):
@@ -125,7 +127,7 @@ class Redaction(unittest.TestCase):
         markers, connections = Markers(), []
         for name, version in ("JoinGroupRequest", 9), ("JoinGroupResponse", 9), ("SyncGroupRequest", 5):
             for protocol_type in b"consumer", b"connect":
-                for inner in range(4):
+                for inner in range(5):
 
                     def content(field, protocol_type=protocol_type, inner=inner):
                         if field and field.name == "protocolType":
@@ -199,6 +201,25 @@ class Redaction(unittest.TestCase):
         topics, said = self.topics_after_replacing([chr(code) for code in range(33, 127)])
         self.assertEqual(topics[-1], "x")
         self.assertIn(b"no replacement", said)
+
+    def test_a_wrong_length_in_a_cut_message(self):
+        def content(field):
+            return b"QZ000000" * 99 if field.type == "records" else b"orders"
+
+        def length(field, size):
+            return 120 if field.name == "name" else size
+
+        message = BY_NAME["ProduceRequest"]
+        self.craft([steps(message, 2, Encoder(message, 2, content, 1, length).body())], snaplen=400)
+        self.redact("--redact")
+        self.assertEqual([b"QZ000000" in file.read_bytes() for file in (self.original, self.copy)], [True, False])
+
+    def test_filler_is_not_quoted_as_a_reason(self):
+        leave = {"groupId": "g", "members": [{"memberId": "m", "reason": "the consumer is being closed"}]}
+        self.craft([[{"request": "LeaveGroup", "version": 5, "body": leave, "answer": {}}]])
+        self.redact("--redact")
+        self.assertIn(b"being closed", self.kparse("groups", "--format", "json", self.original).stdout)
+        self.assertNotIn(b"xxx", self.kparse("groups", "--format", "json", self.copy).stdout)
 
     def test_a_wrong_length_moves_no_data_into_names_or_numbers(self):
         data = b"QZJXKV" * 20

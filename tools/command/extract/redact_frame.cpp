@@ -148,7 +148,10 @@ class FrameRedactor::Keeper : public Sink {
     std::uint8_t* const to = at(v) + 2;
     PayloadGuide guide(*m, {});
     const Program& program = of_.programs_.require(*m, version);
-    if (of_.part(program, inner, to, guide, m->flexible.has(version), nullptr, 0, trusted_size(program, inner, false))) {
+    // A later version appends fields, which are no sign of a wrong length.
+    const bool is_later = load_be<std::int16_t>(v.data()) > version;
+    const std::size_t trusted = is_later ? inner.size() : trusted_size(program, inner, false);
+    if (of_.part(program, inner, to, guide, m->flexible.has(version), nullptr, 0, trusted)) {
       std::fill(to, to + inner.size(), filling);
       return;
     }

@@ -8,6 +8,8 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "support/url.h"
+
 namespace kparse::cli {
 namespace {
 
@@ -30,7 +32,8 @@ TemporaryFile::~TemporaryFile() {
 void TemporaryFile::fail() {
   const std::string reason = std::strerror(errno);
   if (error_.empty())
-    error_ = "cannot use a temporary file in " + folder_ + ": " + reason + ". Set TMPDIR to another folder";
+    error_ = "cannot use a temporary file in " + url::shown_argument(folder_) + ": " + reason +
+             ". Set TMPDIR to another folder";
 }
 
 void TemporaryFile::write_out(Page& page) {

@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "kparse/walker.h"
+#include "schema/field_class.h"
 
 namespace kparse::cli {
 namespace {
@@ -28,6 +29,10 @@ class WrongLengthSink : public Sink {
   void integer(NodeId /*node*/, std::int64_t /*value*/, Bytes span) noexcept {
     if (span.data() == confirmed_) confirmed_ += span.size();
   }
+  void string(NodeId node, std::string_view value, Bytes /*span*/) noexcept {
+    const bool is_kept = class_of(node) == FieldClass::name || class_of(node) == FieldClass::word;
+    odd_name_ = odd_name_ || (is_kept && printable_size(value) < value.size());
+  }
   void records(NodeId /*node*/, Bytes set, Bytes span) noexcept {
     if (consists_of_batches(set)) confirmed_ = span.data() + span.size();
   }
@@ -37,7 +42,7 @@ class WrongLengthSink : public Sink {
   }
 
   [[nodiscard]] std::size_t trusted(const Error& error, bool cut) const noexcept {
-    const bool ran_out = cut && (error.code == Code::truncated || error.code == Code::badCount);
+    const bool ran_out = cut && !odd_name_ && (error.code == Code::truncated || error.code == Code::badCount);
     return shifted_ || (error && !ran_out) ? static_cast<std::size_t>(confirmed_ - body_.data()) : body_.size();
   }
 
@@ -50,7 +55,7 @@ class WrongLengthSink : public Sink {
 
   Bytes body_;
   const std::uint8_t* confirmed_;
-  bool shifted_ = false;
+  bool shifted_ = false, odd_name_ = false;
 };
 
 }  // namespace

@@ -14,7 +14,8 @@ namespace kparse::cli {
 
 /// How many bytes at the start of the body are known to be what the decoder takes them for: all, unless the body is
 /// malformed. Then only the numbers before its first length are, and what precedes a record set of whole batches.
-/// `cut` means that the capture lacks the body's end, which is then no sign of a wrong length.
+/// `cut` means that the capture lacks the body's end, so that only a name with a control character shows a wrong
+/// length.
 [[nodiscard]] std::size_t trusted_size(const Program& program, Bytes body, bool cut) noexcept;
 
 }  // namespace kparse::cli

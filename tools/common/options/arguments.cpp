@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "common/process/words.h"
+#include "support/url.h"
 
 namespace kparse::cli {
 namespace {
@@ -32,7 +33,6 @@ std::size_t distance(std::string_view a, std::string_view b) {
 std::string released_meaning(std::string_view command, std::string_view typed) {
   constexpr std::pair<std::string_view, std::string_view> released[] = {
 #include "common/options/abbreviations.inc"
-#include "support/url.h"
   };
   for (auto [name, options] : released) {
     for (; name == command && !options.empty(); take_prefix(options, " ")) {

@@ -130,7 +130,8 @@ std::string check_outputs(const OptionTable& table) {
       if (inputs->contains(*id)) return name + ": is also an input; the result needs another name";
       if (const std::string_view kind = protected_kind(name, row.content); !kind.empty())
         return fmt::format(
-            "{}: is {}, and would be replaced; the result needs another name. To replace it on purpose, delete it first",
+            "{}: is {}, and would be replaced; the result needs another name. To replace it on purpose, delete it "
+            "first",
             name, kind);
     }
   }

@@ -33,7 +33,7 @@ std::string check_result_name(const std::string& name, CaptureOrigin least) {
       (std::filesystem::file_size(name, ignored) == 0 || origin_of_capture(head_of_file(name)) >= least))
     return "";
   return fmt::format(
-      "{}: is not an earlier result of this command, and would be replaced, since the last name is that of the result. "
+      "{}: is not an earlier result of this kind, and would be replaced, since the last name is that of the result. "
       "To replace it on purpose, name it with -o",
       name);
 }

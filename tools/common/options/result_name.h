@@ -9,8 +9,8 @@
 
 namespace kparse::cli {
 
-/// Why the last argument cannot be the result, or "". It may have been meant as an input, as in `kparse extract *.pcap`,
-/// so it replaces only an empty file or an earlier result whose origin is `least` or a later one.
+/// Why the last argument cannot be the result, or "". It may have been meant as an input, as in `kparse extract
+/// *.pcap`, so it replaces only an empty file or an earlier result whose origin is `least` or a later one.
 [[nodiscard]] std::string check_result_name(const std::string& name, CaptureOrigin least);
 
 /// Moves the last of `options.captures` to `options.output_file`, and checks it. Returns what is wrong, or "".

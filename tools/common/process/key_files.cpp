@@ -41,22 +41,29 @@ bool is_encrypted_der(std::string_view bytes) noexcept {
   return take_element(algorithm, DerTag::object_id) && take_element(fields, DerTag::octet_string);
 }
 
-/// Whether `text` is what precedes the value in `ssl.keystore.key=` or `"private_key": "`.
+/// Whether `text` is what precedes the value in `ssl.keystore.key=`, `export SSL_KEY="` or `..., "privateKey": "`.
 bool names_key_setting(std::string_view text) noexcept {
-  const std::string_view name = trimmed(text, " \t\"'=:");
+  text = text.substr(0, text.find_last_not_of(" \t\"'=:") + 1);
   const auto in_name = [](char c) { return is_letter(c) || is_digit(c) || c == '.' || c == '_' || c == '-'; };
-  // A listing has the bare word "key" before the key of a record.
-  return name.size() > 3 && std::ranges::all_of(name, in_name) && contains(name, "key");
+  const std::string_view name(std::find_if_not(text.rbegin(), text.rend(), in_name).base(), text.end());
+  const std::string_view before = trimmed(text.substr(0, text.size() - name.size()), " \t-");
+  // A listing has other words before the name of a header, and the bare word "key" before the key of a record.
+  const bool is_setting = before.empty() || before == "export" || before.ends_with('"');
+  return is_setting && name.size() > 3 && (contains(name, "key") || contains(name, "Key") || contains(name, "KEY"));
 }
 
 bool begins_private_key(std::string_view line) noexcept {
   if (line.starts_with("PuTTY-User-Key-File-")) return true;
-  const std::size_t dashes = line.find("----");
-  if (dashes == std::string_view::npos) return false;
-  const std::string_view before = trimmed(line.substr(0, dashes), " \t\xef\xbb\xbf");  // With a byte order mark.
-  std::string_view label = trimmed(line.substr(dashes), "- ");
-  label = label.substr(0, label.find('-'));
-  return label.starts_with("BEGIN ") && contains(label, "PRIVATE KEY") && (before.empty() || names_key_setting(before));
+  line = trimmed(line, " \t\xef\xbb\xbf");  // With a byte order mark.
+  // One line of JSON may have a certificate first. Each piece ends with the dashes before a label.
+  for (std::size_t at = 0; (at = line.find("BEGIN ")) != std::string_view::npos; line.remove_prefix(at + 1)) {
+    const std::string_view piece = line.substr(0, at), label = line.substr(at, 40);
+    const std::string_view before = piece.substr(0, piece.find_last_not_of("- ") + 1);
+    const bool is_label =
+        contains(piece.substr(before.size()), "----") && contains(label.substr(0, label.find('-')), "PRIVATE KEY");
+    if (is_label && (before.empty() || names_key_setting(before))) return true;
+  }
+  return false;
 }
 
 }  // namespace
