@@ -70,7 +70,8 @@ void SelectionCheck::Option::note(std::string_view value, bool matches) {
 
 std::string SelectionCheck::Option::as_typed() const {
   std::string text;
-  for (const std::string& value : given) text += fmt::format(" {} {}", name, printable(url::without_credentials(value)));
+  for (const std::string& value : given)
+    text += fmt::format(" {} {}", name, printable(url::without_credentials(value)));
   return text;
 }
 

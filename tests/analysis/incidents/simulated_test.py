@@ -120,6 +120,22 @@ def check_failover():
     run.equal("two clusters", run.incidents(run.craft("clusters", {"start": START, "connections": clusters})), [])
 
 
+def check_many_affected():
+    """Consumers that get a record now and then have many episodes each."""
+
+    def fetch(time, offset, end, records):
+        body = {"isolationLevel": 1, "topics": [{"topic": "t", "partitions": [{"fetchOffset": offset}]}]}
+        batches = [{"baseOffset": offset, "records": [{"value": "v"}]}] if records else ""
+        result = {"highWatermark": end, "lastStableOffset": offset + records, "records": batches}
+        answer = {"responses": [{"topic": "t", "partitions": [result]}]}
+        return {"request": "Fetch", "version": 11, "at": f"{time}s", "body": body, "answer": answer}
+
+    steps = [fetch(10 * n + 1, n, n + 1, 1) for n in range(40)] + [fetch(402 + 2 * n, 40, 50, 0) for n in range(30)]
+    readers = [{"client": f"10.0.1.{n}:5000", "clientId": f"c{n}", "steps": steps} for n in range(1, 51)]
+    found = run.incidents(run.craft("held", {"connections": [{**reader, "close": "open"} for reader in readers]}))
+    run.equal("all are affected", [(i["cause"], len(i["affected"])) for i in found], [("open-transaction", 50)])
+
+
 def check_authentication():
     handshake = {"request": "SaslHandshake", "version": 1, "body": {"mechanism": "PLAIN"}, "answer": {}}
     body = {"authBytes": {"text": "\0alice\0hunter2"}}
@@ -275,6 +291,7 @@ for name, (_, found, by_host) in results.items():
         run.equal(f"{name}, seen from {host}: wrongly blamed", brief(wrong), [])
 check_outages(results["shutdown"][0])
 check_failover()
+check_many_affected()
 check_authentication()
 check_successors()
 check_mixed_failures()

@@ -57,7 +57,8 @@ int Invocation::parse(const Words& options) {
     return refuse(wrong);
   diagnostics_.set_quiet(options_.quiet);
   diagnostics_.set_verbose(options_.verbose);
-  if (const char* const key_log = std::getenv("SSLKEYLOGFILE")) options_.fallback_key_log = url::shown_argument(key_log);
+  if (const char* const key_log = std::getenv("SSLKEYLOGFILE"))
+    options_.fallback_key_log = url::shown_argument(key_log);
   return status_done;
 }
 

@@ -37,6 +37,7 @@ class Invocation {
   [[nodiscard]] cli::Context& context() noexcept { return context_; }
   [[nodiscard]] cli::CommonOptions& options() noexcept { return options_; }
   [[nodiscard]] cli::OptionTable& table() noexcept { return table_; }
+  [[nodiscard]] const cli::OptionTable& table() const noexcept { return table_; }
   /// Any thread may call these three.
   void stop() noexcept { stop_ = true; }
   [[nodiscard]] bool stopped() const noexcept { return stop_; }

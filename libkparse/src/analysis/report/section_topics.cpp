@@ -222,7 +222,8 @@ void text_topics(Page& page, const Report& r) {
   }
   page.table(table, 0);
   and_more(page, most, rows.size(), "topics", r.data.topics.left_out > 0);
-  if (r.data.topics.left_out > 0 || (r.timeline != nullptr && !r.timeline->limits.empty()))
+  const auto loses_records = [](const TableLimit& limit) { return limit.name != "groups that read one partition"; };
+  if (r.data.topics.left_out > 0 || (r.timeline != nullptr && std::ranges::any_of(r.timeline->limits, loses_records)))
     page.line(2, Style::yellow, "A table was full, so a topic had at least these records, and fetched ones may include replicated ones.");
   for (auto& [label, words] : people) {
     label.append(width - width_of(label) + 2, ' ');

@@ -277,12 +277,15 @@ Candidate begin(Facts& facts, const Row& all, const Subject& who) {
   incident.next =
       "Find what that producer was waiting for. If it is gone, kafka-transactions.sh find-hanging and abort release "
       "the partition.";
+  std::set<std::string_view> affected;
   for (const Row* row : facts.rows(signals::receiving)) {
     if (row->value != 1 || facts.topic(*row->subject).shown() != incident.culprit.topic) continue;
-    incident.more_affected = incident.affected.size() == max_affected;
+    const std::string& client = row->subject->client_id.empty() ? row->subject->host : row->subject->client_id;
+    incident.more_affected = affected.size() == max_affected && !affected.contains(client);
     if (incident.more_affected) break;
-    incident.affected.push_back(row->subject->client_id.empty() ? row->subject->host : row->subject->client_id);
+    affected.insert(client);
   }
+  incident.affected.insert(incident.affected.end(), affected.begin(), affected.end());
   return incident;
 }
 
