@@ -61,17 +61,18 @@ end
 
 local function add_error(message, tree, at, code)
   local name, rule = schema.errors[code] or "Error " .. code, schema.severities[code] or {}
-  hidden(tree, fields.error_code, message.tvb, at, 2, code)
+  local general = hidden(tree, fields.error_code, message.tvb, at, 2, code)
   hidden(tree, fields.error, message.tvb, at, 2, name)
   local kind = SEVERITIES[rule[message.api.name] or rule[1]]
   items.expert(tree, kind or "errorCode", name)
   if kind then hidden(tree, fields.errorCode, message.tvb, at, 2) end
   message.errors[#message.errors + 1] = name
+  return general
 end
 
 local function add_topic(message, tree, scope, at, size, name, add_item)
   message.topic, message.topics[#message.topics + 1], scope.label = name, name, name
-  add_item(tree, fields.topic, message.tvb, at, size, name)
+  return add_item(tree, fields.topic, message.tvb, at, size, name)
 end
 
 -- `scope` is what is known of the enclosing struct.
@@ -81,20 +82,32 @@ local function read_fixed(message, tree, row, scope, size)
   if row.name == "position" then scope.has_position = data:sub(at + 1, at + size):find("[^\0]") end
   if row.type == "uuid" then
     local id = data:sub(at + 1, at + 16)
-    if tree and items.wanted[row.field] then add(tree, row.field, tvb, at, size, bytes.uuid(id)) end
-    if mark == "topicId" and id ~= NO_ID and tree then
-      scope.topic_id, message.topic = id, scope.topic
-      if topic_names[id] then add_topic(message, tree, scope, at, size, topic_names[id], items.generated) end
+    local item = tree and items.wanted[row.field] and add(tree, row.field, tvb, at, size, bytes.uuid(id))
+    if mark ~= "topicId" or not tree then return end
+    if items.wanted[fields.topic_id] then
+      items.show_instead(item, hidden(tree, fields.topic_id, tvb, at, size, bytes.uuid(id)))
     end
+    if id == NO_ID then return end
+    scope.topic_id, scope.id_at, message.topic_id, message.topic = id, at, id, scope.topic
+    if topic_names[id] then add_topic(message, tree, scope, at, size, topic_names[id], items.generated) end
     return
   end
-  local item = tree and items.wanted[row.field] and add(tree, row.field, tvb, at, size)
+  local item, alias
+  if tree and items.wanted[row.field] then item, alias = add(tree, row.field, tvb, at, size) end
   if not (mark and tree) then return end
-  if mark == "error" and bytes.int16(data, at) ~= 0 then
-    add_error(message, item or tree, at, bytes.int16(data, at))
+  if mark == "error" then
+    local code = bytes.int16(data, at)
+    local general = code ~= 0 and add_error(message, item or tree, at, code)
+    if general and not alias then general:set_hidden(false) end
+    items.show_instead(item, alias)
+    -- The expert item is below this one.
+    if code ~= 0 and item and alias then items.set_text(item:set_hidden(false), row.label, " Details") end
   elseif mark == "partition" then
-    hidden(tree, fields.partition, tvb, at, size)
-    if items.visible and not row.array then scope.label = scope.label or "Partition " .. bytes.int32(data, at) end
+    items.show_instead(item, hidden(tree, fields.partition, tvb, at, size))
+    if items.visible and not row.array then
+      message.partition = bytes.int32(data, at)
+      scope.label = scope.label or "Partition " .. message.partition
+    end
   elseif mark == "acks" then
     message.acks = bytes.int16(data, at)
   end
@@ -121,16 +134,16 @@ local function read_string(message, tree, row, scope)
   if not tree then return end
   text = bytes.clean(text)
   if mark == "configValue" and scope.sensitive and size > 0 then size, text = 0, "(redacted)" end
-  add(tree, row.field, tvb, at, size, text)
+  local item = add(tree, row.field, tvb, at, size, text)
   if is_key then
     hidden(tree, message.version == 0 and legacy.consumer_group or legacy.coordinator_key, tvb, at, size, text)
   end
   if mark == "topic" then
     scope.topic = text
-    add_topic(message, tree, scope, at, size, text, hidden)
+    items.show_instead(item, add_topic(message, tree, scope, at, size, text, hidden))
   elseif mark == "group" then
     message.group = message.group or text
-    hidden(tree, fields.group, tvb, at, size, text)
+    items.show_instead(item, hidden(tree, fields.group, tvb, at, size, text))
   end
   if not row.array and (mark == "group" or mark == "configName") then scope.label = scope.label or text end
 end
@@ -263,7 +276,11 @@ function read_struct(message, tree, all_rows, sensitive)
     if size then read_fixed(message, tree, row, scope, size) else read_field(message, tree, row, scope) end
   end
   if message.flexible then read_tags(message, tree, rows.tags, scope) end
-  if scope.topic_id and (scope.topic or "") ~= "" and message.learns then topic_names[scope.topic_id] = scope.topic end
+  if scope.topic_id and (scope.topic or "") ~= "" then
+    if message.learns then topic_names[scope.topic_id] = scope.topic end
+  elseif scope.topic_id and topic_names[scope.topic_id] then
+    hidden(tree, legacy.topic_name, message.tvb, scope.id_at, 16, topic_names[scope.topic_id])
+  end
   return scope.label
 end
 
@@ -322,6 +339,27 @@ local function find_record_sets(message, layout, start, stop)
   return copy.record_sets
 end
 
+local function has_records_field(rows)
+  if rows.has_records == nil then
+    rows.has_records = false
+    for _, row in ipairs(rows) do
+      rows.has_records = rows.has_records or row.type == "records" or has_records_field(row.fields or {})
+    end
+  end
+  return rows.has_records
+end
+
+-- Whether a record set has any bytes. It reads a copy of the message.
+function body.has_records(message, version)
+  if not has_records_field(kind_of(message).fields) then return false end
+  local copy = setmetatable({ record_sets = {} }, { __index = message })
+  body.fits(copy, version)
+  for _, set in ipairs(copy.record_sets) do
+    if set.stop > set.at then return true end
+  end
+  return false
+end
+
 -- Calls bytes.fail().
 function body.read(message, tree, version)
   local kind = kind_of(message)
@@ -348,6 +386,7 @@ function body.read(message, tree, version)
   close(message, item, start)
   local left = message.stop - message.at
   if left > 0 then items.expert(tree, "remark", left .. " bytes follow the last field") end
+  message.has_surplus = left > 0
 end
 
 return body
@@ -798,7 +837,7 @@ end
 function modules.fields()
 -- The fields and expert items. Their names and types are those of the native plugin.
 local schema = require("schema")
-local fields, by_name = { all = {}, experts = {}, headers = {} }, {}
+local fields, by_name = { all = {}, experts = {}, headers = {}, listed_headers = {}, seen_headers = {} }, {}
 
 function fields.register(name, label, kind, names, display)
   local unsigned = {}
@@ -823,6 +862,7 @@ for _, row in ipairs({
   { "request_in", "Request In", "FRAMENUM" }, { "response_in", "Response In", "FRAMENUM" },
   { "response_time", "Response Time", "RELATIVE_TIME" }, { "no_response", "No Response", "STRING" },
   { "lost", "Bytes Lost", "UINT64" }, { "skipped", "Bytes Skipped", "UINT64" }, { "sasl_token", "SASL Token", "BYTES" },
+  { "topic_id", "Topic ID", "STRING" },
   { "topic", "Topic", "STRING" }, { "partition", "Partition", "INT32" }, { "group", "Group", "STRING" },
   { "error_code", "Error Code", "INT16", schema.errors }, { "error", "Error", "STRING" },
   { "errorCode", "The response has an error code", "NONE" },
@@ -846,9 +886,15 @@ for _, row in ipairs({
   { "record.header", "Header", "STRING" }, { "record.header.name", "Key", "STRING" },
   { "record.header.value", "Value", "BYTES" }, { "record.header.value.text", "Value Text", "STRING" },
   { "record.header.null", "Null Header", "STRING" },
+
+  { "list", "Records", "NONE" }, { "list.record", "Record", "NONE" }, { "list.key", "Key", "STRING" },
+  { "list.header", "Header", "STRING" }, { "list.value", "Value", "STRING" },
+  { "list.omitted", "Not Listed", "UINT64" },
 }) do
   fields[row[1]:gsub("%.", "_")] = field(table.unpack(row, 1, 5))
 end
+
+fields.of_list = { fields.list, fields.list_record, fields.list_key, fields.list_header, fields.list_value }
 
 -- So that the filter "kafka" keeps working.
 fields.kafka = ProtoField.new("Kafka", "kafka", ftypes.PROTOCOL)
@@ -909,13 +955,24 @@ for _, api in pairs(schema.apis) do
   end
 end
 
--- Makes the field kparse.header.NAME. A header may have any name, but a field may not.
+-- A header may have any name, but a field may not.
+local function field_suffix(header)
+  return (header:gsub("[^A-Za-z0-9.-]", "_"):gsub("^[.-]", "_"):gsub("[.-]$", "_"):gsub("%.[.-]", "._"))
+end
+
+function fields.fits_field_name(header)
+  return #header > 0 and #header <= 100 and field_suffix(header) == header
+end
+
+-- Makes the fields kparse.header.NAME and kparse.list.header.NAME.
 function fields.add_header(header)
   if fields.headers[header] then return end
-  local name = header:gsub("[^A-Za-z0-9.-]", "_"):gsub("^[.-]", "_"):gsub("[.-]$", "_")
-  name = "header." .. name:gsub("%.[.-]", "._")
+  local name = "header." .. field_suffix(header)
   while by_name[name] do name = name .. "_" end
   fields.headers[header] = field(name, require("bytes").shown(header, 200), "STRING")
+  if not fields.fits_field_name(header) then return end
+  fields.listed_headers[header] = field("list.header." .. header, header, "STRING")
+  table.insert(fields.of_list, fields.listed_headers[header])
 end
 
 return fields
@@ -952,9 +1009,14 @@ end
 
 local names = read_names(Dir.personal_config_path(FILE), {})
 if gui_enabled() then
-  local listed = table.concat(names, ", ")
+  local saved = { table.unpack(names) }
   register_menu("Kafka Header Fields", function()
-    new_dialog("Kafka Header Fields", save_names, { name = "Header names, separated by commas", value = listed })
+    local offered = { table.unpack(saved) }
+    for _, name in ipairs(fields.seen_headers) do
+      if not fields.headers[name] then offered[#offered + 1] = name end
+    end
+    local value = table.concat(offered, ", ")
+    new_dialog("Kafka Header Fields", save_names, { name = "Header names, separated by commas", value = value })
   end, MENU_TOOLS_UNSORTED)
 end
 
@@ -1103,7 +1165,7 @@ local root, count
 -- Starts a packet. `items.wanted[field]` then says whether a field is worth its cost.
 function items.begin(tree)
   root, count = tree, 0
-  items.visible = tree.visible
+  items.visible, items.in_lists = tree.visible, 0
   items.wanted = setmetatable({}, {
     __index = function(known, field)
       known[field] = count < MOST_ITEMS and (root:referenced(field) or aliases[field] and known[aliases[field]])
@@ -1120,21 +1182,20 @@ local function has_room(tree)
   end
   return count < MOST_ITEMS
 end
+items.has_room = has_room
 
 local function add_item(tree, field, range, value)
   if value == nil then return tree:add(field, range) end
   return tree:add(field, range, value)
 end
 
--- Returns the item, or nil. Without a `value`, Wireshark reads it from the bytes. The field's alias gets the same
--- value, unless there is an `alias_value`.
+-- Returns the item, or nil, and then that of the field's alias. Without a `value`, Wireshark reads it from the bytes.
+-- The alias gets the same value, unless there is an `alias_value`.
 function items.add(tree, field, tvb, at, size, value, alias_value)
   if not (tree and items.wanted[field] and has_room(tree)) then return nil end
   local range, alias = tvb(at, size), aliases[field]
-  if alias and items.wanted[alias] and has_room(tree) then
-    add_item(tree, alias, range, alias_value or value):set_hidden()
-  end
-  return add_item(tree, field, range, value)
+  alias = alias and items.wanted[alias] and has_room(tree) and add_item(tree, alias, range, alias_value or value)
+  return add_item(tree, field, range, value), alias and alias:set_hidden()
 end
 local add = items.add
 
@@ -1152,6 +1213,19 @@ end
 function items.set_text(item, ...)
   if item and items.visible then item:set_text(table.concat({ ... })) end
   return item
+end
+
+-- Shows a hidden `twin` in place of `item`, with its label, because Wireshark makes columns and filters of the visible
+-- one.
+function items.show_instead(item, twin, label)
+  if not (item and twin and items.visible) then return end
+  twin:set_hidden(false):set_text(label or item.text)
+  item:set_hidden()
+end
+
+-- Hides a count or length that was right, unless the user wants to see them.
+function items.hide_length(message, item)
+  if item and not message.prefs.show_lengths then item:set_hidden() end
 end
 
 -- An item of a bytes field that is null or redacted. It covers no bytes, because some outputs print those.
@@ -1175,8 +1249,11 @@ function items.content(tree, field, text_field, label, tvb, at, data)
   if not data then return items.absent(tree, field, tvb, at, label, "null") end
   local item = add(tree, field, tvb, at, #data)
   if items.wanted[text_field] and bytes.is_text(data) then
-    items.hidden(tree, text_field, tvb, at, #data, data)
-    if items.visible then items.set_text(item, label, ": ", bytes.shown(data, 200)) end
+    local twin = items.hidden(tree, text_field, tvb, at, #data, data)
+    if items.visible then
+      items.set_text(item, label, ": ", bytes.shown(data, 200))
+      items.show_instead(item, twin, label .. ": " .. bytes.shown(data, 200))
+    end
   end
   return item
 end
@@ -1424,6 +1501,8 @@ prefs.heuristic = Pref.bool("Look on all ports", true, "Recognise requests on ot
 prefs.give_way = Pref.bool("Give way", false, "Leave all traffic to Wireshark's own Kafka dissector")
 prefs.verify_crc = Pref.bool("Verify CRCs", false, "Check the CRC of each batch, which is slow in Lua")
 prefs.max_uncompressed = Pref.uint("MiB to decompress", 64, "The most for one packet")
+prefs.max_listed_records = Pref.uint("Records listed at the top of a message", 1000, "0 turns the list off")
+prefs.show_lengths = Pref.bool("Show counts and lengths", false, "A malformed message always shows them")
 prefs.show_secrets = Pref.bool("Show secrets", false, "Show SASL tokens, HMACs and sensitive config values")
 
 function proto.dissector(tvb, pinfo, tree)
@@ -1474,6 +1553,7 @@ local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
+local record_list = require("record_list")
 local add, generated, hidden = items.add, items.generated, items.hidden
 local messages = {}
 
@@ -1487,12 +1567,30 @@ local function add_list(parts, list, most)
   if #distinct > 0 then parts[#parts + 1] = table.concat(distinct, ", ") end
 end
 
+-- The first items of a message. `message.at` is where its header's tagged fields or its body begin.
+local function begin(message, tree, version)
+  local is_known = message.api and message.at <= message.stop
+  if is_known and record_list.is_wanted() and body.has_records(message, version) then
+    message.list = record_list.begin(message, tree)
+  end
+  message.length_item = add(tree, fields.length, message.tvb, message.start, 4)
+end
+
+-- `tshark -e kparse` prints this label, so it has the size only in the GUI.
+local function append_title(message, tree, title)
+  if not items.visible then return end
+  tree:append_text(", " .. title .. (gui_enabled() and (", %.0f bytes"):format(message.stop - message.start - 4) or ""))
+end
+
 -- Returns the text for the Info column.
 local function read_body(message, tree, exchange, title)
   local failure = not message.api and { kind = "unknown", text = "API key " .. exchange.key .. " is not known here" }
     or message.at > message.stop and { text = "The client id is longer than the request" }
     or bytes.try(body.read, message, tree, exchange.version)
   if failure then items.expert(tree, failure.kind or "malformed", failure.text) end
+  if message.list then record_list.finish(message, not failure) end
+  local is_sound = not (failure or message.malformed or message.has_surplus or message.cut)
+  if is_sound then items.hide_length(message, message.length_item) end
   if message.is_request then
     exchange.group, exchange.inner, exchange.no_acks = message.group, message.inner, message.acks == 0
   elseif exchange.group and not message.group then
@@ -1520,7 +1618,9 @@ function messages.request(message, tree, exchange, visited)
   exchange.key, exchange.id_bytes = bytes.int16(data, at + 4), data:sub(at + 9, at + 12)
   exchange.id = bytes.int32(data, at + 8)
   local title = title_of(exchange, "Request")
-  if items.visible then tree:append_text(", " .. title) end
+  message.api, message.at, message.is_request = exchange.api, after, true
+  begin(message, tree, exchange.version)
+  append_title(message, tree, title)
   hidden(tree, fields.request, tvb, at, 0, true)
   add(tree, fields.api_key, tvb, at + 4, 2)
   if exchange.api then hidden(tree, fields.api, tvb, at + 4, 2, exchange.api.name) end
@@ -1545,12 +1645,13 @@ function messages.request(message, tree, exchange, visited)
     local item = generated(tree, fields.no_response, tvb, at, 0, why)
     if not exchange.no_acks then items.expert(item or tree, "responseMissing", "No whole response was captured") end
   end
-  message.api, message.at, message.is_request = exchange.api, after, true
   return read_body(message, tree, exchange, ("%s (id %d)"):format(title, exchange.id))
 end
 
 function messages.response(message, tree, exchange)
   local tvb, at = message.tvb, message.start
+  message.api, message.at, message.inner = exchange.api, at + 8, exchange.inner
+  begin(message, tree, exchange.version)
   hidden(tree, fields.response, tvb, at, 0, true)
   add(tree, fields.correlation_id, tvb, at + 4, 4)
   if not exchange.key then
@@ -1558,7 +1659,7 @@ function messages.response(message, tree, exchange)
     return ("Response (id %d) to a request that is not in the capture"):format(bytes.int32(message.data, at + 4))
   end
   local title, ns = title_of(exchange, "Response"), math.floor(exchange.seconds * 1e9 + 0.5)
-  if items.visible then tree:append_text(", " .. title) end
+  append_title(message, tree, title)
   generated(tree, fields.api_key, tvb, at, 0, exchange.key)
   if exchange.api then hidden(tree, fields.api, tvb, at, 0, exchange.api.name) end
   generated(tree, fields.version, tvb, at, 0, exchange.version)
@@ -1570,12 +1671,12 @@ function messages.response(message, tree, exchange)
     local rest = math.fmod(ns, 1000000000)
     generated(tree, fields.response_time, tvb, at, 0, NSTime(math.floor((ns - rest) / 1000000000), rest))
   end
-  message.api, message.at, message.inner = exchange.api, at + 8, exchange.inner
   return read_body(message, tree, exchange, ("%s (id %d, %.2f ms)"):format(title, exchange.id, ns / 1e6))
 end
 
 function messages.token(message, tree)
   local at = message.start + 4
+  begin(message, tree)
   if message.redacts then
     items.absent(tree, fields.sasl_token, message.tvb, at, "SASL Token", "(redacted)")
   else
@@ -1629,6 +1730,153 @@ end
 return ports
 end
 
+function modules.record_list()
+-- The list of records at the top of a message. Its fields are its own, so that the fields of the body keep their places
+-- and their number. It is filled while the body's records are read, and is the `list` of the message; see body.lua.
+local bytes = require("bytes")
+local fields = require("fields")
+local items = require("items")
+local record_list = {}
+
+-- The rows of one packet have a share of their own, beside the items that items.lua counts.
+local MOST_ROW_ITEMS = 25000
+local LABEL_BYTES = 240
+
+-- In tshark, a visible tree is filtered too, and does not say by which fields.
+local function is_filtered()
+  return not (items.visible and gui_enabled())
+end
+
+local function add(tree, field, range, value)
+  if value == nil then return tree:add(field, range) end
+  return tree:add(field, range, value)
+end
+
+local function add_row(tree, field, range, value)
+  items.in_lists = items.in_lists + 1
+  return add(tree, field, range, value)
+end
+
+local function add_hidden(list, field, range, value)
+  if field and items.wanted[field] and is_filtered() and items.has_room(list.tree) then
+    add(list.tree, field, range, value):set_hidden()
+  end
+end
+
+-- A row of the current record, or a hidden item if that is not listed.
+local function add_part(list, field, range, value, label)
+  if not list.row then return add_hidden(list, field, range, value) end
+  local item = add_row(list.row, field, range, value)
+  if label then item:set_text(label) end
+end
+
+local function text_or_hex(data)
+  return bytes.is_text(data) and data or bytes.hex(data)
+end
+
+function record_list.is_wanted()
+  for _, field in ipairs(fields.of_list) do
+    if items.wanted[field] then return true end
+  end
+  return false
+end
+
+-- For a message that has records, before its other items.
+function record_list.begin(message, tree)
+  local list = { tree = tree, records = 0, listed = 0, headers = 0, unreadable = 0 }
+  list.most = items.visible and message.prefs.max_listed_records or 0
+  if list.most > 0 then
+    list.tree = tree:add(fields.list, message.tvb(message.start, 0)):set_generated()
+  else
+    add_hidden(list, fields.list, message.tvb(message.start, 0))
+  end
+  return list
+end
+
+-- Call these for each record, in this order. `offset` is nil in a Produce request. `range` covers the record.
+function record_list.record(message, range, offset)
+  local list = message.list
+  list.records, list.row = list.records + 1, nil
+  if list.listed >= list.most or items.in_lists >= MOST_ROW_ITEMS then
+    return add_hidden(list, fields.list_record, range)
+  end
+  local topic = message.topic and bytes.shown(message.topic, 80) or message.topic_id and bytes.uuid(message.topic_id)
+  list.listed, list.row = list.listed + 1, add_row(list.tree, fields.list_record, range):set_generated()
+  list.label = ("%s-%.0f@%s"):format(topic or "unknown", message.partition or -1, offset and tostring(offset) or "?")
+  list.row:set_text(list.label)
+  list.separator = " · "
+end
+
+-- A record that turns out to be malformed keeps what its label has so far.
+local function append(list, text)
+  if not list.row or #list.label >= LABEL_BYTES then return end
+  list.label = list.label .. text
+  list.row:set_text(bytes.shown(list.label, LABEL_BYTES - 8))
+end
+
+-- `control` is the type of a control record.
+function record_list.key(list, range, key, control)
+  list.is_control = control
+  if control then append(list, " · control " .. control) end
+  if not (key and items.wanted[fields.list_key]) then return end
+  if list.row and not control then append(list, " · key " .. bytes.shown(key, 40)) end
+  add_part(list, fields.list_key, range, text_or_hex(key), key == "" and "Key: (empty)")
+end
+
+function record_list.header(list, range, name, value)
+  local own, text = fields.listed_headers[name], value and text_or_hex(value)
+  local pair = bytes.clean(name) .. ": " .. (text or "null")
+  if list.row then
+    append(list, list.separator .. bytes.shown(name, 40) .. "=" .. bytes.shown(value, 56))
+    list.separator = ", "
+    if #fields.seen_headers < 200 and not fields.seen_headers[name] and fields.fits_field_name(name) then
+      fields.seen_headers[name], fields.seen_headers[#fields.seen_headers + 1] = true, name
+    end
+  end
+  if not list.row or items.in_lists >= MOST_ROW_ITEMS then
+    list.headers = list.headers + (list.row and 1 or 0)
+    add_hidden(list, own, range, text or "")
+    return add_hidden(list, fields.list_header, range, pair)
+  end
+  local label = "Header " .. bytes.shown(name, 100) .. ": " .. (text == "" and "" or bytes.shown(text, 120))
+  add_part(list, own or fields.list_header, range, own and (text or "") or pair, label)
+  if own then add_hidden(list, fields.list_header, range, pair) end
+end
+
+-- `value` is "(redacted)" for a secret.
+function record_list.value(list, range, value)
+  if not items.wanted[fields.list_value] then return end
+  if list.row and not list.is_control then append(list, " · value " .. bytes.shown(value, 40)) end
+  local label = #(value or "") == 0 and "Value: " .. bytes.shown(value)
+  add_part(list, fields.list_value, range, text_or_hex(value or ""), label)
+end
+
+-- `list` may be nil.
+function record_list.add_unreadable_batch(list)
+  if list then list.unreadable = list.unreadable + 1 end
+end
+
+-- `is_whole` is false if decoding stopped before the end of the message.
+function record_list.finish(message, is_whole)
+  local list = message.list
+  if list.most == 0 then return end
+  local function say(count, text)
+    if count == 0 then return end
+    local item = list.tree:add(fields.list_omitted, message.tvb(message.start, 0), UInt64(count))
+    item:set_text(text:format(count)):set_generated()
+  end
+  local count = list.listed == list.records and list.listed or list.listed .. " of " .. list.records
+  list.tree:set_text("Records: " .. count .. ((list.unreadable > 0 or not is_whole) and ", and perhaps more" or ""))
+  say(list.records - list.listed, "Records not listed: %d. They are in the message's body"
+    .. (list.listed < list.most and "" or "; or raise kparse.max_listed_records"))
+  say(list.headers, "Headers not listed: %d. They are in the message's body")
+  say(list.unreadable, "Batches that cannot be read to their end: %d. The message's body says why")
+  say(is_whole and 0 or 1, "The rest of the message is malformed or was not captured")
+end
+
+return record_list
+end
+
 function modules.records()
 -- Record batches, and the message sets of magic 0 and 1. `message` is the state of the enclosing message; see body.lua.
 local bytes = require("bytes")
@@ -1636,6 +1884,7 @@ local decompress = require("decompress")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
+local record_list = require("record_list")
 local secrets = require("secrets")
 local byte, floor, fail, int32 = string.byte, math.floor, bytes.fail, bytes.int32
 local add, generated, hidden, content = items.add, items.generated, items.hidden, items.content
@@ -1708,15 +1957,14 @@ local function append_header(record, index, count, name, value)
   record:append_text((index == 1 and " [" or ", ") .. bytes.shown(name, 30) .. "=" .. bytes.shown(value, 30) .. ending)
 end
 
+-- Returns the range and the text of the value for the list, which has it after the headers.
 local function add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
   message.records = message.records + (batch.control and 0 or 1)
   if not tree then return end
   local secret = batch.has_secrets and value and secrets.is_in_metadata_record(value)
   content(tree, fields.record_key, fields.record_key_text, "Key", tvb, key_at, key)
-  if batch.control then
-    local kind = key and #key >= 4 and CONTROL_TYPES[bytes.int16(key, 2)] or "UNKNOWN"
-    generated(tree, fields.record_control, tvb, key_at, key and #key or 0, kind)
-  end
+  local control = batch.control and (key and #key >= 4 and CONTROL_TYPES[bytes.int16(key, 2)] or "UNKNOWN")
+  if control then generated(tree, fields.record_control, tvb, key_at, key and #key or 0, control) end
   if secret then
     items.absent(tree, fields.record_value, tvb, value_at, "Value", "(redacted)")
   else
@@ -1725,9 +1973,15 @@ local function add_key_and_value(message, batch, tree, tvb, key, key_at, value, 
   if items.visible then
     tree:append_text(": " .. bytes.shown(key, 40) .. " = " .. (secret and "(redacted)" or bytes.shown(value, 60)))
   end
+  if not message.list then return end
+  record_list.key(message.list, tvb(key_at, #(key or "")), key, control)
+  return tvb(value_at, secret and 0 or #(value or "")), secret and "(redacted)" or value
 end
 
-local function open_record(batch, tree, tvb, at, stop, offset, timestamp)
+local function open_record(message, batch, tree, tvb, at, stop, offset, timestamp)
+  if message.list then
+    record_list.record(message, tvb(at, batch.has_secrets and 0 or stop - at), not message.is_request and offset)
+  end
   local item = add(tree, fields.record, tvb, at, batch.has_secrets and 0 or stop - at)
   if items.visible then items.set_text(item, "Record [", batch.index, "] offset ", tostring(offset)) end
   if offset then generated(item or tree, fields.record_offset, tvb, at, 0, offset) end
@@ -1748,13 +2002,14 @@ local function read_record(message, batch, tree, tvb, data, start, batch_stop)
   delta, at = varint(data, at, stop, "The offset")
   if tree then
     local wanted = items.wanted
-    tree = open_record(batch, tree, tvb, start, stop, wanted[fields.record_offset] and batch.offset + delta,
+    tree = open_record(message, batch, tree, tvb, start, stop, wanted[fields.record_offset] and batch.offset + delta,
       wanted[fields.record_timestamp] and (batch.append_time or batch.timestamp + varlong(data, time_at)))
     if wanted[legacy.offset] then hidden(tree, legacy.offset, tvb, start, 0, batch.offset + delta) end
   end
   key, key_at, at = varint_sized(data, at, stop, "The key")
   value, value_at, at = varint_sized(data, at, stop, "The value")
-  add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
+  local list = message.list
+  local listed_range, listed_value = add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
   headers, at = varint(data, at, stop, "The number of headers")
   if headers < 0 then fail("The number of headers is " .. headers) end
   for index = 1, headers do
@@ -1763,8 +2018,10 @@ local function read_record(message, batch, tree, tvb, data, start, batch_stop)
     if not name then fail("A header's key is null") end
     if tree then add_header(tree, tvb, at, name, name_at, value, value_at, after) end
     if tree and items.visible then append_header(tree, index, headers, name, value) end
+    if list then record_list.header(list, tvb(at, after - at), name, value) end
     at = after
   end
+  if list then record_list.value(list, listed_range, listed_value) end
   if at < stop then fail(stop - at .. " bytes follow the last header") end
   return stop
 end
@@ -1774,7 +2031,8 @@ for name, field in pairs(fields) do
   if name:find("^record") then RECORD_FIELDS[#RECORD_FIELDS + 1] = field end
 end
 
-local function wants_records()
+local function wants_records(message)
+  if message.list then return true end
   for _, field in ipairs(RECORD_FIELDS) do
     if items.wanted[field] then return true end
   end
@@ -1877,11 +2135,11 @@ local function read_batch(message, batch, tree, tvb, data, at, stop)
   add(tree, fields.batch_producerId, tvb, at + 43, 8)
   add(tree, fields.batch_producerEpoch, tvb, at + 51, 2)
   add(tree, fields.batch_baseSequence, tvb, at + 53, 4)
-  add(tree, fields.batch_count, tvb, at + 57, 4)
+  local count_item = add(tree, fields.batch_count, tvb, at + 57, 4)
   if items.visible then tree:append_text((": %s, %s"):format(bytes.plural(count, "record"), codec_name)) end
   if count < 0 then fail("The record count is " .. count) end
   batch.control = floor(attributes / 32) % 2 == 1
-  tree = wants_records() and tree
+  tree = wants_records(message) and tree
   if tree then
     batch.offset, batch.timestamp = tvb(at, 8):int64(), tvb(at + 27, 8):int64()
     batch.append_time = time_type == 1 and tvb(at + 35, 8):int64()
@@ -1897,6 +2155,7 @@ local function read_batch(message, batch, tree, tvb, data, at, stop)
   end
   batch.index = nil
   if at < stop and count > 0 then fail(stop - at .. " bytes follow the last record") end
+  items.hide_length(message, count_item)
 end
 
 local function read_old_record(message, batch, tree, tvb, data, at, stop)
@@ -1904,9 +2163,10 @@ local function read_old_record(message, batch, tree, tvb, data, at, stop)
   if attributes % 8 > 0 then fail("A compressed message holds another one") end
   if tree then
     local timestamp = batch.append_time or (byte(data, at + 17) == 1 and tvb(at + 18, 8):int64())
-    tree = open_record(batch, tree, tvb, at, stop, tvb(at, 8):int64() + batch.offset, timestamp)
+    tree = open_record(message, batch, tree, tvb, at, stop, tvb(at, 8):int64() + batch.offset, timestamp)
   end
-  add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
+  local listed_range, listed_value = add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
+  if message.list then record_list.value(message.list, listed_range, listed_value) end
 end
 
 local function read_message(message, batch, tree, tvb, data, at, stop)
@@ -1917,7 +2177,7 @@ local function read_message(message, batch, tree, tvb, data, at, stop)
   add(tree, fields.batch_magic, tvb, at + 16, 1)
   add_attributes(tree, tvb, at + 17, 1, attributes, time_type)
   if magic == 1 and attributes % 8 > 0 then add(tree, fields.batch_baseTimestamp, tvb, at + 18, 8) end
-  tree, batch.offset, batch.index = wants_records() and tree, 0, 0
+  tree, batch.offset, batch.index = wants_records(message) and tree, 0, 0
   if attributes % 8 == 0 then return read_old_record(message, batch, tree, tvb, data, at, stop) end
   hidden(tree, legacy.message_key, tvb, key_at, #(key or ""))
   local last_offset, starts = tvb(at, 8):int64(), { 0 }
@@ -1948,9 +2208,11 @@ function records.read(message, tree, at, stop, has_secrets)
     local size = batch_size(data, at, stop)
     if size < 17 or (at + size > stop and message.is_request and not message.cut) then
       message.malformed = true
+      record_list.add_unreadable_batch(message.list)
       return items.expert(tree, "batch.unreadable", "A batch has the wrong length")
     end
     if at + size > stop then
+      if index == 0 and not message.cut then record_list.add_unreadable_batch(message.list) end
       generated(tree, fields.batch_partial, tvb, at, 0, stop - at)
       return items.expert(tree, "batch.cut", "The last batch is cut off")
     end
@@ -1961,6 +2223,7 @@ function records.read(message, tree, at, stop, has_secrets)
     local failure = magic > 2 and { text = "Unknown record format (magic " .. magic .. ")" }
       or bytes.try(magic == 2 and read_batch or read_message, message, batch, inside, tvb, data, at, at + size)
     if failure then
+      record_list.add_unreadable_batch(message.list)
       local place = batch.index and "Record " .. batch.index .. ": " or ""
       items.expert(inside, failure.kind or "batch.unreadable", place .. failure.text)
       message.malformed, message.undecoded = message.malformed or not failure.kind, failure.kind or message.undecoded
@@ -2137,7 +2400,6 @@ local function show(step, message, connection, pinfo, tree)
   if step.kind == "response" and not pinfo.visited then pair_response(step, message, connection, pinfo) end
   local exchange, tvb, at = step.exchange, message.tvb, message.start
   if pinfo.visited then exchange = setmetatable({}, { __index = exchange }) end -- Discards what is written to it.
-  items.add(tree, fields.length, tvb, at, 4)
   local info = messages[step.kind](message, tree, exchange, pinfo.visited)
   if message.cut then
     local lost = message.stop - #message.data

@@ -12,6 +12,7 @@
 #include "mistake_items.h"
 #include "preferences.h"
 #include "protocol.h"
+#include "record_list.h"
 #include "schema_fields.h"
 #include "subdissectors.h"
 #include "taps.h"
@@ -35,6 +36,7 @@ void register_protocol() {
   register_compression_fields(proto_kparse);
   register_convention_fields(proto_kparse);
   register_decoded_fields(proto_kparse);
+  register_record_list(proto_kparse);
   register_subdissector_tables(proto_kparse);
   register_preferences(proto_kparse);
   watch_common_fields(proto_kparse);

@@ -16,11 +16,6 @@
 namespace kparse::dissector {
 namespace {
 
-std::string command_line() {
-  std::ifstream file("/proc/self/cmdline", std::ios::binary);
-  return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-}
-
 using Marks = std::vector<std::uint8_t>;
 
 void mark(const std::string& name, Marks& marks) {
@@ -36,6 +31,11 @@ void mark(const std::string& name, Marks& marks) {
 }  // namespace
 
 NamedFields named_fields;
+
+std::string command_line() {
+  std::ifstream file("/proc/self/cmdline", std::ios::binary);
+  return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
+}
 
 void read_named_fields() noexcept try {
   named_fields.known = true;

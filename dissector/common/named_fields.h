@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 
 namespace kparse::dissector {
 
@@ -17,6 +18,9 @@ struct NamedFields {
   bool prints_builtin = false;  ///< -O or -J selects the protocol "kafka" instead of "kparse"
 };
 extern NamedFields named_fields;
+
+/// Each argument ends in a zero. Empty where it cannot be read.
+[[nodiscard]] std::string command_line();
 
 /// All fields must be registered by then.
 void read_named_fields() noexcept;

@@ -99,6 +99,12 @@ void register_preferences(int proto) {
                                  &preferences.max_uncompressed);
   prefs_register_uint_preference(m, "max_records", "Records shown of a batch",
                                  "0 shows all. The tree says how many are left out.", 10, &preferences.max_records);
+  prefs_register_uint_preference(m, "max_listed_records", "Records listed at the top of a message",
+                                 "The list says how many it leaves out. 0 turns it off.", 10,
+                                 &preferences.max_listed_records);
+  prefs_register_bool_preference(m, "show_lengths", "Show counts, lengths and empty tag buffers",
+                                 "For those who write encoders. A malformed message always shows them.",
+                                 &preferences.show_lengths);
   prefs_register_uint_preference(m, "max_linked_batches", "Batches linked between Produce and Fetch",
                                  "Each takes about 200 bytes. Later batches have no links or assigned offsets. 0 turns both off.",
                                  10, &preferences.max_linked_batches);

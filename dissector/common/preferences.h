@@ -14,6 +14,8 @@ struct Preferences {
   Flag verify_crc = TRUE;
   unsigned max_uncompressed = 256;  ///< MiB a batch
   unsigned max_records = 0;         ///< shown of a batch; 0: all
+  unsigned max_listed_records = 1000;  ///< in the list at the top of a message; 0: no list
+  Flag show_lengths = FALSE;
   unsigned max_linked_batches = 1'000'000;
   const char *only_topic = "", *only_key = "", *only_header = "";  ///< "": any
   const char* header_types = "";

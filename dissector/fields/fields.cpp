@@ -98,6 +98,7 @@ void register_frame_fields(int proto) {
             "Any error code of a response but 0"),
       text(f.error_name, "kparse.error", "Error", "Name of an error code: NOT_LEADER_OR_FOLLOWER, ..."),
       text(f.topic, "kparse.topic", "Topic", "Name of a topic, also where the wire has only its id"),
+      text(f.topic_id, "kparse.topic_id", "Topic ID", "Id of a topic, in any message"),
       number(f.partition, "kparse.partition", "Partition", FT_INT32, "Number of a partition, in any message"),
       number(f.tag, "kparse.tag", "Unknown Tagged Field", FT_UINT32,
              "Number of a tagged field that Kafka's schema lacks"),

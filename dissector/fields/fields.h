@@ -39,6 +39,7 @@ struct Fields {
   int error_code = -1;      // kparse.error_code      INT16, with names: any error code field of a response
   int error_name = -1;      // kparse.error           STRING, "NOT_LEADER_OR_FOLLOWER"
   int topic = -1;           // kparse.topic           STRING, name, also where the wire has only the id
+  int topic_id = -1;        // kparse.topic_id        STRING
   int partition = -1;       // kparse.partition       INT32
   int tag = -1;             // kparse.tag             UINT32, number of a tagged field that the schema doesn't have
   int tag_data = -1;        // kparse.tag_data        BYTES

@@ -259,6 +259,11 @@ int legacy_field(std::string_view name) noexcept {
   return -1;
 }
 
+int old_topic_name_field() noexcept {
+  static const int number = legacy_field("kafka.topic_name");
+  return number;
+}
+
 bool has_legacy(NodeId n) noexcept { return !uses_of(n).empty(); }
 
 bool legacy_asked_for(NodeId n) {

@@ -19,6 +19,9 @@ void register_legacy_fields(int proto);
 /// kafka.batch_crc, ...): look up once, keep.
 [[nodiscard]] int legacy_field(std::string_view name) noexcept;
 
+/// kafka.topic_name, which also stands beside the id of a topic whose name is known.
+[[nodiscard]] int old_topic_name_field() noexcept;
+
 /// Does a field of the schema have any? O(1). Fields of a tagged field have none: the old dissector shows such as
 /// kafka.tagged_field_tag and kafka.tagged_field_data.
 [[nodiscard]] bool has_legacy(NodeId) noexcept;

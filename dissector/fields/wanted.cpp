@@ -14,6 +14,7 @@
 #include "header_fields.h"
 #include "items.h"
 #include "legacy.h"
+#include "listed_header_fields.h"
 #include "record_tree.h"
 #include "schema_fields.h"
 #include "subdissectors.h"
@@ -23,7 +24,7 @@ namespace {
 
 /// What is asked for besides the fields of the schema.
 struct Asked {
-  bool old_names, topic, partition, group, error, time, payload, records, any_row, tagged;
+  bool old_names, topic, topic_id, partition, group, error, time, payload, records, any_row, tagged;
 
   static Asked now() {
     static const int tag = legacy_field("kafka.tagged_field_tag"), data = legacy_field("kafka.tagged_field_data");
@@ -31,6 +32,7 @@ struct Asked {
     Asked a;
     a.old_names = old_name_asked_for();
     a.topic = asked_for(fields.topic);
+    a.topic_id = a.topic || asked_for(fields.topic_id) || asked_for(old_topic_name_field());
     a.group = asked_for(fields.group);
     a.partition = asked_for(fields.partition);
     a.error = experts || asked_for(fields.error_code) || asked_for(fields.error_name);
@@ -77,8 +79,10 @@ std::uint8_t want(NodeId n, const Field& f, const Asked& asked) {
   if ((asked.old_names && legacy_asked_for(n)) || (asked.tagged && f.tag >= 0)) w |= Want::old_name;
   switch (f.mark) {
     case Mark::topic:
-    case Mark::topic_id:
       if (asked.topic) w |= Want::meaning;
+      break;
+    case Mark::topic_id:
+      if (asked.topic_id) w |= Want::meaning;
       break;
     case Mark::group:
       if (asked.group) w |= Want::meaning;
@@ -145,10 +149,11 @@ void watch_common_fields(int proto) {
 }
 
 void forget_wanted() {
-  // The user's header fields can be deregistered, so they are counted and not watched.
-  static std::array<int, 5> before{};
+  // The fields of single headers come and go, so they are counted and not watched.
+  static std::array<int, 6> before{};
   const bool filtered = filters_look();
-  const std::array<int, 5> now{filtered, experts_wanted(), subdissectors_wanted(), header_fields_asked_for(), value_decoder() != nullptr};
+  const std::array<int, 6> now{filtered, experts_wanted(), subdissectors_wanted(), header_fields_asked_for(), value_decoder() != nullptr,
+                               filtered ? listed_header_fields_asked_for() : 0};
   const bool same = std::exchange(before, now) == now;
   if (!(filtered && watched_fields_changed()) && same) return;
   ++wanted_serial;

@@ -49,17 +49,18 @@ end
 
 local function add_error(message, tree, at, code)
   local name, rule = schema.errors[code] or "Error " .. code, schema.severities[code] or {}
-  hidden(tree, fields.error_code, message.tvb, at, 2, code)
+  local general = hidden(tree, fields.error_code, message.tvb, at, 2, code)
   hidden(tree, fields.error, message.tvb, at, 2, name)
   local kind = SEVERITIES[rule[message.api.name] or rule[1]]
   items.expert(tree, kind or "errorCode", name)
   if kind then hidden(tree, fields.errorCode, message.tvb, at, 2) end
   message.errors[#message.errors + 1] = name
+  return general
 end
 
 local function add_topic(message, tree, scope, at, size, name, add_item)
   message.topic, message.topics[#message.topics + 1], scope.label = name, name, name
-  add_item(tree, fields.topic, message.tvb, at, size, name)
+  return add_item(tree, fields.topic, message.tvb, at, size, name)
 end
 
 -- `scope` is what is known of the enclosing struct.
@@ -69,20 +70,32 @@ local function read_fixed(message, tree, row, scope, size)
   if row.name == "position" then scope.has_position = data:sub(at + 1, at + size):find("[^\0]") end
   if row.type == "uuid" then
     local id = data:sub(at + 1, at + 16)
-    if tree and items.wanted[row.field] then add(tree, row.field, tvb, at, size, bytes.uuid(id)) end
-    if mark == "topicId" and id ~= NO_ID and tree then
-      scope.topic_id, message.topic = id, scope.topic
-      if topic_names[id] then add_topic(message, tree, scope, at, size, topic_names[id], items.generated) end
+    local item = tree and items.wanted[row.field] and add(tree, row.field, tvb, at, size, bytes.uuid(id))
+    if mark ~= "topicId" or not tree then return end
+    if items.wanted[fields.topic_id] then
+      items.show_instead(item, hidden(tree, fields.topic_id, tvb, at, size, bytes.uuid(id)))
     end
+    if id == NO_ID then return end
+    scope.topic_id, scope.id_at, message.topic_id, message.topic = id, at, id, scope.topic
+    if topic_names[id] then add_topic(message, tree, scope, at, size, topic_names[id], items.generated) end
     return
   end
-  local item = tree and items.wanted[row.field] and add(tree, row.field, tvb, at, size)
+  local item, alias
+  if tree and items.wanted[row.field] then item, alias = add(tree, row.field, tvb, at, size) end
   if not (mark and tree) then return end
-  if mark == "error" and bytes.int16(data, at) ~= 0 then
-    add_error(message, item or tree, at, bytes.int16(data, at))
+  if mark == "error" then
+    local code = bytes.int16(data, at)
+    local general = code ~= 0 and add_error(message, item or tree, at, code)
+    if general and not alias then general:set_hidden(false) end
+    items.show_instead(item, alias)
+    -- The expert item is below this one.
+    if code ~= 0 and item and alias then items.set_text(item:set_hidden(false), row.label, " Details") end
   elseif mark == "partition" then
-    hidden(tree, fields.partition, tvb, at, size)
-    if items.visible and not row.array then scope.label = scope.label or "Partition " .. bytes.int32(data, at) end
+    items.show_instead(item, hidden(tree, fields.partition, tvb, at, size))
+    if items.visible and not row.array then
+      message.partition = bytes.int32(data, at)
+      scope.label = scope.label or "Partition " .. message.partition
+    end
   elseif mark == "acks" then
     message.acks = bytes.int16(data, at)
   end
@@ -109,16 +122,16 @@ local function read_string(message, tree, row, scope)
   if not tree then return end
   text = bytes.clean(text)
   if mark == "configValue" and scope.sensitive and size > 0 then size, text = 0, "(redacted)" end
-  add(tree, row.field, tvb, at, size, text)
+  local item = add(tree, row.field, tvb, at, size, text)
   if is_key then
     hidden(tree, message.version == 0 and legacy.consumer_group or legacy.coordinator_key, tvb, at, size, text)
   end
   if mark == "topic" then
     scope.topic = text
-    add_topic(message, tree, scope, at, size, text, hidden)
+    items.show_instead(item, add_topic(message, tree, scope, at, size, text, hidden))
   elseif mark == "group" then
     message.group = message.group or text
-    hidden(tree, fields.group, tvb, at, size, text)
+    items.show_instead(item, hidden(tree, fields.group, tvb, at, size, text))
   end
   if not row.array and (mark == "group" or mark == "configName") then scope.label = scope.label or text end
 end
@@ -251,7 +264,11 @@ function read_struct(message, tree, all_rows, sensitive)
     if size then read_fixed(message, tree, row, scope, size) else read_field(message, tree, row, scope) end
   end
   if message.flexible then read_tags(message, tree, rows.tags, scope) end
-  if scope.topic_id and (scope.topic or "") ~= "" and message.learns then topic_names[scope.topic_id] = scope.topic end
+  if scope.topic_id and (scope.topic or "") ~= "" then
+    if message.learns then topic_names[scope.topic_id] = scope.topic end
+  elseif scope.topic_id and topic_names[scope.topic_id] then
+    hidden(tree, legacy.topic_name, message.tvb, scope.id_at, 16, topic_names[scope.topic_id])
+  end
   return scope.label
 end
 
@@ -310,6 +327,27 @@ local function find_record_sets(message, layout, start, stop)
   return copy.record_sets
 end
 
+local function has_records_field(rows)
+  if rows.has_records == nil then
+    rows.has_records = false
+    for _, row in ipairs(rows) do
+      rows.has_records = rows.has_records or row.type == "records" or has_records_field(row.fields or {})
+    end
+  end
+  return rows.has_records
+end
+
+-- Whether a record set has any bytes. It reads a copy of the message.
+function body.has_records(message, version)
+  if not has_records_field(kind_of(message).fields) then return false end
+  local copy = setmetatable({ record_sets = {} }, { __index = message })
+  body.fits(copy, version)
+  for _, set in ipairs(copy.record_sets) do
+    if set.stop > set.at then return true end
+  end
+  return false
+end
+
 -- Calls bytes.fail().
 function body.read(message, tree, version)
   local kind = kind_of(message)
@@ -336,6 +374,7 @@ function body.read(message, tree, version)
   close(message, item, start)
   local left = message.stop - message.at
   if left > 0 then items.expert(tree, "remark", left .. " bytes follow the last field") end
+  message.has_surplus = left > 0
 end
 
 return body

@@ -1,7 +1,7 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- The fields and expert items. Their names and types are those of the native plugin.
 local schema = require("schema")
-local fields, by_name = { all = {}, experts = {}, headers = {} }, {}
+local fields, by_name = { all = {}, experts = {}, headers = {}, listed_headers = {}, seen_headers = {} }, {}
 
 function fields.register(name, label, kind, names, display)
   local unsigned = {}
@@ -26,6 +26,7 @@ for _, row in ipairs({
   { "request_in", "Request In", "FRAMENUM" }, { "response_in", "Response In", "FRAMENUM" },
   { "response_time", "Response Time", "RELATIVE_TIME" }, { "no_response", "No Response", "STRING" },
   { "lost", "Bytes Lost", "UINT64" }, { "skipped", "Bytes Skipped", "UINT64" }, { "sasl_token", "SASL Token", "BYTES" },
+  { "topic_id", "Topic ID", "STRING" },
   { "topic", "Topic", "STRING" }, { "partition", "Partition", "INT32" }, { "group", "Group", "STRING" },
   { "error_code", "Error Code", "INT16", schema.errors }, { "error", "Error", "STRING" },
   { "errorCode", "The response has an error code", "NONE" },
@@ -49,9 +50,15 @@ for _, row in ipairs({
   { "record.header", "Header", "STRING" }, { "record.header.name", "Key", "STRING" },
   { "record.header.value", "Value", "BYTES" }, { "record.header.value.text", "Value Text", "STRING" },
   { "record.header.null", "Null Header", "STRING" },
+
+  { "list", "Records", "NONE" }, { "list.record", "Record", "NONE" }, { "list.key", "Key", "STRING" },
+  { "list.header", "Header", "STRING" }, { "list.value", "Value", "STRING" },
+  { "list.omitted", "Not Listed", "UINT64" },
 }) do
   fields[row[1]:gsub("%.", "_")] = field(table.unpack(row, 1, 5))
 end
+
+fields.of_list = { fields.list, fields.list_record, fields.list_key, fields.list_header, fields.list_value }
 
 -- So that the filter "kafka" keeps working.
 fields.kafka = ProtoField.new("Kafka", "kafka", ftypes.PROTOCOL)
@@ -112,13 +119,24 @@ for _, api in pairs(schema.apis) do
   end
 end
 
--- Makes the field kparse.header.NAME. A header may have any name, but a field may not.
+-- A header may have any name, but a field may not.
+local function field_suffix(header)
+  return (header:gsub("[^A-Za-z0-9.-]", "_"):gsub("^[.-]", "_"):gsub("[.-]$", "_"):gsub("%.[.-]", "._"))
+end
+
+function fields.fits_field_name(header)
+  return #header > 0 and #header <= 100 and field_suffix(header) == header
+end
+
+-- Makes the fields kparse.header.NAME and kparse.list.header.NAME.
 function fields.add_header(header)
   if fields.headers[header] then return end
-  local name = header:gsub("[^A-Za-z0-9.-]", "_"):gsub("^[.-]", "_"):gsub("[.-]$", "_")
-  name = "header." .. name:gsub("%.[.-]", "._")
+  local name = "header." .. field_suffix(header)
   while by_name[name] do name = name .. "_" end
   fields.headers[header] = field(name, require("bytes").shown(header, 200), "STRING")
+  if not fields.fits_field_name(header) then return end
+  fields.listed_headers[header] = field("list.header." .. header, header, "STRING")
+  table.insert(fields.of_list, fields.listed_headers[header])
 end
 
 return fields

@@ -29,9 +29,14 @@ end
 
 local names = read_names(Dir.personal_config_path(FILE), {})
 if gui_enabled() then
-  local listed = table.concat(names, ", ")
+  local saved = { table.unpack(names) }
   register_menu("Kafka Header Fields", function()
-    new_dialog("Kafka Header Fields", save_names, { name = "Header names, separated by commas", value = listed })
+    local offered = { table.unpack(saved) }
+    for _, name in ipairs(fields.seen_headers) do
+      if not fields.headers[name] then offered[#offered + 1] = name end
+    end
+    local value = table.concat(offered, ", ")
+    new_dialog("Kafka Header Fields", save_names, { name = "Header names, separated by commas", value = value })
   end, MENU_TOOLS_UNSORTED)
 end
 

@@ -13,7 +13,7 @@ local root, count
 -- Starts a packet. `items.wanted[field]` then says whether a field is worth its cost.
 function items.begin(tree)
   root, count = tree, 0
-  items.visible = tree.visible
+  items.visible, items.in_lists = tree.visible, 0
   items.wanted = setmetatable({}, {
     __index = function(known, field)
       known[field] = count < MOST_ITEMS and (root:referenced(field) or aliases[field] and known[aliases[field]])
@@ -30,21 +30,20 @@ local function has_room(tree)
   end
   return count < MOST_ITEMS
 end
+items.has_room = has_room
 
 local function add_item(tree, field, range, value)
   if value == nil then return tree:add(field, range) end
   return tree:add(field, range, value)
 end
 
--- Returns the item, or nil. Without a `value`, Wireshark reads it from the bytes. The field's alias gets the same
--- value, unless there is an `alias_value`.
+-- Returns the item, or nil, and then that of the field's alias. Without a `value`, Wireshark reads it from the bytes.
+-- The alias gets the same value, unless there is an `alias_value`.
 function items.add(tree, field, tvb, at, size, value, alias_value)
   if not (tree and items.wanted[field] and has_room(tree)) then return nil end
   local range, alias = tvb(at, size), aliases[field]
-  if alias and items.wanted[alias] and has_room(tree) then
-    add_item(tree, alias, range, alias_value or value):set_hidden()
-  end
-  return add_item(tree, field, range, value)
+  alias = alias and items.wanted[alias] and has_room(tree) and add_item(tree, alias, range, alias_value or value)
+  return add_item(tree, field, range, value), alias and alias:set_hidden()
 end
 local add = items.add
 
@@ -62,6 +61,19 @@ end
 function items.set_text(item, ...)
   if item and items.visible then item:set_text(table.concat({ ... })) end
   return item
+end
+
+-- Shows a hidden `twin` in place of `item`, with its label, because Wireshark makes columns and filters of the visible
+-- one.
+function items.show_instead(item, twin, label)
+  if not (item and twin and items.visible) then return end
+  twin:set_hidden(false):set_text(label or item.text)
+  item:set_hidden()
+end
+
+-- Hides a count or length that was right, unless the user wants to see them.
+function items.hide_length(message, item)
+  if item and not message.prefs.show_lengths then item:set_hidden() end
 end
 
 -- An item of a bytes field that is null or redacted. It covers no bytes, because some outputs print those.
@@ -85,8 +97,11 @@ function items.content(tree, field, text_field, label, tvb, at, data)
   if not data then return items.absent(tree, field, tvb, at, label, "null") end
   local item = add(tree, field, tvb, at, #data)
   if items.wanted[text_field] and bytes.is_text(data) then
-    items.hidden(tree, text_field, tvb, at, #data, data)
-    if items.visible then items.set_text(item, label, ": ", bytes.shown(data, 200)) end
+    local twin = items.hidden(tree, text_field, tvb, at, #data, data)
+    if items.visible then
+      items.set_text(item, label, ": ", bytes.shown(data, 200))
+      items.show_instead(item, twin, label .. ": " .. bytes.shown(data, 200))
+    end
   end
   return item
 end

@@ -21,6 +21,8 @@ prefs.heuristic = Pref.bool("Look on all ports", true, "Recognise requests on ot
 prefs.give_way = Pref.bool("Give way", false, "Leave all traffic to Wireshark's own Kafka dissector")
 prefs.verify_crc = Pref.bool("Verify CRCs", false, "Check the CRC of each batch, which is slow in Lua")
 prefs.max_uncompressed = Pref.uint("MiB to decompress", 64, "The most for one packet")
+prefs.max_listed_records = Pref.uint("Records listed at the top of a message", 1000, "0 turns the list off")
+prefs.show_lengths = Pref.bool("Show counts and lengths", false, "A malformed message always shows them")
 prefs.show_secrets = Pref.bool("Show secrets", false, "Show SASL tokens, HMACs and sensitive config values")
 
 function proto.dissector(tvb, pinfo, tree)

@@ -6,6 +6,7 @@ local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
+local record_list = require("record_list")
 local add, generated, hidden = items.add, items.generated, items.hidden
 local messages = {}
 
@@ -19,12 +20,30 @@ local function add_list(parts, list, most)
   if #distinct > 0 then parts[#parts + 1] = table.concat(distinct, ", ") end
 end
 
+-- The first items of a message. `message.at` is where its header's tagged fields or its body begin.
+local function begin(message, tree, version)
+  local is_known = message.api and message.at <= message.stop
+  if is_known and record_list.is_wanted() and body.has_records(message, version) then
+    message.list = record_list.begin(message, tree)
+  end
+  message.length_item = add(tree, fields.length, message.tvb, message.start, 4)
+end
+
+-- `tshark -e kparse` prints this label, so it has the size only in the GUI.
+local function append_title(message, tree, title)
+  if not items.visible then return end
+  tree:append_text(", " .. title .. (gui_enabled() and (", %.0f bytes"):format(message.stop - message.start - 4) or ""))
+end
+
 -- Returns the text for the Info column.
 local function read_body(message, tree, exchange, title)
   local failure = not message.api and { kind = "unknown", text = "API key " .. exchange.key .. " is not known here" }
     or message.at > message.stop and { text = "The client id is longer than the request" }
     or bytes.try(body.read, message, tree, exchange.version)
   if failure then items.expert(tree, failure.kind or "malformed", failure.text) end
+  if message.list then record_list.finish(message, not failure) end
+  local is_sound = not (failure or message.malformed or message.has_surplus or message.cut)
+  if is_sound then items.hide_length(message, message.length_item) end
   if message.is_request then
     exchange.group, exchange.inner, exchange.no_acks = message.group, message.inner, message.acks == 0
   elseif exchange.group and not message.group then
@@ -52,7 +71,9 @@ function messages.request(message, tree, exchange, visited)
   exchange.key, exchange.id_bytes = bytes.int16(data, at + 4), data:sub(at + 9, at + 12)
   exchange.id = bytes.int32(data, at + 8)
   local title = title_of(exchange, "Request")
-  if items.visible then tree:append_text(", " .. title) end
+  message.api, message.at, message.is_request = exchange.api, after, true
+  begin(message, tree, exchange.version)
+  append_title(message, tree, title)
   hidden(tree, fields.request, tvb, at, 0, true)
   add(tree, fields.api_key, tvb, at + 4, 2)
   if exchange.api then hidden(tree, fields.api, tvb, at + 4, 2, exchange.api.name) end
@@ -77,12 +98,13 @@ function messages.request(message, tree, exchange, visited)
     local item = generated(tree, fields.no_response, tvb, at, 0, why)
     if not exchange.no_acks then items.expert(item or tree, "responseMissing", "No whole response was captured") end
   end
-  message.api, message.at, message.is_request = exchange.api, after, true
   return read_body(message, tree, exchange, ("%s (id %d)"):format(title, exchange.id))
 end
 
 function messages.response(message, tree, exchange)
   local tvb, at = message.tvb, message.start
+  message.api, message.at, message.inner = exchange.api, at + 8, exchange.inner
+  begin(message, tree, exchange.version)
   hidden(tree, fields.response, tvb, at, 0, true)
   add(tree, fields.correlation_id, tvb, at + 4, 4)
   if not exchange.key then
@@ -90,7 +112,7 @@ function messages.response(message, tree, exchange)
     return ("Response (id %d) to a request that is not in the capture"):format(bytes.int32(message.data, at + 4))
   end
   local title, ns = title_of(exchange, "Response"), math.floor(exchange.seconds * 1e9 + 0.5)
-  if items.visible then tree:append_text(", " .. title) end
+  append_title(message, tree, title)
   generated(tree, fields.api_key, tvb, at, 0, exchange.key)
   if exchange.api then hidden(tree, fields.api, tvb, at, 0, exchange.api.name) end
   generated(tree, fields.version, tvb, at, 0, exchange.version)
@@ -102,12 +124,12 @@ function messages.response(message, tree, exchange)
     local rest = math.fmod(ns, 1000000000)
     generated(tree, fields.response_time, tvb, at, 0, NSTime(math.floor((ns - rest) / 1000000000), rest))
   end
-  message.api, message.at, message.inner = exchange.api, at + 8, exchange.inner
   return read_body(message, tree, exchange, ("%s (id %d, %.2f ms)"):format(title, exchange.id, ns / 1e6))
 end
 
 function messages.token(message, tree)
   local at = message.start + 4
+  begin(message, tree)
   if message.redacts then
     items.absent(tree, fields.sasl_token, message.tvb, at, "SASL Token", "(redacted)")
   else

@@ -5,6 +5,7 @@ local decompress = require("decompress")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
+local record_list = require("record_list")
 local secrets = require("secrets")
 local byte, floor, fail, int32 = string.byte, math.floor, bytes.fail, bytes.int32
 local add, generated, hidden, content = items.add, items.generated, items.hidden, items.content
@@ -77,15 +78,14 @@ local function append_header(record, index, count, name, value)
   record:append_text((index == 1 and " [" or ", ") .. bytes.shown(name, 30) .. "=" .. bytes.shown(value, 30) .. ending)
 end
 
+-- Returns the range and the text of the value for the list, which has it after the headers.
 local function add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
   message.records = message.records + (batch.control and 0 or 1)
   if not tree then return end
   local secret = batch.has_secrets and value and secrets.is_in_metadata_record(value)
   content(tree, fields.record_key, fields.record_key_text, "Key", tvb, key_at, key)
-  if batch.control then
-    local kind = key and #key >= 4 and CONTROL_TYPES[bytes.int16(key, 2)] or "UNKNOWN"
-    generated(tree, fields.record_control, tvb, key_at, key and #key or 0, kind)
-  end
+  local control = batch.control and (key and #key >= 4 and CONTROL_TYPES[bytes.int16(key, 2)] or "UNKNOWN")
+  if control then generated(tree, fields.record_control, tvb, key_at, key and #key or 0, control) end
   if secret then
     items.absent(tree, fields.record_value, tvb, value_at, "Value", "(redacted)")
   else
@@ -94,9 +94,15 @@ local function add_key_and_value(message, batch, tree, tvb, key, key_at, value, 
   if items.visible then
     tree:append_text(": " .. bytes.shown(key, 40) .. " = " .. (secret and "(redacted)" or bytes.shown(value, 60)))
   end
+  if not message.list then return end
+  record_list.key(message.list, tvb(key_at, #(key or "")), key, control)
+  return tvb(value_at, secret and 0 or #(value or "")), secret and "(redacted)" or value
 end
 
-local function open_record(batch, tree, tvb, at, stop, offset, timestamp)
+local function open_record(message, batch, tree, tvb, at, stop, offset, timestamp)
+  if message.list then
+    record_list.record(message, tvb(at, batch.has_secrets and 0 or stop - at), not message.is_request and offset)
+  end
   local item = add(tree, fields.record, tvb, at, batch.has_secrets and 0 or stop - at)
   if items.visible then items.set_text(item, "Record [", batch.index, "] offset ", tostring(offset)) end
   if offset then generated(item or tree, fields.record_offset, tvb, at, 0, offset) end
@@ -117,13 +123,14 @@ local function read_record(message, batch, tree, tvb, data, start, batch_stop)
   delta, at = varint(data, at, stop, "The offset")
   if tree then
     local wanted = items.wanted
-    tree = open_record(batch, tree, tvb, start, stop, wanted[fields.record_offset] and batch.offset + delta,
+    tree = open_record(message, batch, tree, tvb, start, stop, wanted[fields.record_offset] and batch.offset + delta,
       wanted[fields.record_timestamp] and (batch.append_time or batch.timestamp + varlong(data, time_at)))
     if wanted[legacy.offset] then hidden(tree, legacy.offset, tvb, start, 0, batch.offset + delta) end
   end
   key, key_at, at = varint_sized(data, at, stop, "The key")
   value, value_at, at = varint_sized(data, at, stop, "The value")
-  add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
+  local list = message.list
+  local listed_range, listed_value = add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
   headers, at = varint(data, at, stop, "The number of headers")
   if headers < 0 then fail("The number of headers is " .. headers) end
   for index = 1, headers do
@@ -132,8 +139,10 @@ local function read_record(message, batch, tree, tvb, data, start, batch_stop)
     if not name then fail("A header's key is null") end
     if tree then add_header(tree, tvb, at, name, name_at, value, value_at, after) end
     if tree and items.visible then append_header(tree, index, headers, name, value) end
+    if list then record_list.header(list, tvb(at, after - at), name, value) end
     at = after
   end
+  if list then record_list.value(list, listed_range, listed_value) end
   if at < stop then fail(stop - at .. " bytes follow the last header") end
   return stop
 end
@@ -143,7 +152,8 @@ for name, field in pairs(fields) do
   if name:find("^record") then RECORD_FIELDS[#RECORD_FIELDS + 1] = field end
 end
 
-local function wants_records()
+local function wants_records(message)
+  if message.list then return true end
   for _, field in ipairs(RECORD_FIELDS) do
     if items.wanted[field] then return true end
   end
@@ -246,11 +256,11 @@ local function read_batch(message, batch, tree, tvb, data, at, stop)
   add(tree, fields.batch_producerId, tvb, at + 43, 8)
   add(tree, fields.batch_producerEpoch, tvb, at + 51, 2)
   add(tree, fields.batch_baseSequence, tvb, at + 53, 4)
-  add(tree, fields.batch_count, tvb, at + 57, 4)
+  local count_item = add(tree, fields.batch_count, tvb, at + 57, 4)
   if items.visible then tree:append_text((": %s, %s"):format(bytes.plural(count, "record"), codec_name)) end
   if count < 0 then fail("The record count is " .. count) end
   batch.control = floor(attributes / 32) % 2 == 1
-  tree = wants_records() and tree
+  tree = wants_records(message) and tree
   if tree then
     batch.offset, batch.timestamp = tvb(at, 8):int64(), tvb(at + 27, 8):int64()
     batch.append_time = time_type == 1 and tvb(at + 35, 8):int64()
@@ -266,6 +276,7 @@ local function read_batch(message, batch, tree, tvb, data, at, stop)
   end
   batch.index = nil
   if at < stop and count > 0 then fail(stop - at .. " bytes follow the last record") end
+  items.hide_length(message, count_item)
 end
 
 local function read_old_record(message, batch, tree, tvb, data, at, stop)
@@ -273,9 +284,10 @@ local function read_old_record(message, batch, tree, tvb, data, at, stop)
   if attributes % 8 > 0 then fail("A compressed message holds another one") end
   if tree then
     local timestamp = batch.append_time or (byte(data, at + 17) == 1 and tvb(at + 18, 8):int64())
-    tree = open_record(batch, tree, tvb, at, stop, tvb(at, 8):int64() + batch.offset, timestamp)
+    tree = open_record(message, batch, tree, tvb, at, stop, tvb(at, 8):int64() + batch.offset, timestamp)
   end
-  add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
+  local listed_range, listed_value = add_key_and_value(message, batch, tree, tvb, key, key_at, value, value_at)
+  if message.list then record_list.value(message.list, listed_range, listed_value) end
 end
 
 local function read_message(message, batch, tree, tvb, data, at, stop)
@@ -286,7 +298,7 @@ local function read_message(message, batch, tree, tvb, data, at, stop)
   add(tree, fields.batch_magic, tvb, at + 16, 1)
   add_attributes(tree, tvb, at + 17, 1, attributes, time_type)
   if magic == 1 and attributes % 8 > 0 then add(tree, fields.batch_baseTimestamp, tvb, at + 18, 8) end
-  tree, batch.offset, batch.index = wants_records() and tree, 0, 0
+  tree, batch.offset, batch.index = wants_records(message) and tree, 0, 0
   if attributes % 8 == 0 then return read_old_record(message, batch, tree, tvb, data, at, stop) end
   hidden(tree, legacy.message_key, tvb, key_at, #(key or ""))
   local last_offset, starts = tvb(at, 8):int64(), { 0 }
@@ -317,9 +329,11 @@ function records.read(message, tree, at, stop, has_secrets)
     local size = batch_size(data, at, stop)
     if size < 17 or (at + size > stop and message.is_request and not message.cut) then
       message.malformed = true
+      record_list.add_unreadable_batch(message.list)
       return items.expert(tree, "batch.unreadable", "A batch has the wrong length")
     end
     if at + size > stop then
+      if index == 0 and not message.cut then record_list.add_unreadable_batch(message.list) end
       generated(tree, fields.batch_partial, tvb, at, 0, stop - at)
       return items.expert(tree, "batch.cut", "The last batch is cut off")
     end
@@ -330,6 +344,7 @@ function records.read(message, tree, at, stop, has_secrets)
     local failure = magic > 2 and { text = "Unknown record format (magic " .. magic .. ")" }
       or bytes.try(magic == 2 and read_batch or read_message, message, batch, inside, tvb, data, at, at + size)
     if failure then
+      record_list.add_unreadable_batch(message.list)
       local place = batch.index and "Record " .. batch.index .. ": " or ""
       items.expert(inside, failure.kind or "batch.unreadable", place .. failure.text)
       message.malformed, message.undecoded = message.malformed or not failure.kind, failure.kind or message.undecoded

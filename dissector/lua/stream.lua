@@ -135,7 +135,6 @@ local function show(step, message, connection, pinfo, tree)
   if step.kind == "response" and not pinfo.visited then pair_response(step, message, connection, pinfo) end
   local exchange, tvb, at = step.exchange, message.tvb, message.start
   if pinfo.visited then exchange = setmetatable({}, { __index = exchange }) end -- Discards what is written to it.
-  items.add(tree, fields.length, tvb, at, 4)
   local info = messages[step.kind](message, tree, exchange, pinfo.visited)
   if message.cut then
     local lost = message.stop - #message.data

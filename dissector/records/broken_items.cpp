@@ -6,7 +6,9 @@
 #include "draft_items.h"
 #include "fields.h"
 #include "record_items.h"
+#include "record_list.h"
 #include "record_names.h"
+#include "shorter_tree.h"
 #include "value_kind.h"
 
 namespace kparse::dissector {
@@ -37,12 +39,15 @@ struct BrokenItems {
     const int id = by_kind[static_cast<std::size_t>(f.kind)], size = static_cast<int>(f.size);
     switch (f.kind) {
       case Kind::key:
-      case Kind::value:
-        (void)out.for_content().bytes(id, at(f), content(f));
+      case Kind::value: {
+        const int text_field = f.kind == Kind::key ? r.key_text : r.value_text;
+        proto_item* const item = out.for_content().bytes(id, at(f), content(f));
         out.twin_bytes(f.kind == Kind::key ? old.message_key : old.message_value, at(f), size, content(f));
-        if (f.number >= 0 && is_text(content(f)))
-          out.twin_text(f.kind == Kind::key ? r.key_text : r.value_text, at(f), size, text(content(f)));
+        if (f.number >= 0 && is_text(content(f))) out.twin_text(text_field, at(f), size, text(content(f)));
+        if (out.all) show_twin_instead(item, text_field);
+        list_broken_part(out, f.kind == Kind::key ? RecordPart::key : RecordPart::value, at(f), content(f));
         break;
+      }
       case Kind::header_map:
         (void)out.bytes(id, at(f), content(f));
         break;
@@ -68,7 +73,8 @@ struct BrokenItems {
         out.below(out.for_content().text(fields.record.header, begin, size, pair), subtrees.record_headers);
     inside.twin_text(old_record_names().header, begin, size, pair);
     for (const Field& part : parts.first(parts.size() - 1)) add_field(inside, part);
-    (void)add_header_value(inside, header, at(value));
+    show_header_value_as_text(inside, add_header_value(inside, header, at(value)));
+    list_header(out, header, header.name, begin, size);
     inside.twin_bytes(old_record_names().header_value, at(value), static_cast<int>(value.size), header.value);
   }
 
@@ -92,11 +98,13 @@ const BrokenRecord* find_broken_record(const OpenedBatch& opened, Bytes entry) {
   return kept ? &*kept : nullptr;
 }
 
-void add_broken_record(ItemWriter out, const BrokenRecord& record, Bytes bytes, int base) {
+void add_broken_record(ItemWriter out, const BrokenRecord& record, Bytes bytes, const RecordPlace& place) {
   if (record.begin == record.end) return;
+  const int base = place.at, at = base + static_cast<int>(record.begin);
+  const int size = out.hides ? 0 : static_cast<int>(record.end - record.begin);
+  list_broken_record(place, at, size);
   if (displayed(out.tree) || asked_for(fields.record.row))
-    out.tree = add_branch(out.tree, fields.record.row, subtrees.record, out.tvb, base + static_cast<int>(record.begin),
-                          out.hides ? 0 : static_cast<int>(record.end - record.begin), record.description.c_str());
+    out.tree = add_branch(out.tree, fields.record.row, subtrees.record, out.tvb, at, size, record.description.c_str());
   const BrokenItems items{bytes, base};
   std::size_t next = 0, end = record.begin;
   // After a wrong length, any field may hold a secret.

@@ -12,6 +12,7 @@
 #include "kparse/wrappers.h"
 #include "preferences.h"
 #include "record_items.h"
+#include "record_list.h"
 #include "value_kind.h"
 
 namespace kparse::dissector {
@@ -38,7 +39,7 @@ KeyScheme scheme_of(std::int32_t key, DraftForm form) noexcept {
   return form == DraftForm::int32 && key >= 0 ? KeyScheme::classes : KeyScheme::signs;
 }
 
-void add_int_header(const ItemWriter& out, const IntHeader& h, DraftForm form, int key_at, int length_at, int value_at) {
+void add_int_header(const ItemWriter& out, const IntHeader& h, DraftForm form, int key_at, int length_at, int value_at, bool listed) {
   const Fields::Record& f = fields.record;
   const std::string_view name = names().name_of(h.key);
   const char* const shown = name.empty() ? wmem_strdup_printf(out.pinfo->pool, "%d", h.key)
@@ -53,11 +54,13 @@ void add_int_header(const ItemWriter& out, const IntHeader& h, DraftForm form, i
   generated(one.text(f.header_range, key_at, key_size, range_of(h.key, scheme_of(h.key, form))));
   (void)one.number(f.header_value_length, length_at, value_at - length_at,
                    h.value.data() ? static_cast<std::int64_t>(h.value.size()) : -1);
-  (void)add_header_value(one, {wmem_strdup_printf(out.pinfo->pool, "%d", h.key), h.value}, value_at);
+  const RecordHeader header{wmem_strdup_printf(out.pinfo->pool, "%d", h.key), h.value};
+  show_header_value_as_text(one, add_header_value(one, header, value_at));
+  if (listed) list_header(out, header, shown, key_at, size);
   add_header_field(one, name, h.value, value_at, static_cast<int>(h.value.size()));
 }
 
-void add_int_headers(const ItemWriter& out, const DraftMessage& m, Bytes message, int at) {
+void add_int_headers(const ItemWriter& out, const DraftMessage& m, Bytes message, int at, bool listed) {
   const auto place = [&](const std::uint8_t* p) { return at + static_cast<int>(p - message.data()); };
   const std::uint8_t* next = m.headers.data();
   const std::uint8_t* const end = next + m.headers.size();
@@ -65,13 +68,18 @@ void add_int_headers(const ItemWriter& out, const DraftMessage& m, Bytes message
   for (IntHeader h; reader.next(h) && !full(out.tree);) {
     const std::uint8_t* const after_key = after_int(next, end, m.form);
     const std::uint8_t* const value = after_int(after_key, end, m.form);
-    add_int_header(out, h, m.form, place(next), place(after_key), place(value));
+    add_int_header(out, h, m.form, place(next), place(after_key), place(value), listed);
     next = value + h.value.size();
   }
 }
 
+/// The profiles with a map take any bytes for one, and so fit a message with integer keys too.
+bool has_unreadable_map(const DraftMessage& m) noexcept {
+  return m.count_field.empty() && !m.headers.empty() && StringMap(m.headers).form() == MapForm::none;
+}
+
 /// The map of the first weeks: names and values as they stand there, without what the form escapes.
-void add_map(const ItemWriter& out, Bytes map, Bytes message, int at) {
+void add_map(const ItemWriter& out, Bytes map, Bytes message, int at, bool listed) {
   const Fields::Record& f = fields.record;
   const auto place = [&](std::string_view s) {
     return at + static_cast<int>(reinterpret_cast<const std::uint8_t*>(s.data()) - message.data());
@@ -93,12 +101,13 @@ void add_map(const ItemWriter& out, Bytes map, Bytes message, int at) {
       if (out.all) one.tree = proto_item_add_subtree(item, subtrees.record_headers);
     }
     (void)one.text(f.header_name, begin, static_cast<int>(e.name.size()), text(name.view()));
-    if (!e.null)
-      (void)one.bytes(f.header_value, place(e.value),
-                      Bytes{reinterpret_cast<const std::uint8_t*>(e.value.data()), e.value.size()});
+    const Bytes escaped{reinterpret_cast<const std::uint8_t*>(e.value.data()), e.value.size()};
+    proto_item* const bytes = e.null ? nullptr : one.bytes(f.header_value, place(e.value), escaped);
     if (e.null) generated(one.text(f.header_null, end, 0, text(name.view())));
     else if (is_text(shown)) one.twin_text(f.header_value_text, begin, end - begin, text(shown));
+    show_header_value_as_text(one, bytes);
     add_header_field(one, text(name.view()), shown, begin, end - begin);
+    if (listed) list_header(out, {text(name.view()), shown}, text(name.view()), begin, end - begin);
   }
 }
 
@@ -129,7 +138,7 @@ void load_header_register(const char* path) {
   g_free(content);
 }
 
-void add_draft_headers(const ItemWriter& out, const DraftMessage& m, Bytes message, int at) {
+void add_draft_headers(const ItemWriter& out, const DraftMessage& m, Bytes message, int at, bool listed) {
   const auto place = [&](Bytes part) { return at + static_cast<int>(part.data() - message.data()); };
   const auto size = [](Bytes part) { return static_cast<int>(part.size()); };
   if (m.headers_length_field.empty()) return;
@@ -137,10 +146,12 @@ void add_draft_headers(const ItemWriter& out, const DraftMessage& m, Bytes messa
                    size(m.count_field) + size(m.headers));
   if (!m.count_field.empty()) {
     (void)out.number(fields.record.header_count, place(m.count_field), size(m.count_field), m.header_count);
-    add_int_headers(out, m, message, at);
+    add_int_headers(out, m, message, at, listed);
   } else if (!m.headers.empty()) {
     proto_item* const map = out.bytes(fields.record.header_map, place(m.headers), m.headers);
-    add_map(out.below(map, subtrees.record_headers), m.headers, message, at);
+    add_map(out.below(map, subtrees.record_headers), m.headers, message, at, listed);
+    if (has_unreadable_map(m))
+      suggest_draft_profile(message, out.pinfo, map ? map : out.tree, "The headers are no map of strings. To read them");
   }
 }
 
@@ -149,16 +160,15 @@ bool fits_profile(Bytes message) {
   return draft_reader() && !read_draft_message(message, draft_reader()->profile(), unused);
 }
 
-void suggest_draft_profile(Bytes message, packet_info* pinfo, proto_item* item) {
+void suggest_draft_profile(Bytes message, packet_info* pinfo, proto_item* item, const char* purpose) {
   wmem_strbuf_t* const fitting = wmem_strbuf_new(pinfo->pool, "");
   for (const DraftProfileInfo& p : draft_profiles()) {
-    DraftMessage unused;
-    if (p.profile == DraftProfile::kip82_any || read_draft_message(message, p.profile, unused)) continue;
+    DraftMessage m;
+    if (p.profile == DraftProfile::kip82_any || read_draft_message(message, p.profile, m) || has_unreadable_map(m)) continue;
     wmem_strbuf_append_printf(fitting, "%s%.*s", wmem_strbuf_get_len(fitting) == 0 ? " to " : " or ",
                               static_cast<int>(p.name.size()), p.name.data());
   }
-  expert_add_info_format(pinfo, item, &experts.draft,
-                         "A message of a KIP-82 draft. To read it, set the preference kparse.draft_headers%s",
+  expert_add_info_format(pinfo, item, &experts.draft, "%s, set the preference kparse.draft_headers%s", purpose,
                          wmem_strbuf_get_str(fitting));
 }
 

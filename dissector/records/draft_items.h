@@ -13,12 +13,12 @@ namespace kparse::dissector {
 /// The user's names of header keys; "": the drafts' own sample alone. Tells the user what is wrong with the file.
 void load_header_register(const char* path);
 
-/// The headers of a draft message, which begins at `at` of the writer's bytes.
-void add_draft_headers(const ItemWriter&, const DraftMessage&, Bytes message, int at);
+/// The headers of a draft message, which begins at `at` of the writer's bytes. `listed`: also for the list of records.
+void add_draft_headers(const ItemWriter&, const DraftMessage&, Bytes message, int at, bool listed);
 
 /// The profile of the preference can read the message.
 [[nodiscard]] bool fits_profile(Bytes message);
-/// An expert item that names the preference, and the profiles that can read the message.
-void suggest_draft_profile(Bytes message, packet_info*, proto_item*);
+/// An expert item that names the preference, and the profiles that can read the message. `purpose` begins it.
+void suggest_draft_profile(Bytes message, packet_info*, proto_item*, const char* purpose);
 
 }  // namespace kparse::dissector

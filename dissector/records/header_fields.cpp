@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 
+#include "header_field_names.h"
 #include "no_memory.h"
 #include "protocol.h"
 #include "record_text.h"
@@ -25,15 +26,6 @@ using HeaderFields = std::map<std::string, HeaderField*, std::less<>>;
 HeaderFields& header_fields() {
   static auto& by_header = *new HeaderFields;
   return by_header;
-}
-
-/// A header may have any name, but Wireshark aborts on an invalid field name.
-std::string field_suffix(std::string name) {
-  for (std::size_t i = 0; i < name.size(); ++i) {
-    const bool inner = i > 0 && i + 1 < name.size() && name[i - 1] != '.';
-    if (!g_ascii_isalnum(name[i]) && !(inner && (name[i] == '.' || name[i] == '-'))) name[i] = '_';
-  }
-  return name;
 }
 
 void register_header_field(const TextTable::Row& row, bool may_rename) {

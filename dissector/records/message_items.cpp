@@ -8,6 +8,7 @@
 #include "experts.h"
 #include "fields.h"
 #include "kparse/crc.h"
+#include "record_list.h"
 #include "record_names.h"
 
 namespace kparse::dissector {
@@ -70,13 +71,14 @@ void add_message_content(const ItemWriter& out, const RecordWants& wants, const 
     if (!is_draft(message))
       out.twin_bytes(old_record_names().message_key, key_at - 4, 4 + static_cast<int>(m->key.size()), m->key);
   }
-  if (is_draft(message) && wants.headers) add_draft_headers(out, *m, message, at);
+  if (is_draft(message) && wants.headers) add_draft_headers(out, *m, message, at, record && wants.list);
   const int value_at =
       add_length(record ? fields.record.value_length : fields.batch.value_length, m->value_length_field, m->value);
   if (record)
     record->add_value(value_at);
   else if (wants.compression)
     add_compression(out, codec, m->value, value_at);
+  if (record && wants.list) list_value(*record, value_at);
   const int value_end = value_at + static_cast<int>(m->value.size());
   out.undecoded(value_end, end - value_end);
   if (record) record->add_conventions();

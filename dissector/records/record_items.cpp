@@ -14,7 +14,9 @@
 #include "link_items.h"
 #include "payload_tree.h"
 #include "preferences.h"
+#include "record_list.h"
 #include "record_names.h"
+#include "shorter_tree.h"
 #include "subdissectors.h"
 #include "text_line.h"
 #include "typed_header_items.h"
@@ -106,8 +108,12 @@ void add_headers(const RecordItems& items, RecordCursor in) {
     (void)one.text(f.header_name, name_at, name_size, h.name);
     add_layout(items.wants, one, f.header_value_length, value_length);
     proto_item* const value = add_header_value(one, h, value_at);
-    add_typed_header_items(one, row, h, typed.read(h), value_at);
+    const TypedHeader read = typed.read(h);
+    add_typed_header_items(one, row, h, read, value_at);
+    if (items.wants.list)
+      list_header(out, {h.name, read.value ? read.value->bytes() : h.value}, h.name, name_length.at, in.at() - name_length.at);
     if (items.wants.subdissect) dissect_header_value(one, value, h, value_at);
+    show_header_value_as_text(one, value);
     one.twin_text(old.header_key, name_at, name_size, h.name);
     one.twin_bytes(old.header_value, value_at, static_cast<int>(h.value.size()), h.value);
   }
@@ -127,6 +133,10 @@ proto_item* add_header_value(const ItemWriter& out, const RecordHeader& h, int a
   return item;
 }
 
+void show_header_value_as_text(const ItemWriter& out, proto_item* bytes) {
+  if (out.all) show_twin_instead(bytes, fields.record.header_value_text);
+}
+
 ItemWriter RecordPlace::writer(proto_tree* tree, const RecordWants& wants) const {
   return {tree, tvb, pinfo, wants.all, !preferences.show_secrets && is_internal_topic(set.name)};
 }
@@ -140,6 +150,8 @@ void RecordItems::open_row(const RecordRow& row) {
   const std::optional<std::int64_t> offset = log_offset(place.set, place.linked, record);
   const bool assigned = offset && place.set.produced();
   const int at = place.at + static_cast<int>(row.at);
+  const int size = decoded.key_secret || decoded.value_secret ? 0 : static_cast<int>(row.size);
+  if (wants.list) list_record(*this, at, size, offset);
   if (displayed(out.tree) || asked_for(f.row)) {
     TextLine line;
     line.put("Record [");
@@ -149,8 +161,7 @@ void RecordItems::open_row(const RecordRow& row) {
     if (place.set.cut && is_cut(batch)) line.put(" [unverified]");
     line.put(place.aborted ? " [aborted]: " : ": ");
     put_record_summary(line, batch, record, decoded);
-    const bool secret = decoded.key_secret || decoded.value_secret;
-    out.tree = add_branch(out.tree, f.row, subtrees.record, place.tvb, at, secret ? 0 : static_cast<int>(row.size), line.text());
+    out.tree = add_branch(out.tree, f.row, subtrees.record, place.tvb, at, size, line.text());
   }
   if (place.aborted) (void)out.made_up(f.aborted, at, 0, 1);
   if (assigned) (void)out.made_up(f.assigned_offset, at, 0, *offset);
@@ -164,6 +175,8 @@ void RecordItems::add_key(int at) const {
   proto_item* const item = add_part(out, {f.key, f.key_text, old_record_names().message_key, record.key, at,
                                           batch.magic < 2 ? 4 : 0, decoded.key, decoded.key_secret});
   add_decoded_items(out, item, RecordPart::key, decoded.schema_key, at, static_cast<int>(record.key.size()));
+  if (out.all) show_twin_instead(item, f.key_text);
+  if (wants.list) list_key(*this, at);
   if (batch.control)
     generated(out.text(f.control, at, static_cast<int>(record.key.size()), control_type_name(record.control_type)));
 }
@@ -175,6 +188,7 @@ void RecordItems::add_value(int at) const {
                                           batch.magic < 2 ? 4 : 0, decoded.value, decoded.value_secret});
   add_decoded_items(out, item, RecordPart::value, decoded.schema_value, at, static_cast<int>(record.value.size()));
   if (wants.subdissect && !batch.control && !decoded.value_secret) dissect_value(out, item, record, place.set.name, at);
+  if (out.all) show_twin_instead(item, f.value_text);
 }
 
 void RecordItems::add_conventions() const {
@@ -209,9 +223,11 @@ void add_record(const RecordWants& w, const Batch& b, const RecordRow& row, cons
   items.add_key(in.at());
   in.next += r.key.size();
   add_layout(w, out, f.value_length, in.varint());
-  items.add_value(in.at());
+  const int value_at = in.at();
+  items.add_value(value_at);
   in.next += r.value.size();
   if (w.headers) add_headers(items, in);
+  if (w.list) list_value(items, value_at);
   items.add_conventions();
 }
 

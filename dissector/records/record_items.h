@@ -24,6 +24,7 @@ struct RecordWants {
   bool subdissect = false;   ///< what other dissectors find in values
   bool schemas = false;      ///< keys and values decoded by their schemas
   bool links = false;        ///< assigned offsets, and links between Produce and Fetch
+  bool list = false;         ///< the list at the top of the message
   int record_fields = 0, header_fields = 0, batch_fields = 0;  ///< how many are asked for
 
   [[nodiscard]] static RecordWants of(proto_tree*);
@@ -44,6 +45,8 @@ struct RecordPlace {
 
 /// The items that a header's value has in all formats. Returns the item of its bytes, if there is one.
 proto_item* add_header_value(const ItemWriter&, const RecordHeader&, int at);
+/// Call it when that item has all items below it.
+void show_header_value_as_text(const ItemWriter&, proto_item* bytes);
 
 /// The items that records of all formats have. Use one at a time: they share the memory of `decoded`.
 struct RecordItems {

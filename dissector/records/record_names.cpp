@@ -13,6 +13,7 @@
 #include "legacy.h"
 #include "preferences.h"
 #include "record_items.h"
+#include "record_list.h"
 #include "record_tree.h"
 #include "subdissectors.h"
 #include "typed_header_items.h"
@@ -112,17 +113,19 @@ RecordWants asked_of_records() {
   const int layout = count_asked({r.timestamp_delta, r.offset_delta, r.key_length, r.value_length, r.header_count, r.magic, r.codec,
                                   r.timestamp_type, r.headers_present, r.no_key, r.headers_length, r.unused_attributes, fields.undecoded});
   const int header_layout = count_asked({r.header_key_length, r.header_value_length});
-  const int content = count_asked({r.row, r.json, r.key, r.value, r.key_text, r.value_text, r.control, fields.payload,
-                                   fields.payload_value, o.message_key, o.message_value});
+  const int list_records = list_record_fields_asked_for(), list_headers = list_header_fields_asked_for();
+  const int content = list_records + count_asked({r.row, r.json, r.key, r.value, r.key_text, r.value_text, r.control,
+                                                  fields.payload, fields.payload_value, o.message_key, o.message_value});
   const int links = count_asked({r.assigned_offset, r.produced_in, r.fetched_in, r.delay});
   RecordWants w;
   w.subdissect = subdissectors_wanted();
   w.conventions = convention_fields_asked_for();
   w.compression = compression_fields_asked_for();
   w.layout = layout + header_layout > 0;
-  w.schemas = decoded_values_asked_for() || asked_for(r.json);
+  w.list = list_records + list_headers > 0;
+  w.schemas = decoded_values_asked_for() || asked_for(r.json) || list_content_asked_for();
   w.links = links > 0 || asked_for(r.json);
-  w.header_fields = header_layout + header_fields_asked_for() + typed_header_fields_asked_for() +
+  w.header_fields = header_layout + list_headers + header_fields_asked_for() + typed_header_fields_asked_for() +
                     count_asked({r.header_range, r.header_map, r.header, r.header_name, r.header_value, r.header_null,
                                  r.header_value_text, r.header_key, r.header_registered, o.header, o.header_key, o.header_value});
   constexpr int repeated = 4;  // A guess for the fields that a record may have several times.
@@ -142,11 +145,11 @@ RecordWants asked_of_records() {
 }  // namespace
 
 RecordWants RecordWants::of(proto_tree* tree) {
-  if (visible(tree)) return {true, true, true, true, true, true, true, true, preferences.dissect_values != 0, true, true};
+  if (visible(tree)) return {true, true, true, true, true, true, true, true, preferences.dissect_values != 0, true, true, true};
   if (!record_wants) record_wants = asked_of_records();
   if (!displayed(tree)) return *record_wants;
   RecordWants shown = *record_wants;
-  shown.records = shown.content = shown.headers = shown.links = true;
+  shown.records = shown.content = shown.headers = shown.links = shown.list = true;
   return shown;
 }
 

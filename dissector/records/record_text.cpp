@@ -31,6 +31,18 @@ void put_short(TextLine& line, Bytes bytes, std::size_t limit, bool secret = fal
   line.put(bytes.size() == 1 ? " byte" : " bytes");
 }
 
+void put_headers(TextLine& line, const Record& record, const char* separator) {
+  TypedHeaders typed(record, &header_types());
+  HeaderReader headers(record);
+  for (RecordHeader header; !line.cut() && headers.next(header); separator = ", ") {
+    line.put(separator);
+    put_short(line, name_bytes(header), label_part_bytes);
+    line.put("=");
+    const TypedHeader read = typed.read(header);
+    put_short(line, read.value ? read.value->bytes() : header.value, label_header_bytes);
+  }
+}
+
 /// Of {"message":"OffsetCommitValue",...}.
 std::string_view message_name(std::string_view json) noexcept {
   constexpr std::string_view begin = R"({"message":")";
@@ -127,17 +139,25 @@ void put_record_summary(TextLine& line, const Batch& batch, const Record& record
     }
     put_short(line, d.schema_value.decoded() ? d.schema_value.bytes() : record.value, label_part_bytes, d.value_secret);
   }
-  const char* separator = " [";
-  TypedHeaders typed(record, &header_types());
-  HeaderReader headers(record);
-  for (RecordHeader header; !line.cut() && headers.next(header); separator = ", ") {
-    line.put(separator);
-    put_short(line, name_bytes(header), label_part_bytes);
-    line.put("=");
-    const TypedHeader read = typed.read(header);
-    put_short(line, read.value ? read.value->bytes() : header.value, label_header_bytes);
+  if (record.header_count == 0) return;
+  put_headers(line, record, " [");
+  line.put("]");
+}
+
+void put_listed_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& d) {
+  const auto put_part = [&line](const char* name, Bytes bytes, const DecodedValue& by_schema, std::string_view by_kafka,
+                                bool secret) {
+    line.put(name);
+    if (!message_name(by_kafka).empty()) return line.put(message_name(by_kafka));
+    put_short(line, by_schema.decoded() ? by_schema.bytes() : bytes, label_part_bytes, secret);
+  };
+  if (batch.control) {
+    line.put(" · control ");
+    return line.put(control_type_name(record.control_type));
   }
-  if (record.header_count > 0) line.put("]");
+  if (record.key.data()) put_part(" · key ", record.key, d.schema_key, d.key, d.key_secret);
+  put_headers(line, record, " · ");
+  put_part(" · value ", record.value, d.schema_value, d.value, d.value_secret);
 }
 
 std::string_view record_json(const RecordSet& set, const Batch& batch, const Record& record, const Decoded& decoded,

@@ -27,6 +27,8 @@ struct Decoded {
 
 /// "key = value [name=value, ...]", with each part shortened.
 void put_record_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& decoded);
+/// " · key k · name=value, ... · value v", with each part shortened.
+void put_listed_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& decoded);
 
 /// Its members are named as in `kparse records`. Valid until the next call.
 [[nodiscard]] std::string_view record_json(const RecordSet& set, const Batch& batch, const Record& record,

@@ -19,6 +19,7 @@
 #include "preferences.h"
 #include "record_filter.h"
 #include "record_items.h"
+#include "record_list.h"
 #include "record_names.h"
 #include "record_set.h"
 #include "schema/secrets.h"
@@ -91,7 +92,7 @@ void add_opened(const SetItems& s, const OpenedBatch& o, Bytes entry, const Brok
     out.undecoded(place.at + static_cast<int>(shown_end), static_cast<int>(end - shown_end));
   }
   if (broken) {
-    add_broken_record(out, *broken, bytes, place.at);
+    add_broken_record(out, *broken, bytes, place);
     end = broken->end;
   }
   out.undecoded(place.at + static_cast<int>(end), static_cast<int>(bytes.size() - end));
@@ -121,6 +122,7 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index, bool 
   const OpenedBatch o = open_batch(s, entry, cut);
   const Batch& b = o.batch;
   const bool faulty = o.error || has_bad_crc(b);
+  list_batch(o);
   budget.omitted.filtered_records += o.filtered;
   if (s.set.name.empty() && *preferences.only_topic) budget.omitted.nameless_records += o.filtered;
   if (!faulty && o.records.empty() && records_are_filtered()) return;
@@ -160,7 +162,7 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index, bool 
     add_error(o.error, s.pinfo, tree, s.tvb, here ? at + static_cast<int>(o.error.offset) : at, 0,
               broken ? text_for_item(broken->description, s.pinfo) : nullptr);
   }
-  if (b.draft && o.error && !fits_profile(entry)) suggest_draft_profile(entry, s.pinfo, tree);
+  if (b.draft && o.error && !fits_profile(entry)) suggest_draft_profile(entry, s.pinfo, tree, "A message of a KIP-82 draft. To read it");
   if (wants.records && b.readable) add_opened(s, o, entry, whole_set_selected(s.set) ? broken : nullptr, place, tree);
 }
 
@@ -191,6 +193,7 @@ void add_partial(const SetItems& s, const BatchPlaces& p, const CutBatch& cut, b
   if (p.need > 0) (void)inside.made_up(fields.batch.partial_need, at, 0, static_cast<std::int64_t>(p.need));
   if (!hides) out.twin_bytes(old_record_names().truncated_content, at, size, s.set.bytes.subspan(p.partial_at));
   if (const char* const fault = fault_of_partial(s.set, p)) {
+    list_incomplete_batch();
     if (!hide_if_explained(Trouble::batch, &experts.records, item ? item : s.tree))
       expert_add_info_format(s.pinfo, item ? item : s.tree, &experts.records, "%s", fault);
     return add_hidden_expert(&experts.partial_batch, s.tvb, item ? item : s.tree);
@@ -208,6 +211,7 @@ void add_records(tvbuff_t* tvb, int at, const RecordSet& set, packet_info* pinfo
   const SetItems s{tvb, at, set, pinfo, tree, RecordWants::of(tree)};
   const BatchPlaces places = find_batches(set.bytes);
   unsigned index = 0;
+  if (s.wants.list) list_record_set();
   budget.begin_records(tree);
   for (const BatchPlace& where : places.batches) add_batch(s, where, index++);
   const CutBatch cut(set.bytes, set.cut ? places.partial : 0, set.size);

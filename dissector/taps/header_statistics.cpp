@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Statistics > Kafka (kparse) Record Headers, `-z kparse_headers,tree`: the records that have each header, by topic.
+// Statistics > Kafka (kparse) Record Headers, `-z kparse_headers,tree`: the records that have each header, by topic
+// and direction.
 #include <algorithm>
 #include <vector>
 
@@ -15,10 +16,11 @@ namespace {
 struct HeaderCounter : RecordSink {
   stats_tree* statistics = nullptr;
   packet_info* pinfo = nullptr;
-  const char* topic = "";
+  const char *topic = "", *direction = "";
 
   void count(const char* name, int parent) const {
-    tick_stat_node(statistics, topic, tick_stat_node(statistics, name, parent, TRUE), FALSE);
+    const int header = tick_stat_node(statistics, name, parent, TRUE);
+    tick_stat_node(statistics, direction, tick_stat_node(statistics, topic, header, TRUE), FALSE);
   }
 
   void record(const Batch& batch, const Record& r) const {
@@ -48,6 +50,7 @@ struct HeaderCounter : RecordSink {
 void count_header_names(void* with, const RecordSet& set) {
   auto& counter = *static_cast<HeaderCounter*>(with);
   counter.topic = topic_label(set, counter.pinfo);
+  counter.direction = set.produced() ? "produced" : "fetched";
   read_records(set.bytes, record_options(), listener_scratch(), counter);
 }
 

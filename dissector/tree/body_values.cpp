@@ -18,6 +18,7 @@
 #include "record_tree.h"
 #include "schema/secrets.h"
 #include "schema_fields.h"
+#include "shorter_tree.h"
 #include "topics.h"
 
 namespace kparse::dissector {
@@ -119,6 +120,21 @@ void add_integer(BodyItems& b, const TreeNode& t, proto_tree* tree) {
   if (f.mark == Mark::partition && wants_twin(fields.partition, tree))
     hidden(proto_tree_add_int(tree, fields.partition, b.tvb, p.at, p.length, static_cast<gint32>(t.integer)));
   if (is_time(f)) add_time(tree, item, b.tvb, p.at, p.length, t.integer);
+  if (!b.all) return;
+  // kparse.error_code is only there for a code other than 0.
+  static const int any_code = legacy_field("kafka.error");
+  if (f.mark == Mark::error && !show_twin_instead(item, fields.error_code)) show_twin_instead(item, any_code);
+  if (f.mark == Mark::partition) show_twin_instead(item, fields.partition);
+}
+
+/// Whether the struct that holds this topic id has the topic's name too.
+bool has_name_beside(const BodyItems& b, const TreeNode& id) noexcept {
+  for (std::uint32_t i = id.parent + 1; i < b.rows[id.parent].end; i = b.rows[i].end) {
+    const TreeNode& row = b.rows[i];
+    if (row.what == What::string && row.value_length > 0 && field(row.node).mark == Mark::topic) return true;
+    if (b.rows[id.parent].what == What::array) break;
+  }
+  return false;
 }
 
 void add_uuid(BodyItems& b, const TreeNode& t, proto_tree* tree) {
@@ -132,9 +148,13 @@ void add_uuid(BodyItems& b, const TreeNode& t, proto_tree* tree) {
   if (wants_old(b, t.node)) add_legacy_uuid(tree, t.node, b.tvb, p.at, id, b.body.version);
   if (f.mark != Mark::topic_id || !b.wants(t.node, Want::meaning)) return;
   const std::string_view name = cluster().topic_name(id);
-  if (name.empty() || !(b.all || asked_for(fields.topic))) return;
-  if (item && b.all) proto_item_append_text(item, " (%s)", text_for_item(name, b.pinfo));
-  generated(proto_tree_add_string(tree, fields.topic, b.tvb, p.at, p.length, text_for_item(name, b.pinfo)));
+  const ItemWriter out{tree, b.tvb, b.pinfo, b.all};
+  if (out.wants(fields.topic_id)) out.twin_text(fields.topic_id, p.at, p.length, uuid_for_item(id, b.pinfo));
+  if (b.all && !name.empty()) proto_item_append_text(item, " (%s)", text_for_item(name, b.pinfo));
+  if (b.all) show_twin_instead(item, fields.topic_id);
+  if (name.empty()) return;
+  generated(out.text(fields.topic, p.at, p.length, name));
+  if (out.wants(old_topic_name_field()) && !has_name_beside(b, t)) out.twin_text(old_topic_name_field(), p.at, p.length, name);
 }
 
 void add_redacted(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
@@ -169,6 +189,7 @@ void add_text(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive)
   }
   if (old) add_legacy_text(tree, t.node, b.tvb, p.at, p.length, b.pinfo, shown, b.body.version);
   if (twin) hidden(proto_tree_add_string(tree, general, b.tvb, p.at, p.length, shown));
+  if (twin && b.all) show_twin_instead(item, general);
 }
 
 proto_item* add_plain_bytes(const BodyItems& b, const TreeNode& t, proto_tree* tree) {

@@ -24,7 +24,9 @@
 #include "payload_tree.h"
 #include "preferences.h"
 #include "protocol.h"
+#include "record_list.h"
 #include "record_tree.h"
+#include "shorter_tree.h"
 #include "subdissectors.h"
 #include "taps.h"
 #include "tree_plan.h"
@@ -252,11 +254,14 @@ void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, cons
   if (body.tree && (body.error || !body.tree->notes().empty())) add_mistakes();
   add_what_is_wrong(p, pinfo, top);
   add_lint(p, tvb, pinfo, sub);
-  if (!message)
-    add_undecoded(p, tvb, p.header_whole ? body_at : 4, pinfo, sub);
-  else if (shows_body)
+  if (!message) add_undecoded(p, tvb, p.header_whole ? body_at : 4, pinfo, sub);
+  if (shows_body) {
+    begin_record_list(sub, tvb);
     add_body(body, tvb, static_cast<int>(body_at), pinfo, sub, top);
+    end_record_list(!body.error);
+  }
   end_mistakes();
+  if (all && !preferences.show_lengths) hide_lengths(sub);
   budget.report(pinfo, top);
 }
 

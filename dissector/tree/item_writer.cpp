@@ -34,13 +34,8 @@ void ItemWriter::bits(int field, int at, int length, unsigned raw, unsigned mask
     line.put((mask >> bit & 1) == 0 ? "." : (raw >> bit & 1) != 0 ? "1" : "0");
     if (bit % 4 == 0) line.put(" ");
   }
-  char label[ITEM_LABEL_LENGTH];
-#if KPARSE_WIRESHARK_AT_LEAST(4, 6)
-  proto_item_fill_label(PITEM_FINFO(item), label, nullptr);
-#else
-  proto_item_fill_label(PITEM_FINFO(item), label);
-#endif
-  proto_item_set_text(item, "%s= %s", line.text(), label);
+  std::array<char, ITEM_LABEL_LENGTH> label;
+  proto_item_set_text(item, "%s= %s", line.text(), label_of(item, label));
 }
 
 void ItemWriter::undecoded(int at, int length) const {

@@ -93,6 +93,16 @@ proto_tree* add_branch(proto_tree* tree, int field, int subtree, tvbuff_t* tvb, 
   return proto_item_add_subtree(proto_tree_add_none_format(tree, field, tvb, at, length, "%s", label), subtree);
 }
 
+const char* label_of(proto_item* item, std::array<char, ITEM_LABEL_LENGTH>& buffer) {
+  if (PITEM_FINFO(item)->rep) return PITEM_FINFO(item)->rep->representation;
+#if KPARSE_WIRESHARK_AT_LEAST(4, 6)
+  proto_item_fill_label(PITEM_FINFO(item), buffer.data(), nullptr);
+#else
+  proto_item_fill_label(PITEM_FINFO(item), buffer.data());
+#endif
+  return buffer.data();
+}
+
 const char* text_for_item(std::string_view text, packet_info* pinfo) {
   if (text.empty()) return "";
   if (plain_utf8(text)) return wmem_strndup(pinfo->pool, text.data(), text.size());

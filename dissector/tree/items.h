@@ -3,6 +3,7 @@
 // others are there for the fields that a filter, a column or `-e` names.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string_view>
 
@@ -47,6 +48,9 @@ namespace kparse::dissector {
 
 /// A row that only holds other items. It is a field, so that its name in `-T json` does not depend on its label.
 proto_tree* add_branch(proto_tree*, int field, int subtree, tvbuff_t*, int at, int length, const char* label);
+
+/// The text that Wireshark shows for an item of a visible tree. It may be in `buffer`.
+[[nodiscard]] const char* label_of(proto_item*, std::array<char, ITEM_LABEL_LENGTH>& buffer);
 
 inline proto_item* hidden(proto_item* item) {
   proto_item_set_hidden(item);

@@ -30,7 +30,7 @@ def parts(item):
         for child in item
         if child.get("hide") != "yes"
         and int(child.get("size", 0)) > 0
-        and (child.get("name") == "" or child.get("name").startswith("kparse."))
+        and (child.get("name") in ("", "kafka.error") or child.get("name").startswith("kparse."))
         and child.get("name") not in ("kparse.rule", "kparse.mistake.kind")
     ]
 
@@ -86,6 +86,7 @@ def problems(item, seen, varints=False):
 def check(c, path, seen, *options):
     # Redacted items stand on no bytes, because some outputs would print them.
     options = ("-o", "kparse.show_secrets:TRUE", "-o", "kparse.dissect_values:FALSE", *options)
+    options += ("-o", "kparse.show_lengths:TRUE")
     done = c.shark.run("-n", "-2", "-r", c.shark.readable(path), "-T", "pdml", "-J", "kparse", *options)
     found = []
     for packet in ElementTree.fromstring(re.sub("[\ufffe\uffff]", "?", done.stdout)):

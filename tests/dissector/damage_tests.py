@@ -93,9 +93,13 @@ def items(c, path, *options):
 def lines(node):
     if node.name in LATER or LATER_EXPERT.search(node.label or ''):
         return
+    if node.name == 'kafka.topic_name' and node.size == 16:  # of an id
+        return
     label = TOPIC_OF_ID.sub('', node.label or '').split(' in packet ')[0].rstrip(']')
     if node.name == 'kparse.record':
         label = label.partition(': ')[2][:150]  # without the assigned offset
+    if node.name == 'kparse.list.record':
+        label = label.partition(' · ')[2][:120]  # without the topic's name and the offset
     yield node.name, label, node.show, node.value
     for child in node.children:
         yield from lines(child)

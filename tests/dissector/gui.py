@@ -10,16 +10,15 @@ from wireshark import Wireshark
 
 ROOT = Path(__file__).resolve().parents[2]
 SETTINGS = {
-    "preferences": "gui.layout_type: 2\ngui.qt.font_name: DejaVu Sans Mono,10,-1,5,50,0,0,0,0,0\n",
-    "recent_common": "gui.geometry_main_x: 0\ngui.geometry_main_y: 0\n"
-    "gui.geometry_main_width: 1440\ngui.geometry_main_height: 960\n",
+    "preferences": "gui.qt.font_name: DejaVu Sans Mono,10,-1,5,50,0,0,0,0,0\n",
+    "recent_common": "gui.geometry_main_x: 0\ngui.geometry_main_y: 0\ngui.geometry_main_width: 1440\n",
     "recent": "gui.geometry_main_upper_pane: 130\ngui.geometry_main_lower_pane: 860\n"
     "gui.toolbar_main_show: FALSE\ngui.statusbar_show: FALSE\n",
 }
 
 
 class Gui(Wireshark):
-    def __init__(self, plugin):
+    def __init__(self, plugin, height=960):
         super().__init__(plugin)
         self.command = ["wireshark"]
         self.config = Path(self.folder("home/.config/wireshark"))
@@ -27,7 +26,8 @@ class Gui(Wireshark):
             self.configure(file.name, file.read_text())
         for name, text in SETTINGS.items():
             self.configure(name, text)
-        server = ["Xvfb", "-displayfd", "1", "-screen", "0", "1440x960x24", "-nolisten", "tcp", "-noreset"]
+        self.configure("recent_common", f"gui.geometry_main_height: {height}\n")
+        server = ["Xvfb", "-displayfd", "1", "-screen", "0", f"1440x{height}x24", "-nolisten", "tcp", "-noreset"]
         self.processes = [subprocess.Popen(server, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)]
         self.env = {"DISPLAY": ":" + self.processes[0].stdout.readline().strip()}
 

@@ -23,6 +23,7 @@ import draft_tests
 import header_tests
 import link_tests
 import lint_tests
+import list_tests
 import loading_tests
 import presentation_tests
 import record_tests
@@ -36,7 +37,7 @@ SKIPPED = 77
 TESTS = {}
 for module in (loading_tests, takeover_tests, damage_tests, record_tests, draft_tests, lint_tests, connection_tests,
                coverage_tests, presentation_tests, value_tests, broken_tests, header_tests, link_tests, size_tests,
-               viewing_tests):
+               viewing_tests, list_tests):
     TESTS.update({name[5:]: getattr(module, name) for name in dir(module) if name.startswith('test_')})
 
 

@@ -4,20 +4,18 @@
 
 from gui import ROOT, Gui
 
-with Gui(ROOT / "build/release/plugins/kparse.so") as gui:
-    gui.configure("kparse_header_fields", '"traceparent",""\n')
-    client, header = '"%Cus:kparse.client_id"', '"%Cus:kparse.header.traceparent"'
+with Gui(ROOT / "build/release/plugins/kparse.so", height=660) as gui:
+    client, header = '"%Cus:kparse.client_id"', '"%Cus:kparse.list.header.traceparent"'
     columns = f'"No.", "%m", "Time", "%t", "Client ID", {client}, "traceparent", {header}, "Info", "%i"'
-    gui.configure("preferences", f"kparse.only_header: traceparent=*4fb3080e*\ngui.column.format: {columns}\n")
+    gui.configure("preferences", f"gui.column.format: {columns}\n")
     gui.configure(
-        "recent", f"column.width: %m, 80, %t, 100, {client}, 170, {header}, 480, %i, 600\ngui.byte_view_show: FALSE\n"
+        "recent", f"column.width: %m, 80, %t, 100, {client}, 170, {header}, 480, %i, 590\ngui.byte_view_show: FALSE\n"
     )
+    gui.configure("recent", "gui.geometry_main_upper_pane: 115\ngui.geometry_main_lower_pane: 490\n")
     gui.open(ROOT / "samples/incidents/broker-stall.pcap.zst")
-    gui.do("key", "ctrl+slash", "type", 'kparse.header.traceparent contains "4fb3080e"\r')
-    # Select the Produce request, and expand all of its tree but the JSON value.
-    gui.do("mousemove", 300, 84, "click", 1)
-    gui.do("mousemove", 300, 265, "click", 1, "key", "shift+Right", "End")
-    gui.do("key", *["Up"] * 42, "Left")
-    gui.do("key", *["Up"] * 22)
-    gui.do("key", *["Down"] * 24, "mousemove", 1439, 0)
+    gui.do("key", "ctrl+slash", "type", 'kparse.list.header.traceparent contains "4fb3080e"\r')
+    # Select the first Fetch response, and open its list, its first record and the one that matches.
+    gui.do("mousemove", 300, 101, "click", 1)
+    gui.do("mousemove", 300, 200, "click", 1, "key", "End", "Right", "Down", "Right", "Down", "Right")
+    gui.do("key", *["Down"] * 8, "Right", "Down", "Down", "mousemove", 1439, 0)
     gui.screenshot(ROOT / "docs/wireshark.png")

@@ -4,6 +4,7 @@
 
 #include "broken_record.h"
 #include "content_type.h"
+#include "header_field_names.h"
 #include "input.h"
 #include "json_check.h"
 #include "kparse/record_walk.h"
@@ -90,6 +91,12 @@ void plugin(Bytes input) {
   for (const std::string& field :
        dissector::parse_tshark_options(std::string("tshark").append(1, 0).append(text(bytes))).fields)
     KPARSE_HOLDS(text(bytes).find(field) != std::string_view::npos);
+
+  const std::string filter = std::string(dissector::listed_header_prefix).append(text(bytes));
+  for (const std::string_view header : dissector::listed_headers_in(filter))
+    KPARSE_HOLDS(dissector::field_suffix(header) == header);
+  if (dissector::fits_field_name(text(bytes)))
+    KPARSE_HOLDS(dissector::listed_headers_in(filter).front() == text(bytes));
 
   if (dissector::is_dissectable_json(bytes)) {
     const std::size_t last = text(bytes).find_last_of("]}");

@@ -10,7 +10,8 @@ if(KPARSE_TOOLS)
     ${folder}/messages.cpp ${folder}/mistakes.cpp ${folder}/observed.cpp ${folder}/parts.cpp ${folder}/payloads.cpp ${folder}/proxy.cpp ${folder}/records.cpp ${folder}/serde.cpp ${folder}/talk.cpp
     ${folder}/summaries.cpp ${folder}/targets.cpp ${folder}/texts.cpp ${folder}/typed.cpp ${PROJECT_SOURCE_DIR}/tools/common/commands/json_source.cpp
     ${folder}/log_segment.cpp ${folder}/redaction.cpp ${folder}/plugin.cpp ${PROJECT_SOURCE_DIR}/dissector/records/content_type.cpp ${PROJECT_SOURCE_DIR}/dissector/stream/segment_search.cpp
-    ${PROJECT_SOURCE_DIR}/dissector/records/broken_record.cpp ${PROJECT_SOURCE_DIR}/dissector/common/tshark_options.cpp)
+    ${PROJECT_SOURCE_DIR}/dissector/records/broken_record.cpp ${PROJECT_SOURCE_DIR}/dissector/common/tshark_options.cpp
+    ${PROJECT_SOURCE_DIR}/dissector/records/header_field_names.cpp)
   target_include_directories(kparse_fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/dissector/common
     ${PROJECT_SOURCE_DIR}/dissector/records
     ${PROJECT_SOURCE_DIR}/dissector/stream)

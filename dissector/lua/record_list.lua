@@ -1,0 +1,145 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
+-- The list of records at the top of a message. Its fields are its own, so that the fields of the body keep their places
+-- and their number. It is filled while the body's records are read, and is the `list` of the message; see body.lua.
+local bytes = require("bytes")
+local fields = require("fields")
+local items = require("items")
+local record_list = {}
+
+-- The rows of one packet have a share of their own, beside the items that items.lua counts.
+local MOST_ROW_ITEMS = 25000
+local LABEL_BYTES = 240
+
+-- In tshark, a visible tree is filtered too, and does not say by which fields.
+local function is_filtered()
+  return not (items.visible and gui_enabled())
+end
+
+local function add(tree, field, range, value)
+  if value == nil then return tree:add(field, range) end
+  return tree:add(field, range, value)
+end
+
+local function add_row(tree, field, range, value)
+  items.in_lists = items.in_lists + 1
+  return add(tree, field, range, value)
+end
+
+local function add_hidden(list, field, range, value)
+  if field and items.wanted[field] and is_filtered() and items.has_room(list.tree) then
+    add(list.tree, field, range, value):set_hidden()
+  end
+end
+
+-- A row of the current record, or a hidden item if that is not listed.
+local function add_part(list, field, range, value, label)
+  if not list.row then return add_hidden(list, field, range, value) end
+  local item = add_row(list.row, field, range, value)
+  if label then item:set_text(label) end
+end
+
+local function text_or_hex(data)
+  return bytes.is_text(data) and data or bytes.hex(data)
+end
+
+function record_list.is_wanted()
+  for _, field in ipairs(fields.of_list) do
+    if items.wanted[field] then return true end
+  end
+  return false
+end
+
+-- For a message that has records, before its other items.
+function record_list.begin(message, tree)
+  local list = { tree = tree, records = 0, listed = 0, headers = 0, unreadable = 0 }
+  list.most = items.visible and message.prefs.max_listed_records or 0
+  if list.most > 0 then
+    list.tree = tree:add(fields.list, message.tvb(message.start, 0)):set_generated()
+  else
+    add_hidden(list, fields.list, message.tvb(message.start, 0))
+  end
+  return list
+end
+
+-- Call these for each record, in this order. `offset` is nil in a Produce request. `range` covers the record.
+function record_list.record(message, range, offset)
+  local list = message.list
+  list.records, list.row = list.records + 1, nil
+  if list.listed >= list.most or items.in_lists >= MOST_ROW_ITEMS then
+    return add_hidden(list, fields.list_record, range)
+  end
+  local topic = message.topic and bytes.shown(message.topic, 80) or message.topic_id and bytes.uuid(message.topic_id)
+  list.listed, list.row = list.listed + 1, add_row(list.tree, fields.list_record, range):set_generated()
+  list.label = ("%s-%.0f@%s"):format(topic or "unknown", message.partition or -1, offset and tostring(offset) or "?")
+  list.row:set_text(list.label)
+  list.separator = " · "
+end
+
+-- A record that turns out to be malformed keeps what its label has so far.
+local function append(list, text)
+  if not list.row or #list.label >= LABEL_BYTES then return end
+  list.label = list.label .. text
+  list.row:set_text(bytes.shown(list.label, LABEL_BYTES - 8))
+end
+
+-- `control` is the type of a control record.
+function record_list.key(list, range, key, control)
+  list.is_control = control
+  if control then append(list, " · control " .. control) end
+  if not (key and items.wanted[fields.list_key]) then return end
+  if list.row and not control then append(list, " · key " .. bytes.shown(key, 40)) end
+  add_part(list, fields.list_key, range, text_or_hex(key), key == "" and "Key: (empty)")
+end
+
+function record_list.header(list, range, name, value)
+  local own, text = fields.listed_headers[name], value and text_or_hex(value)
+  local pair = bytes.clean(name) .. ": " .. (text or "null")
+  if list.row then
+    append(list, list.separator .. bytes.shown(name, 40) .. "=" .. bytes.shown(value, 56))
+    list.separator = ", "
+    if #fields.seen_headers < 200 and not fields.seen_headers[name] and fields.fits_field_name(name) then
+      fields.seen_headers[name], fields.seen_headers[#fields.seen_headers + 1] = true, name
+    end
+  end
+  if not list.row or items.in_lists >= MOST_ROW_ITEMS then
+    list.headers = list.headers + (list.row and 1 or 0)
+    add_hidden(list, own, range, text or "")
+    return add_hidden(list, fields.list_header, range, pair)
+  end
+  local label = "Header " .. bytes.shown(name, 100) .. ": " .. (text == "" and "" or bytes.shown(text, 120))
+  add_part(list, own or fields.list_header, range, own and (text or "") or pair, label)
+  if own then add_hidden(list, fields.list_header, range, pair) end
+end
+
+-- `value` is "(redacted)" for a secret.
+function record_list.value(list, range, value)
+  if not items.wanted[fields.list_value] then return end
+  if list.row and not list.is_control then append(list, " · value " .. bytes.shown(value, 40)) end
+  local label = #(value or "") == 0 and "Value: " .. bytes.shown(value)
+  add_part(list, fields.list_value, range, text_or_hex(value or ""), label)
+end
+
+-- `list` may be nil.
+function record_list.add_unreadable_batch(list)
+  if list then list.unreadable = list.unreadable + 1 end
+end
+
+-- `is_whole` is false if decoding stopped before the end of the message.
+function record_list.finish(message, is_whole)
+  local list = message.list
+  if list.most == 0 then return end
+  local function say(count, text)
+    if count == 0 then return end
+    local item = list.tree:add(fields.list_omitted, message.tvb(message.start, 0), UInt64(count))
+    item:set_text(text:format(count)):set_generated()
+  end
+  local count = list.listed == list.records and list.listed or list.listed .. " of " .. list.records
+  list.tree:set_text("Records: " .. count .. ((list.unreadable > 0 or not is_whole) and ", and perhaps more" or ""))
+  say(list.records - list.listed, "Records not listed: %d. They are in the message's body"
+    .. (list.listed < list.most and "" or "; or raise kparse.max_listed_records"))
+  say(list.headers, "Headers not listed: %d. They are in the message's body")
+  say(list.unreadable, "Batches that cannot be read to their end: %d. The message's body says why")
+  say(is_whole and 0 or 1, "The rest of the message is malformed or was not captured")
+end
+
+return record_list

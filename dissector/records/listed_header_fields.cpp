@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "listed_header_fields.h"
+
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "compat.h"
+#include "header_field_names.h"
+#include "items.h"
+#include "protocol.h"
+
+#include <wsutil/filesystem.h>
+
+namespace kparse::dissector {
+namespace {
+
+/// A capture may have any number of names, and a field is never freed.
+constexpr std::size_t max_listed_header_fields = 1000;
+
+/// Wireshark keeps pointers into it.
+struct ListedHeaderField {
+  std::string abbreviation;
+  int id = -1;
+  hf_register_info info{};
+};
+
+std::map<std::string, ListedHeaderField, std::less<>>& listed_header_fields() {
+  static auto& by_header = *new std::map<std::string, ListedHeaderField, std::less<>>;
+  return by_header;
+}
+
+/// Takes over a string that Wireshark allocated.
+std::filesystem::path path_from(char* allocated) {
+  std::filesystem::path path(allocated);
+  g_free(allocated);
+  return path;
+}
+
+/// The user may switch to any profile, and Wireshark then compiles its columns before the plugin hears of it.
+std::vector<std::filesystem::path> profile_folders() {
+  std::vector<std::filesystem::path> folders{path_from(get_persconffile_path("", FALSE))};
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry(path_from(get_profiles_dir()), error), end; !error && entry != end;
+       entry.increment(error))
+    folders.push_back(entry->path());
+  return folders;
+}
+
+void register_fields_in(const std::string& text) {
+  for (const std::string_view header : listed_headers_in(text)) (void)make_listed_header_field(header);
+}
+
+}  // namespace
+
+void register_mentioned_header_fields() {
+  register_fields_in(command_line());
+  for (const std::filesystem::path& folder : profile_folders()) {
+    for (const char* const name : {"preferences", "colorfilters", "dfilter_buttons", "dfilters", "io_graphs"}) {
+      std::error_code error;
+      if (!std::filesystem::is_regular_file(folder / name, error)) continue;
+      std::ifstream file(folder / name, std::ios::binary);
+      register_fields_in({std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()});
+    }
+  }
+}
+
+int find_listed_header_field(std::string_view header) noexcept {
+  const auto found = listed_header_fields().find(header);
+  return found == listed_header_fields().end() ? -1 : found->second.id;
+}
+
+int make_listed_header_field(std::string_view header) {
+  const int known = find_listed_header_field(header);
+  if (known >= 0 || !fits_field_name(header) || listed_header_fields().size() >= max_listed_header_fields) return known;
+  auto& [name, field] = *listed_header_fields().try_emplace(std::string(header)).first;
+  field.abbreviation = std::string(listed_header_prefix) + name;
+  field.info = {&field.id,
+                {name.c_str(), field.abbreviation.c_str(), FT_STRING, BASE_NONE, nullptr, 0,
+                 "The value of this record header", HFILL}};
+  proto_register_field_array(proto_kparse, &field.info, 1);
+  return field.id;
+}
+
+int listed_header_fields_asked_for() {
+  int count = 0;
+  for (const auto& [header, field] : listed_header_fields()) count += asked_for(field.id) ? 1 : 0;
+  return count;
+}
+
+}  // namespace kparse::dissector
