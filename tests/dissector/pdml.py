@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Wireshark's trees, read from `tshark -T pdml`."""
+import codecs
 import re
 
 # The attributes stand in this order. Values may hold line ends, never quotes.
@@ -69,9 +70,10 @@ def tree(text, skip=()):
 def packets(stream, protocol='kparse', skip=('kafka.',)):
     """Reads PDML; a Packet each, `frames`: its items of `protocol`. Old names (kafka.*) are left out."""
     wanted, rest = f'<proto name="{protocol}"', ''
+    decoder = codecs.getincrementaldecoder('utf-8')('replace')  # A read may end inside a character.
     while True:
         data = stream.read(1 << 20)
-        rest += data.decode('utf-8', 'replace') if data else ''
+        rest += decoder.decode(data or b'')
         *whole, rest = rest.split('</packet>\n')
         for text in whole:
             yield packet(text, wanted, protocol, skip)
