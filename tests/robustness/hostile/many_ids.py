@@ -157,8 +157,8 @@ def check_seen(kparse, capture, kinds, requests, text, effect):
         yield f"not all of {requests.total()} requests were decoded: {report['seen']}"
     if effect and f'"{effect}"' not in text:
         yield f"the report lacks {effect}"
-    if effect == "replica ids of a client" and "--memory-budget" in run([kparse, "report", capture]).stdout:
-        yield "it advises a larger budget for a fixed limit"
+    if effect == "replica ids of a client" and f"too many {effect}" not in run([kparse, "report", capture]).stdout:
+        yield "the text does not name the fixed limit as one"
     # Each group has committed the same offset of one partition, whether or not every change of its lag was followed.
     if kinds == {"group"} and effect == "consumer-stopped":
         lags = collections.Counter(reader["lag"] for reader in report["readers"] if "group" in reader)
