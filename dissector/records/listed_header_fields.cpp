@@ -40,7 +40,7 @@ std::filesystem::path path_from(char* allocated) {
   return path;
 }
 
-/// The user may switch to any profile, and Wireshark then compiles its columns before the plugin hears of it.
+/// The user may switch to any profile, and Wireshark then compiles its columns before it notifies the plugin.
 std::vector<std::filesystem::path> profile_folders() {
   std::vector<std::filesystem::path> folders{path_from(get_persconffile_path("", FALSE))};
   std::error_code error;

@@ -220,6 +220,6 @@ def test_drafts_in_the_list(c):
     contains(draft("kip82-int32", "-okparse.draft_headers:kip82-int32"), "Header 1 (client.id): cli-7")
     contains(draft("kip82-map", "-okparse.draft_headers:kip82-map"), "Header app: shop 1")
     for options in (), ("-okparse.draft_headers:kip82-map",):
-        hints = set(re.findall(r"set the preference kparse.draft_headers to ([^\]]*)", draft("kip82-int32", *options)))
-        assert any("kip82-int32" in hint for hint in hints), hints
-    assert "kip82-map" not in draft("kip82-int32", "-c", "99").partition("set the preference")[2].partition("\n")[0]
+        # The first message has headers with integer keys. One without headers fits a profile with a map too.
+        hint = re.search(r"set the preference kparse.draft_headers to ([^\]]*)", draft("kip82-int32", *options))[1]
+        assert "kip82-int32" in hint and "kip82-map" not in hint, hint

@@ -23,7 +23,7 @@ URLS = [
     "https://user:zqzq@zqzq/zqzq?zqzq#zqzq%zqzq@{}/a",
     "s3://zqzq:1234/zqzq,zqzq=zqzq 'zqzq@{}/a#zqzq",
     "http:/user:zqzq@{}/a?zqzq",
-    "/work/sftp:/user:zqzq@{}",
+    "/captures/sftp:/user:zqzq@{}",
     "zip://a::ftp://user:zqzq@{}/a.zip?sig=" + "zqzq" * 60,
     "http://user:zqzq@{0}/a?mail=zqzq@{0}/zqzq",
 ]
