@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The names of Wireshark's own Kafka dissector (kafka.*, as of 4.4 and 4.6), and the fields of Kafka's schema that they
-// show.
+// show. The Lua dissector gets the text of the same rows: after a change, build the target kparse_lua.
 #pragma once
 
 #include <cstdint>

@@ -13,6 +13,7 @@
 #include "fields.h"
 #include "header_fields.h"
 #include "items.h"
+#include "kparse/node.h"
 #include "legacy.h"
 #include "listed_header_fields.h"
 #include "record_tree.h"
@@ -96,6 +97,7 @@ std::uint8_t want(NodeId n, const Field& f, const Asked& asked) {
     default:
       break;
   }
+  if (asked.group && n == node::find_coordinator_request::coordinator_keys) w |= Want::meaning;
   if (asked.time && is_time(f)) w |= Want::meaning;
   if (f.type == Type::records && asked.records) w |= Want::content;
   if (f.type == Type::bytes &&

@@ -2,7 +2,8 @@
 std = "lua52"
 read_globals = {
   "base", "bit", "ByteArray", "DESEGMENT_ONE_MORE_SEGMENT", "Dir", "Dissector", "DissectorTable", "expert", "Field",
-  "ftypes", "get_preference", "gui_enabled", "Int64", "MENU_TOOLS_UNSORTED", "new_dialog", "NSTime", "Pref", "Proto",
-  "ProtoExpert", "ProtoField", "register_menu", "register_postdissector", "reload_lua_plugins", "report_failure",
-  "Struct", "UInt64",
+  "frametype", "ftypes", "get_filter", "get_preference", "gui_enabled", "Int64", "Listener", "MENU_PACKET_STAT_UNSORTED",
+  "MENU_STAT_UNSORTED", "MENU_TOOLS_UNSORTED", "new_dialog", "NSTime", "Pref", "Proto", "ProtoExpert", "ProtoField",
+  "register_menu", "register_postdissector", "register_stat_cmd_arg", "reload_lua_plugins", "report_failure",
+  "retap_packets", "Struct", "TextWindow", "TvbRange", "UInt64",
 }

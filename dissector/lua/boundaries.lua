@@ -28,9 +28,9 @@ end
 function boundaries.is_request(data, at, expected, last_client_id)
   local size = at + 12 <= #data and int32(data, at) or 0
   if size < 8 or size > LARGEST_REQUEST then return false end
-  local api, version, client_id, after = boundaries.request_header(data, at)
   local stop = at + 4 + size
   if expected and stop == #data then return true end
+  local api, version, client_id, after = boundaries.request_header(data, at)
   if not api or version < 0 or version > api.last + (expected and 10 or 0) or after > stop then return false end
   client_id = client_id or ""
   if not bytes.is_text(client_id) then return expected and client_id == last_client_id end
@@ -40,7 +40,7 @@ end
 
 -- The heuristic for traffic that is not known to be Kafka.
 function boundaries.starts_with_request(tvb)
-  return tvb:len() >= 14 and tvb:raw(0, 1) <= "\6" and boundaries.is_request(tvb:raw(), 0, false)
+  return tvb:len() >= 14 and tvb:raw(0, 1):byte() <= 6 and boundaries.is_request(tvb:raw(), 0, false)
 end
 
 -- The place of the oldest request with this correlation id among those that wait for a response.

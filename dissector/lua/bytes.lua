@@ -2,16 +2,25 @@
 -- Numbers and text in Lua strings. Positions count from 0, as in Wireshark.
 -- Wireshark 4.0 has Lua 5.2, which lacks integers and bit operators, so everything is arithmetic.
 local byte, floor = string.byte, math.floor
-local bytes = {}
+local bytes = { POWER = { [0] = 1 } }
 
--- Ends the enclosing bytes.try(). `kind` is the name of an expert item, by default "malformed".
-function bytes.fail(text, kind)
-  error({ text = text, kind = kind }, 0)
+-- The operator ^ gives a float in later versions of Lua.
+for i = 1, 40 do bytes.POWER[i] = bytes.POWER[i - 1] * 2 end
+
+-- Ends the enclosing bytes.try(). `kind` is the name of an expert item, by default "malformed", and `alias` that of a
+-- kafka.* field.
+function bytes.fail(text, kind, alias)
+  error({ text = text, kind = kind, alias = alias }, 0)
+end
+
+-- For compressed data. It is no mistake if the capture has cut the batch.
+function bytes.fail_early(text)
+  error({ text = text or "The compressed data ends early", is_early = true, alias = "pdu_length_mismatch" }, 0)
 end
 
 -- In Lua 5.2, %d raises an error from 2^31 on where a long has 32 bits, as on Windows.
-function bytes.fail_short(what, size, left)
-  bytes.fail(("%s needs %.0f bytes, but %.0f are left"):format(what, size, left))
+function bytes.fail_short(what, size, left, alias)
+  bytes.fail(("%s needs %.0f bytes, but %.0f are left"):format(what, size, left), nil, alias or "pdu_length_mismatch")
 end
 
 -- Returns what bytes.fail() was given, or nil. Any other error is a bug, and is raised again.
@@ -32,8 +41,13 @@ function bytes.int32(data, at)
   return (((a < 128 and a or a - 256) * 256 + b) * 256 + c) * 256 + d
 end
 
+-- In Lua 5.2 it is exact up to 2^53.
+function bytes.int64(data, at)
+  return bytes.int32(data, at) * 4294967296 + bytes.int32(data, at + 4) % 4294967296
+end
+
 function bytes.little_endian(data, at, size)
-  if at + size > #data then bytes.fail("The compressed data ends early") end
+  if at + size > #data then bytes.fail_early() end
   local value = 0
   for i = at + size, at + 1, -1 do value = value * 256 + byte(data, i) end
   return value
@@ -50,13 +64,29 @@ function bytes.uvarint(data, at, stop)
   end
 end
 
+-- Returns `convert` with a small cache, for the names and ids that recur in every message.
+function bytes.cached(convert)
+  local known, count = {}, 0
+  return function(data)
+    local result = known[data]
+    if result then return result end
+    result = convert(data)
+    if #data > 256 then return result end
+    if count == 10000 then known, count = {}, 0 end
+    known[data], count = result, count + 1
+    return result
+  end
+end
+
 local function is_utf8(data)
+  if data:match("^[\0-\127]*()") > #data then return true end
   for _, invalid in ipairs({ "\224[\128-\159]", "\237[\160-\191]", "\240[\128-\143]", "\244[\144-\191]" }) do
     if data:find(invalid) then return false end
   end
   local rest = data:gsub("[\194-\223][\128-\191]", " "):gsub("[\224-\239][\128-\191][\128-\191]", " ")
   return not rest:gsub("[\240-\244][\128-\191][\128-\191][\128-\191]", " "):find("[\128-\255]")
 end
+bytes.is_utf8 = is_utf8
 
 -- Text is valid UTF-8 without control characters, except for tabs and line breaks.
 function bytes.is_text(data)
@@ -64,10 +94,27 @@ function bytes.is_text(data)
   return not (data:find("[\0-\8\11\12\14-\31\127]") or data:find("\194[\128-\159]")) and is_utf8(data)
 end
 
+local REPLACEMENT, SYMBOL_FOR_NUL = "\239\191\189", "\226\144\128"
+
+-- `run` is a byte above 127 with the continuation bytes after it. The start of a cut character counts as one.
+local function repaired(run)
+  local lead = byte(run)
+  local size = lead >= 240 and 4 or lead >= 224 and 3 or 2
+  if not is_utf8((run .. "\128\128\128"):sub(1, size)) then return REPLACEMENT:rep(#run) end
+  return #run < size and REPLACEMENT or run:sub(1, size) .. REPLACEMENT:rep(#run - size)
+end
+
 -- For a string field, which must be UTF-8 and would end at a zero byte.
-function bytes.clean(data)
+bytes.clean = bytes.cached(function(data)
   if data:match("^[\1-\127]*()") > #data then return data end
-  return (data:gsub(is_utf8(data) and "\0" or "[\0\128-\255]", "\239\191\189"))
+  if not is_utf8(data) then data = data:gsub("[\128-\255][\128-\191]*", repaired) end
+  return (data:gsub("\0", SYMBOL_FOR_NUL))
+end)
+
+-- Writes the control characters of clean text as \xNN.
+function bytes.escaped(text)
+  local function escape(found) return "\\x" .. Struct.tohex(found, true, "\\x") end
+  return (text:gsub("[\0-\31\127]", escape):gsub("\194[\128-\159]", escape))
 end
 
 function bytes.plural(count, noun)
@@ -83,12 +130,12 @@ function bytes.shown(data, most)
   return start:gsub("[\t\n\r]", { ["\t"] = "\\t", ["\n"] = "\\n", ["\r"] = "\\r" }) .. (#start < #data and "…" or "")
 end
 
-function bytes.hex(data)
-  return Struct.tohex(data, true)
+function bytes.text_or_hex(data)
+  return bytes.is_text(data) and data or Struct.tohex(data, true)
 end
 
 -- As Kafka prints it: base64 for URLs, without padding.
-function bytes.uuid(data)
+bytes.uuid = bytes.cached(function(data)
   local digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
   local text = (data .. "\0\0"):gsub("...", function(three)
     local a, b, c = byte(three, 1, 3)
@@ -96,6 +143,6 @@ function bytes.uuid(data)
     return digits:sub(w, w) .. digits:sub(x, x) .. digits:sub(y, y) .. digits:sub(z, z)
   end)
   return text:sub(1, 22)
-end
+end)
 
 return bytes

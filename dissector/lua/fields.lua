@@ -3,11 +3,29 @@
 local schema = require("schema")
 local fields, by_name = { all = {}, experts = {}, headers = {}, listed_headers = {}, seen_headers = {} }, {}
 
-function fields.register(name, label, kind, names, display)
-  local unsigned = {}
-  for value, text in pairs(names or {}) do unsigned[value % 4294967296] = text end
-  table.insert(fields.all, ProtoField.new(label, name, ftypes[kind], names and unsigned, display))
+local own_names = {}
+
+-- `names` has the names of its numbers, or is the frametype of a link.
+function fields.register(name, label, kind, names, display, mask)
+  if type(names) == "table" then
+    local unsigned = {}
+    for value, text in pairs(names) do unsigned[value % 4294967296] = text end
+    names = unsigned
+  end
+  own_names[#fields.all + 1] = name
+  table.insert(fields.all, ProtoField.new(label, name, ftypes[kind], names, display, mask))
   return fields.all[#fields.all]
+end
+
+-- Returns a list of the fields so far whose names have one of the `prefixes`, and of the other arguments.
+function fields.starting_with(prefixes, ...)
+  local found = { ... }
+  for _, prefix in ipairs(prefixes) do
+    for i, name in ipairs(own_names) do
+      if name:sub(1, #prefix) == prefix then found[#found + 1] = fields.all[i] end
+    end
+  end
+  return found
 end
 
 local function field(name, ...)
@@ -23,7 +41,8 @@ for _, row in ipairs({
   { "length", "Length", "INT32" }, { "api_key", "API Key", "INT16", api_names }, { "api", "API", "STRING" },
   { "version", "API Version", "INT16" }, { "correlation_id", "Correlation ID", "INT32" },
   { "client_id", "Client ID", "STRING" }, { "request", "Request", "BOOLEAN" }, { "response", "Response", "BOOLEAN" },
-  { "request_in", "Request In", "FRAMENUM" }, { "response_in", "Response In", "FRAMENUM" },
+  { "request_in", "Request In", "FRAMENUM", frametype.REQUEST },
+  { "response_in", "Response In", "FRAMENUM", frametype.RESPONSE },
   { "response_time", "Response Time", "RELATIVE_TIME" }, { "no_response", "No Response", "STRING" },
   { "lost", "Bytes Lost", "UINT64" }, { "skipped", "Bytes Skipped", "UINT64" }, { "sasl_token", "SASL Token", "BYTES" },
   { "topic_id", "Topic ID", "STRING" },
@@ -43,13 +62,16 @@ for _, row in ipairs({
   { "batch.maxTimestamp", "Max Timestamp", "INT64" }, { "batch.producerId", "Producer ID", "INT64" },
   { "batch.producerEpoch", "Producer Epoch", "INT16" }, { "batch.baseSequence", "Base Sequence", "INT32" },
   { "batch.count", "Record Count", "INT32" }, { "batch.partial", "Partial Batch", "UINT32" },
+  { "batch.framing", "Framing", "STRING" }, { "batch.data", "Data", "BYTES" }, { "xerial.magic", "Magic", "BYTES" },
+  { "xerial.version", "Version", "UINT32" }, { "xerial.compat", "Compatible Version", "UINT32" },
+  { "xerial.block.length", "Block Length", "UINT32" }, { "snappy.size", "Content Size", "UINT32" },
 
   { "record", "Record", "NONE" }, { "record.offset", "Offset", "INT64" }, { "record.timestamp", "Timestamp", "INT64" },
   { "record.key", "Key", "BYTES" }, { "record.key.text", "Key Text", "STRING" }, { "record.value", "Value", "BYTES" },
   { "record.value.text", "Value Text", "STRING" }, { "record.control", "Control", "STRING" },
   { "record.header", "Header", "STRING" }, { "record.header.name", "Key", "STRING" },
   { "record.header.value", "Value", "BYTES" }, { "record.header.value.text", "Value Text", "STRING" },
-  { "record.header.null", "Null Header", "STRING" },
+  { "record.header.null", "Null Header", "STRING" }, { "record.aborted", "Aborted", "BOOLEAN" },
 
   { "list", "Records", "NONE" }, { "list.record", "Record", "NONE" }, { "list.key", "Key", "STRING" },
   { "list.header", "Header", "STRING" }, { "list.value", "Value", "STRING" },
@@ -61,8 +83,7 @@ end
 fields.of_list = { fields.list, fields.list_record, fields.list_key, fields.list_header, fields.list_value }
 
 -- So that the filter "kafka" keeps working.
-fields.kafka = ProtoField.new("Kafka", "kafka", ftypes.PROTOCOL)
-table.insert(fields.all, fields.kafka)
+fields.kafka = fields.register("kafka", "Kafka", "PROTOCOL")
 
 for name, row in pairs({
   malformed = { "MALFORMED", "ERROR", "Malformed: decoding stops here" },
@@ -79,6 +100,9 @@ for name, row in pairs({
   ["batch.crcBad"] = { "CHECKSUM", "ERROR", "The batch's CRC is wrong" },
   ["batch.unreadable"] = { "MALFORMED", "ERROR", "The batch can't be read" },
   ["batch.cut"] = { "PROTOCOL", "CHAT", "The last batch is cut off: normal in a Fetch response" },
+  ["batch.draftHint"] = { "UNDECODED", "WARN", "A message of a KIP-82 draft: use the native plugin" },
+  ["record.filtered"] = { "UNDECODED", "CHAT", "A preference hides records" },
+  builtin = { "PROTOCOL", "WARN", "Decoded by Wireshark's built-in Kafka dissector" },
 }) do
   fields.experts[name] = ProtoExpert.new("kparse." .. name, row[3], expert.group[row[1]], expert.severity[row[2]])
 end
@@ -110,14 +134,21 @@ local function add_rows(rows, prefix)
   end
 end
 
-for _, api in pairs(schema.apis) do
-  for _, side in ipairs({ "Request", "Response" }) do
-    local message = api[side:lower()]
-    message.field = field(api.name .. side, api.name .. " " .. side, "NONE")
-    add_rows(message.fields, api.name .. side)
-    for _, layout in ipairs(message.alternatives or {}) do add_rows(layout.fields, api.name .. side) end
+-- Calls visit(rows, name, message) for each layout of each request and response.
+function fields.each_layout(visit)
+  for _, api in pairs(schema.apis) do
+    for _, side in ipairs({ "Request", "Response" }) do
+      local message = api[side:lower()]
+      visit(message.fields, api.name .. side, message)
+      for _, layout in ipairs(message.alternatives or {}) do visit(layout.fields, api.name .. side, message) end
+    end
   end
 end
+
+fields.each_layout(function(rows, name, message)
+  message.field = message.field or field(name, name:gsub("Re%l+$", " %0"), "NONE")
+  add_rows(rows, name)
+end)
 
 -- A header may have any name, but a field may not.
 local function field_suffix(header)

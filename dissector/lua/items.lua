@@ -1,26 +1,39 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- Adds items to Wireshark's tree. They are slow in Lua, so a tree that nobody sees gets only what a filter or a column
 -- asks for. Without a tree, these functions do nothing.
-local aliases = require("legacy").aliases
 local bytes = require("bytes")
 local fields = require("fields")
+local legacy = require("legacy")
+local settings = require("settings")
 local items = {}
 
 -- Wireshark gives up on a packet at a million items.
 local MOST_ITEMS = 900000
-local root, count
+local root, count, visible, wanted, own_dissector
 
--- Starts a packet. `items.wanted[field]` then says whether a field is worth its cost.
+local NOTHING = {}
+local EVERYTHING = setmetatable({}, { __index = function(known, field)
+  known[field] = true
+  return true
+end })
+local REFERENCED = { __index = function(known, field)
+  local answer = false
+  if type(field) == "table" then
+    for i = 1, #field do answer = answer or root:referenced(field[i]) end
+  else
+    answer = root:referenced(field)
+  end
+  known[field] = answer
+  return answer
+end }
+
+-- Starts a packet. `items.wanted[field]` then says whether a field, or any in a list of fields, is worth its cost.
+-- `items.any` is false if none is.
 function items.begin(tree)
-  root, count = tree, 0
-  items.visible, items.in_lists = tree.visible, 0
-  items.wanted = setmetatable({}, {
-    __index = function(known, field)
-      known[field] = count < MOST_ITEMS and (root:referenced(field) or aliases[field] and known[aliases[field]])
-        or false
-      return known[field]
-    end,
-  })
+  own_dissector = own_dissector or Dissector.get("kparse")
+  root, count, visible = tree, 0, tree.visible
+  wanted = visible and EVERYTHING or tree:referenced(own_dissector) and setmetatable({}, REFERENCED) or NOTHING
+  items.root, items.visible, items.wanted, items.any, items.in_lists = tree, visible, wanted, wanted ~= NOTHING, 0
 end
 
 local function has_room(tree)
@@ -32,48 +45,71 @@ local function has_room(tree)
 end
 items.has_room = has_room
 
-local function add_item(tree, field, range, value)
-  if value == nil then return tree:add(field, range) end
-  return tree:add(field, range, value)
+function items.is_full()
+  return count >= MOST_ITEMS
 end
 
--- Returns the item, or nil, and then that of the field's alias. Without a `value`, Wireshark reads it from the bytes.
--- The alias gets the same value, unless there is an `alias_value`.
-function items.add(tree, field, tvb, at, size, value, alias_value)
-  if not (tree and items.wanted[field] and has_room(tree)) then return nil end
-  local range, alias = tvb(at, size), aliases[field]
-  alias = alias and items.wanted[alias] and has_room(tree) and add_item(tree, alias, range, alias_value or value)
-  return add_item(tree, field, range, value), alias and alias:set_hidden()
+-- Counts the items of another dissector, if they fit.
+function items.reserve(number)
+  if count + number >= MOST_ITEMS then return false end
+  count = count + number
+  return true
 end
-local add = items.add
 
-function items.generated(...)
-  local item = add(...)
-  return item and item:set_generated()
+-- Returns the item, or nil. Without a `value`, Wireshark reads it from the bytes.
+local function add(tree, field, tvb, at, size, value)
+  if not (tree and wanted[field] and has_room(tree)) then return nil end
+  if value == nil then return tree:add(field, tvb(at, size)) end
+  return tree:add(field, tvb(at, size), value)
+end
+items.add = add
+
+function items.generated(tree, field, tvb, at, size, value)
+  local item = tree and wanted[field] and add(tree, field, tvb, at, size, value)
+  return item and visible and item:set_generated() or item
 end
 
 -- An item only for filters and columns.
-function items.hidden(...)
-  local item = add(...)
-  return item and item:set_hidden()
+local function hidden(tree, field, tvb, at, size, value)
+  local item = tree and wanted[field] and add(tree, field, tvb, at, size, value)
+  return item and visible and item:set_hidden() or item
+end
+items.hidden = hidden
+
+-- Adds an item, and a hidden one of a kafka.* field with the same bytes and value.
+function items.with_alias(tree, field, alias, tvb, at, size, value)
+  hidden(tree, alias, tvb, at, size, value)
+  return add(tree, field, tvb, at, size, value)
+end
+
+-- `ms` is an Int64 of milliseconds since 1970. Without it, it is read from the bytes.
+function items.hidden_time(tree, field, tvb, at, size, ms)
+  if not (tree and wanted[field]) then return end
+  ms = (ms or tvb(at, size):int64()):tonumber()
+  hidden(tree, field, tvb, at, size, NSTime(math.floor(ms / 1000), math.floor(ms % 1000) % 1000 * 1000000))
 end
 
 function items.set_text(item, ...)
-  if item and items.visible then item:set_text(table.concat({ ... })) end
+  if item and visible then item:set_text(table.concat({ ... })) end
   return item
 end
 
 -- Shows a hidden `twin` in place of `item`, with its label, because Wireshark makes columns and filters of the visible
 -- one.
 function items.show_instead(item, twin, label)
-  if not (item and twin and items.visible) then return end
+  if not (item and twin and visible) then return end
   twin:set_hidden(false):set_text(label or item.text)
   item:set_hidden()
 end
 
+-- Shows an item again that a twin has replaced, because it has others below it.
+function items.show_as_details(item, label)
+  if item and visible then item:set_hidden(false):set_text(label .. " Details") end
+end
+
 -- Hides a count or length that was right, unless the user wants to see them.
-function items.hide_length(message, item)
-  if item and not message.prefs.show_lengths then item:set_hidden() end
+function items.hide_length(item)
+  if item and not settings.show_lengths then item:set_hidden() end
 end
 
 -- An item of a bytes field that is null or redacted. It covers no bytes, because some outputs print those.
@@ -81,29 +117,35 @@ function items.absent(tree, field, tvb, at, label, word)
   return items.set_text(add(tree, field, tvb, at, 0), label, ": ", word)
 end
 
-function items.expert(tree, name, text)
-  if tree and has_room(tree) then tree:add_proto_expert_info(fields.experts[name], text) end
+-- `alias` names the kafka.* field that Wireshark's own dissector has for this, if any.
+function items.expert(tree, name, text, alias)
+  if not (tree and has_room(tree)) then return end
+  tree:add_proto_expert_info(fields.experts[name], text)
+  if alias and wanted[legacy[alias]] then tree:add(legacy[alias]):set_hidden() end
+  count = count + 5 -- An expert item has children.
+  if count >= MOST_ITEMS then count = MOST_ITEMS - 1 end
 end
 
 -- Appends the date to an item whose value is in milliseconds.
 function items.append_time(item, ms)
-  if item and items.visible and ms > 0 and ms < 4102444800000 then
+  if item and visible and ms > 0 and ms < 4102444800000 then
     item:append_text(os.date("! (%Y-%m-%d %H:%M:%S", math.floor(ms / 1000)) .. (".%03d UTC)"):format(ms % 1000))
   end
 end
 
--- A key or value of a record or header, or nil for null. Text is also put in `text_field`.
-function items.content(tree, field, text_field, label, tvb, at, data)
-  if not data then return items.absent(tree, field, tvb, at, label, "null") end
-  local item = add(tree, field, tvb, at, #data)
-  if items.wanted[text_field] and bytes.is_text(data) then
-    local twin = items.hidden(tree, text_field, tvb, at, #data, data)
-    if items.visible then
-      items.set_text(item, label, ": ", bytes.shown(data, 200))
-      items.show_instead(item, twin, label .. ": " .. bytes.shown(data, 200))
-    end
+-- A key or value of a record or header, or nil for null. `part` has the `label`, and the fields for the `bytes`, the
+-- `text` and the `alias`. Returns the item of the bytes, and that of the text.
+function items.content(tree, part, tvb, at, data)
+  hidden(tree, part.alias, tvb, at, data and #data or 0)
+  if not data then return items.absent(tree, part.bytes, tvb, at, part.label, "null") end
+  local twin = wanted[part.text] and bytes.is_text(data) and add(tree, part.text, tvb, at, #data, data)
+  local item = add(tree, part.bytes, tvb, at, #data)
+  if item and twin and visible then
+    local label = part.label .. ": " .. bytes.shown(data, 200)
+    twin:set_text(label)
+    item:set_text(label):set_hidden()
   end
-  return item
+  return item, twin
 end
 
 return items

@@ -2,13 +2,34 @@
 -- The names that Wireshark 4.0's own dissector gives to numbers (`tshark -G values`), for filters such as
 -- kafka.error != "No Error". Lua cannot read them from Wireshark. Other numbers have Kafka's names.
 local schema = require("schema")
+local APIS = { [2] = "Offsets" }
+local CODECS, TIME_TYPES = { [0] = "None", "Gzip", "Snappy", "LZ4", "Zstd" }, { [0] = "CreateTime", "LogAppendTime" }
+
+-- By the members of legacy.lua.
 local names = {
-  apis = { [2] = "Offsets" },
-  acks = { [-1] = "Full ISR", [0] = "Not Required", "Leader" },
-  codecs = { [0] = "None", "Gzip", "Snappy", "LZ4", "Zstd" },
+  api_key = APIS, request_key = APIS, response_key = APIS, api_versions_api_key = APIS,
+  batch_codec = CODECS, message_codec = CODECS, batch_timestamp_type = TIME_TYPES, message_timestamp_type = TIME_TYPES,
+  acl_operation = { [0] = "Unknown", "Any", "All", "Read", "Write", "Create", "Delete", "Alter", "Describe",
+    "Cluster Action", "Describe Configs", "Alter Configs", "Idempotent Write" },
+  acl_permission_type = { [0] = "Unknown", "Any", "Deny", "Allow" },
+  acl_resource_pattern_type = { [0] = "Unknown", "Any", "Match", "Literal", "Prefixed" },
+  acl_resource_type = { [0] = "Unknown", "Any", "Topic", "Group", "Cluster", "TransactionalId", "DelegationToken" },
+  batch_control_batch = { [0] = "Data batch", "Control batch" },
+  batch_transactional = { [0] = "Non-transactional", "Transactional" },
+  broker_security_protocol_type = { [0] = "PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL" },
+  config_operation = { [0] = "Set", "Delete", "Append", "Subtract" },
+  config_resource_type = { [0] = "Unknown", [2] = "Topic", [4] = "Broker" },
+  config_source = { [0] = "Unknown", "Topic", "Broker (Dynamic)", "Broker (Dynamic/Default)", "Broker (Static)",
+    "Default" },
+  coordinator_type = { [0] = "Group", "Transaction" },
+  election_type = { [0] = "Preferred", "Unclean" },
+  isolation_level = { [0] = "Read Uncommitted", "Read Committed" },
+  required_acks = { [-1] = "Full ISR", [0] = "Not Required", "Leader" },
+  transaction_result = { [0] = "ABORT", "COMMIT" },
+  request_frame = frametype.REQUEST, response_frame = frametype.RESPONSE,
 }
 
-names.errors = {
+names.error = {
   [-1] = "Unexpected Server Error", [0] = "No Error", [1] = "Offset Out Of Range", [2] = "Invalid Message",
   [3] = "Unknown Topic or Partition", [4] = "Invalid Message Size", [5] = "Leader Not Available",
   [6] = "Not Leader For Partition", [7] = "Request Timed Out", [8] = "Broker Not Available",
@@ -45,7 +66,7 @@ names.errors = {
   [88] = "There are unstable offsets that need to be cleared",
 }
 
-for key, api in pairs(schema.apis) do names.apis[key] = names.apis[key] or api.name end
-for code, name in pairs(schema.errors) do names.errors[code] = names.errors[code] or name end
+for key, api in pairs(schema.apis) do APIS[key] = APIS[key] or api.name end
+for code, name in pairs(schema.errors) do names.error[code] = names.error[code] or name end
 
 return names

@@ -1,16 +1,19 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
--- Warns where records may be missing. TCP does not call a dissector for the segments that it drops or holds back, so
--- this runs after each packet and reads TCP's own analysis. The first pass may have no tree and therefore no fields,
--- so nothing that is read from them is kept.
+-- Warns where records may be missing. TCP does not call a dissector for the segments that it drops, holds back or gives
+-- to another, so this runs after each packet and reads TCP's own analysis. TCP's tap would need a tree too, and the
+-- Info column is not always there. The first pass may have no fields, so nothing that is read from them is kept.
 local boundaries = require("boundaries")
 local fields = require("fields")
+local notices = require("notices")
 local ports = require("ports")
+local settings = require("settings")
 local stream = require("stream")
 local losses = {}
 
+-- Any such field makes Wireshark build a tree for every packet. They can be made only before the first capture is read.
 local tcp = {}
-for _, name in ipairs({ "payload", "segment_data", "reassembled_in", "analysis.lost_segment", "analysis.keep_alive",
-  "analysis.ack_lost_segment", "analysis.out_of_order", "analysis.retransmission" }) do
+for _, name in ipairs({ "payload", "segment_data", "reassembled_in", "analysis.flags", "analysis.lost_segment",
+  "analysis.keep_alive", "analysis.ack_lost_segment", "analysis.out_of_order", "analysis.retransmission" }) do
   tcp[name:match("[^.]+$")] = Field.new("tcp." .. name)
 end
 
@@ -26,44 +29,77 @@ local SKIPPED = "This retransmitted or out-of-order segment is not decoded. "
 local OTHER_DISSECTOR = "The dissector of the client's port took this Kafka request, so records may be missing. "
   .. "Turn on tcp.try_heuristic_first"
 local UNCHECKED = "Kafka records may be missing without a warning, because tcp.analyze_sequence_numbers is off"
-local printed = {}
+local BUILTIN = "This port is decoded by Wireshark's built-in Kafka dissector, which misreads current clients. "
+  .. 'Use Decode As "Kafka (kparse)", or -d %s.port==%d,kparse'
+local has_started, is_on, reorders, analyses
 
-function losses.reset()
-  printed = {}
+-- Wireshark does not announce a preference that keeps its default, so the fields cannot wait for it. But it forgets a
+-- field that is collected before the first capture.
+function losses.apply_preference()
+  if settings.loss_warnings or has_started or not tcp then return end
+  tcp = nil
+  collectgarbage()
 end
 
-local function is_request_taken(pinfo)
-  local payload = ports.has_other_dissector(pinfo.src_port) and not stream.was_dissected(pinfo) and tcp.payload()
+-- Returns whether losses.check() has work in this capture.
+function losses.reset()
+  if settings.loss_warnings and not tcp and is_on == false then
+    report_failure("kparse.loss_warnings takes effect when Wireshark is restarted.")
+  end
+  has_started, is_on = true, settings.loss_warnings and tcp
+  reorders, analyses = get_preference("tcp.reassemble_out_of_order"), get_preference("tcp.analyze_sequence_numbers")
+  return not settings.give_way and (is_on or ports.has_any_builtin())
+end
+
+local function is_request_taken(packet)
+  local payload = not stream.was_dissected(packet) and tcp.payload()
   return payload and payload.len > 0 and boundaries.starts_with_request(payload.range:tvb())
 end
 
 -- Returns one of the texts above, or nil.
-local function segment_warning(pinfo, progress)
-  local reorders = get_preference("tcp.reassemble_out_of_order")
-  local is_used = stream.was_dissected(pinfo) or tcp.reassembled_in()
-  if tcp.ack_lost_segment() or (tcp.lost_segment() and not (reorders and is_used)) then
-    return reorders and BLOCKING_GAP or GAP
+local function segment_warning(packet, progress)
+  local is_used = stream.was_dissected(packet) or tcp.reassembled_in()
+  if tcp.flags() then
+    if tcp.ack_lost_segment() or (tcp.lost_segment() and not (reorders and is_used)) then
+      return reorders and BLOCKING_GAP or GAP
+    end
+    if tcp.out_of_order() or tcp.retransmission() then return not is_used and tcp.payload() and SKIPPED or nil end
   end
-  if tcp.out_of_order() or tcp.retransmission() then return not is_used and tcp.payload() and SKIPPED or nil end
-  if pinfo.number == progress.first and not get_preference("tcp.analyze_sequence_numbers") then return UNCHECKED end
-  if not pinfo.visited or pinfo.number < progress.last then return nil end
-  local is_held = pinfo.number > progress.last and not is_used and tcp.segment_data() and not tcp.keep_alive()
-  if is_held or (pinfo.number == progress.last and progress.waits) then return reorders and BLOCKED or UNFINISHED end
+  if packet.number == progress.first and not analyses then return UNCHECKED end
+  if not packet.visited or packet.number < progress.last then return nil end
+  local is_held = packet.number > progress.last and not is_used and tcp.segment_data() and not tcp.keep_alive()
+  if is_held or (packet.number == progress.last and progress.waits) then return reorders and BLOCKED or UNFINISHED end
+end
+
+-- These two return the name of an expert item and its text, or nil.
+local function builtin_warning(pinfo, port)
+  local progress = stream.progress(stream.packet_of(pinfo))
+  if progress and progress.first or tcp and not tcp.payload() then return nil end
+  return "builtin", BUILTIN:format(ports.builtin_table[port], port)
+end
+
+local function loss_warning(pinfo, source_port)
+  local is_contested = settings.heuristic and ports.has_other_dissector(source_port)
+  if analyses and not (is_contested or pinfo.visited or tcp.flags()) then return nil end
+  local packet = stream.packet_of(pinfo)
+  local progress = stream.progress(packet)
+  local text = is_contested and not (progress and progress.first) and is_request_taken(packet) and OTHER_DISSECTOR
+    or progress and segment_warning(packet, progress)
+  return text == SKIPPED and "segmentSkipped" or "bytesLost", text
 end
 
 function losses.check(proto, tvb, pinfo, root)
-  if pinfo.port_type ~= TCP_PORTS or proto.prefs.give_way then return end
-  local progress = stream.progress(pinfo)
-  local text = proto.prefs.heuristic and not (progress and progress.first) and is_request_taken(pinfo)
-    and OTHER_DISSECTOR or progress and segment_warning(pinfo, progress)
+  if settings.give_way or pinfo.port_type ~= TCP_PORTS then return end
+  local from, to, name, text = pinfo.src_port, pinfo.dst_port, nil, nil
+  local builtin_port = ports.builtin_table[from] and from or ports.builtin_table[to] and to
+  if builtin_port then name, text = builtin_warning(pinfo, builtin_port) end
+  if is_on and not text then name, text = loss_warning(pinfo, from) end
   if not text then return end
-  local tree = root:add(proto, tvb(0, 0)):append_text(", records may be missing")
-  tree:add_proto_expert_info(fields.experts[text == SKIPPED and "segmentSkipped" or "bytesLost"], text)
-  -- A filter on records hides the packets with these expert items. Most skipped segments are only duplicates.
-  if not (gui_enabled() or printed[text] or text == SKIPPED) then
-    printed[text] = true
-    io.stderr:write("kparse: packet ", pinfo.number, ": ", text, ".\n")
-  end
+  local tree = root:add(proto, tvb(0, 0))
+  tree:append_text(name == "builtin" and ", not in use" or ", records may be missing")
+  tree:add_proto_expert_info(fields.experts[name], text)
+  -- Most skipped segments are only duplicates.
+  if text ~= SKIPPED then notices.print(text, pinfo.number) end
 end
 
 return losses

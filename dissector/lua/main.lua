@@ -5,29 +5,31 @@ if not registered then return end
 
 local boundaries = require("boundaries")
 local fields = require("fields")
+local json_values = require("json_values")
 local losses = require("losses")
+local notices = require("notices")
 local ports = require("ports")
+local selection = require("selection")
+local settings = require("settings")
+local statistics = require("statistics")
 local stream = require("stream")
-require("header_fields")
+local topics = require("topics")
 
 proto.fields = fields.all
 local experts = {}
 for _, item in pairs(fields.experts) do experts[#experts + 1] = item end
 proto.experts = experts
-
-local prefs = proto.prefs
-prefs["tcp.port"] = Pref.range("TCP ports", "9092", "The ports of brokers", 65535)
-prefs.heuristic = Pref.bool("Look on all ports", true, "Recognise requests on other ports and inside TLS")
-prefs.give_way = Pref.bool("Give way", false, "Leave all traffic to Wireshark's own Kafka dissector")
-prefs.verify_crc = Pref.bool("Verify CRCs", false, "Check the CRC of each batch, which is slow in Lua")
-prefs.max_uncompressed = Pref.uint("MiB to decompress", 64, "The most for one packet")
-prefs.max_listed_records = Pref.uint("Records listed at the top of a message", 1000, "0 turns the list off")
-prefs.show_lengths = Pref.bool("Show counts and lengths", false, "A malformed message always shows them")
-prefs.show_secrets = Pref.bool("Show secrets", false, "Show SASL tokens, HMACs and sensitive config values")
+settings.register(proto)
+statistics.register(require("header_statistics"))
+statistics.register(require("response_times"))
 
 function proto.dissector(tvb, pinfo, tree)
-  if tvb:len() == 0 or stream.is_other_protocol(tvb, pinfo) then return 0 end
-  return stream.dissect(proto, tvb, pinfo, tree)
+  if tvb:len() == 0 then
+    json_values.dissect_some(pinfo)
+    return 0
+  end
+  local data, packet = tvb:raw(), stream.packet_of(pinfo)
+  return stream.is_other_protocol(data, packet) and 0 or stream.dissect(proto, tvb, data, packet, tree)
 end
 
 -- A protocol has only one dissector in Lua.
@@ -35,17 +37,21 @@ local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected por
 local losses_proto = Proto.new("kparse_losses", "Kafka (kparse) check for missing records")
 
 local function heuristic(tvb, pinfo, tree)
-  if not prefs.heuristic or prefs.give_way or tvb:len() == 0 then return false end
-  local is_known = stream.is_known(pinfo)
-  if not is_known and pinfo.visited and not stream.was_dissected(pinfo) then return false end
-  if not (is_known or boundaries.starts_with_request(tvb)) or stream.is_other_protocol(tvb, pinfo) then return false end
-  if not (is_known or pinfo.visited) then ports.learn(pinfo.dst_port, learned_proto) end
-  stream.dissect(proto, tvb, pinfo, tree)
+  if not settings.heuristic or settings.give_way then return false end
+  local packet = stream.has_used_port(pinfo) and stream.packet_of(pinfo)
+  local is_known = packet and tvb:len() > 0 and stream.is_known(packet)
+  if not (is_known or boundaries.starts_with_request(tvb)) then return false end
+  packet = packet or stream.packet_of(pinfo)
+  if not is_known and packet.visited and not stream.was_dissected(packet) then return false end
+  local data = tvb:raw()
+  if stream.is_other_protocol(data, packet) then return false end
+  if not (is_known or packet.visited) then ports.learn(packet.dst_port, learned_proto) end
+  stream.dissect(proto, tvb, data, packet, tree)
   return true
 end
 proto:register_heuristic("tcp", heuristic)
 proto:register_heuristic("tls", heuristic)
-DissectorTable.get("tcp.port"):add_for_decode_as(proto)
+ports.offer_for_decode_as(proto)
 
 function learned_proto.dissector(tvb, pinfo, tree)
   local is_contested = ports.has_other_dissector(pinfo.src_port) or ports.has_other_dissector(pinfo.dst_port)
@@ -56,10 +62,23 @@ function losses_proto.dissector(tvb, pinfo, tree)
   losses.check(proto, tvb, pinfo, tree)
   return 0
 end
-register_postdissector(losses_proto)
+
+local function load_preferences()
+  settings.load(proto)
+  selection.load()
+  losses.apply_preference()
+end
+proto.prefs_changed = load_preferences
+
+local has_postdissector = false
 
 function proto.init()
-  stream.reset()
-  losses.reset()
-  ports.reset(proto, prefs.give_way and "" or prefs["tcp.port"], learned_proto)
+  load_preferences()
+  for _, module in ipairs({ stream, topics, notices, statistics }) do module.reset() end
+  ports.reset(proto, settings.give_way and "" or settings["tcp.port"], learned_proto)
+  -- Even an empty postdissector slows down every capture.
+  if losses.reset() and not has_postdissector then
+    register_postdissector(losses_proto)
+    has_postdissector = true
+  end
 end

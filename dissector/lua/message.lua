@@ -7,26 +7,40 @@ local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
 local record_list = require("record_list")
-local add, generated, hidden = items.add, items.generated, items.hidden
+local response_times = require("response_times")
+local selection = require("selection")
+local add, generated, hidden, with_alias = items.add, items.generated, items.hidden, items.with_alias
 local messages = {}
 
-local function add_list(parts, list, most)
+local shown = bytes.cached(function(text) return bytes.shown(text, 60) end)
+
+-- Returns the first `most` distinct texts, for the Info column.
+local function listed(list, most)
+  if #list <= 1 then return list[1] and " · " .. shown(list[1]) or "" end
   local distinct, seen = {}, {}
-  for _, text in ipairs(list) do
-    if not seen[text] and #distinct <= most then
-      seen[text], distinct[#distinct + 1] = true, #distinct < most and bytes.shown(text, 60) or "…"
-    end
+  for i = 1, #list do
+    local text = list[i]
+    if not seen[text] then seen[text], distinct[#distinct + 1] = true, #distinct < most and shown(text) or "…" end
+    if #distinct > most then break end
   end
-  if #distinct > 0 then parts[#parts + 1] = table.concat(distinct, ", ") end
+  return " · " .. table.concat(distinct, ", ")
+end
+
+local function counted(message)
+  if message.records == 0 then return "" end
+  local left_out = message.hidden - (message.hidden_markers or 0)
+  return " · " .. bytes.plural(message.records, "record")
+    .. (message.aborted > 0 and " (" .. message.aborted .. " aborted)" or "")
+    .. (left_out > 0 and " (" .. left_out .. " hidden by " .. selection.names .. ")" or "")
 end
 
 -- The first items of a message. `message.at` is where its header's tagged fields or its body begin.
 local function begin(message, tree, version)
-  local is_known = message.api and message.at <= message.stop
-  if is_known and record_list.is_wanted() and body.has_records(message, version) then
-    message.list = record_list.begin(message, tree)
+  if message.api and message.at <= message.stop and items.wanted[fields.of_list] then
+    message.all_sets = body.find_record_sets(message, version)
+    if #message.all_sets > 0 then message.list = record_list.begin(message, tree) end
   end
-  message.length_item = add(tree, fields.length, message.tvb, message.start, 4)
+  message.length_item = with_alias(tree, fields.length, legacy.len, message.tvb, message.start, 4)
 end
 
 -- `tshark -e kparse` prints this label, so it has the size only in the GUI.
@@ -35,28 +49,28 @@ local function append_title(message, tree, title)
   tree:append_text(", " .. title .. (gui_enabled() and (", %.0f bytes"):format(message.stop - message.start - 4) or ""))
 end
 
--- Returns the text for the Info column.
-local function read_body(message, tree, exchange, title)
-  local failure = not message.api and { kind = "unknown", text = "API key " .. exchange.key .. " is not known here" }
-    or message.at > message.stop and { text = "The client id is longer than the request" }
+-- Returns the rest of the text for the Info column.
+local function read_body(message, tree, exchange)
+  local failure = not message.api
+      and { kind = "unknown", text = "API key " .. exchange.key .. " is not known here", alias = "unknown_api_key" }
+    or message.at > message.stop
+      and { text = "The client id is longer than the request", alias = "pdu_length_mismatch" }
     or bytes.try(body.read, message, tree, exchange.version)
-  if failure then items.expert(tree, failure.kind or "malformed", failure.text) end
+  if failure then items.expert(tree, failure.kind or "malformed", failure.text, failure.alias) end
   if message.list then record_list.finish(message, not failure) end
+  if message.hidden > 0 then selection.report(message, tree) end
   local is_sound = not (failure or message.malformed or message.has_surplus or message.cut)
-  if is_sound then items.hide_length(message, message.length_item) end
+  if is_sound then items.hide_length(message.length_item) end
   if message.is_request then
-    exchange.group, exchange.inner, exchange.no_acks = message.group, message.inner, message.acks == 0
+    exchange.group = not message.has_several_groups and message.group or nil
+    exchange.inner, exchange.no_acks, exchange.max_wait_ms = message.inner, message.acks == 0, message.max_wait_ms
   elseif exchange.group and not message.group then
     generated(tree, fields.group, message.tvb, message.start, 0, exchange.group)
   end
-  local parts, group = { title }, message.group or exchange.group
-  add_list(parts, message.errors, 2)
-  if group then parts[#parts + 1] = "group " .. bytes.shown(group, 60) end
-  add_list(parts, message.topics, 3)
-  if message.records > 0 then parts[#parts + 1] = bytes.plural(message.records, "record") end
-  local malformed = message.malformed or (failure and not failure.kind)
-  local mark = malformed and " [Malformed]" or (failure or message.undecoded) and " [Not fully decoded]" or ""
-  return table.concat(parts, " · ") .. mark
+  local group, malformed = message.group or exchange.group, message.malformed or (failure and not failure.kind)
+  return listed(message.errors, 2) .. (group and " · group " .. shown(group) or "") .. listed(message.topics, 3)
+    .. counted(message) .. (message.has_draft and " · KIP-82 draft" or "")
+    .. (malformed and " [Malformed]" or (failure or message.undecoded) and " [Not fully decoded]" or "")
 end
 
 local function title_of(exchange, side)
@@ -64,67 +78,93 @@ local function title_of(exchange, side)
   return ("%s v%d %s"):format(name, exchange.version, side)
 end
 
-function messages.request(message, tree, exchange, visited)
-  local tvb, data, at = message.tvb, message.data, message.start
+local HEADER_FIELDS = { fields.request, fields.response, fields.api_key, fields.api, fields.version,
+  fields.correlation_id, fields.client_id, fields.request_in, fields.response_in, fields.response_time, legacy.api_key,
+  legacy.request_key, legacy.response_key, legacy.api_version, legacy.request_version, legacy.response_version,
+  legacy.correlation_id, legacy.client_id, legacy.request_frame, legacy.response_frame }
+
+local function add_request_header(message, tree, exchange, is_id_null)
+  local tvb, at = message.tvb, message.start
+  hidden(tree, fields.request, tvb, at, 0, true)
+  with_alias(tree, fields.api_key, legacy.api_key, tvb, at + 4, 2)
+  if exchange.api then hidden(tree, fields.api, tvb, at + 4, 2, exchange.api.name) end
+  add(tree, fields.version, tvb, at + 6, 2)
+  with_alias(tree, fields.correlation_id, legacy.correlation_id, tvb, at + 8, 4)
+  hidden(tree, legacy.request_key, tvb, at + 4, 2)
+  hidden(tree, legacy.api_version, tvb, at + 6, 2)
+  hidden(tree, legacy.request_version, tvb, at + 6, 2)
+  if is_id_null then
+    hidden(tree, legacy.client_id, tvb, at + 12, 2, legacy.NULL)
+    items.set_text(add(tree, fields.client_id, tvb, at + 12, 2, ""), "Client ID: null")
+  end
+  if exchange.client_id then
+    with_alias(tree, fields.client_id, legacy.client_id, tvb, at + 14, message.at - at - 14, exchange.client_id)
+  end
+  if exchange.response_packet then
+    hidden(tree, legacy.response_frame, tvb, at, 0, exchange.response_packet)
+    generated(tree, fields.response_in, tvb, at, 0, exchange.response_packet)
+  end
+end
+
+function messages.request(message, tree, exchange)
+  local data, at = message.data, message.start
   local client_id, after
   exchange.api, exchange.version, client_id, after = boundaries.request_header(data, at)
   exchange.key, exchange.id_bytes = bytes.int16(data, at + 4), data:sub(at + 9, at + 12)
   exchange.id = bytes.int32(data, at + 8)
+  -- With a wrong length, the client id takes in the body.
+  local may_leak = message.redacts and exchange.api and exchange.api.request.secrets
+  if client_id and after <= message.stop and after <= #data and not (may_leak and not bytes.is_text(client_id)) then
+    exchange.client_id = bytes.clean(client_id)
+  end
   local title = title_of(exchange, "Request")
   message.api, message.at, message.is_request = exchange.api, after, true
-  begin(message, tree, exchange.version)
+  if items.any then begin(message, tree, exchange.version) end
   append_title(message, tree, title)
-  hidden(tree, fields.request, tvb, at, 0, true)
-  add(tree, fields.api_key, tvb, at + 4, 2)
-  if exchange.api then hidden(tree, fields.api, tvb, at + 4, 2, exchange.api.name) end
-  add(tree, fields.version, tvb, at + 6, 2)
-  add(tree, fields.correlation_id, tvb, at + 8, 4)
-  hidden(tree, legacy.request_key, tvb, at + 4, 2)
-  hidden(tree, legacy.api_version, tvb, at + 6, 2)
-  hidden(tree, legacy.request_version, tvb, at + 6, 2)
-  if not client_id and after > at + 12 then hidden(tree, legacy.client_id, tvb, at + 12, 2, legacy.NULL) end
-  -- With a wrong length, the client id takes in the body.
-  local may_leak = message.redacts and exchange.api and exchange.api.request.secrets and client_id
-  if may_leak and not bytes.is_text(client_id) then client_id = nil end
-  if client_id and after <= math.min(message.stop, #data) then
-    exchange.client_id = bytes.clean(client_id)
-    add(tree, fields.client_id, tvb, at + 14, #client_id, exchange.client_id)
-    hidden(tree, legacy.client_id, tvb, at + 14, #client_id, exchange.client_id)
-  end
-  if exchange.response_packet then
-    generated(tree, fields.response_in, tvb, at, 0, exchange.response_packet)
-  elseif visited then
+  if items.wanted[HEADER_FIELDS] then add_request_header(message, tree, exchange, not client_id and after > at + 12) end
+  if not (message.learns or exchange.response_packet) then
     local why = exchange.no_acks and "none expected (acks=0)" or "none in this capture"
-    local item = generated(tree, fields.no_response, tvb, at, 0, why)
+    local item = generated(tree, fields.no_response, message.tvb, at, 0, why)
     if not exchange.no_acks then items.expert(item or tree, "responseMissing", "No whole response was captured") end
   end
-  return read_body(message, tree, exchange, ("%s (id %d)"):format(title, exchange.id))
+  return ("%s (id %d)"):format(title, exchange.id) .. read_body(message, tree, exchange)
 end
 
-function messages.response(message, tree, exchange)
+-- Most of it is what the request said. `ns` is the response time.
+local function add_response_header(message, tree, exchange, ns)
   local tvb, at = message.tvb, message.start
-  message.api, message.at, message.inner = exchange.api, at + 8, exchange.inner
-  begin(message, tree, exchange.version)
   hidden(tree, fields.response, tvb, at, 0, true)
-  add(tree, fields.correlation_id, tvb, at + 4, 4)
-  if not exchange.key then
-    items.expert(tree, "unknown", "The request is not in this capture")
-    return ("Response (id %d) to a request that is not in the capture"):format(bytes.int32(message.data, at + 4))
-  end
-  local title, ns = title_of(exchange, "Response"), math.floor(exchange.seconds * 1e9 + 0.5)
-  append_title(message, tree, title)
+  with_alias(tree, fields.correlation_id, legacy.correlation_id, tvb, at + 4, 4)
+  if not exchange.key then return end
+  hidden(tree, legacy.api_key, tvb, at, 0, exchange.key)
   generated(tree, fields.api_key, tvb, at, 0, exchange.key)
   if exchange.api then hidden(tree, fields.api, tvb, at, 0, exchange.api.name) end
   generated(tree, fields.version, tvb, at, 0, exchange.version)
   hidden(tree, legacy.response_key, tvb, at, 0, exchange.key)
   hidden(tree, legacy.response_version, tvb, at, 0, exchange.version)
   if exchange.client_id then generated(tree, fields.client_id, tvb, at, 0, exchange.client_id) end
+  hidden(tree, legacy.request_frame, tvb, at, 0, exchange.packet)
   generated(tree, fields.request_in, tvb, at, 0, exchange.packet)
   if items.wanted[fields.response_time] and math.abs(exchange.seconds) < 1e9 then
     local rest = math.fmod(ns, 1000000000)
     generated(tree, fields.response_time, tvb, at, 0, NSTime(math.floor((ns - rest) / 1000000000), rest))
   end
-  return read_body(message, tree, exchange, ("%s (id %d, %.2f ms)"):format(title, exchange.id, ns / 1e6))
+end
+
+function messages.response(message, tree, exchange)
+  local at, ns = message.start, exchange.key and math.floor(exchange.seconds * 1e9 + 0.5)
+  message.api, message.at, message.inner = exchange.api, at + 8, exchange.inner
+  if items.any then begin(message, tree, exchange.version) end
+  if items.wanted[HEADER_FIELDS] then add_response_header(message, tree, exchange, ns) end
+  if not exchange.key then
+    items.expert(tree, "unknown", "The request is not in this capture", "request_missing")
+    return ("Response (id %d) to a request that is not in the capture"):format(bytes.int32(message.data, at + 4))
+  end
+  local title = title_of(exchange, "Response")
+  append_title(message, tree, title)
+  local info = ("%s (id %d, %.2f ms)"):format(title, exchange.id, ns / 1e6) .. read_body(message, tree, exchange)
+  if message.tally then response_times.count(message, exchange, ns) end
+  return info
 end
 
 function messages.token(message, tree)

@@ -3,15 +3,34 @@
 -- the heuristic found needs an entry too. Otherwise a client port such as 44818 (EtherNet/IP) takes the connection.
 local ports = {}
 
-local tcp_ports = DissectorTable.get("tcp.port")
-local configured, learned, own_name = "", {}, nil
+local tcp_ports, tls_ports = DissectorTable.get("tcp.port"), DissectorTable.get("tls.port")
+local BUILTIN = tostring(Dissector.get("kafka"))
+local configured, learned, own_name, owners = "", {}, nil, nil
 
-local function name_at(port)
-  local dissector = tcp_ports:get_dissector(port)
+local function name_at(port, dissector_table)
+  local dissector = (dissector_table or tcp_ports):get_dissector(port)
   return dissector and tostring(dissector)
 end
 
--- Wireshark's own dissector takes its port again whenever preferences are applied.
+local function builtin_table_of(port)
+  return name_at(port) == BUILTIN and "tcp" or name_at(port, tls_ports) == BUILTIN and "tls"
+end
+
+-- Returns a table that looks each port up once.
+local function by_port(look_up)
+  return setmetatable({}, { __index = function(known, port)
+    known[port] = look_up(port) or false
+    return known[port]
+  end })
+end
+
+function ports.offer_for_decode_as(proto)
+  tcp_ports:add_for_decode_as(proto)
+  tls_ports:add_for_decode_as(proto)
+end
+
+-- Wireshark's own dissector takes its port again whenever preferences are applied. Afterwards,
+-- `ports.builtin_table[port]` is "tcp" or "tls" where the user has given a port to that dissector.
 function ports.reset(proto, range, learned_proto)
   for port, name in pairs(learned) do
     if name_at(port) == name then tcp_ports:remove(port, learned_proto) end
@@ -19,22 +38,31 @@ function ports.reset(proto, range, learned_proto)
   if configured ~= "" then tcp_ports:remove(configured, proto) end
   configured, learned, own_name = range, {}, tostring(Dissector.get("kparse"))
   if configured ~= "" then tcp_ports:add(configured, proto) end
+  owners, ports.builtin_table = by_port(name_at), by_port(builtin_table_of)
+end
+
+function ports.has_any_builtin()
+  local get = tcp_ports.get_dissector
+  for port = 1, 65535 do
+    if (get(tcp_ports, port) or get(tls_ports, port)) and builtin_table_of(port) then return true end
+  end
+  return false
 end
 
 function ports.learn(port, learned_proto)
   if name_at(port) then return end
   tcp_ports:add(port, learned_proto)
-  learned[port] = name_at(port)
+  learned[port], owners[port] = name_at(port), nil
 end
 
 -- Whether the preference or Decode As gives this port to kparse.
 function ports.is_configured(port)
-  return name_at(port) == own_name
+  return owners[port] == own_name
 end
 
 function ports.has_other_dissector(port)
-  local name = name_at(port)
-  return name ~= nil and name ~= own_name and name ~= learned[port]
+  local name = owners[port]
+  return name and name ~= own_name and name ~= learned[port]
 end
 
 return ports

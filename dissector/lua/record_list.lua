@@ -4,6 +4,10 @@
 local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
+local selection = require("selection")
+local settings = require("settings")
+local topics = require("topics")
+local text_or_hex = bytes.text_or_hex
 local record_list = {}
 
 -- The rows of one packet have a share of their own, beside the items that items.lua counts.
@@ -38,21 +42,10 @@ local function add_part(list, field, range, value, label)
   if label then item:set_text(label) end
 end
 
-local function text_or_hex(data)
-  return bytes.is_text(data) and data or bytes.hex(data)
-end
-
-function record_list.is_wanted()
-  for _, field in ipairs(fields.of_list) do
-    if items.wanted[field] then return true end
-  end
-  return false
-end
-
 -- For a message that has records, before its other items.
 function record_list.begin(message, tree)
   local list = { tree = tree, records = 0, listed = 0, headers = 0, unreadable = 0 }
-  list.most = items.visible and message.prefs.max_listed_records or 0
+  list.most = items.visible and settings.max_listed_records or 0
   if list.most > 0 then
     list.tree = tree:add(fields.list, message.tvb(message.start, 0)):set_generated()
   else
@@ -62,15 +55,15 @@ function record_list.begin(message, tree)
 end
 
 -- Call these for each record, in this order. `offset` is nil in a Produce request. `range` covers the record.
-function record_list.record(message, range, offset)
+function record_list.record(message, batch, range, offset)
   local list = message.list
   list.records, list.row = list.records + 1, nil
   if list.listed >= list.most or items.in_lists >= MOST_ROW_ITEMS then
     return add_hidden(list, fields.list_record, range)
   end
-  local topic = message.topic and bytes.shown(message.topic, 80) or message.topic_id and bytes.uuid(message.topic_id)
   list.listed, list.row = list.listed + 1, add_row(list.tree, fields.list_record, range):set_generated()
-  list.label = ("%s-%.0f@%s"):format(topic or "unknown", message.partition or -1, offset and tostring(offset) or "?")
+  list.label = ("%s-%.0f@%s%s%s"):format(bytes.shown(topics.label(message), 80), message.partition or -1,
+    offset and tostring(offset) or "?", batch.cut and " (unverified)" or "", batch.aborted and " (aborted)" or "")
   list.row:set_text(list.label)
   list.separator = " · "
 end
@@ -133,10 +126,12 @@ function record_list.finish(message, is_whole)
     local item = list.tree:add(fields.list_omitted, message.tvb(message.start, 0), UInt64(count))
     item:set_text(text:format(count)):set_generated()
   end
-  local count = list.listed == list.records and list.listed or list.listed .. " of " .. list.records
+  local all = list.records + message.hidden
+  local count = list.listed == all and list.listed or list.listed .. " of " .. all
   list.tree:set_text("Records: " .. count .. ((list.unreadable > 0 or not is_whole) and ", and perhaps more" or ""))
   say(list.records - list.listed, "Records not listed: %d. They are in the message's body"
     .. (list.listed < list.most and "" or "; or raise kparse.max_listed_records"))
+  say(message.hidden, "Records not listed: %d. They do not match " .. selection.text:gsub("%%", "%%%%"))
   say(list.headers, "Headers not listed: %d. They are in the message's body")
   say(list.unreadable, "Batches that cannot be read to their end: %d. The message's body says why")
   say(is_whole and 0 or 1, "The rest of the message is malformed or was not captured")

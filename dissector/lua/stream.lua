@@ -1,13 +1,15 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- Splits the bytes of a connection into messages, and pairs requests with responses. Wireshark reads all packets in
 -- order once, and then any packet at any time. So each decision is made on the first pass, and kept as a `step`.
-local body = require("body")
 local boundaries = require("boundaries")
 local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
+local json_values = require("json_values")
 local messages = require("message")
 local ports = require("ports")
+local settings = require("settings")
+local statistics = require("statistics")
 local stream = {}
 
 local MOST_PENDING, LARGEST_TOKEN, LARGEST_UNCERTAIN = 1024, 65536, 262144
@@ -16,71 +18,86 @@ local connections, servers, used_ports, steps, dissected, other_protocols
 
 function stream.reset()
   connections, servers, used_ports, steps, dissected, other_protocols = {}, {}, {}, {}, {}, {}
-  body.forget_topics()
 end
 
-local function endpoints(pinfo)
-  return tostring(pinfo.src) .. " " .. pinfo.src_port, tostring(pinfo.dst) .. " " .. pinfo.dst_port
+-- Reading a member of `pinfo` is slow, so the other functions take this copy.
+function stream.packet_of(pinfo)
+  return { pinfo = pinfo, number = pinfo.number, visited = pinfo.visited, src_port = pinfo.src_port,
+    dst_port = pinfo.dst_port }
+end
+
+local function endpoints(packet)
+  if not packet.source then
+    packet.source = ("%s %d"):format(tostring(packet.pinfo.src), packet.src_port)
+    packet.destination = ("%s %d"):format(tostring(packet.pinfo.dst), packet.dst_port)
+  end
+  return packet.source, packet.destination
 end
 
 -- A revisited packet must be judged by what was known on the first pass.
-local function is_reached(packet, pinfo)
-  return packet ~= nil and packet <= pinfo.number
+local function is_reached(number, packet)
+  return number ~= nil and number <= packet.number
 end
 
--- Whether one end is a broker that was seen before. The ports spare other traffic the cost of the addresses.
-function stream.is_known(pinfo)
-  if not (used_ports[pinfo.src_port] or used_ports[pinfo.dst_port]) then return false end
-  local source, destination = endpoints(pinfo)
-  return is_reached(servers[source], pinfo) or is_reached(servers[destination], pinfo)
+-- Whether a packet may belong to a broker that was seen before. This spares other traffic the cost of its addresses.
+function stream.has_used_port(pinfo)
+  return next(used_ports) and (used_ports[pinfo.src_port] or used_ports[pinfo.dst_port])
+end
+
+-- Whether one end is a broker that was seen before.
+function stream.is_known(packet)
+  local source, destination = endpoints(packet)
+  return is_reached(servers[source], packet) or is_reached(servers[destination], packet)
 end
 
 -- The keys of a connection in both directions, and its two ends.
-local function keys_of(pinfo)
-  local source, destination = endpoints(pinfo)
+local function keys_of(packet)
+  local source, destination = endpoints(packet)
   return source .. " " .. destination, destination .. " " .. source, source, destination
 end
 
 -- No message is large enough to begin like TLS or HTTP, but a piece of one may.
-function stream.is_other_protocol(tvb, pinfo)
-  local start = tvb:raw(0, math.min(tvb:len(), 200))
+function stream.is_other_protocol(data, packet)
+  if data:byte() < 20 then return false end
+  local start = data:sub(1, 200)
   if not (start:find("^[\20-\23]\3[\0-\4]..") or start:find("^[A-Z]+ [!-~]+ HTTP/") or start:find("^HTTP/1")) then
     return false
   end
-  local there, back = keys_of(pinfo)
-  if is_reached((connections[there] or connections[back] or {}).first_request, pinfo) then return false end
-  if not pinfo.visited then other_protocols[there], other_protocols[back] = true, true end
+  local there, back = keys_of(packet)
+  if is_reached((connections[there] or connections[back] or {}).first_request, packet) then return false end
+  if not packet.visited then other_protocols[there], other_protocols[back] = true, true end
   return true
 end
 
 -- Whether TCP passed on any bytes in this packet on the first pass.
-function stream.was_dissected(pinfo)
-  return dissected[pinfo.number]
+function stream.was_dissected(packet)
+  return dissected[packet.number]
 end
 
 -- For the direction of a packet: the `first` and `last` packets that were dissected, and whether the last one `waits`
 -- for more bytes. Returns nil for other traffic than Kafka.
-function stream.progress(pinfo)
-  local from, to = pinfo.src_port, pinfo.dst_port
+function stream.progress(packet)
+  local from, to = packet.src_port, packet.dst_port
   local is_configured = ports.is_configured(from) or ports.is_configured(to)
   if not (is_configured or used_ports[from] or used_ports[to]) then return nil end
-  local there, back = keys_of(pinfo)
+  local there, back = keys_of(packet)
   local connection = connections[there] or connections[back]
   if other_protocols[there] and not (connection and connection.first_request) then return nil end
   if connection then return connection.progress[connections[there] ~= nil] end
-  return (is_configured or stream.is_known(pinfo)) and { last = 0 } or nil
+  return (is_configured or stream.is_known(packet)) and { last = 0 } or nil
 end
 
 -- Returns the connection, and whether the packet comes from its client.
-local function connection_of(pinfo, data)
-  local there, back, source, destination = keys_of(pinfo)
+local function connection_of(packet, data)
+  local there, back, source, destination = keys_of(packet)
   if connections[there] then return connections[there], true end
   if connections[back] then return connections[back], false end
   local is_request = boundaries.is_request(data, 0, false)
-  if is_request then servers[destination] = servers[destination] or pinfo.number end
-  local from_client = servers[destination] ~= nil or (not servers[source] and pinfo.match_uint == pinfo.dst_port)
+  if is_request then servers[destination] = servers[destination] or packet.number end
+  local from_client = servers[destination] ~= nil
+    or (not servers[source] and packet.pinfo.match_uint == packet.dst_port)
   local connection = { pending = {}, in_step = {}, progress = { [true] = { last = 0 }, [false] = { last = 0 } } }
-  used_ports[from_client and pinfo.dst_port or pinfo.src_port] = true
+  used_ports[from_client and packet.dst_port or packet.src_port] = true
   connections[from_client and there or back] = connection
   return connection, from_client
 end
@@ -122,28 +139,28 @@ local function decide(data, at, connection, from_client, can_wait)
   return 4 + size > left and can_wait and { more = 4 + size - left } or { kind = kind }
 end
 
-local function pair_response(step, message, connection, pinfo)
+local function pair_response(step, message, connection, packet)
   local id = bytes.int32(message.data, message.start + 4)
   connection.last_response_id = id
   -- A broker responds in order, so the requests before it will get no response.
   for _ = 1, boundaries.find_pending(connection, id) or 0 do step.exchange = table.remove(connection.pending, 1) end
   local exchange = step.exchange
-  exchange.response_packet, exchange.seconds = pinfo.number, exchange.time and pinfo.rel_ts - exchange.time
+  exchange.response_packet, exchange.seconds = packet.number, exchange.time and packet.pinfo.rel_ts - exchange.time
 end
 
-local function show(step, message, connection, pinfo, tree)
-  if step.kind == "response" and not pinfo.visited then pair_response(step, message, connection, pinfo) end
+local function show(step, message, connection, packet, tree)
+  if step.kind == "response" and not packet.visited then pair_response(step, message, connection, packet) end
   local exchange, tvb, at = step.exchange, message.tvb, message.start
-  if pinfo.visited then exchange = setmetatable({}, { __index = exchange }) end -- Discards what is written to it.
-  local info = messages[step.kind](message, tree, exchange, pinfo.visited)
+  if packet.visited then exchange = setmetatable({}, { __index = exchange }) end -- Discards what is written to it.
+  local info = messages[step.kind](message, tree, exchange)
   if message.cut then
     local lost = message.stop - #message.data
     local item = items.generated(tree, fields.lost, tvb, at, 0, UInt64(lost))
     items.expert(item or tree, "bytesLost", lost .. " bytes of this message are not in this packet")
   end
-  if step.kind == "request" and not pinfo.visited then
-    exchange.packet, exchange.time = pinfo.number, pinfo.rel_ts
-    connection.client_id, connection.first_request = exchange.client_id or "", connection.first_request or pinfo.number
+  if step.kind == "request" and not packet.visited then
+    exchange.packet, exchange.time = packet.number, packet.pinfo.rel_ts
+    connection.client_id, connection.first_request = exchange.client_id or "", connection.first_request or packet.number
     connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
     -- Lua does not see a SYN. Ids that start again after a pause are those of a new connection on the same ports.
     local last = connection.pending[#connection.pending]
@@ -154,50 +171,56 @@ local function show(step, message, connection, pinfo, tree)
   return info
 end
 
-local function set_columns(pinfo, infos)
-  if #infos == 0 then return end
-  local separator = tostring(pinfo.cols.protocol) == "Kafka" and " | " or ""
-  pinfo.cols.protocol = "Kafka"
-  pinfo.cols.info = separator .. table.concat(infos, " | ")
-  pinfo.cols.info:fence()
+local function new_message(packet, step, tvb, data, at, stop, budget)
+  -- Naming the later members spares the table from growing.
+  return { tvb = tvb, data = data, start = at, at = at, stop = stop, cut = stop > #data, packet = packet.number,
+    redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, topics = {}, errors = {},
+    sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = statistics.new_tally(packet.number, step),
+    api = false, version = 0, flexible = false }
 end
 
-function stream.dissect(proto, tvb, pinfo, root)
-  local data, at, infos, prefs = tvb:raw(), 0, {}, proto.prefs
+function stream.dissect(proto, tvb, data, packet, root)
+  local pinfo, at, infos, tree = packet.pinfo, 0, {}, nil
   local connection, from_client
-  if not pinfo.visited then connection, from_client = connection_of(pinfo, data) end
+  if not packet.visited then connection, from_client = connection_of(packet, data) end
   local can_wait = pinfo.can_desegment > 0 and #data == tvb:reported_len()
-  local budget = { bytes = prefs.max_uncompressed * 1048576 }
+  local budget, offset = { bytes = settings.max_uncompressed * 1048576, tabs = 0 }, tvb:offset()
   items.begin(root)
+  json_values.clear()
   while at < #data do
-    local key = pinfo.number .. " " .. tvb:offset() + at .. " " .. data:sub(at + 1, at + 12)
-    local step = pinfo.visited and (steps[key] or { skip = #data - at })
+    local key = ("%d %d "):format(packet.number, offset + at) .. data:sub(at + 1, at + 12)
+    local step = packet.visited and (steps[key] or { skip = #data - at })
       or decide(data, at, connection, from_client, can_wait)
-    if not pinfo.visited then steps[key], step.exchange = step, step.kind and {} end
+    if not packet.visited then steps[key], step.exchange = step, step.kind and {} end
     local stop = step.skip and at + step.skip or not step.more and at + 4 + bytes.int32(data, at)
     if step.more or (step.kind and stop > #data and can_wait) then
       pinfo.desegment_offset, pinfo.desegment_len = at, step.more or stop - #data
       break
     end
-    local tree = root:add(proto, tvb(at, math.min(stop, #data) - at))
+    tree = root:add(proto, tvb(at, math.min(stop, #data) - at))
     items.hidden(tree, fields.kafka, tvb, at, 0)
     if step.skip then
       local item = items.generated(tree, fields.skipped, tvb, at, 0, UInt64(step.skip))
       infos[#infos + 1] = ("[%d bytes skipped]"):format(step.skip)
       items.expert(item or tree, "resync", step.skip .. " bytes begin no message, and are skipped")
     else
-      infos[#infos + 1] = show(step, { tvb = tvb, data = data, start = at, stop = stop, cut = stop > #data,
-        prefs = prefs, redacts = not prefs.show_secrets, learns = not pinfo.visited, budget = budget,
-        topics = {}, errors = {}, sensitive = {}, records = 0 }, connection, pinfo, tree)
+      infos[#infos + 1] = show(step, new_message(packet, step, tvb, data, at, stop, budget), connection, packet, tree)
     end
     at = stop
   end
-  if not pinfo.visited then
+  if not packet.visited then
     local progress = connection.progress[from_client]
-    progress.first, progress.last, progress.waits = progress.first or pinfo.number, pinfo.number, at < #data
-    dissected[pinfo.number] = true
+    progress.first, progress.last, progress.waits = progress.first or packet.number, packet.number, at < #data
+    dissected[packet.number] = true
   end
-  set_columns(pinfo, infos)
+  if not tree then return #data end
+  local columns = pinfo.cols
+  local protocol, info = columns.protocol, columns.info
+  local separator = tostring(protocol) == "Kafka" and " | " or ""
+  json_values.finish(tvb, pinfo, tree)
+  protocol:set("Kafka")
+  info:set(separator .. table.concat(infos, " | "))
+  info:fence()
   return #data
 end
 

@@ -9,6 +9,7 @@
 #include "items.h"
 #include "item_writer.h"
 #include "kparse/lint.h"
+#include "kparse/node.h"
 #include "kparse/text.h"
 #include "kparse/varint.h"
 #include "legacy.h"
@@ -166,6 +167,11 @@ void add_redacted(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
     proto_tree_add_bytes_format_value(tree, hf, b.tvb, at, 0, nullptr, redacted);
 }
 
+/// The request's first byte is the type of its keys. A single group is in the context of the message instead.
+bool is_one_of_several_groups(const BodyItems& b, const TreeNode& t) noexcept {
+  return t.node == node::find_coordinator_request::coordinator_keys && b.body.bytes[0] == 0 && b.rows[t.parent].integer > 1;
+}
+
 void add_text(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive) {
   const Field& f = field(t.node);
   const Place p = place_of(b, t);
@@ -176,7 +182,8 @@ void add_text(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive)
     add_redacted(b, t, tree);
     return;
   }
-  const int general = f.mark == Mark::topic ? fields.topic : f.mark == Mark::group ? fields.group : -1;
+  const bool is_group = f.mark == Mark::group || is_one_of_several_groups(b, t);
+  const int general = f.mark == Mark::topic ? fields.topic : is_group ? fields.group : -1;
   const bool twin = general >= 0 && wants_twin(general, tree);
   const bool old = has_legacy(t.node) && wants_old(b, t.node);
   if (!b.wants(t.node, Want::item) && !twin && !old) return;

@@ -62,8 +62,8 @@ int compile(const fs::path& dir, const fs::path* out, std::string& messages) {
              : 2;
 }
 
-int lua(const fs::path& dir, const fs::path& severities, const fs::path& runtime, const fs::path& out,
-        std::string& messages) {
+int lua(const fs::path& dir, const fs::path& severities, const fs::path& runtime, const fs::path& legacy,
+        const fs::path& out, std::string& messages) {
   Diagnostics d;
   const Schema schema = parse_folder(dir, d);
   if (d.ok()) check(schema, d);
@@ -76,6 +76,11 @@ int lua(const fs::path& dir, const fs::path& severities, const fs::path& runtime
   const std::string rules = read(severities, ok);
   if (!modules.contains("main") || rules.empty()) {
     messages += "kschema: can't read " + (rules.empty() ? severities : runtime / "main.lua").string() + "\n";
+    return 2;
+  }
+  modules["legacy_table"] = lua_legacy_table(read(legacy, ok));
+  if (modules["legacy_table"].empty()) {
+    messages += "kschema: found no table of fields in " + legacy.string() + "\n";
     return 2;
   }
   return write(fs::absolute(out), lua_dissector(schema, modules, rules), messages) ? 0 : 2;
@@ -136,12 +141,12 @@ int run(const std::vector<std::string>& args, std::string& messages) {
     return compile(args[1], &out, messages);
   }
   if (args.size() == 2 && args[0] == "check") return compile(args[1], nullptr, messages);
-  if (args.size() == 5 && args[0] == "lua") return lua(args[1], args[2], args[3], args[4], messages);
+  if (args.size() == 6 && args[0] == "lua") return lua(args[1], args[2], args[3], args[4], args[5], messages);
 #ifdef KSCHEMA_IMPORT
   if (args.size() >= 4 && args[0] == "import" && args[args.size() - 2] == "--to")
     return import({args.begin() + 1, args.end() - 2}, args.back(), messages);
 #endif
-  messages += "kschema compile DIR OUT\nkschema check DIR\nkschema lua DIR SEVERITIES RUNTIME OUT\nkschema import IN... --to DIR\n";
+  messages += "kschema compile DIR OUT\nkschema check DIR\nkschema lua DIR SEVERITIES RUNTIME LEGACY OUT\nkschema import IN... --to DIR\n";
   return 2;
 }
 

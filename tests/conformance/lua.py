@@ -2,10 +2,12 @@
 # SPDX-License-Identifier: MIT
 """The Lua dissector in tshark, against kparse dump and records (real), Kafka's vectors (golden) or damage (mangled).
 
+With --plugin, the other side of the real captures is that plugin, and so it is for the kafka.* fields of vectors.
 Each field must have the same values, as often as the other side has them.
 """
 
 import base64
+import contextlib
 import json
 import shutil
 import struct
@@ -16,6 +18,7 @@ import common
 
 sys.path.insert(0, str(common.TESTS / "dissector"))
 import craft
+from lua_compare import Comparison
 from lua_wireshark import LuaWireshark, field_types
 
 HEADER = {"apiKey": "api_key", "version": "version", "correlationId": "correlation_id", "size": "length"}
@@ -31,7 +34,7 @@ def comparable(name, value):
     if kind == "FT_DOUBLE":
         return f"{max(min(float(value), 1e308), -1e308):.12g}"
     if kind == "FT_STRING":
-        return value if value.isprintable() and not {"\\", "\ufffd"} & set(value) else "(unprintable)"
+        return value if value.isprintable() and not {"\\", "\ufffd", "\u2400"} & set(value) else "(unprintable)"
     return "" if value == "<MISSING>" else str(value).replace(":", "")
 
 
@@ -96,14 +99,25 @@ def check_real(entry):
                     add(expected, "kparse." + name, line[member])
             add_body(expected, f"kparse.{line['api']}{line['kind'].title()}", line.get("body"))
     for record in common.ndjson(common.run(args, "records", *options, capture), "records"):
-        if record["codec"] != "zstd" or shark.has_zstd:
-            add_record(expected, record)
+        add_record(expected, record)
     names = {name for name, _ in expected} | set(PARTS)
     settings = ["-o", f"tls.keylog_file:{shark.readable(keys)}"] if keys else []
     if any(line["kind"] == "response" and line["apiKey"] is None for line in lines):
         # Only the port marks a connection as Kafka before its first request.
         settings += ["-o", "kparse.tcp.port:" + ",".join(map(str, entry["ports"]))]
     return differences(capture, expected, names, *settings, *["-2"] * args.two_pass)
+
+
+def compare_with_plugin(capture, *options):
+    options += (*SHOW, "-o", "kparse.verify_crc:TRUE")
+    return list(comparison.differences(capture, *options, with_statistics=args.check == "real")) if comparison else []
+
+
+def check_real_with_plugin(entry):
+    capture, settings = common.capture(entry), ["-o", "kparse.tcp.port:" + ",".join(map(str, entry["ports"]))]
+    if entry.get("keylog"):
+        settings += ["-o", f"tls.keylog_file:{shark.readable(capture.parent / entry['keylog'].split('/')[-1])}"]
+    return compare_with_plugin(capture, *settings)
 
 
 def crafted(name, exchanges):
@@ -144,7 +158,7 @@ def check_messages(rows, side):
         problems.append(f"packet {packet['frame.number']}: {packet['_ws.expert.message']}")
     if len(shark.values(capture, "kparse.length", *select)) != len(rows):
         problems.append("not every vector is a message")
-    return problems
+    return problems + compare_with_plugin(capture, *select)
 
 
 def fetch_of(number, records):
@@ -159,7 +173,7 @@ def check_records(rows):
     rows = [row for row in rows if row["group"] != "bad" and row["outcome"] in ("ok", "partial tail")]
     rows = [row for row in rows if "sha256" not in json.dumps(row["batches"]).lower()]  # Only a hash of large ones.
     expected = Counter()
-    for batch in (batch for row in rows for batch in row["batches"] if batch["codec"] != "zstd" or shark.has_zstd):
+    for batch in (batch for row in rows for batch in row["batches"]):
         for record in batch["records"]:
             add_record(expected, record)
             add(expected, "kparse.record.offset", record["offset"])
@@ -168,7 +182,7 @@ def check_records(rows):
     capture = crafted("good", [fetch_of(n, bytes.fromhex(row["hex"])) for n, row in enumerate(rows)])
     problems = differences(capture, expected, {name for name, _ in expected})
     wrong = shark.values(capture, "frame.number", "-o", "kparse.verify_crc:TRUE", "-Y", "kparse.batch.crcBad")
-    return problems + [f"packet {number} has a wrong CRC" for number in wrong]
+    return problems + [f"packet {number} has a wrong CRC" for number in wrong] + compare_with_plugin(capture)
 
 
 def check_damaged(capture):
@@ -180,19 +194,27 @@ def check_damaged(capture):
 parser = common.parser(__doc__)
 parser.add_argument("check", choices=["real", "golden", "mangled"])
 parser.add_argument("--two-pass", action="store_true", help="read the real captures with tshark -2")
+parser.add_argument("--plugin", help="the path of kparse.so")
 args = parser.parse_args()
 tally = common.Tally(args)
 if not shutil.which("tshark"):
     print("skipped: tshark is not installed")
     sys.exit(77)
-with LuaWireshark() as shark:
+with LuaWireshark() as shark, LuaWireshark(args.plugin) if args.plugin else contextlib.nullcontext() as native:
+    comparison = native and Comparison(shark, native)
+    if comparison and args.check == "golden":
+        # The vectors give one topic id several names, and the plugin has no ratio for a batch that it finds fault with.
+        unsure = ("kafka.topic_name", "kafka.message_compression_reduction")
+        comparison.types = {
+            n: kind for n, kind in comparison.types.items() if n.startswith("kafka.") and n not in unsure
+        }
     TYPES = field_types(shark)
     PARENTS = {name.rpartition(".")[0] for name in TYPES}
     if args.check == "real":
         for entry in common.manifest(args):
             if entry.get("complete") is not False:
                 with tally.guard(entry["name"]):
-                    tally.add(entry["name"], check_real(entry))
+                    tally.add(entry["name"], (check_real_with_plugin if native else check_real)(entry))
     elif args.check == "mangled":
         for path in common.files(args, "*.pcap*"):
             with tally.guard(path.name):
@@ -204,4 +226,6 @@ with LuaWireshark() as shark:
         for side in ("request", "response"):
             tally.add(side, check_messages(vectors, side))
         tally.add("records", check_records(common.lines(common.files(args, "records.jsonl.gz")[0])))
+    if comparison:
+        print(f"{len(comparison.seen)} of the {len(comparison.types)} fields that both have occurred")
 tally.end()

@@ -3,99 +3,21 @@
 
 import csv
 import gzip
-import json
-import os
 import random
 import re
-import shutil
 import struct
-import subprocess
-import sys
-import unittest
 from pathlib import Path
 
 import craft
 import traffic
-from lua_wireshark import ROOT, LuaWireshark, field_types
+from lua_case import SAMPLES, LuaCase, batch, main, produce, record_of, zstd_frame
+from lua_wireshark import ROOT
 
-SAMPLES = ROOT / "samples/captures"
-PLUGIN = not os.environ.get("KPARSE_WIRESHARK_ROOT") and os.environ.get("KPARSE_PLUGIN")
-LUA_ONLY = {"kparse.unknown", "kparse.segmentSkipped"}
-LEGACY = ["kafka." + name for name in re.findall(r'\n  { "(.*?)"', (ROOT / "dissector/lua/legacy.lua").read_text())]
 REORDER = ("-o", "tcp.reassemble_out_of_order:TRUE")
-needs_plugin = unittest.skipUnless(PLUGIN, "there is no native plugin for this Wireshark")
+NO_WARNINGS = ("-o", "kparse.loss_warnings:FALSE")
 
 
-def batch(codec, payload, count=1):
-    body = struct.pack(">ibIhiqqqhii", 0, 2, 0, codec, 0, 0, 0, -1, -1, -1, count) + payload
-    return struct.pack(">qi", 0, len(body)) + body
-
-
-def produce(number, records):
-    topic = craft.text("t") + struct.pack(">iii", 1, 0, len(records)) + records
-    return craft.request(0, 3, number, struct.pack(">hhii", -1, 0, 0, 1) + topic)
-
-
-def record_of(value):
-    return bytes([2 * (6 + len(value)), 0, 0, 0, 1, 2 * len(value)]) + value + b"\0"
-
-
-def zstd_frame(data):
-    return b"\x28\xb5\x2f\xfd\x20" + bytes([len(data)]) + (len(data) * 8 + 1).to_bytes(3, "little") + data
-
-
-class Lua(unittest.TestCase):
-    def setUp(self):
-        self.shark = self.enterContext(LuaWireshark())
-        self.path = self.shark.folder("files") + "/test.pcap"
-
-    def crafted(self, *steps, **settings):
-        script = json.dumps({"steps": steps, **settings}).encode()
-        subprocess.run([os.environ["KPARSE"], "craft", "-", "-o", self.path], input=script, check=True)
-        os.chmod(self.path, 0o644)
-        return self.path
-
-    def send(self, *requests, port=9092):
-        pcap = craft.Pcap(self.path, port)
-        for request in requests:
-            pcap.send(0, request, 60000)
-        pcap.close()
-        return self.path
-
-    def messages(self, capture, *options):
-        return self.shark.values(capture, "_ws.expert.message", *options)
-
-    @needs_plugin
-    def test_fields_are_the_plugins(self):
-        with LuaWireshark(PLUGIN) as native:
-            theirs = field_types(native)
-        ours = field_types(self.shark)
-        self.assertGreater(len(ours), 2000)
-        self.assertEqual({name for name in ours if ours[name] != theirs.get(name)}, LUA_ONLY)
-
-    @needs_plugin
-    def test_values_are_the_plugins(self):
-        """With both installed, the Lua file stands aside without a word."""
-        own = LUA_ONLY | {"kparse." + name for name in ("batch.cut", "remark", "array", "element")}
-        names = [name for name in field_types(self.shark) if not name[7].isupper() and name not in own] + LEGACY
-        # The plugin also reads the consumer protocol in group messages, and shows messages that never end.
-        cut = {"kafka-0.10-logappendtime.pcap": "{78, 88}", "kafka-0.8-message-sets.pcap": "{189, 193}"}
-        whole = ["errors-unknown-topic", "java-4.3-headers-lz4", "librdkafka-share-group", "librdkafka-sasl-scram"]
-        with LuaWireshark(PLUGIN) as native:
-            for name in [*cut, *(name + ".pcap" for name in whole)]:
-                select = f"kparse.api && !(kparse.api_key in {{11, 14, 15}} || frame.number in {cut.get(name, '{0}')})"
-                ours, theirs = (
-                    {
-                        (packet["frame.number"][0], field, value)
-                        for packet in shark.packets(SAMPLES / name, ["frame.number", *names], "-2", "-Y", select)
-                        for field in names
-                        for value in packet.get(field, [])
-                    }
-                    for shark in (self.shark, native)
-                )
-                self.assertEqual(ours, theirs, name)
-            self.assertTrue(native.values(SAMPLES / name, "kparse.stream_offset"))
-
+class Lua(LuaCase):
     def test_the_profile_works(self):
         profile = ROOT / "dissector/profile"
         buttons = {row[1]: row[2] for row in csv.reader((profile / "dfilter_buttons").read_text().splitlines()[1:])}
@@ -113,12 +35,6 @@ class Lua(unittest.TestCase):
         capture = self.crafted(traffic.produce([{"records": [{"headers": headers}]}]))
         names = [word for name in ("traceparent", "tag_", "a_b", "x.y") for word in ("-e", "kparse.header." + name)]
         self.assertEqual(self.shark.read(capture, "-Y", "kparse.record", "-T", "fields", *names), "00-ab\t00ff\t\té\n")
-
-    def assert_redacted(self, capture, secret=craft.SECRET):
-        for shown in (False, True):
-            options = ("-o", f"kparse.show_secrets:{shown}")
-            text = "".join(self.shark.read(capture, *options, *form) for form in (["-T", "pdml", "-J", "kparse"], []))
-            self.assertEqual(secret in text or secret.encode().hex() in text, shown)
 
     def test_sasl_tokens_are_redacted(self):
         craft.sasl(self.path)
@@ -187,12 +103,39 @@ class Lua(unittest.TestCase):
         self.assertEqual(self.shark.values(self.path, "kparse.api", "-o", "kparse.give_way:TRUE"), [])
         self.assertEqual(len(self.shark.values(self.path, "kafka.len", "-o", "kparse.give_way:TRUE", "-Y", "kafka")), 6)
 
+    def test_decode_as_kafka_is_announced(self):
+        craft.metadata(self.path, 29092)
+        choice = ("-d", "tcp.port==29092,kafka")
+        for options, warns in [((), True), (NO_WARNINGS, True), (("-o", "kparse.give_way:TRUE"), False)]:
+            done = self.shark.run("-r", self.shark.readable(self.path), *choice, *options, "-Y", "kparse.builtin")
+            self.assertEqual(done.stderr.count("-d tcp.port==29092,kparse"), warns, options)
+            self.assertEqual(done.stdout.count("Metadata"), 6 * warns, options)
+
+    def test_without_loss_warnings_no_tree_is_built(self):
+        """That is their cost. Another script sees whether TCP's fields are filled."""
+        probe = Path(self.shark.folder("home/.local/lib/wireshark/plugins"), "probe.lua")
+        probe.write_text("""local probe = Proto("probe", "Probe")
+            function probe.dissector(_, _, tree) print(tree:referenced(Dissector.get("tcp"))) end
+            register_postdissector(probe)""")
+        craft.metadata(self.path, 9092)
+        for options, expected in [((), "true"), (NO_WARNINGS, "false")]:
+            self.assertEqual(set(re.findall("true|false", self.shark.read(self.path, *options))), {expected})
+
+    def test_info_has_ids_without_a_name(self):
+        capture = self.crafted(traffic.fetch([{"records": [{}]}], topic=traffic.TOPIC_ID))
+        self.assertIn(f" · {traffic.TOPIC_ID} · 1 record", self.shark.read(capture))
+
     def test_tls_on_any_port(self):
         source = ROOT / "tests/data/captures/tls/tls13-kp-chacha20-poly1305-sha256"
         keys = ("-o", "tls.keylog_file:" + self.shark.readable(f"{source}.keylog.txt"))
         requests = len(gzip.decompress(Path(f"{source}.requests.jsonl.gz").read_bytes()).splitlines())
         port = self.shark.values(f"{source}.pcap", "tcp.dstport", "-Y", "tls.handshake.type == 1")[0]
-        for options in ([], ["-2"], ["-o", f"kparse.tcp.port:{port}"]):
+        tls = ["-o", "kparse.heuristic:FALSE", "-d", f"tcp.port=={port},tls", "-d"]
+        self.assertIn(
+            f"-d tls.port=={port},kparse", str(self.messages(f"{source}.pcap", *keys, *tls, f"tls.port=={port},kafka"))
+        )
+        decode_as = [*tls, f"tls.port=={port},kparse"]
+        for options in ([], ["-2"], ["-o", f"kparse.tcp.port:{port}"], decode_as):
             self.assertEqual(len(self.shark.values(f"{source}.pcap", "kparse.request", *keys, *options)), requests)
 
     def test_a_connection_that_was_open(self):
@@ -232,29 +175,6 @@ class Lua(unittest.TestCase):
             found = self.messages(self.send(request), "-o", "kparse.verify_crc:TRUE", "-Y", "kparse." + name)
             self.assertIn(text, str(found))
 
-    def test_filters_of_the_built_in_dissector(self):
-        batches = [{"records": [{"key": "k", "value": "v", "headers": [["tenant", "acme"]]}] * 2}]
-        groups = [{"request": "FindCoordinator", "version": version, "body": {"key": "g"}} for version in (0, 1)]
-        groups += [{"request": "Heartbeat", "version": 1, "body": {"groupId": "g", "memberId": "m"}}]
-        capture = self.crafted(traffic.produce(batches, 7, error=6, partition=3), traffic.fetch(batches), *groups)
-        names = [name for name in LEGACY if name != "kafka.header"]
-        ours, theirs = (self.shark.counts(capture, names, "-2", "-o", f"kparse.give_way:{on}") for on in (False, True))
-        self.assertEqual(theirs - ours, {})
-        # The built-in dissector links only some requests to their responses.
-        self.assertLessEqual({name for name, _ in ours - theirs}, {"kafka.response_frame"})
-        for text in (
-            'kafka.header_key == "tenant" && kafka.api_key == "Produce" && kafka.response_frame',
-            'kafka.error == "Not Leader For Partition" && kafka.partition_id == 3 && kafka.topic_name == "orders"',
-            'kafka.message_value contains "v" && kafka.request_frame',
-            "kafka.offset == 1 && kafka.request_key == 0",
-            'kafka.coordinator_key == "g"',
-        ):
-            self.assertEqual(len(self.shark.read(capture, "-2", "-Y", text).splitlines()), 1, text)
-
-    def test_the_manual_lists_the_built_in_fields(self):
-        manual = (ROOT / "docs/wireshark-lua.md").read_text()
-        self.assertEqual([name for name in LEGACY if f"`{name.removeprefix('kafka.')}`" not in manual], [])
-
     def test_labels_have_headers(self):
         records = [{"value": "v", "headers": [["a", "b"], ["c", None]] * count} for count in (1, 2)]
         tree = self.shark.read(self.crafted(traffic.produce([{"records": records}])), "-O", "kparse")
@@ -262,11 +182,13 @@ class Lua(unittest.TestCase):
 
     def test_batches_share_a_byte_tab(self):
         values = [b"v%d" % n for n in range(30)]
-        for codec, compress in [(1, gzip.compress), (4, zstd_frame)][: 1 + self.shark.has_zstd]:
+        for codec, compress in [(1, gzip.compress), (4, zstd_frame)]:
             batches = [batch(codec, compress(record_of(value))) for value in values]
             capture = self.send(produce(1, batch(codec, b"broken") + b"".join(batches)))
             self.assertEqual(self.shark.values(capture, "kparse.record.value", "-V"), [one.hex() for one in values])
             self.assertIn(self.shark.read(capture, "-Vx").count(" bytes):\n"), (2, 4))
+            if codec == 1:
+                self.assertLessEqual(self.shark.read(capture, "-x").count(" bytes):\n"), 5)
 
     def test_a_client_port_of_another_protocol(self):
         plain = Path(self.send(produce(1, batch(0, record_of(b"v"))), port=9093)).read_bytes()
@@ -307,6 +229,8 @@ class Lua(unittest.TestCase):
             (range(5), [], ["7"]),
             (range(6), ["-o", "tcp.analyze_sequence_numbers:FALSE"], ["3"]),
             ([0, 1, 4, 5], ["-o", "kparse.give_way:TRUE"], []),
+            ([0, 1, 4, 5], [], ["5"]),
+            ([0, 1, 4, 5], NO_WARNINGS, []),
         ]:
             found = self.shark.values(self.segments(order), "frame.number", "-2", "-Y", "kparse.bytesLost", *options)
             self.assertEqual(found, packets, (order, options))
@@ -318,7 +242,4 @@ class Lua(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    if not shutil.which("tshark"):
-        print("skipped: tshark is not installed")
-        sys.exit(77)
-    unittest.main()
+    main()

@@ -23,7 +23,6 @@ class LuaWireshark(Wireshark):
     def __init__(self, plugin=None):
         super().__init__(plugin, root=os.environ.get("KPARSE_WIRESHARK_ROOT"))
         install(self)
-        self.has_zstd = self.version not in ("4.0", "4.2")
 
     def output(self, *arguments):
         done = self.run(*arguments)
@@ -52,7 +51,7 @@ class LuaWireshark(Wireshark):
         return Counter((name, value) for packet in packets for name in names for value in packet.get(name, []))
 
 
-def field_types(shark):
-    """The label and type of each field of kparse, by name."""
+def field_types(shark, prefixes="kparse."):
+    """The label and type of each field with one of the prefixes, by name."""
     rows = (line.split("\t") for line in shark.run("-G", "fields").stdout.splitlines())
-    return {row[2]: (row[1], row[3]) for row in rows if row[0] == "F" and row[2].startswith("kparse.")}
+    return {row[2]: (row[1], row[3]) for row in rows if row[0] == "F" and row[2].startswith(prefixes)}

@@ -52,7 +52,7 @@ fi
 
 if [ -n "${KPARSE_WITH_LUA:-}" ]; then
   export KPARSE_WIRESHARK_ROOT=$root
-  KPARSE=$kparse python3 -B tests/dissector/lua_test.py
+  for test in tests/dissector/lua*_test.py; do KPARSE=$kparse python3 -B "$test"; done
   python3 -B tests/conformance/lua.py "$kparse" golden golden
   python3 -B tests/conformance/lua.py "$kparse" captures/real real
   exec python3 -B tests/conformance/lua.py "$kparse" captures/mangled mangled

@@ -21,6 +21,35 @@ def fetch(batches, topic="orders", partition=0, later=()):
     return {"request": "Fetch", "version": 13 if by_id else 11, "answer": {"responses": [first, *later]}}
 
 
+def fetch_with_aborted():
+    """The keys say which records a read_committed consumer drops."""
+
+    def batch(offset, producer, key):
+        record = {"key": key} if key else {"key": {"hex": "00000000"}, "value": {"hex": "000000000000"}}
+        return {
+            "baseOffset": offset,
+            "producerId": producer,
+            "transactional": True,
+            "control": not key,
+            "records": [record],
+        }
+
+    rows = [
+        (7, "kept-1"),
+        (7, "dropped-1"),
+        (8, "kept-2"),
+        (9, "dropped-2"),
+        (7, "dropped-3"),
+        (7, None),
+        (7, "kept-3"),
+    ]
+    step = fetch([batch(offset, *row) for offset, row in enumerate(rows)])
+    partitions = step["answer"]["responses"][0]["partitions"]
+    partitions[0]["abortedTransactions"] = [{"producerId": 9, "firstOffset": 3}, {"producerId": 7, "firstOffset": 1}]
+    partitions.append({"partitionIndex": 1, "records": [batch(5, 9, "kept-4")]})
+    return step
+
+
 def capture(c, *steps, **settings):
     return c.craft("traffic.pcapng", {"steps": steps, "mss": 32768, **settings})
 

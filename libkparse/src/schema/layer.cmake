@@ -19,7 +19,7 @@ set_target_properties(kschema PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINA
 
 # The Lua dissector is committed, so that nobody needs a build for it. This target updates it.
 set(KPARSE_LUA_INPUTS ${CMAKE_CURRENT_SOURCE_DIR}/schema ${CMAKE_CURRENT_SOURCE_DIR}/src/lint/common/error_severity.txt
-    ${PROJECT_SOURCE_DIR}/dissector/lua CACHE INTERNAL "")
+    ${PROJECT_SOURCE_DIR}/dissector/lua ${PROJECT_SOURCE_DIR}/dissector/fields/legacy_table.cpp CACHE INTERNAL "")
 add_custom_target(kparse_lua COMMAND kschema lua ${KPARSE_LUA_INPUTS} ${PROJECT_SOURCE_DIR}/dissector/kparse.lua VERBATIM)
 
 set(generated ${CMAKE_CURRENT_BINARY_DIR}/generated)

@@ -1,10 +1,10 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
--- gzip (RFC 1951 and 1952). Wireshark's own function has no limit on the size, and hides broken data.
+-- gzip (RFC 1951 and 1952); see decompress.lua.
 local bytes = require("bytes")
 local byte, floor, fail = string.byte, math.floor, bytes.fail
+local gzip = {}
 
-local POWER = { [0] = 1 }
-for i = 1, 32 do POWER[i] = POWER[i - 1] * 2 end
+local MAGIC, HEADER_SIZE, TRAILER_SIZE, POWER = "\31\139\8", 10, 8, bytes.POWER
 local LENGTH_ORDER = { 16, 17, 18, 0, 8, 7, 9, 6, 10, 5, 11, 4, 12, 3, 13, 2, 14, 1, 15 }
 
 -- A canonical Huffman code: the number of symbols of each length, and the symbols in the order of their codes.
@@ -31,7 +31,7 @@ local function inflate(data, at, out)
   local function bits(size)
     while count < size do
       at = at + 1
-      held, count = held + (byte(data, at) or fail("The gzip data ends early")) * POWER[count], count + 8
+      held, count = held + (byte(data, at) or bytes.fail_early()) * POWER[count], count + 8
     end
     local value = held % POWER[size]
     held, count = floor(held / POWER[size]), count - size
@@ -43,7 +43,7 @@ local function inflate(data, at, out)
     for length = 1, 15 do
       if count == 0 then
         at = at + 1
-        held, count = byte(data, at) or fail("The gzip data ends early"), 8
+        held, count = byte(data, at) or bytes.fail_early(), 8
       end
       local bit, codes = held % 2, counts[length]
       held, count, value = (held - bit) / 2, count - 1, value + bit
@@ -92,7 +92,10 @@ local function inflate(data, at, out)
     local last, kind = bits(1), bits(2)
     if kind == 0 then
       held, count = 0, 0
-      at = out.literal(data, at + 4, bytes.little_endian(data, at, 2))
+      local size = bytes.little_endian(data, at, 2)
+      if size + bytes.little_endian(data, at + 2, 2) ~= 65535 then fail("A stored gzip block has the wrong length") end
+      out.literal(data, at + 4, math.min(size, #data - at - 4))
+      at = at + 4 + size
     elseif kind == 1 then
       compressed_block(FIXED_LITERALS, FIXED_DISTANCES)
     elseif kind == 2 then
@@ -104,17 +107,54 @@ local function inflate(data, at, out)
   return at
 end
 
-return function(data, out)
+-- Returns the position after the header of the member at `at`.
+local function skip_header(data, at)
+  local flags = bytes.little_endian(data, at + 3, 1)
+  if data:sub(at + 1, at + 3) ~= MAGIC then fail("The records lack gzip's header") end
+  at = at + HEADER_SIZE
+  if flags % 8 >= 4 then at = at + 2 + bytes.little_endian(data, at, 2) end
+  for _, text in ipairs({ 8, 16 }) do
+    if flags % (2 * text) >= text then at = data:find("\0", at + 1, true) or #data end
+  end
+  return flags % 4 >= 2 and at + 2 or at
+end
+
+-- Calls visit() with the position and size of each member's deflate stream, after that has gone to `out`.
+local function each_member(data, out, visit)
   local at = 0
   repeat
-    if data:sub(at + 1, at + 3) ~= "\31\139\8" then fail("The records lack gzip's header") end
-    local flags, before = bytes.little_endian(data, at + 3, 1), out.size()
-    at = at + 10
-    if flags % 8 >= 4 then at = at + 2 + bytes.little_endian(data, at, 2) end
-    for _, text in ipairs({ 8, 16 }) do
-      if flags % (2 * text) >= text then at = data:find("\0", at + 1, true) or #data end
-    end
-    at = inflate(data, flags % 4 >= 2 and at + 2 or at, out) + 8
-    if bytes.little_endian(data, at - 4, 4) ~= out.size() - before then fail("The gzip data has the wrong size") end
+    local start = skip_header(data, at)
+    at = inflate(data, start, out)
+    if at > #data then bytes.fail_early() end
+    visit(start, at - start)
+    at = at + TRAILER_SIZE
   until data:sub(at + 1, at + 2) ~= "\31\139"
 end
+
+function gzip.framing(data)
+  return data:sub(1, 2) == "\31\139" and "gzip" or nil
+end
+
+-- Returns the declared size of the content, if the data is certainly one member with a plain header.
+function gzip.simple_size(data)
+  local is_plain = #data > HEADER_SIZE + TRAILER_SIZE and data:sub(1, 4) == MAGIC .. "\0"
+  return is_plain and not data:find(MAGIC, 2, true) and bytes.little_endian(data, #data - 4, 4)
+end
+
+local function ignore() end
+
+function gzip.each_block(data, visit)
+  if gzip.simple_size(data) then return visit(HEADER_SIZE, #data - HEADER_SIZE - TRAILER_SIZE) end
+  each_member(data, { put = ignore, copy = ignore, literal = ignore }, visit)
+end
+
+function gzip.decode(data, out)
+  local before = 0
+  each_member(data, out, function(at, size)
+    local declared = bytes.little_endian(data, at + size + 4, 4)
+    if declared ~= out.size() - before then fail("The gzip data has the wrong size") end
+    before = out.size()
+  end)
+end
+
+return gzip

@@ -1,0 +1,96 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
+-- The schema of one version of a message, in the form that body.lua reads fastest. Each is made on its first use.
+--
+-- A layout has a `version`, whether it is `flexible`, whether it `has_records`, and its `steps`. A step is a row of the
+-- schema, or a `run` of adjacent rows of fixed size that matter only to the tree. Rows and runs have the list of all
+-- fields that they `fill`. A struct's row has its own `steps`, and `steps.tags` has the tagged rows by their tags.
+local fields = require("fields")
+local layouts = {}
+
+local SIZES = { bool = 1, int8 = 1, int16 = 2, uint16 = 2, int32 = 4, uint32 = 4, int64 = 8, float64 = 8, uuid = 16 }
+
+-- The `role` of a row says what the dissector itself needs it for. Most roles are marks of the schema.
+local ROLES_BY_MARK = { error = true, topicId = true, acks = true, maxWait = true, configSensitive = true,
+  topic = true, group = true, configName = true, configValue = true }
+local ROLES_BY_PATH = {
+  ["FetchSnapshotResponse.topics.partitions.position"] = "snapshotPosition",
+  ["FetchResponse.responses.partitions.abortedTransactions.producerId"] = "abortedProducer",
+  ["FetchResponse.responses.partitions.abortedTransactions.firstOffset"] = "abortedOffset",
+  ["FindCoordinatorRequest.key"] = "coordinatorKey",
+  ["FindCoordinatorRequest.coordinatorKeys"] = "coordinatorKey",
+}
+local GENERAL_FIELDS = { partition = fields.partition, topicId = fields.topic_id }
+local OLDER_LAYOUT = "Laid out as an older release did under the same version number"
+local OTHER_VERSION = "Laid out as another version than the header says"
+
+local function row_in(version, source, path)
+  local row = {}
+  for name, value in pairs(source) do row[name] = value end
+  row.size, row.role = SIZES[row.type], ROLES_BY_PATH[path] or ROLES_BY_MARK[row.mark] and row.mark
+  row.is_nullable = row.nullable and version >= row.nullable and version <= (row.last_nullable or version)
+  row.aliases, row.fill = {}, { row.field, GENERAL_FIELDS[row.mark] }
+  for _, alias in ipairs(source.aliases or {}) do
+    if version >= alias.first and version <= alias.last then
+      table.insert(row.aliases, alias)
+      table.insert(row.fill, alias.field)
+    end
+  end
+  return row
+end
+
+local function append_to_run(steps, row)
+  if #steps == 0 or not steps[#steps].run then steps[#steps + 1] = { run = {}, size = 0, fill = {} } end
+  local step = steps[#steps]
+  step.run[#step.run + 1], step.size = row, step.size + row.size
+  for _, field in ipairs(row.fill) do table.insert(step.fill, field) end
+end
+
+local function steps_of(layout, rows, prefix)
+  local steps, version = { tags = {} }, layout.version
+  for _, source in ipairs(rows) do
+    if version >= source.first and version <= source.last then
+      local path = prefix .. "." .. source.name
+      local row = row_in(version, source, path)
+      row.steps = row.fields and steps_of(layout, row.fields, path)
+      layout.has_records = layout.has_records or row.type == "records"
+      if row.tagged and version >= row.tagged then
+        steps.tags[row.tag] = row
+      elseif row.size and not (row.array or row.role) then
+        append_to_run(steps, row)
+      else
+        steps[#steps + 1] = row
+      end
+    end
+  end
+  return steps
+end
+
+-- Returns the layouts that a message may have, the usual one first. Preview releases had others under the same version.
+-- A broker responds in version 0 if it lacks the version of an ApiVersions request, and so did 0.9 for a failed Produce
+-- or Fetch.
+function layouts.of(api, is_request, version)
+  local kind = is_request and api.request or api.response
+  if version < 0 then return {} end
+  if version > api.last then version = api.last + 1 end
+  kind.layouts = kind.layouts or {}
+  if kind.layouts[version] then return kind.layouts[version] end
+
+  local all = {}
+  local function add(rows, layout)
+    all[#all + 1], layout.steps = layout, steps_of(layout, rows, api.name .. (is_request and "Request" or "Response"))
+  end
+  if version <= api.last then add(kind.fields, { version = version, flexible = version >= api.flexible }) end
+  for _, other in ipairs(kind.alternatives or {}) do
+    if other.version == version then
+      add(other.fields, { version = version, flexible = other.flexible, remark = OLDER_LAYOUT })
+    end
+  end
+  local old_broker = version == 1 and (api.name == "Produce" or api.name == "Fetch")
+  if not is_request and version > 0 and (old_broker or api.name == "ApiVersions") then
+    add(kind.fields, { version = 0, flexible = false, remark = old_broker and OTHER_VERSION })
+  end
+  kind.layouts[version] = all
+  return all
+end
+
+return layouts

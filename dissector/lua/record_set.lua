@@ -1,0 +1,154 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
+-- Takes the batches of one partition through decompression, selection, statistics and into the tree. A `set` lies from
+-- `at` to `stop` in its `message` (see body.lua), and would end at `declared_stop` if the capture had all of it.
+local aborted = require("aborted")
+local batch_items = require("batch_items")
+local batches = require("batches")
+local bytes = require("bytes")
+local crc = require("crc")
+local decompress = require("decompress")
+local fields = require("fields")
+local header_statistics = require("header_statistics")
+local items = require("items")
+local legacy = require("legacy")
+local notices = require("notices")
+local record_items = require("record_items")
+local record_list = require("record_list")
+local selection = require("selection")
+local settings = require("settings")
+local record_set = {}
+
+local function part_of(message, batch)
+  return { codec = batch.codec, cut = batch.cut, source = message, at = batch.payload_at, size = batch.payload_size }
+end
+
+-- Returns the parts of decompress.all() for the whole message, by the start of their batches.
+local function decompress_message(message)
+  local parts, by_start = {}, {}
+  for _, set in ipairs(message.all_sets) do
+    local batch = batches.find(message, set, set.at)
+    while batch do
+      if not bytes.try(batches.read_header, batch) and batches.is_compressed(batch) then
+        parts[#parts + 1] = part_of(message, batch)
+        by_start[batch.start] = parts[#parts]
+      end
+      batch = batches.find(message, set, batch.stop)
+    end
+  end
+  decompress.all(parts, message.budget)
+  return by_start
+end
+
+-- Reads the header and decompresses the records. Calls bytes.fail().
+local function unpack_batch(message, batch, needs_tvb)
+  batches.read_header(batch)
+  if not batches.is_compressed(batch) then return end
+  if items.visible then -- Only then are the byte tabs drawn.
+    message.parts = message.parts or decompress_message(message)
+    local part = message.parts[batch.start]
+    if part.failure then error(part.failure, 0) end
+    batch.data, batch.tvb = part.data, part.tvb
+  else
+    batch.data, batch.tvb = decompress.one(part_of(message, batch), message.budget, needs_tvb)
+  end
+  batch.from, batch.to, batch.is_decompressed = 0, #batch.data, true
+end
+
+local function has_wrong_crc(message, batch)
+  if not (settings.verify_crc and batch.readable) or batch.cut then return false end
+  if batch.magic < 2 then return not crc.is_right(message.data, batch.start + 12, batch.stop, crc.OF_MESSAGES) end
+  return not crc.is_right(message.data, batch.start + 17, batch.stop, crc.OF_BATCHES)
+end
+
+local function count_selected(message, batch, record)
+  if selection.has_record(message, batch, record) then
+    batch.has_selected = true
+  else
+    message.hidden = message.hidden + 1
+    if batch.control then message.hidden_markers = (message.hidden_markers or 0) + 1 end
+  end
+end
+
+local function add_if_selected(message, batch, record, tree)
+  if selection.has_record(message, batch, record) then record_items.add(message, batch, record, tree) end
+end
+
+local function count_records(message, batch, count)
+  if not batch.control then message.records = message.records + count end
+  if batch.aborted then message.aborted = message.aborted + count end
+end
+
+local function add_failure(message, tree, failure, record)
+  record_list.add_unreadable_batch(message.list)
+  if message.tally then header_statistics.count_unreadable_batch(message) end
+  local place = record and "Record " .. record.index .. ": " or ""
+  items.expert(tree, failure.kind or "batch.unreadable", place .. failure.text, failure.alias)
+  message.malformed, message.undecoded = message.malformed or not failure.kind, failure.kind or message.undecoded
+  message.has_draft = message.has_draft or failure.kind == "batch.draftHint"
+  if failure.kind then notices.print(failure.text, message.packet) end
+end
+
+local function read_batch(message, tree, batch, index, is_aborted)
+  local shows_records = message.shows_records
+  local failure = bytes.try(unpack_batch, message, batch, shows_records)
+  local is_crc_wrong, count, broken = has_wrong_crc(message, batch), 0, nil
+  if is_aborted and batch.readable then batch.aborted = is_aborted(batch) end
+  if message.tally and not (failure or batch.cut or batch.control) then
+    batches.visit(batch, header_statistics.count_record, message)
+  end
+  if selection.is_active and not failure then
+    local whole, is_broken = batches.visit(batch, count_selected, message)
+    if not (batch.has_selected or is_broken or is_crc_wrong) then return count_records(message, batch, whole) end
+  end
+
+  local inside, count_item = batch_items.add(message, batch, tree, index)
+  if is_crc_wrong then
+    items.expert(inside, "batch.crcBad", "The batch's CRC is wrong")
+    message.malformed = true
+  end
+  if not failure then
+    local add = shows_records and (selection.is_active and add_if_selected or record_items.add)
+    count, failure, broken = batches.visit(batch, add, message, inside)
+    if broken and add and selection.has_whole_topic(message) then record_items.add(message, batch, broken, inside) end
+  end
+  count_records(message, batch, count)
+  if failure then return add_failure(message, inside, failure, broken) end
+  if not batch.cut then items.hide_length(count_item) end
+end
+
+local function add_partial(message, tree, set, at, text)
+  items.generated(tree, fields.batch_partial, message.tvb, at, 0, set.stop - at)
+  if not set.has_secrets then items.hidden(tree, legacy.truncated_content, message.tvb, at, set.stop - at) end
+  items.expert(tree, "batch.cut", text)
+end
+
+-- For the bytes from `at` on, which are no batch. They claim to be one of `size` bytes.
+local function add_rest(message, tree, set, at, size)
+  local is_captured = set.stop == set.declared_stop
+  if at + size <= set.stop or (message.is_request and is_captured) then
+    return add_failure(message, tree, { text = "A batch has the wrong length", alias = "bad_bytes_length" })
+  end
+  -- Since Fetch v3, the first batch of a response must be whole (KIP-74).
+  local must_be_whole = at == set.at and not message.has_record_bytes and message.version >= 3
+  if must_be_whole and is_captured then record_list.add_unreadable_batch(message.list) end
+  add_partial(message, tree, set, at, "The last batch is cut off")
+end
+
+-- A broken batch gets an expert item, and the next one is read all the same.
+function record_set.read(message, tree, set)
+  if message.shows_records == nil then message.shows_records = record_items.prepare(message) or false end
+  local at, index = set.at, 0
+  local is_aborted = set.aborted_list and aborted.finder(set.aborted_list, message.data)
+  while at < set.stop do
+    local batch, size = batches.find(message, set, at)
+    if not batch then return add_rest(message, tree, set, at, size) end
+    read_batch(message, tree, batch, index, is_aborted)
+    if batch.cut then
+      add_partial(message, tree, set, at, "The capture has cut this batch: only its whole records can be shown, "
+        .. "and no CRC verifies them")
+    end
+    at, index = batch.stop, index + 1
+  end
+end
+
+return record_set

@@ -1,0 +1,127 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
+-- The preferences only_topic, only_key and only_header, which select single records as in the plugin.
+local bytes = require("bytes")
+local items = require("items")
+local notices = require("notices")
+local records = require("records")
+local settings = require("settings")
+-- If it `is_active`, `names` has the names of the preferences that are set, and `text` also their values.
+local selection = {}
+
+local NAMELESS = "Some hidden records have a topic id without a name. Put the id in kparse.only_topic, or try tshark -2"
+local BINARY = "Some hidden records have a binary value in that header, which only its bytes match, as in NAME=0x002a"
+local topic_tests, key_test, header_tests
+
+-- Returns a function that says whether a string matches the wildcards. It takes the first place for each piece between
+-- two stars, because one Lua pattern with several stars would try all of them.
+local function wildcard_test(pattern)
+  local pieces = {}
+  for piece in (pattern .. "*"):gmatch("([^*]*)%*") do
+    pieces[#pieces + 1] = piece:gsub("[][^$()%%.+-]", "%%%0"):gsub("%?", ".")
+  end
+  pieces[1] = "^" .. pieces[1]
+  pieces[#pieces] = pieces[#pieces] .. "$"
+  return function(text)
+    local stop = 0
+    for i = 1, #pieces do
+      stop = select(2, text:find(pieces[i], stop + 1))
+      if not stop then return false end
+    end
+    return true
+  end
+end
+
+local function from_hex(digits)
+  return digits and #digits % 2 == 0 and digits:find("^%x+$") and Struct.fromhex(digits)
+end
+
+-- For a key or a header's value, which is nil for null.
+local function content_test(typed)
+  local matches, binary = wildcard_test(typed), from_hex(typed:match("^0x(.*)"))
+  return function(data)
+    if not data then return typed == "null" end
+    return data == binary or matches(data)
+  end
+end
+
+local function topic_test(typed)
+  local matches, id = wildcard_test(typed), from_hex((typed:gsub("-", "")))
+  local id_text = typed:gsub("==$", ""):gsub("[+/]", { ["+"] = "-", ["/"] = "_" })
+  return function(name, topic_id)
+    return matches(name or "") or topic_id and (topic_id == id or bytes.uuid(topic_id) == id_text)
+  end
+end
+
+local function header_tests_of(typed)
+  local tests = {}
+  local function add(name, value)
+    tests[#tests + 1] = { name = wildcard_test(name), value = value and content_test(value) }
+    tests.has_bytes = tests.has_bytes or value and value:find("^0x")
+  end
+  add(typed:match("^[^=]*"), typed:match("=(.*)"))
+  -- People copy a header from the tree, which writes "name: value", and bytes without "0x".
+  local name, value = typed:match("^([^=]-): (.*)")
+  if name then add(name, value) end
+  if from_hex(value) and not bytes.is_text(from_hex(value)) then add(name, "0x" .. value) end
+  return tests
+end
+
+function selection.load()
+  local names, texts = {}, {}
+  local function read(name)
+    local typed = settings[name]:match("[^ \t\r\n].*")
+    if not typed then return nil end
+    typed = typed:match("^.*[^ \t\r\n]")
+    names[#names + 1], texts[#texts + 1] = "kparse." .. name, ('kparse.%s "%s"'):format(name, typed)
+    return typed
+  end
+  local topics, key, header = read("only_topic"), read("only_key"), read("only_header")
+  topic_tests, key_test, header_tests = {}, key and content_test(key), header and header_tests_of(header)
+  for typed in (topics or ""):gmatch("[^, ]+") do table.insert(topic_tests, topic_test(typed)) end
+  selection.is_active, selection.names, selection.text = #names > 0, table.concat(names, " and "),
+    table.concat(texts, " and ")
+end
+
+local function has_topic(message)
+  for _, test in ipairs(topic_tests) do
+    if test(message.topic, message.topic_id) then return true end
+  end
+  if #topic_tests > 0 and not message.topic then message.selection_hint = NAMELESS end
+  return #topic_tests == 0
+end
+
+local function has_header(message, record, data)
+  local has_binary = false
+  for name, value in records.headers(record, data) do
+    for _, test in ipairs(header_tests) do
+      if test.name(name) then
+        if not test.value or test.value(value) then return true end
+        has_binary = has_binary or value and not bytes.is_text(value)
+      end
+    end
+  end
+  if has_binary and not header_tests.has_bytes then message.selection_hint = BINARY end
+  return false
+end
+
+-- Whether all records of the message's current topic are selected. Only then is a malformed one.
+function selection.has_whole_topic(message)
+  return not (key_test or header_tests) and has_topic(message)
+end
+
+function selection.has_record(message, batch, record)
+  return has_topic(message) and (not key_test or key_test(records.content(batch.data, record.key_at, record.key_size)))
+    and (not header_tests or has_header(message, record, batch.data))
+end
+
+-- Says that a message has `hidden` records.
+function selection.report(message, tree)
+  items.expert(tree, "record.filtered", ("Records hidden by %s: %d"):format(selection.text, message.hidden))
+  notices.print("only the records that match " .. selection.text .. " are shown")
+  if not message.selection_hint then return end
+  items.expert(tree, "record.filtered", message.selection_hint)
+  -- The first of two passes, which has no visible tree, may not know a topic's name yet.
+  if items.visible or items.any then notices.print(message.selection_hint) end
+end
+
+return selection

@@ -1,0 +1,32 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
+-- The preferences. Reading one from Wireshark is slow, so this table holds their values by name.
+local settings = {}
+
+local PREFERENCES = {
+  { "tcp.port", Pref.range("TCP ports", "9092", "The ports of brokers", 65535) },
+  { "only_topic", Pref.string("Show only records of topic", "",
+    "Names or ids, separated by commas. * and ? are wildcards") },
+  { "only_key", Pref.string("Show only records with key", "",
+    "* and ? are wildcards. 0x00ff also matches those bytes, and null a null key") },
+  { "only_header", Pref.string("Show only records with header", "", "NAME or NAME=VALUE. * and ? are wildcards") },
+  { "heuristic", Pref.bool("Look on all ports", true, "Recognise requests on other ports and inside TLS") },
+  { "give_way", Pref.bool("Give way", false, "Leave all traffic to Wireshark's own Kafka dissector") },
+  { "loss_warnings", Pref.bool("Warn where TCP may have lost records", true,
+    "This slows down all captures, also those without Kafka. Restart Wireshark after a change") },
+  { "dissect_values", Pref.bool("Dissect JSON values", true, "Pass them to Wireshark's JSON dissector") },
+  { "verify_crc", Pref.bool("Verify CRCs", false, "Check the CRC of each batch, which is slow in Lua") },
+  { "max_uncompressed", Pref.uint("MiB to decompress", 64, "The most for one packet") },
+  { "max_listed_records", Pref.uint("Records listed at the top of a message", 1000, "0 turns the list off") },
+  { "show_lengths", Pref.bool("Show counts and lengths", false, "A malformed message always shows them") },
+  { "show_secrets", Pref.bool("Show secrets", false, "Show SASL tokens, HMACs and sensitive config values") },
+}
+
+function settings.register(proto)
+  for _, row in ipairs(PREFERENCES) do proto.prefs[row[1]] = row[2] end
+end
+
+function settings.load(proto)
+  for _, row in ipairs(PREFERENCES) do settings[row[1]] = proto.prefs[row[1]] end
+end
+
+return settings

@@ -1,0 +1,182 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
+-- Reads one value of a body. values[row.type] takes the `message` (see body.lua), the tree or nil, the `row` (see
+-- layouts.lua), and the `scope`, which is what is known of the enclosing struct.
+local bytes = require("bytes")
+local cursor = require("cursor")
+local fields = require("fields")
+local items = require("items")
+local legacy = require("legacy")
+local record_set = require("record_set")
+local schema = require("schema")
+local secrets = require("secrets")
+local topics = require("topics")
+local add, hidden, set_text, take = items.add, items.hidden, items.set_text, cursor.take
+local values = {}
+
+local SEVERITIES = { error = "errorCode.serious", notice = "errorCode.transient", info = "errorCode.normal" }
+local ENVELOPE, LONGEST_STRING = 58, 32767
+
+-- Returns the last item.
+local function add_aliases(tree, row, tvb, at, size, value)
+  local item
+  for _, alias in ipairs(row.aliases) do
+    item = (alias.type == "ABSOLUTE_TIME" and items.hidden_time or hidden)(tree, alias.field, tvb, at, size, value)
+  end
+  return item
+end
+
+function values.remark_on_null(tree, row)
+  items.expert(tree, "remark", row.label .. " is null, which Kafka's schema doesn't allow")
+end
+
+-- Of a string or bytes.
+local function length(message, tree, row, size)
+  local found = cursor.length(message, size, row.label)
+  if found < 0 and (row.array or not row.is_nullable) then values.remark_on_null(tree, row) end
+  return found
+end
+
+local function add_error(message, tree, row, at, item, alias)
+  local code = bytes.int16(message.data, at)
+  if item then items.show_instead(item, alias) end
+  if code == 0 then return end
+  local name, rule = schema.errors[code] or "Error " .. code, schema.severities[code] or {}
+  message.errors[#message.errors + 1] = name
+  if message.is_request then return end
+  tree = item or tree
+  local general = hidden(tree, fields.error_code, message.tvb, at, 2, code)
+  if general and not alias then general:set_hidden(false) end
+  hidden(tree, fields.error, message.tvb, at, 2, name)
+  local kind = SEVERITIES[rule[message.api.name] or rule[1]]
+  items.expert(tree, kind or "errorCode", name)
+  if kind then hidden(tree, fields.errorCode, message.tvb, at, 2) end
+  if alias then items.show_as_details(item, row.label) end
+end
+
+-- Returns the row's own item, and that of its alias.
+local function add_fixed(message, tree, row, scope, at)
+  local tvb, size = message.tvb, row.size
+  local text = row.type == "uuid" and bytes.uuid(message.data:sub(at + 1, at + size)) or nil
+  -- Wireshark would read the port of a signed alias as negative.
+  local alias = add_aliases(tree, row, tvb, at, size, row.type == "uint16" and tvb(at, size):uint() or nil)
+  local item = add(tree, row.field, tvb, at, size, text)
+  if row.mark == "topicId" then
+    items.show_instead(item, hidden(tree, fields.topic_id, tvb, at, size, text))
+  elseif row.mark == "partition" then
+    items.show_instead(item, hidden(tree, fields.partition, tvb, at, size))
+    if items.visible and not row.array then
+      message.partition = bytes.int32(message.data, at)
+      scope.label = scope.label or "Partition " .. message.partition
+    end
+  end
+  return item, alias
+end
+
+local function read_fixed(message, tree, row, scope)
+  local at, data, role = take(message, row.size, row.label), message.data, row.role
+  local item, alias
+  if tree and items.wanted[row.fill] then item, alias = add_fixed(message, tree, row, scope, at) end
+  if role == "error" then
+    if tree then add_error(message, tree, row, at, item, alias) end
+  elseif role == "topicId" and tree then
+    topics.read_id(message, tree, scope, at)
+    if row.array and scope.topic_id then topics.finish(message, tree, scope) end
+  elseif role == "acks" then
+    message.acks = bytes.int16(data, at)
+  elseif role == "maxWait" then
+    message.max_wait_ms = bytes.int32(data, at)
+  elseif role == "configSensitive" and data:byte(at + 1) ~= 0 then
+    message.sensitive[scope.at] = true
+  elseif role == "snapshotPosition" then
+    scope.has_position = bytes.int64(data, at) ~= 0
+  elseif role == "abortedProducer" then
+    scope.producer = data:sub(at + 1, at + 8)
+  elseif role == "abortedOffset" and tree then
+    message.aborted_list = message.aborted_list or {}
+    table.insert(message.aborted_list, { producer = scope.producer, first_offset = bytes.int64(data, at) })
+  end
+end
+
+for name in ("bool int8 int16 uint16 int32 uint32 int64 float64 uuid"):gmatch("%S+") do values[name] = read_fixed end
+
+-- The type of a coordinator's key follows the key from version 1 on, and comes first from version 4 on.
+local function is_group_key(message, scope)
+  local type_at = message.version >= 4 and scope.at or message.at
+  return message.version == 0 or message.data:byte(type_at + 1) == 0
+end
+
+function values.string(message, tree, row, scope)
+  local size, tvb, role = length(message, tree, row, 2), message.tvb, row.role
+  if size > LONGEST_STRING then bytes.fail_short(row.label, size, message.stop - message.at, "bad_string_length") end
+  local at, is_wanted = take(message, size > 0 and size or 0, row.label), tree and items.wanted[row.fill]
+  if not (role or is_wanted) then return end
+  local text = size > 0 and message.data:sub(at + 1, at + size) or ""
+  if role == "configName" then scope.config = text end
+  if role == "configValue" and secrets.is_secret_config(scope.config or "", text) then
+    message.sensitive[scope.at] = true
+  end
+  if not tree then return end
+  if size < 0 then
+    add_aliases(tree, row, tvb, at, 0, legacy.NULL)
+    return set_text(add(tree, row.field, tvb, at, 0, ""), row.label, ": null")
+  end
+  if role == "configValue" and scope.sensitive and size > 0 then
+    return add(tree, row.field, tvb, at, 0, "(redacted)")
+  end
+  text = bytes.clean(text)
+  if is_wanted then add_aliases(tree, row, tvb, at, size, text) end
+  local item = is_wanted and add(tree, row.field, tvb, at, size, text)
+  if role == "coordinatorKey" and is_group_key(message, scope) then role = "group" end
+  if role == "topic" then
+    scope.topic = text
+    topics.set_name(message, scope, text)
+    items.show_instead(item, hidden(tree, fields.topic, tvb, at, size, text))
+  elseif role == "group" then
+    message.group, message.has_several_groups = message.group or text, message.group ~= nil
+    items.show_instead(item, hidden(tree, fields.group, tvb, at, size, text))
+  end
+  if not row.array and (role == "group" or role == "configName") then scope.label = scope.label or text end
+end
+
+-- An Envelope has another request or response as bytes.
+local function is_secret_envelope(message, row, at, size)
+  if message.api ~= schema.apis[ENVELOPE] or not row.name:find("Data$") then return false end
+  if message.is_request then message.inner = size >= 2 and schema.apis[bytes.int16(message.data, at)] end
+  return not message.inner or message.inner[message.is_request and "request" or "response"].secrets
+end
+
+function values.bytes(message, tree, row)
+  local size, tvb = length(message, tree, row, 4), message.tvb
+  local at = take(message, math.max(size, 0), row.label)
+  if size >= 0 and (is_secret_envelope(message, row, at, size) or row.secret) and size > 0 and message.redacts then
+    return items.absent(tree, row.field, tvb, at, row.label, "(redacted)")
+  end
+  add_aliases(tree, row, tvb, at, math.max(size, 0))
+  if size < 0 then return items.absent(tree, row.field, tvb, at, row.label, "null") end
+  add(tree, row.field, tvb, at, size)
+end
+
+function values.records(message, tree, row, scope)
+  local size, aborted_list = length(message, tree, row, 4), message.aborted_list
+  local at = message.at
+  message.aborted_list = false
+  if size < 0 then return set_text(add(tree, row.field, message.tvb, at, 0, 0), row.label, ": null") end
+  if at + size <= message.stop then
+    local stop = math.min(at + size, #message.data)
+    local has_secrets = message.redacts and message.topic == secrets.METADATA_TOPIC
+    -- Of the pieces of a snapshot, only the first begins with a batch.
+    local set = stop > at and not scope.has_position
+      and { at = at, stop = stop, declared_stop = at + size, has_secrets = has_secrets, aborted_list = aborted_list }
+    if set and message.record_sets then table.insert(message.record_sets, set) end
+    if tree then
+      message.hides = message.hides or has_secrets
+      local item = add(tree, row.field, message.tvb, at, has_secrets and 0 or stop - at, size)
+      if item then set_text(item, row.label, ": ", size, " bytes") end
+      if set then record_set.read(message, item or tree, set) end
+      message.has_record_bytes = message.has_record_bytes or size > 0
+    end
+  end
+  take(message, size, row.label)
+end
+
+return values
