@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# From a bare Debian 12 or 13 to a report in some minutes: installs what is missing, builds the kparse command, and lets it
-# report on a capture of a frozen broker, or on those that are named:  tools/demo.sh [CAPTURE...]
+# From a bare Debian 12 or 13 to a report in some minutes: installs what is missing, shows records with their headers,
+# builds the kparse command, and reports on a frozen broker, or on the captures that are named:  tools/demo.sh [CAPTURE...]
 set -euo pipefail
 captures=()
 for capture; do
@@ -11,6 +11,10 @@ for capture; do
 done
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/packages.sh
+
+command -v tshark >/dev/null || install_packages tshark || true
+tools/demo-records.sh "${captures[@]:0:1}"
+echo
 
 if [ -x build/release/bin/kparse ]; then
   echo "kparse is already built. This takes a few seconds, or minutes if its sources have changed."

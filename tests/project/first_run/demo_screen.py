@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: MIT
-"""demo_screen.py KPARSE: the demo ends with one screen about the sample, or with the whole report on a capture."""
+"""demo_screen.py KPARSE: the demo starts with records, and ends with one screen about the sample or a report."""
 
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -15,6 +16,22 @@ def demo(folder, *captures):
     text = subprocess.check_output(command, cwd=ROOT, encoding="utf-8")
     return text.replace(str(command[1]), "build/release/bin/kparse")
 
+
+def first_records(*captures, **settings):
+    return subprocess.check_output(["tools/demo-records.sh", *captures], cwd=ROOT, encoding="utf-8", **settings)
+
+
+assert "tshark is not installed" in first_records(env={"PATH": "/nonexistent"})
+if shutil.which("tshark"):
+    start = first_records()
+    assert len(re.findall(r"Header traceparent: 00-[0-9a-f]{32}-", start)) == 3 and "needs no build" in start, start
+    readme = (ROOT / "README.md").read_text("utf-8").splitlines()[:24]
+    assert all(line.strip() in readme for line in start.splitlines()[-2:]), start
+    assert first_records("samples/incidents").count("Value: ") == 3
+    assert "found none" in first_records("samples/captures/plaintext-to-tls-port.pcap")
+    assert "tshark failed on README.md" in first_records("README.md")
+else:
+    print("skipped: the first records, because tshark is not installed")
 
 with tempfile.TemporaryDirectory() as name:
     screen = demo(name)
