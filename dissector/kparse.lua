@@ -549,6 +549,29 @@ end
 return boundaries
 end
 
+function modules.budgets()
+-- What one packet may still use: `bytes` to decompress, beside the `items` and byte `tabs` that it has. TCP and TLS may
+-- call the dissector several times for a packet, and only `pinfo.private` tells that from dissecting it again.
+local settings = require("settings")
+local budgets = {}
+
+-- Less is not worth the cost of that table.
+local FEW_ITEMS, FEW_BYTES, MIB = 1000, 262144, 1048576
+local kept
+
+function budgets.of(packet)
+  if kept and kept.packet == packet.number and packet.pinfo.private.kparse_budget then return kept end
+  return { packet = packet.number, bytes = settings.max_uncompressed * MIB, items = 0, tabs = 0 }
+end
+
+function budgets.keep(packet, budget, items)
+  if items <= FEW_ITEMS and settings.max_uncompressed * MIB - budget.bytes <= FEW_BYTES then return end
+  kept, budget.items, packet.pinfo.private.kparse_budget = budget, items, "kept"
+end
+
+return budgets
+end
+
 function modules.bytes()
 -- Numbers and text in Lua strings. Positions count from 0, as in Wireshark.
 -- Wireshark 4.0 has Lua 5.2, which lacks integers and bit operators, so everything is arithmetic.
@@ -1289,6 +1312,11 @@ local function increase(node, name, count)
   return child
 end
 
+-- The records of a snapshot are neither produced nor fetched.
+function header_statistics.covers(message)
+  return message.tally and message.api.name ~= "FetchSnapshot"
+end
+
 function header_statistics.count_record(message, batch, record)
   local all, names = increase(message.tally, "Records", 1), { ["(no headers)"] = record.headers == 0 or nil }
   for name in records.headers(record, batch.data) do
@@ -1353,7 +1381,7 @@ local settings = require("settings")
 local items = {}
 
 -- Wireshark gives up on a packet at a million items.
-local MOST_ITEMS = 900000
+local MOST_ITEMS, SPARE_ITEMS = 900000, 100000
 local root, count, visible, wanted, own_dissector
 
 local NOTHING = {}
@@ -1373,10 +1401,10 @@ local REFERENCED = { __index = function(known, field)
 end }
 
 -- Starts a packet. `items.wanted[field]` then says whether a field, or any in a list of fields, is worth its cost.
--- `items.any` is false if none is.
-function items.begin(tree)
+-- `items.any` is false if none is. The packet has `used` so many items already.
+function items.begin(tree, used)
   own_dissector = own_dissector or Dissector.get("kparse")
-  root, count, visible = tree, 0, tree.visible
+  root, count, visible = tree, used, tree.visible
   wanted = visible and EVERYTHING or tree:referenced(own_dissector) and setmetatable({}, REFERENCED) or NOTHING
   items.root, items.visible, items.wanted, items.any, items.in_lists = tree, visible, wanted, wanted ~= NOTHING, 0
 end
@@ -1390,13 +1418,13 @@ local function has_room(tree)
 end
 items.has_room = has_room
 
-function items.is_full()
-  return count >= MOST_ITEMS
+function items.count()
+  return count
 end
 
--- Counts the items of another dissector, if they fit.
+-- Counts the items of another dissector, if they leave room for the records of one more segment.
 function items.reserve(number)
-  if count + number >= MOST_ITEMS then return false end
+  if count + number >= MOST_ITEMS - SPARE_ITEMS then return false end
   count = count + number
   return true
 end
@@ -1563,7 +1591,7 @@ function json_check.scan(text)
     else
       token, at, is_valid = "scalar", read_scalar(text, first)
     end
-    if level > MOST_LEVELS or paths[level] > MOST_PATH_BYTES then return false, math.huge end
+    if level > MOST_LEVELS or level > 0 and paths[level - 1] > MOST_PATH_BYTES then return false, math.huge end
     state = is_valid and GRAMMAR[state][token] or "invalid"
     if state == "after_value" then state = states_after[level] end
   end
@@ -1590,6 +1618,8 @@ local json_values = {}
 local VALUES_PER_CALL = 100
 -- More would not fit in the tree.
 local MOST_VALUES = 60000
+-- Wireshark 4.6 takes 50,000 items for an endless loop if none lies beyond the earlier items of its byte tab.
+local MOST_ITEMS_IN_PLACE = 40000
 local CONTENT_TYPE_NAMES = { ["content-type"] = true, content_type = true, contenttype = true }
 -- The sizes of Confluent's two schema prefixes and of Glue's, by their first byte.
 local PREFIX_SIZES = { [0] = 5, [1] = 17, [3] = 18 }
@@ -1628,29 +1658,37 @@ function json_values.offer(batch, record, value, tree, hidden_item)
   -- What is not JSON is shown line by line.
   if not is_valid then cost = cost + select(2, text:gsub("[\r\n]", "")) end
   local range = batch.tvb(record.value_at + prefix, #text)
-  queue[#queue + 1] = { range = range, tree = tree, item = hidden_item, cost = cost }
+  queue[#queue + 1] = { range = range, text = text, tree = tree, item = hidden_item, cost = cost }
 end
 
 -- For kparse's dissector, when it gets no bytes.
 function json_values.dissect_some(pinfo)
   for i = done + 1, math.min(done + VALUES_PER_CALL, #queue) do
-    local value = queue[i]
-    if items.reserve(value.cost) then
-      items.show_as_details(value.item, "Value")
-      pcall(json.call, json, value.range:tvb(), pinfo, value.tree) -- Wireshark shows the error.
-    else
-      has_omitted = true
-    end
+    items.show_as_details(queue[i].item, "Value")
+    pcall(json.call, json, queue[i].range:tvb(), pinfo, queue[i].tree) -- Wireshark shows the error.
   end
 end
 
+-- Drops the values that do not fit in the tree, and moves the others to a byte tab of their own if they are many.
+local function prepare_queue()
+  local kept, texts, cost = {}, {}, 0
+  for _, value in ipairs(queue) do
+    if items.reserve(value.cost) then kept[#kept + 1], texts[#kept + 1], cost = value, value.text, cost + value.cost end
+  end
+  queue, has_omitted = kept, has_omitted or #kept < #queue
+  if cost <= MOST_ITEMS_IN_PLACE then return end
+  local tvb, at = ByteArray.new(table.concat(texts), true):tvb("JSON values"), 0
+  for _, value in ipairs(queue) do value.range, at = tvb(at, #value.text), at + #value.text end
+end
+
 function json_values.clear()
-  if #queue > 0 then queue, has_omitted = {}, false end
+  if #queue > 0 or has_omitted then queue, has_omitted = {}, false end
 end
 
 -- Dissects the queued values, which changes the columns. `tree` is that of the packet's last message.
 function json_values.finish(tvb, pinfo, tree)
   if #queue == 0 then return end
+  prepare_queue()
   for first = 0, #queue - 1, VALUES_PER_CALL do
     done = first
     Dissector.get("kparse"):call(tvb(0, 0):tvb(), pinfo, tree)
@@ -2131,6 +2169,7 @@ for _, name in ipairs({ "payload", "segment_data", "reassembled_in", "analysis.f
   "analysis.keep_alive", "analysis.ack_lost_segment", "analysis.out_of_order", "analysis.retransmission" }) do
   tcp[name:match("[^.]+$")] = Field.new("tcp." .. name)
 end
+tcp.exported_for = Field.new("exported_pdu.prot_name")
 
 local TCP_PORTS = 2
 local GAP = "A TCP segment is missing or late, so Kafka records may be missing. "
@@ -2145,7 +2184,8 @@ local OTHER_DISSECTOR = "The dissector of the client's port took this Kafka requ
   .. "Turn on tcp.try_heuristic_first"
 local UNCHECKED = "Kafka records may be missing without a warning, because tcp.analyze_sequence_numbers is off"
 local BUILTIN = "This port is decoded by Wireshark's built-in Kafka dissector, which misreads current clients. "
-  .. 'Use Decode As "Kafka (kparse)", or -d %s.port==%d,kparse'
+  .. 'Use Decode As "%s", or -d %s.port==%d,kparse'
+local EXPORTED = "This exported PDU names Wireshark's built-in Kafka dissector. For kparse, open the original capture"
 local has_started, is_on, reorders, analyses
 
 -- Wireshark does not announce a preference that keeps its default, so the fields cannot wait for it. But it forgets a
@@ -2186,11 +2226,11 @@ local function segment_warning(packet, progress)
   if is_held or (packet.number == progress.last and progress.waits) then return reorders and BLOCKED or UNFINISHED end
 end
 
--- These two return the name of an expert item and its text, or nil.
+-- These three return the name of an expert item and its text, or nil.
 local function builtin_warning(pinfo, port)
   local progress = stream.progress(stream.packet_of(pinfo))
   if progress and progress.first or tcp and not tcp.payload() then return nil end
-  return "builtin", BUILTIN:format(ports.builtin_table[port], port)
+  return "builtin", BUILTIN:format(ports.own_name(), ports.builtin_table[port], port)
 end
 
 local function loss_warning(pinfo, source_port)
@@ -2203,12 +2243,20 @@ local function loss_warning(pinfo, source_port)
   return text == SKIPPED and "segmentSkipped" or "bytesLost", text
 end
 
-function losses.check(proto, tvb, pinfo, root)
-  if settings.give_way or pinfo.port_type ~= TCP_PORTS then return end
+local function warning_of(pinfo)
+  local exported_for = tcp and tcp.exported_for()
+  if exported_for and exported_for.value == "kafka" then return "builtin", EXPORTED end
+  if pinfo.port_type ~= TCP_PORTS then return nil end
   local from, to, name, text = pinfo.src_port, pinfo.dst_port, nil, nil
   local builtin_port = ports.builtin_table[from] and from or ports.builtin_table[to] and to
   if builtin_port then name, text = builtin_warning(pinfo, builtin_port) end
-  if is_on and not text then name, text = loss_warning(pinfo, from) end
+  if is_on and not text then return loss_warning(pinfo, from) end
+  return name, text
+end
+
+function losses.check(proto, tvb, pinfo, root)
+  if settings.give_way then return end
+  local name, text = warning_of(pinfo)
   if not text then return end
   local tree = root:add(proto, tvb(0, 0))
   tree:append_text(name == "builtin" and ", not in use" or ", records may be missing")
@@ -2577,11 +2625,15 @@ local uncompress_snappy, uncompress_zstd = rawget(TvbRange, "uncompress_snappy")
 local LARGEST_GZIP_RATIO = 1032
 -- zstd's bound counts each block as full, so it may exceed the budget this many times.
 local ZSTD_BOUND_SLACK = 4
-local FEW_TABS, SMALLEST_OF_MANY_TABS = 4, 4096
+local FEW_TABS, SMALLEST_OF_MANY_TABS, MOST_TABS = 4, 4096, 1000
+-- Before 4.4, gzip copies all its output for every 32 KiB.
+local LARGEST_GZIP_INPUT = uncompress_snappy and math.huge or 20000
+local LARGEST_GZIP_OUTPUT = uncompress_snappy and math.huge or 1048576
 
--- A visible tree gives all batches one tab. But `tshark -x` prints the tabs of other trees too, so these stay few.
+-- `tshark -x` prints the tabs even of a tree that is not visible, and each tab takes longer to add than the one before.
+-- So only the first few may be small.
 local function may_add_tabs(budget, count, size)
-  if items.visible or budget.has_failed or size == 0 then return false end
+  if size == 0 or budget.tabs + count > (items.visible and 2 * FEW_TABS or MOST_TABS) then return false end
   if budget.tabs + count > FEW_TABS and size < count * SMALLEST_OF_MANY_TABS then return false end
   budget.tabs = budget.tabs + count
   return true
@@ -2595,14 +2647,17 @@ local function call(uncompress, range, title, expected, budget)
   return not budget.has_failed and plain or nil
 end
 
+-- For a visible tree, these two leave the work to Lua, so that all batches share one tab.
 native_codecs[GZIP] = function(part, data, budget)
+  if items.visible or budget.has_failed or #data > LARGEST_GZIP_INPUT then return nil end
   local size = #data * LARGEST_GZIP_RATIO <= budget.bytes and gzip.simple_size(data)
-  local plain = size and may_add_tabs(budget, 1, size)
+  local plain = size and size <= LARGEST_GZIP_OUTPUT and may_add_tabs(budget, 1, size)
     and call(uncompress_gzip, part.source.tvb(part.at, part.size), "Decompressed records", size, budget)
   if plain then return plain:raw(), plain end
 end
 
 native_codecs[SNAPPY] = uncompress_snappy and function(part, data, budget)
+  if items.visible or budget.has_failed then return nil end
   local blocks, total, plain = {}, 0, nil
   local failure = bytes.try(snappy.each_block, data, function(at, size)
     local expected = bytes.uvarint(data, at, at + size) or 0
@@ -2621,7 +2676,7 @@ end
 
 native_codecs[ZSTD] = uncompress_zstd and function(part, data, budget)
   local bound = zstd.bound(data)
-  if bound > ZSTD_BOUND_SLACK * budget.bytes then return nil end
+  if bound > ZSTD_BOUND_SLACK * budget.bytes or not may_add_tabs(budget, 1, bound) then return nil end
   local ok, plain = pcall(uncompress_zstd, part.source.tvb(part.at, part.size), "Decompressed records")
   if not ok then return nil end -- Wireshark was built without zstd.
   if plain and plain:len() <= budget.bytes then return plain:len() > 0 and plain:raw() or "", plain end
@@ -2785,6 +2840,11 @@ local function by_port(look_up)
     known[port] = look_up(port) or false
     return known[port]
   end })
+end
+
+-- As Decode As shows it.
+function ports.own_name()
+  return own_name
 end
 
 function ports.offer_for_decode_as(proto)
@@ -3230,7 +3290,7 @@ end
 
 local function add_failure(message, tree, failure, record)
   record_list.add_unreadable_batch(message.list)
-  if message.tally then header_statistics.count_unreadable_batch(message) end
+  if header_statistics.covers(message) then header_statistics.count_unreadable_batch(message) end
   local place = record and "Record " .. record.index .. ": " or ""
   items.expert(tree, failure.kind or "batch.unreadable", place .. failure.text, failure.alias)
   message.malformed, message.undecoded = message.malformed or not failure.kind, failure.kind or message.undecoded
@@ -3243,7 +3303,7 @@ local function read_batch(message, tree, batch, index, is_aborted)
   local failure = bytes.try(unpack_batch, message, batch, shows_records)
   local is_crc_wrong, count, broken = has_wrong_crc(message, batch), 0, nil
   if is_aborted and batch.readable then batch.aborted = is_aborted(batch) end
-  if message.tally and not (failure or batch.cut or batch.control) then
+  if header_statistics.covers(message) and not (failure or batch.cut or batch.control) then
     batches.visit(batch, header_statistics.count_record, message)
   end
   if selection.is_active and not failure then
@@ -3824,6 +3884,7 @@ function modules.stream()
 -- Splits the bytes of a connection into messages, and pairs requests with responses. Wireshark reads all packets in
 -- order once, and then any packet at any time. So each decision is made on the first pass, and kept as a `step`.
 local boundaries = require("boundaries")
+local budgets = require("budgets")
 local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
@@ -4006,8 +4067,8 @@ function stream.dissect(proto, tvb, data, packet, root)
   local connection, from_client
   if not packet.visited then connection, from_client = connection_of(packet, data) end
   local can_wait = pinfo.can_desegment > 0 and #data == tvb:reported_len()
-  local budget, offset = { bytes = settings.max_uncompressed * 1048576, tabs = 0 }, tvb:offset()
-  items.begin(root)
+  local budget, offset = budgets.of(packet), tvb:offset()
+  items.begin(root, budget.items)
   json_values.clear()
   while at < #data do
     local key = ("%d %d "):format(packet.number, offset + at) .. data:sub(at + 1, at + 12)
@@ -4040,6 +4101,7 @@ function stream.dissect(proto, tvb, data, packet, root)
   local protocol, info = columns.protocol, columns.info
   local separator = tostring(protocol) == "Kafka" and " | " or ""
   json_values.finish(tvb, pinfo, tree)
+  budgets.keep(packet, budget, items.count())
   protocol:set("Kafka")
   info:set(separator .. table.concat(infos, " | "))
   info:fence()

@@ -1,10 +1,11 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# What tools/demo.sh does before the build. It shows the first records of a capture, or of a sample, with tshark and the
-# Lua dissector. If it cannot, it says why; its status is 0 all the same. Run it in the root of the repository.
-# usage: tools/demo-records.sh [CAPTURE]
+# What tools/demo.sh does before the build. It shows the first records of the captures, or of a sample, with tshark and
+# the Lua dissector. If it cannot, it says why; its status is 0 all the same. Run it in the root of the repository.
+# usage: tools/demo-records.sh [CAPTURE...]
 set -u
-capture=${1:-samples/captures/otel-traceparent.pcap} script=dissector/kparse.lua most_records=3 most_seconds=30
+[ $# -gt 0 ] || set -- samples/captures/otel-traceparent.pcap
+script=dissector/kparse.lua most_records=3 most_seconds=30
 
 skip() {
   echo "No records are shown before the build, because $*"
@@ -12,12 +13,12 @@ skip() {
 }
 
 command -v tshark >/dev/null || skip "tshark is not installed."
-if [ -d "$capture" ]; then
-  first=$(find -L "$capture" -type f -iname '*.*cap*' | sort | head -n 1)
-  [ -n "$first" ] || skip "$capture has no file that is named like a capture."
-  capture=$first
-fi
-[ -r "$capture" ] || skip "$capture cannot be read."
+[ -r $script ] || skip "$script is missing."
+captures=()
+for path; do
+  [ -d "$path" ] || { captures+=("$path"); continue; }
+  mapfile -d '' -O ${#captures[@]} captures < <(find -L "$path" -type f -iname '*.*cap*' -print0 | sort -zV)
+done
 
 folder=$(mktemp -d) || skip "there is no temporary folder."
 trap 'rm -rf "$folder"' EXIT
@@ -36,18 +37,23 @@ first_rows='
   /^        \[/ { is_record = /@/ && !/ · control / }
   is_record && /^        \[/ { if (++count > most) exit; sub(/ · .*|\]$/, ""); print "  " substr($0, 10) }
   is_record && /^            / { print substr($0, 9) }'
-"${as_user[@]}" env HOME="$folder" XDG_CONFIG_HOME="$folder" LC_ALL=C.UTF-8 timeout $most_seconds \
-  tshark -n -l -X "lua_script:$folder/kparse.lua" -Y kparse.list -O kparse -r - <"$capture" 2>"$folder/errors" |
-  awk -v most=$most_records "$first_rows" >"$folder/records"
-status=${PIPESTATUS[0]}
-
-if [ ! -s "$folder/records" ]; then
-  grep '^kparse: ' "$folder/errors"
-  [ "$status" -ne 124 ] || skip "tshark found none in $capture within $most_seconds seconds."
-  [ "$status" -ne 0 ] || skip "tshark found none in $capture. It may have none, or only encrypted or incomplete ones."
+why="no file is named like a capture."
+for capture in "${captures[@]}"; do
+  why="$capture cannot be read."
+  [ -r "$capture" ] || continue
+  "${as_user[@]}" env HOME="$folder" XDG_CONFIG_HOME="$folder" LC_ALL=C.UTF-8 timeout --foreground -k 2 $most_seconds \
+    tshark -n -l -X "lua_script:$folder/kparse.lua" -Y kparse.list -O kparse -r - <"$capture" 2>"$folder/errors" |
+    awk -v most=$most_records "$first_rows" >"$folder/records"
+  status=${PIPESTATUS[0]}
+  [ ! -s "$folder/records" ] || break
+  [ $SECONDS -lt $most_seconds ] || skip "tshark found none within $most_seconds seconds."
   ! grep -q '"kparse.list"' "$folder/errors" || skip "this tshark did not load $script: it needs version 4.0 and Lua."
-  skip "tshark failed on $capture: $(grep -v '^Running as user' "$folder/errors" | head -n 3)"
-fi
+  errors=$(grep -v '^Running as user' "$folder/errors" | sed 's/The standard input/The file/' | head -n 3)
+  why="tshark found none. It misses those that are encrypted, incomplete, tunnelled or on another protocol's port."
+  [ "$status" -eq 0 ] || why="tshark failed on $capture."
+  why+=${errors:+$'\n'$errors}$'\nThe kparse command reads more kinds of captures, and says what it could not see.'
+done
+[ -s "$folder/records" ] || skip "$why"
 
 echo "The first records of $capture:"
 cat "$folder/records"

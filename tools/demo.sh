@@ -13,7 +13,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/packages.sh
 
 command -v tshark >/dev/null || install_packages tshark || true
-tools/demo-records.sh "${captures[@]:0:1}"
+tools/demo-records.sh "${captures[@]}"
 echo
 
 if [ -x build/release/bin/kparse ]; then

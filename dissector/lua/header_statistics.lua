@@ -16,6 +16,11 @@ local function increase(node, name, count)
   return child
 end
 
+-- The records of a snapshot are neither produced nor fetched.
+function header_statistics.covers(message)
+  return message.tally and message.api.name ~= "FetchSnapshot"
+end
+
 function header_statistics.count_record(message, batch, record)
   local all, names = increase(message.tally, "Records", 1), { ["(no headers)"] = record.headers == 0 or nil }
   for name in records.headers(record, batch.data) do

@@ -8,7 +8,7 @@ local settings = require("settings")
 local items = {}
 
 -- Wireshark gives up on a packet at a million items.
-local MOST_ITEMS = 900000
+local MOST_ITEMS, SPARE_ITEMS = 900000, 100000
 local root, count, visible, wanted, own_dissector
 
 local NOTHING = {}
@@ -28,10 +28,10 @@ local REFERENCED = { __index = function(known, field)
 end }
 
 -- Starts a packet. `items.wanted[field]` then says whether a field, or any in a list of fields, is worth its cost.
--- `items.any` is false if none is.
-function items.begin(tree)
+-- `items.any` is false if none is. The packet has `used` so many items already.
+function items.begin(tree, used)
   own_dissector = own_dissector or Dissector.get("kparse")
-  root, count, visible = tree, 0, tree.visible
+  root, count, visible = tree, used, tree.visible
   wanted = visible and EVERYTHING or tree:referenced(own_dissector) and setmetatable({}, REFERENCED) or NOTHING
   items.root, items.visible, items.wanted, items.any, items.in_lists = tree, visible, wanted, wanted ~= NOTHING, 0
 end
@@ -45,13 +45,13 @@ local function has_room(tree)
 end
 items.has_room = has_room
 
-function items.is_full()
-  return count >= MOST_ITEMS
+function items.count()
+  return count
 end
 
--- Counts the items of another dissector, if they fit.
+-- Counts the items of another dissector, if they leave room for the records of one more segment.
 function items.reserve(number)
-  if count + number >= MOST_ITEMS then return false end
+  if count + number >= MOST_ITEMS - SPARE_ITEMS then return false end
   count = count + number
   return true
 end

@@ -65,7 +65,7 @@ function json_check.scan(text)
     else
       token, at, is_valid = "scalar", read_scalar(text, first)
     end
-    if level > MOST_LEVELS or paths[level] > MOST_PATH_BYTES then return false, math.huge end
+    if level > MOST_LEVELS or level > 0 and paths[level - 1] > MOST_PATH_BYTES then return false, math.huge end
     state = is_valid and GRAMMAR[state][token] or "invalid"
     if state == "after_value" then state = states_after[level] end
   end

@@ -16,6 +16,8 @@ local json_values = {}
 local VALUES_PER_CALL = 100
 -- More would not fit in the tree.
 local MOST_VALUES = 60000
+-- Wireshark 4.6 takes 50,000 items for an endless loop if none lies beyond the earlier items of its byte tab.
+local MOST_ITEMS_IN_PLACE = 40000
 local CONTENT_TYPE_NAMES = { ["content-type"] = true, content_type = true, contenttype = true }
 -- The sizes of Confluent's two schema prefixes and of Glue's, by their first byte.
 local PREFIX_SIZES = { [0] = 5, [1] = 17, [3] = 18 }
@@ -54,29 +56,37 @@ function json_values.offer(batch, record, value, tree, hidden_item)
   -- What is not JSON is shown line by line.
   if not is_valid then cost = cost + select(2, text:gsub("[\r\n]", "")) end
   local range = batch.tvb(record.value_at + prefix, #text)
-  queue[#queue + 1] = { range = range, tree = tree, item = hidden_item, cost = cost }
+  queue[#queue + 1] = { range = range, text = text, tree = tree, item = hidden_item, cost = cost }
 end
 
 -- For kparse's dissector, when it gets no bytes.
 function json_values.dissect_some(pinfo)
   for i = done + 1, math.min(done + VALUES_PER_CALL, #queue) do
-    local value = queue[i]
-    if items.reserve(value.cost) then
-      items.show_as_details(value.item, "Value")
-      pcall(json.call, json, value.range:tvb(), pinfo, value.tree) -- Wireshark shows the error.
-    else
-      has_omitted = true
-    end
+    items.show_as_details(queue[i].item, "Value")
+    pcall(json.call, json, queue[i].range:tvb(), pinfo, queue[i].tree) -- Wireshark shows the error.
   end
 end
 
+-- Drops the values that do not fit in the tree, and moves the others to a byte tab of their own if they are many.
+local function prepare_queue()
+  local kept, texts, cost = {}, {}, 0
+  for _, value in ipairs(queue) do
+    if items.reserve(value.cost) then kept[#kept + 1], texts[#kept + 1], cost = value, value.text, cost + value.cost end
+  end
+  queue, has_omitted = kept, has_omitted or #kept < #queue
+  if cost <= MOST_ITEMS_IN_PLACE then return end
+  local tvb, at = ByteArray.new(table.concat(texts), true):tvb("JSON values"), 0
+  for _, value in ipairs(queue) do value.range, at = tvb(at, #value.text), at + #value.text end
+end
+
 function json_values.clear()
-  if #queue > 0 then queue, has_omitted = {}, false end
+  if #queue > 0 or has_omitted then queue, has_omitted = {}, false end
 end
 
 -- Dissects the queued values, which changes the columns. `tree` is that of the packet's last message.
 function json_values.finish(tvb, pinfo, tree)
   if #queue == 0 then return end
+  prepare_queue()
   for first = 0, #queue - 1, VALUES_PER_CALL do
     done = first
     Dissector.get("kparse"):call(tvb(0, 0):tvb(), pinfo, tree)

@@ -16,6 +16,7 @@ for _, name in ipairs({ "payload", "segment_data", "reassembled_in", "analysis.f
   "analysis.keep_alive", "analysis.ack_lost_segment", "analysis.out_of_order", "analysis.retransmission" }) do
   tcp[name:match("[^.]+$")] = Field.new("tcp." .. name)
 end
+tcp.exported_for = Field.new("exported_pdu.prot_name")
 
 local TCP_PORTS = 2
 local GAP = "A TCP segment is missing or late, so Kafka records may be missing. "
@@ -30,7 +31,8 @@ local OTHER_DISSECTOR = "The dissector of the client's port took this Kafka requ
   .. "Turn on tcp.try_heuristic_first"
 local UNCHECKED = "Kafka records may be missing without a warning, because tcp.analyze_sequence_numbers is off"
 local BUILTIN = "This port is decoded by Wireshark's built-in Kafka dissector, which misreads current clients. "
-  .. 'Use Decode As "Kafka (kparse)", or -d %s.port==%d,kparse'
+  .. 'Use Decode As "%s", or -d %s.port==%d,kparse'
+local EXPORTED = "This exported PDU names Wireshark's built-in Kafka dissector. For kparse, open the original capture"
 local has_started, is_on, reorders, analyses
 
 -- Wireshark does not announce a preference that keeps its default, so the fields cannot wait for it. But it forgets a
@@ -71,11 +73,11 @@ local function segment_warning(packet, progress)
   if is_held or (packet.number == progress.last and progress.waits) then return reorders and BLOCKED or UNFINISHED end
 end
 
--- These two return the name of an expert item and its text, or nil.
+-- These three return the name of an expert item and its text, or nil.
 local function builtin_warning(pinfo, port)
   local progress = stream.progress(stream.packet_of(pinfo))
   if progress and progress.first or tcp and not tcp.payload() then return nil end
-  return "builtin", BUILTIN:format(ports.builtin_table[port], port)
+  return "builtin", BUILTIN:format(ports.own_name(), ports.builtin_table[port], port)
 end
 
 local function loss_warning(pinfo, source_port)
@@ -88,12 +90,20 @@ local function loss_warning(pinfo, source_port)
   return text == SKIPPED and "segmentSkipped" or "bytesLost", text
 end
 
-function losses.check(proto, tvb, pinfo, root)
-  if settings.give_way or pinfo.port_type ~= TCP_PORTS then return end
+local function warning_of(pinfo)
+  local exported_for = tcp and tcp.exported_for()
+  if exported_for and exported_for.value == "kafka" then return "builtin", EXPORTED end
+  if pinfo.port_type ~= TCP_PORTS then return nil end
   local from, to, name, text = pinfo.src_port, pinfo.dst_port, nil, nil
   local builtin_port = ports.builtin_table[from] and from or ports.builtin_table[to] and to
   if builtin_port then name, text = builtin_warning(pinfo, builtin_port) end
-  if is_on and not text then name, text = loss_warning(pinfo, from) end
+  if is_on and not text then return loss_warning(pinfo, from) end
+  return name, text
+end
+
+function losses.check(proto, tvb, pinfo, root)
+  if settings.give_way then return end
+  local name, text = warning_of(pinfo)
   if not text then return end
   local tree = root:add(proto, tvb(0, 0))
   tree:append_text(name == "builtin" and ", not in use" or ", records may be missing")

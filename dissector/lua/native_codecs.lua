@@ -20,11 +20,15 @@ local uncompress_snappy, uncompress_zstd = rawget(TvbRange, "uncompress_snappy")
 local LARGEST_GZIP_RATIO = 1032
 -- zstd's bound counts each block as full, so it may exceed the budget this many times.
 local ZSTD_BOUND_SLACK = 4
-local FEW_TABS, SMALLEST_OF_MANY_TABS = 4, 4096
+local FEW_TABS, SMALLEST_OF_MANY_TABS, MOST_TABS = 4, 4096, 1000
+-- Before 4.4, gzip copies all its output for every 32 KiB.
+local LARGEST_GZIP_INPUT = uncompress_snappy and math.huge or 20000
+local LARGEST_GZIP_OUTPUT = uncompress_snappy and math.huge or 1048576
 
--- A visible tree gives all batches one tab. But `tshark -x` prints the tabs of other trees too, so these stay few.
+-- `tshark -x` prints the tabs even of a tree that is not visible, and each tab takes longer to add than the one before.
+-- So only the first few may be small.
 local function may_add_tabs(budget, count, size)
-  if items.visible or budget.has_failed or size == 0 then return false end
+  if size == 0 or budget.tabs + count > (items.visible and 2 * FEW_TABS or MOST_TABS) then return false end
   if budget.tabs + count > FEW_TABS and size < count * SMALLEST_OF_MANY_TABS then return false end
   budget.tabs = budget.tabs + count
   return true
@@ -38,14 +42,17 @@ local function call(uncompress, range, title, expected, budget)
   return not budget.has_failed and plain or nil
 end
 
+-- For a visible tree, these two leave the work to Lua, so that all batches share one tab.
 native_codecs[GZIP] = function(part, data, budget)
+  if items.visible or budget.has_failed or #data > LARGEST_GZIP_INPUT then return nil end
   local size = #data * LARGEST_GZIP_RATIO <= budget.bytes and gzip.simple_size(data)
-  local plain = size and may_add_tabs(budget, 1, size)
+  local plain = size and size <= LARGEST_GZIP_OUTPUT and may_add_tabs(budget, 1, size)
     and call(uncompress_gzip, part.source.tvb(part.at, part.size), "Decompressed records", size, budget)
   if plain then return plain:raw(), plain end
 end
 
 native_codecs[SNAPPY] = uncompress_snappy and function(part, data, budget)
+  if items.visible or budget.has_failed then return nil end
   local blocks, total, plain = {}, 0, nil
   local failure = bytes.try(snappy.each_block, data, function(at, size)
     local expected = bytes.uvarint(data, at, at + size) or 0
@@ -64,7 +71,7 @@ end
 
 native_codecs[ZSTD] = uncompress_zstd and function(part, data, budget)
   local bound = zstd.bound(data)
-  if bound > ZSTD_BOUND_SLACK * budget.bytes then return nil end
+  if bound > ZSTD_BOUND_SLACK * budget.bytes or not may_add_tabs(budget, 1, bound) then return nil end
   local ok, plain = pcall(uncompress_zstd, part.source.tvb(part.at, part.size), "Decompressed records")
   if not ok then return nil end -- Wireshark was built without zstd.
   if plain and plain:len() <= budget.bytes then return plain:len() > 0 and plain:raw() or "", plain end

@@ -24,6 +24,11 @@ local function by_port(look_up)
   end })
 end
 
+-- As Decode As shows it.
+function ports.own_name()
+  return own_name
+end
+
 function ports.offer_for_decode_as(proto)
   tcp_ports:add_for_decode_as(proto)
   tls_ports:add_for_decode_as(proto)

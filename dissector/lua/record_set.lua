@@ -80,7 +80,7 @@ end
 
 local function add_failure(message, tree, failure, record)
   record_list.add_unreadable_batch(message.list)
-  if message.tally then header_statistics.count_unreadable_batch(message) end
+  if header_statistics.covers(message) then header_statistics.count_unreadable_batch(message) end
   local place = record and "Record " .. record.index .. ": " or ""
   items.expert(tree, failure.kind or "batch.unreadable", place .. failure.text, failure.alias)
   message.malformed, message.undecoded = message.malformed or not failure.kind, failure.kind or message.undecoded
@@ -93,7 +93,7 @@ local function read_batch(message, tree, batch, index, is_aborted)
   local failure = bytes.try(unpack_batch, message, batch, shows_records)
   local is_crc_wrong, count, broken = has_wrong_crc(message, batch), 0, nil
   if is_aborted and batch.readable then batch.aborted = is_aborted(batch) end
-  if message.tally and not (failure or batch.cut or batch.control) then
+  if header_statistics.covers(message) and not (failure or batch.cut or batch.control) then
     batches.visit(batch, header_statistics.count_record, message)
   end
   if selection.is_active and not failure then

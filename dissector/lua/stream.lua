@@ -2,6 +2,7 @@
 -- Splits the bytes of a connection into messages, and pairs requests with responses. Wireshark reads all packets in
 -- order once, and then any packet at any time. So each decision is made on the first pass, and kept as a `step`.
 local boundaries = require("boundaries")
+local budgets = require("budgets")
 local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
@@ -184,8 +185,8 @@ function stream.dissect(proto, tvb, data, packet, root)
   local connection, from_client
   if not packet.visited then connection, from_client = connection_of(packet, data) end
   local can_wait = pinfo.can_desegment > 0 and #data == tvb:reported_len()
-  local budget, offset = { bytes = settings.max_uncompressed * 1048576, tabs = 0 }, tvb:offset()
-  items.begin(root)
+  local budget, offset = budgets.of(packet), tvb:offset()
+  items.begin(root, budget.items)
   json_values.clear()
   while at < #data do
     local key = ("%d %d "):format(packet.number, offset + at) .. data:sub(at + 1, at + 12)
@@ -218,6 +219,7 @@ function stream.dissect(proto, tvb, data, packet, root)
   local protocol, info = columns.protocol, columns.info
   local separator = tostring(protocol) == "Kafka" and " | " or ""
   json_values.finish(tvb, pinfo, tree)
+  budgets.keep(packet, budget, items.count())
   protocol:set("Kafka")
   info:set(separator .. table.concat(infos, " | "))
   info:fence()

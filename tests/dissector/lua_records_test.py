@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What the Lua dissector does with records: transactions, cut batches, selection, JSON, framing and statistics."""
 
+import gzip
 import random
 import re
 import struct
@@ -108,6 +109,7 @@ class Records(LuaCase):
             typed('{"line":1}\n{"line":2}', "Application/X-NDJSON; charset=utf-8"),
             typed('{"text":1}', "text/plain"),
             {"value": "{java=1}"},
+            {"value": '{"%s":{"far":1}}' % ("k" * 1100)},
             {"value": '{"deep":' * 17 + "1" + "}" * 17},
         ]
         capture = self.crafted(traffic.produce([{"codec": "lz4", "records": records}]))
@@ -123,6 +125,16 @@ class Records(LuaCase):
         capture = self.send(produce(1, batch(0, b"".join(map(record_of, values)), len(values))) * 2)
         found = self.shark.values(capture, "json.value.number", "-2", "-Y", "kparse.limit")
         self.assertEqual(found, [str(n) for n in range(1200)] * 2)
+
+    def test_large_json_values_in_two_calls_for_one_packet(self):
+        """TCP passes on a reassembled message, and then the rest of the segment."""
+        value = b"{%s}" % b",".join([b'"a":1'] * 1000)
+        plain, packed = batch(0, record_of(value) * 95, 95), batch(1, gzip.compress(record_of(value) * 95), 95)
+        capture = self.send(produce(1, plain) + produce(2, packed))
+        self.assertEqual(
+            len(self.shark.values(capture, "kparse.record.offset", "-V", "-Y", "json && kparse.limit")), 190
+        )
+        self.assertNotIn("issector bug", self.shark.read(capture, "-O", "frame", "-z", "expert"))
 
     def test_xerial_framing(self):
         record = record_of(b"value")

@@ -111,6 +111,12 @@ class Lua(LuaCase):
             self.assertEqual(done.stderr.count("-d tcp.port==29092,kparse"), warns, options)
             self.assertEqual(done.stdout.count("Metadata"), 6 * warns, options)
 
+    def test_exported_pdus_of_the_built_in_dissector_are_announced(self):
+        pdu = struct.pack(">HH8sI", 12, 8, b"kafka", 0) + craft.request(18, 0, 1, b"")
+        header = struct.pack("<IHHiIII", 0xA1B2C3D4, 2, 4, 0, 0, 65535, 252)
+        Path(self.path).write_bytes(header + struct.pack("<4I", 0, 0, len(pdu), len(pdu)) + pdu)
+        self.assertIn("original capture", str(self.messages(self.path, "-Y", "kparse.builtin")))
+
     def test_without_loss_warnings_no_tree_is_built(self):
         """That is their cost. Another script sees whether TCP's fields are filled."""
         probe = Path(self.shark.folder("home/.local/lib/wireshark/plugins"), "probe.lua")
@@ -187,8 +193,7 @@ class Lua(LuaCase):
             capture = self.send(produce(1, batch(codec, b"broken") + b"".join(batches)))
             self.assertEqual(self.shark.values(capture, "kparse.record.value", "-V"), [one.hex() for one in values])
             self.assertIn(self.shark.read(capture, "-Vx").count(" bytes):\n"), (2, 4))
-            if codec == 1:
-                self.assertLessEqual(self.shark.read(capture, "-x").count(" bytes):\n"), 5)
+            self.assertLessEqual(self.shark.read(capture, "-x").count(" bytes):\n"), 5)
 
     def test_a_client_port_of_another_protocol(self):
         plain = Path(self.send(produce(1, batch(0, record_of(b"v"))), port=9093)).read_bytes()

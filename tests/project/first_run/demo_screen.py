@@ -27,7 +27,7 @@ if shutil.which("tshark"):
     assert len(re.findall(r"Header traceparent: 00-[0-9a-f]{32}-", start)) == 3 and "needs no build" in start, start
     readme = (ROOT / "README.md").read_text("utf-8").splitlines()[:24]
     assert all(line.strip() in readme for line in start.splitlines()[-2:]), start
-    assert first_records("samples/incidents").count("Value: ") == 3
+    assert first_records("samples/captures/plaintext-to-tls-port.pcap", "samples/incidents").count("Value: ") == 3
     assert "found none" in first_records("samples/captures/plaintext-to-tls-port.pcap")
     assert "tshark failed on README.md" in first_records("README.md")
 else:
