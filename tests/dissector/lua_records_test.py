@@ -114,7 +114,7 @@ class Records(LuaCase):
         ]
         capture = self.crafted(traffic.produce([{"codec": "lz4", "records": records}]))
         self.assertEqual(self.shark.values(capture, "json.key"), ["plain", "prefixed", "line", "line"])
-        self.assertRegex(self.shark.read(capture, "-Y", "json"), r"^.* Kafka \d+ Produce v7 .* 6 records\n$")
+        self.assertRegex(self.shark.read(capture, "-Y", "json"), r"^.* Kafka \d+ Produce v7 .* 7 records\n$")
         self.assertEqual(self.shark.values(capture, "json.key", "-o", "kparse.dissect_values:FALSE"), [])
         self.assert_as_plugin(capture)
         capture = self.crafted(traffic.produce([{"records": [typed("[" * 9000, "application/json"), records[0]]}]))
