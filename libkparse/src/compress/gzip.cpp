@@ -34,7 +34,11 @@ Error read_member(Bytes in, inflate_state& state, Output& out) noexcept {
     state.next_out = out.buffer().tail();
     state.avail_out = room;
     const int answer = isal_inflate(&state);
-    out.buffer().added(room - state.avail_out);
+    // ISA-L moves past a match before it checks the distance, and those bytes still hold an earlier output.
+    constexpr std::uint32_t longest_match = 258;
+    const bool has_unwritten = answer == ISAL_INVALID_LOOKBACK || answer == ISAL_INVALID_SYMBOL;
+    const std::uint32_t passed = room - state.avail_out;
+    out.buffer().added(has_unwritten ? passed - std::min(passed, longest_match) : passed);
     // After an error ISA-L may hand back more bytes than it was given.
     const std::size_t offset = in.size() - std::min<std::size_t>(state.avail_in, in.size());
     if (out.over()) return out.past(offset);

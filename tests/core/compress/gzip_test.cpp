@@ -17,6 +17,17 @@ TEST(Gzip, RoundTrip) {
   }
 }
 
+TEST(Gzip, AWrongDistanceGivesNothingOfAnEarlierOutput) {
+  const Blob broken = from_hex(
+      "1f8b08 00 00000000 00 ff  2360800381b0fe2bbbb85e3130fc0702909431009459ac0000000001002d00000000000000000010"
+      "1fecd70a0000000000016b0000b40176");
+  Scratch scratch;
+  ASSERT_FALSE(decompress(Codec::gzip, gzip(std::string(1000, 'x')), scratch).error);
+  const Decompressed out = decompress(Codec::gzip, broken, scratch);
+  EXPECT_EQ(out.error.code, Code::corrupt);
+  EXPECT_EQ(str(out).find('x'), std::string::npos);
+}
+
 TEST(Gzip, HeaderWithNameCommentAndExtra) {
   Scratch scratch;
   const Blob plain = gzip("hello");
