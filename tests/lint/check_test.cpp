@@ -41,6 +41,38 @@ TEST(Check, Requests) {
   EXPECT_EQ(summary(check_request(bytes_of("00000002 0012 0000 00000007 0001 63"))), "KP-ENCODING wrong-size@0");
 }
 
+TEST(Check, Exchanges) {
+  // Produce v0 with acks=1 or 0, without records, for partition 3 of the topic "t".
+  const auto request = [](const std::string& acks) {
+    return bytes_of("00000024 0000 0000 00000007 0001 63" + acks +
+                    "000003e8 00000001 0001 74 00000001 00000003 00000000");
+  };
+  const auto response = [](const std::string& id, const std::string& partition_and_error) {
+    return bytes_of("0000001d" + id + "00000001 0001 74 00000001" + partition_and_error + "0000000000000005");
+  };
+  LintOptions options;
+  for (const Finding& finding : check_request(request("0001"))) options.ignore.emplace_back(finding.rule->id);
+  const auto rules = [&](const std::string& acks, Bytes bytes) {
+    return summary(check_exchange(request(acks), bytes, options));
+  };
+  EXPECT_EQ(rules("0001", response("00000007", "00000003 0000")), "");
+  EXPECT_EQ(rules("0001", response("00000007", "00000003 001d")), "");
+  EXPECT_EQ(rules("0001", response("00000007", "00000004 0000")), "KP-RESPONSE-IMPOSSIBLE; KP-RESPONSE-INCOMPLETE");
+  EXPECT_EQ(rules("0001", response("00000008", "00000004 0000")), "KP-CORR");
+  EXPECT_EQ(rules("0000", response("00000007", "00000003 0000")), "KP-ACKS0-REPLY");
+  EXPECT_NE(rules("0001", {}), "");
+  EXPECT_EQ(rules("0000", {}), "");
+  const auto too_new = bytes_of("0000000c 0012 0063 00000007 0001 63 00");
+  EXPECT_EQ(summary(check_exchange(too_new, bytes_of("00000010 00000007 0023 00000001 0012 0000 0002"))), "");
+  EXPECT_EQ(summary(check_exchange(too_new, bytes_of("00000010 00000008 0023 00000001 0012 0000 0002"))), "KP-CORR");
+  EXPECT_EQ(check_exchange(request("0001"), response("00000008", "00000003 0000"), options).at(0).places.at(0).packet,
+            2U);
+  options.ignore.emplace_back("KP-CORR");
+  EXPECT_EQ(rules("0001", response("00000008", "00000003 0000")), "");
+  options.ignore = {"KP-*"};
+  EXPECT_EQ(check_exchange({}, response("00000007", "00000003 0000"), options).size(), 1U);
+}
+
 TEST(Check, WhatCannotBeCheckedIsAnError) {
   for (const char* hex : {"", "00", "00000000", "0000000b 0012 0063 00000007 0001 63",
                           "0000000b 0fff 0000 00000007 0001 63", "00000fff 0012 0000 0000"}) {

@@ -87,6 +87,22 @@ TEST(CInterface, CheckGivesFindingsAsTextAndAsJson) {
   EXPECT_EQ(Taken(kparse_check(nullptr, 0, nullptr)).status, KPARSE_BAD_DATA);
 }
 
+TEST(CInterface, ChecksAResponseWithItsRequest) {
+  std::vector<char> other(response.begin(), response.end());
+  const auto check = [&other](const char* const* options) {
+    return Taken(kparse_check_exchange(request.data(), request.size(), other.data(), other.size(), options));
+  };
+  EXPECT_EQ(check(nullptr).data, "[]");
+  ++other[7];
+  EXPECT_EQ(check(nullptr).status, KPARSE_BAD_DATA);
+  EXPECT_TRUE(has(check(nullptr).error, "KP-CORR"));
+  const char* const options[] = {"--records", "--ignore", "KP-CORR", nullptr};
+  EXPECT_EQ(check(options).status, KPARSE_BAD_ARGUMENT);
+  EXPECT_EQ(check(options + 1).status, KPARSE_OK);
+  EXPECT_EQ(Taken(kparse_check_exchange(request.data(), request.size(), nullptr, 1, nullptr)).status,
+            KPARSE_BAD_ARGUMENT);
+}
+
 TEST(CInterface, ErrorsAreValuesThatNameTheirCause) {
   kparse_summary* summary = nullptr;
   const auto analyze = [&](const char* const* paths, std::vector<const char*> options) {

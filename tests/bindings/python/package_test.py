@@ -132,6 +132,12 @@ class Messages(unittest.TestCase):
             kparse.encode({"authBytes": b"\1"}, message="SaslAuthenticateRequest", version=1), b"\0\0\0\1\1"
         )
 
+    def test_check_exchange(self):
+        other = RESPONSE[:4] + b"\1" + RESPONSE[5:]
+        self.assertEqual(kparse.check_exchange(REQUEST, bytearray(RESPONSE)), [])
+        self.assertEqual([finding["rule"] for finding in kparse.check_exchange(REQUEST, other)], ["KP-CORR"])
+        self.assertEqual(kparse.check_exchange(REQUEST, other, ignore=["KP-CORR"]), [])
+
     def test_check(self):
         self.assertEqual(kparse.check(REQUEST), [])
         self.assertEqual(kparse.check(RESPONSE, response="ApiVersionsResponse", version=0), [])

@@ -165,6 +165,12 @@ void define_functions(nb::module_& m) {
       return kparse_check(data, size, list.data());
     });
   });
+  m.def("check_exchange", [](const nb::bytes& request, const nb::bytes& response, const Words& options) {
+    const std::string_view first(request.c_str(), request.size()), second(response.c_str(), response.size());
+    return run([first, second, list = c_list(options)] {
+      return kparse_check_exchange(first.data(), first.size(), second.data(), second.size(), list.data());
+    });
+  });
   m.def("encode", [](const std::string& json, const Words& options) {
     return run([&, list = c_list(options)] { return kparse_encode(json.data(), json.size(), list.data()); });
   });

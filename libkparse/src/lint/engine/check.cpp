@@ -1,16 +1,31 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/check.h"
 
+#include <algorithm>
+#include <functional>
+#include <iterator>
 #include <ostream>
 
+#include "frame/produce_acks.h"
+#include "kparse/api_key.h"
 #include "lint/engine/checker.h"
 
 namespace kparse {
 namespace {
 
+constexpr std::size_t size_field = 4;
+
 std::vector<Finding> faults_among(std::vector<Finding> findings) {
   std::erase_if(findings, [](const Finding& finding) { return !lint::is_fault_of_bytes(finding); });
   return findings;
+}
+
+/// A broker refuses a version of ApiVersions that it lacks in version 0, so that one need not be in the schema.
+bool is_refused_version(const RequestHeader& request, Bytes response) noexcept {
+  constexpr std::size_t error_at = size_field + 4;
+  constexpr std::int16_t unsupported_version = 35;
+  return request.api_key == api_key::api_versions && !request.known && response.size() >= error_at + 2 &&
+         load_be<std::int16_t>(&response[error_at]) == unsupported_version;
 }
 
 }  // namespace
@@ -24,6 +39,31 @@ std::vector<Finding> check_response(Bytes bytes, int api_key, int version, const
   const Api* const api = find_api(api_key);
   if (api == nullptr || !api->response->versions.has(version)) return checker.unknown(bytes, api_key, version);
   return faults_among(checker.message({.bytes = bytes, .message = api->response, .version = version}));
+}
+
+std::vector<Finding> check_exchange(Bytes request, Bytes response, const LintOptions& options) {
+  const Bytes content = request.subspan(std::min(size_field, request.size()));
+  const RequestHeader header = decode_request_header(content);
+  const bool is_refused = is_refused_version(header, response);
+  // Nothing then says what the response is, and no option may hide that it went unchecked.
+  if (!(header.known || is_refused) || header.error || load_be<std::uint32_t>(request.data()) != content.size())
+    return check_request(request);
+  if (response.empty() && header.api_key == api_key::produce &&
+      acks_of(header.version, header.api->request->flexible.has(header.version), content.subspan(header.size)) == 0)
+    return check_request(request, options);
+  // In place of a request that cannot be read: version 0, with its correlation id and a null client id.
+  const std::uint8_t stand_in[] = {
+      0, 0, 0, 10, 0, api_key::api_versions, 0, 0, content[4], content[5], content[6], content[7], 0xff, 0xff};
+  const diagnose::MessageBytes messages[] = {{.bytes = is_refused ? Bytes(stand_in) : request},
+                                             {.bytes = response,
+                                              .message = header.api->response,
+                                              .version = is_refused ? 0 : header.version,
+                                              .correlation_id = header.correlation_id}};
+  std::vector<Finding> findings;
+  for (std::vector<Finding>& list : lint::Checker(options).messages(messages))
+    std::ranges::move(list, std::back_inserter(findings));
+  std::ranges::stable_sort(findings, std::greater{}, &Finding::severity);
+  return faults_among(std::move(findings));
 }
 
 std::vector<Finding> check_records(Bytes bytes, const LintOptions& options) {

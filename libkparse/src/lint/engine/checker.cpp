@@ -21,6 +21,7 @@ using diagnose::MessageBytes;
 using diagnose::Start;
 
 constexpr std::size_t size_key_and_version = 8;
+constexpr std::string_view correlation_rule = "KP-CORR";
 
 /// Its excerpt ends before anything that can be secret.
 diagnose::Diagnosis unexplained(Bytes bytes, const char* field, std::size_t offset, std::string message) {
@@ -125,7 +126,9 @@ class Playback {  // NOLINT(clang-analyzer-optin.performance.Padding): later mem
   void play(const MessageBytes& input);
   // False if the header does not decode.
   bool send_request(const Api& api, int version, Bytes content, bool has_header);
-  bool send_response(const Api& api, int version, Bytes content, bool has_header);
+  bool send_response(const Api& api, int version, Bytes content, bool has_header,
+                     std::optional<std::int32_t> expected_id);
+  void report_other_id(const Api& api, std::int32_t found, std::int32_t expected);
   std::optional<Request> take_request(const Api& api, std::int32_t correlation_id);
   void report(const diagnose::Diagnosis& diagnosis);
   void report_unknown(Bytes bytes, int api_key, int version);
@@ -158,8 +161,10 @@ void Playback::play(const MessageBytes& input) {
   const std::int64_t size = sized ? load_be<std::int32_t>(input.bytes.data()) : std::ssize(content);
   const Api* const api = message != nullptr ? diagnose::api_of(*message) : nullptr;
   if (api != nullptr && size == std::ssize(content)) {
-    const auto send = message->kind == Kind::request ? &Playback::send_request : &Playback::send_response;
-    if ((this->*send)(*api, version, content, input.start != Start::body)) return;
+    const bool has_header = input.start != Start::body;
+    if (message->kind == Kind::request ? send_request(*api, version, content, has_header)
+                                       : send_response(*api, version, content, has_header, input.correlation_id))
+      return;
   }
   diagnoses.diagnoser().begin_message();
   const diagnose::Diagnosis diagnosis = diagnoses.diagnoser().message(input);
@@ -199,15 +204,30 @@ std::optional<Request> Playback::take_request(const Api& api, std::int32_t corre
   return awaiting_.extract(found).mapped();
 }
 
-bool Playback::send_response(const Api& api, int version, Bytes content, bool has_header) {
+/// The rule itself needs a whole connection to know which response is due. Here the caller has said so.
+void Playback::report_other_id(const Api& api, std::int32_t found, std::int32_t expected) {
+  if (!chosen(engine_.options(), correlation_rule)) return;
+  Finding& finding = played_.back().findings.emplace_back();
+  finding.rule = find_rule(correlation_rule);
+  finding.message = "Response has correlation id " + std::to_string(found) + ", but its request has " +
+                    std::to_string(expected) + ".";
+  finding.count = 1;
+  finding.places = {now()};
+  finding.api = api.name;
+}
+
+bool Playback::send_response(const Api& api, int version, Bytes content, bool has_header,
+                             std::optional<std::int32_t> expected_id) {
   const int header_version = has_header ? response_header_version(api, version) : 0;
   const ResponseHeader header = has_header ? decode_response_header(content, header_version) : ResponseHeader();
   if (header.error) return false;
-  const std::optional<Request> request = has_header ? take_request(api, header.correlation_id) : std::nullopt;
+  const std::int32_t id = expected_id.value_or(header.correlation_id);
+  const std::optional<Request> request = has_header ? take_request(api, id) : std::nullopt;
+  if (request && id != header.correlation_id) report_other_id(api, header.correlation_id, id);
   Response response = response_to(request ? *request : stand_in(api, version), content);
   response.known = true;
   response.header_version = static_cast<std::int8_t>(header_version);
-  response.correlation_id = header.correlation_id;
+  response.correlation_id = id;
   response.body = content.subspan(header.size);
   // The caller may know better than the request, as with `decode --version`.
   const int asked = api.key == api_key::api_versions ? response.request_version : version;
@@ -319,6 +339,7 @@ std::vector<Finding> Checker::unknown(Bytes bytes, int api_key, int version) {
 
 bool is_fault_of_bytes(const Finding& finding) noexcept {
   const RuleInfo& rule = *finding.rule;
+  if (rule.id == correlation_rule) return true;
   if (entries()[static_cast<std::size_t>(rule_number(rule.id))]->needs == Needs::message)
     return !rule.healthy || rule.scope != RuleScope::client;
   // With a wider scope, the finding is about the state of a connection, a client or a group.

@@ -11,7 +11,7 @@ lists them with their types. For many machines, see ``kparse.distributed``.
 """
 
 from . import _native, keywords
-from ._messages import check, decode, decode_all, encode
+from ._messages import check, check_exchange, decode, decode_all, encode
 from ._reports import Report, merge, report, save
 from ._results import CaptureWarning, DataError, Error, InputError, UsageError
 from ._tables import Table, findings, frames, records, timeline
@@ -27,6 +27,7 @@ __all__ = [
     "Table",
     "UsageError",
     "check",
+    "check_exchange",
     "decode",
     "decode_all",
     "encode",

@@ -3,7 +3,7 @@
 
 import base64
 import json
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any, Unpack
 
 from . import _native
@@ -25,7 +25,23 @@ def check(data: bytes | bytearray | memoryview, **options: Unpack[CheckOptions])
     Each finding has "rule", "severity", "message" and, for printing, "text". If the bytes do not decode, it also has
     "field", "offset" and "mistakes".
     """
-    result = _native.check(_as_bytes(data), option_words(options))
+    return _findings(_native.check(_as_bytes(data), option_words(options)))
+
+
+def check_exchange(
+    request: bytes | bytearray | memoryview,
+    response: bytes | bytearray | memoryview,
+    *,
+    ignore: str | Iterable[str] | None = None,
+) -> list[dict[str, Any]]:
+    """Like check(), for a request and its response, each with its size field.
+
+    It also finds a response that does not fit its request, such as one with another correlation id.
+    """
+    return _findings(_native.check_exchange(_as_bytes(request), _as_bytes(response), option_words({"ignore": ignore})))
+
+
+def _findings(result: "_native.Result") -> list[dict[str, Any]]:
     findings: list[dict[str, Any]] = json.loads(result[3] if result[0] == Status.BAD_DATA else checked(result))
     return findings
 

@@ -79,6 +79,10 @@ KPARSE_C_API kparse_result* kparse_decode(const void* bytes, size_t size, const 
  * With a finding, the status is KPARSE_BAD_DATA and the error has all findings as text for people. The data is a JSON
  * array of them; docs/client-authors.md lists the members. */
 KPARSE_C_API kparse_result* kparse_check(const void* bytes, size_t size, const char* const* options);
+/* Likewise for a request and its response, each with its size field. It also finds a response that does not fit its
+ * request. The only option is --ignore RULE. */
+KPARSE_C_API kparse_result* kparse_check_exchange(const void* request, size_t request_size, const void* response,
+                                                  size_t response_size, const char* const* options);
 /* As `kparse encode --raw`. The data is the message's bytes. */
 KPARSE_C_API kparse_result* kparse_encode(const char* json, size_t size, const char* const* options);
 
