@@ -6,7 +6,7 @@
 set(quick conformance_.* cli_overview cli_search cli_typed_headers lint_command report_wording docs_references
           sample_readme_example sample_report_pcap wireshark_loads wireshark_header_fields wireshark_record_links
           wireshark_secrets lua_is_current build_jobs demo_screen)
-set(not_quick conformance_plugin_cases conformance_plugin_statistics conformance_lua_golden conformance_released_python_tables)
+set(not_quick conformance_record_calls conformance_plugin_cases conformance_plugin_statistics conformance_lua_golden conformance_released_python_tables)
 foreach(target kparse_command kparse_plugin sample_readme_example sample_report_pcap)
   if(TARGET ${target})
     add_dependencies(quick_tests ${target})

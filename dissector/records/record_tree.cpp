@@ -9,7 +9,6 @@
 #include "experts.h"
 #include "fields.h"
 #include "item_writer.h"
-#include "kparse/api_key.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
 #include "link_items.h"
@@ -22,6 +21,7 @@
 #include "record_list.h"
 #include "record_names.h"
 #include "record_set.h"
+#include "records/first_batch.h"
 #include "schema/secrets.h"
 #include "tree_plan.h"
 
@@ -172,11 +172,8 @@ bool hides_partial_batch(const RecordSet& set) noexcept { return set.name == met
 const char* fault_of_partial(const RecordSet& set, const BatchPlaces& places) noexcept {
   if (set.cut) return nullptr;
   if (set.produced()) return "The request's last batch is incomplete";
-  // KIP-74: the first batch is returned whole even if it exceeds the limits.
-  const bool must_be_whole = set.first && set.message->api_key == api_key::fetch && set.message->version >= 3;
-  if (!must_be_whole || !places.batches.empty()) return nullptr;
-  // A down-converted response is padded with bytes whose offset is -1.
-  if (set.bytes.size() >= sizeof(std::int64_t) && load_be<std::int64_t>(set.bytes.data()) == -1) return nullptr;
+  const bool must_be_whole = set.first && sends_first_batch_whole(set.message->api_key, set.message->version);
+  if (!must_be_whole || !places.batches.empty() || is_conversion_padding(set.bytes)) return nullptr;
   return "The first batch is incomplete, so the consumer cannot make progress. Since Fetch v3 it must be whole";
 }
 

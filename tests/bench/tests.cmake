@@ -8,6 +8,10 @@ foreach(name tls_bench tls_search_bench)
   target_link_libraries(${name} PRIVATE kparse_tls kparse_wire OpenSSL::Crypto GTest::gtest)
 endforeach()
 
+add_executable(record_call_bench EXCLUDE_FROM_ALL ${CMAKE_CURRENT_LIST_DIR}/record_call_bench.cpp)
+set_target_properties(record_call_bench PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+target_link_libraries(record_call_bench PRIVATE kparse)
+
 # Google Benchmark, stage by stage. In the test run: does it run, are its counts right; no clock decides.
 find_package(benchmark QUIET)
 if(benchmark_FOUND AND TARGET kparse_analysis_private)

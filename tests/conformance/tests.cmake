@@ -32,6 +32,13 @@ foreach(name busy cases deployments encrypted field mistakes spec ordinary)
   conformance_test(${name} cases.py captures/${name})
 endforeach()
 
+add_executable(record_calls ${CMAKE_CURRENT_LIST_DIR}/record_calls.cpp)
+target_link_libraries(record_calls PRIVATE kparse::analysis)
+kparse_unoptimised(record_calls)
+add_dependencies(quick_tests record_calls)
+conformance_test(record_calls_golden record_calls.py golden $<TARGET_FILE:record_calls>)
+conformance_test(record_calls record_calls.py captures/real,captures/mangled $<TARGET_FILE:record_calls>)
+
 conformance_test(lua_golden lua.py golden golden)
 conformance_test(lua_real lua.py captures/real real --only k0)
 conformance_test(lua_real_all SLOW lua.py captures/real real --two-pass)

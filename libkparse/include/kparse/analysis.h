@@ -5,6 +5,7 @@
 
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/diff.h"
+#include "kparse/analysis/for_each_record.h"
 #include "kparse/analysis/inputs.h"
 #include "kparse/analysis/listing.h"
 #include "kparse/analysis/live_source.h"

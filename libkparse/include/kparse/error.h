@@ -56,7 +56,7 @@ struct Error {
   explicit operator bool() const noexcept { return code != Code::none; }
 };
 
-/// The code, the field if there is one, and the offset: "truncated in topics.name at offset 4 (need 6, have 2)", or
+/// A sentence such as "at byte 4, topics.name is truncated: it needs 6 bytes, and 2 are left", or
 /// "no error". It is for people, and its wording may change. It may throw std::bad_alloc.
 [[nodiscard]] std::string to_string(const Error& error);
 

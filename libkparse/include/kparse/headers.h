@@ -39,7 +39,7 @@ class Headers {
   Headers() noexcept = default;
   /// Of a record that read_records gave, or another whose headers were checked.
   explicit Headers(const Record& r) noexcept : wire_(r.headers), wire_count_(r.header_count) {}
-  ~Headers();
+  ~Headers() = default;
   Headers(Headers&&) noexcept;
   Headers& operator=(Headers&&) noexcept;
   Headers(const Headers&) = delete;

@@ -29,6 +29,7 @@
 #include "kparse/fetch_events.h"
 #include "kparse/fetch_session.h"
 #include "kparse/field_path.h"
+#include "kparse/for_each_record.h"
 #include "kparse/forwarding_observer.h"
 #include "kparse/frame_memory.h"
 #include "kparse/framer.h"

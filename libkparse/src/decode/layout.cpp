@@ -5,6 +5,7 @@
 #include <new>
 
 #include "decode/fit.h"
+#include "decode/thread_programs.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
 
@@ -16,11 +17,6 @@ struct Fit : Sink {
   bool surplus = false;
   void note(const Note& n) noexcept { surplus = surplus || n.rule == Note::Rule::surplusBytes; }
 };
-
-ProgramSet& silent_programs() {
-  thread_local ProgramSet programs(Interest::nothing());
-  return programs;
-}
 
 /// Brokers of 0.9 answer a failed Produce or Fetch of version 1 as if it had been version 0.
 bool answered_as_version_0(const Message& m, int version) noexcept {
@@ -42,7 +38,7 @@ bool has_alternatives(const Message& m) noexcept {
 [[gnu::noinline]] Layout layout_that_fits(const Message& m, int version, Bytes body) noexcept try {
   Layout newest{.message = &m, .version = version};
   const bool old_broker = answered_as_version_0(m, version);
-  ProgramSet& programs = silent_programs();
+  ProgramSet& programs = thread_programs<Interest::nothing>();
   if (fits_exactly(programs.get(m, version), body)) return newest;
   if (old_broker) {
     if (!fits_exactly(programs.get(m, 0), body)) return newest;

@@ -47,8 +47,6 @@ std::string_view message_of(HeadersStatus s) noexcept {
   return "ok";
 }
 
-Headers::~Headers() = default;
-
 Headers::Headers(Headers&& o) noexcept { *this = std::move(o); }
 
 Headers& Headers::operator=(Headers&& o) noexcept {

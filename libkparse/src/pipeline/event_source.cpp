@@ -193,7 +193,8 @@ RunStats EventSource::finish() {
       stats.unmatched.push_back(std::string(empty_shard) + std::to_string(split.shard) + "/" +
                                 std::to_string(split.shards));
     // A closed pipe ends a command quietly.
-    if (options_.warns_of_not_seen && (options_.output == nullptr || options_.output->wanted()))
+    if (options_.warns_of_not_seen &&
+        (more_.warns_after_stop || options_.output == nullptr || options_.output->wanted()))
       warn_of_not_seen(stats, true, diagnostics);
     status_ = secrets_->error().empty() ? status_of_inputs(stats.inputs)
                                         : Status{Failure::unreadable_input, secrets_->error()};

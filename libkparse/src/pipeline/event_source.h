@@ -37,6 +37,7 @@ struct EventOptions {
   const PacketSource* source = nullptr;            ///< Where the packets of feed() come from.
   std::function<bool(std::int64_t)> on_tick = {};  ///< See Reading.
   std::function<bool()> chose_any = {};            ///< With `as_given`: whether the observer has selected a message.
+  bool warns_after_stop = false;  ///< Of what was not seen, also if PipelineOptions::output is no longer wanted.
 };
 
 /// Every function may throw std::bad_alloc, after which the object can only be destroyed.

@@ -85,7 +85,7 @@ TEST(FieldPath, FindsWhatCameBeforeAnError) {
 TEST(ErrorText, NamesCodeFieldAndOffset) {
   // Heartbeat v0: the group "g", and two of the generation's four bytes.
   const Error error = DecodedBody("HeartbeatRequest", 0, "\0\1g\0\0"sv).error;
-  const std::string expected = "truncated in generationId at offset 3 (need 4, have 2)";
+  const std::string expected = "at byte 3, generationId is truncated: it needs 4 bytes, and 2 are left";
   EXPECT_EQ(to_string(error), expected);
   EXPECT_EQ(testing::PrintToString(error), expected);
   EXPECT_EQ(testing::PrintToString(error.code), "truncated");
@@ -94,7 +94,7 @@ TEST(ErrorText, NamesCodeFieldAndOffset) {
 TEST(ErrorText, LeavesOutWhatIsNotKnown) {
   std::ostringstream out;
   out << Error{} << "; " << Error{.code = Code::corrupt, .offset = 17};
-  EXPECT_EQ(out.str(), "no error; corrupt at offset 17");
+  EXPECT_EQ(out.str(), "no error; at byte 17, the data is corrupt");
 }
 
 }  // namespace

@@ -7,6 +7,11 @@ foreach(script examples references json_members)
   endif()
 endforeach()
 
+if(Python3_FOUND)
+  add_test(NAME docs_first_programs COMMAND Python3::Interpreter ${CMAKE_CURRENT_LIST_DIR}/first_programs.py
+    ${CMAKE_CXX_COMPILER} -I${PROJECT_SOURCE_DIR}/libkparse/include -I${PROJECT_BINARY_DIR}/libkparse/generated/include)
+endif()
+
 # The C++ examples must compile. One file holds them all, so that the headers are parsed once.
 block()
   file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/library/*.md)

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: MIT
 # The programs in samples/code, for these tests and for tests/project/package. Sets sample_names, and for each of them
 # NAME_library and NAME_input. NAME.txt in this folder is what it prints when it runs in the root of the repository.
+set(capture_headers_input samples/captures/otel-traceparent.pcap)
+set(request_headers_input samples/code/produce.bin)
 set(count_headers_input samples/code/records.bin)
 set(decode_values_input samples/values/orders.pcapng)
 set(list_requests_input samples/code/requests.bin)

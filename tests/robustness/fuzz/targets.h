@@ -36,6 +36,8 @@ void payloads(Bytes);
 void records(Bytes);
 /// Compressed bytes, and bytes compressed and opened again.
 void codecs(Bytes);
+/// A request, a response or a record set, to its records in one call.
+void frame_records(Bytes);
 /// A capture file of any format.
 void capture_file(Bytes);
 /// A broker's log segment, with any damage.

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "common/process/words.h"
+#include "decode/error_text.h"
 #include "render/human.h"
 
 namespace kparse::cli {

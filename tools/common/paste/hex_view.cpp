@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "decode/cut_records.h"
+#include "decode/error_text.h"
 #include "kparse/compress.h"
 #include "kparse/convert.h"
 #include "kparse/enums.h"
@@ -97,27 +98,6 @@ struct BatchCheck : RecordSink {
 };
 
 }  // namespace
-
-std::string explain_error(const Error& error) {
-  char path[256];
-  const std::string_view name = error.node == no_node ? std::string_view{} : path_of(error.node, path);
-  const std::string subject(name.empty() ? "the data" : name);
-  switch (error.code) {
-    case Code::truncated:
-      return fmt::format("{} is truncated: it needs {}, and {} left", subject, plural(error.need, "byte"),
-                         error.have == 1 ? "1 is" : human_count(error.have) + " are");
-    case Code::badLength:
-      return subject + " has an invalid length";
-    case Code::badCount:
-      return fmt::format("{} has a count that the {} left cannot hold", subject, plural(error.have, "byte"));
-    case Code::badVarint:
-      return subject + " has a varint that is too long";
-    case Code::badValue:
-      return subject + " has an invalid value";
-    default:
-      return fmt::format("{} cannot be decoded ({})", subject, name_of(error.code));
-  }
-}
 
 HexView::HexView(Output& out, Painter paint, std::size_t width, const RecordOptions& records)
     : out_(out),

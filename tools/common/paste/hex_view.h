@@ -52,7 +52,4 @@ class HexView {
   ProgramSet programs_{Interest::everything()};
 };
 
-/// "topics.name needs 11 bytes, but 3 are left", without the place.
-[[nodiscard]] std::string explain_error(const Error& error);
-
 }  // namespace kparse::cli

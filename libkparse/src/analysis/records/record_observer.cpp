@@ -9,6 +9,7 @@
 #include "kparse/prefetch.h"
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
+#include "records/first_batch.h"
 
 namespace kparse::analysis {
 namespace {
@@ -53,7 +54,10 @@ struct RecordObserver::Sink : RecordSink {
   }
   void partial(std::uint64_t bytes, std::uint64_t need) {
     // Only a Fetch may be cut at its size limit.
-    if (place.via != Via::fetch && place.via != Via::share_fetch)
+    const Response* const response = self.response_;
+    const bool must_be_whole = response != nullptr && records.data() == self.first_field_ && bytes == records.size() &&
+                               sends_first_batch_whole(response->api_key, response->version) && !is_conversion_padding(records);
+    if (must_be_whole || (place.via != Via::fetch && place.via != Via::share_fetch))
       unreadable({.code = Code::truncated, .limit = Limit::batch, .need = need, .have = bytes});
   }
 
@@ -121,9 +125,33 @@ void RecordObserver::begin_request(const ConversationInfo& c, const Request& r) 
   if (!r.same_client) conversation_->clients.request(r.serial, r.client_id, r.client_id_null);
 }
 
-void RecordObserver::end_request(const ConversationInfo&, const Request&, const Error& error) {
+void RecordObserver::end_undecoded(const ConversationInfo& c, const Frame& f, int key, const Error& error) {
+  cut_.reset();
+  const bool may_have_records = f.from == Side::client
+                                    ? key == api_key::produce
+                                    : key == api_key::fetch || key == api_key::share_fetch || key == api_key::fetch_snapshot;
+  // The pipeline reports the bytes that the capture lacks.
+  if (!may_have_records || !f.whole() || (selects_undecoded_ && !selects_undecoded_(c, stamp_of(f), key))) return;
+  if (unread_.undecoded++ > 0) return;
+  unread_.undecoded_error = error;
+  unread_.undecoded_at = f.first;
+}
+
+void RecordObserver::check_surplus(const ConversationInfo& c, const Frame& f, const Message& message, int version, Bytes body) {
+  constexpr std::size_t smallest_record = 26;  // an empty message of format 0
+  if (body.size() < smallest_record) return;
+  struct Surplus : kparse::Sink {
+    std::uint64_t size = 0;
+    void note(const Note& n) noexcept { size = n.rule == Note::Rule::surplusBytes ? n.have : size; }
+  } surplus;
+  (void)walk(programs_.require(layout_for(message, version, body)), body, surplus);
+  if (surplus.size >= smallest_record) end_undecoded(c, f, message.api_key, {.code = Code::surplus, .have = surplus.size});
+}
+
+void RecordObserver::end_request(const ConversationInfo& c, const Request& r, const Error& error) {
   request_ = nullptr;
-  if (error) cut_.reset();
+  if (error) return end_undecoded(c, r.frame, r.api_key, error);
+  if (r.api_key == api_key::produce && r.known) check_surplus(c, r.frame, *r.api->request, r.body_version(), r.body);
 }
 
 // The limit holds within a request too: each of its partitions has a copy of the topic's name.
@@ -135,6 +163,8 @@ void RecordObserver::hold(const TopicRef& topic, std::int32_t partition, Bytes r
 void RecordObserver::begin_response(const ConversationInfo& c, const Response& r) {
   conversation_ = &state_of(c);
   response_ = &r;
+  first_field_ = nullptr;
+  fits_ = false;
   aborted_.begin_message(r.api ? r.api->response : nullptr, r.version, r.body);
   sole_ = r.matched ? conversation_->waiting.sole(r.serial) : nullptr;
 }
@@ -143,14 +173,16 @@ void RecordObserver::count_unmatched(const ConversationInfo& c, const Response& 
   constexpr std::size_t smallest_with_a_record = 59;  // Fetch v0, with an empty message of format 0
   const bool may_have_records = r.frame.whole() ? r.guess == api_key::fetch || r.guess == api_key::share_fetch
                                                 : r.frame.size >= smallest_with_a_record;
-  if (!may_have_records || (selects_unmatched_ && !selects_unmatched_(c, r))) return;
+  if (!may_have_records || has_stopped() || (selects_unmatched_ && !selects_unmatched_(c, r))) return;
   if (unread_.unmatched++ == 0) unread_.unmatched_at = r.frame.first;
 }
 
 void RecordObserver::end_response(const ConversationInfo& c, const Response& r, const Error& error) {
   response_ = nullptr;
-  if (error) cut_.reset();
+  if (error) end_undecoded(c, r.frame, r.api_key, error);
   if (!r.matched) return count_unmatched(c, r);
+  if ((r.api_key == api_key::fetch || r.api_key == api_key::share_fetch) && !fits_ && r.known && !error)
+    check_surplus(c, r.frame, *r.api->response, r.version, r.body);
   if (answers_.size() > 1) sort_answers();
   give_held(conversation_->waiting, r.serial);
   sole_ = nullptr;
@@ -170,6 +202,7 @@ void RecordObserver::end_response(const ConversationInfo& c, const Response& r, 
 [[gnu::always_inline]] inline void RecordObserver::take_field(const RecordsSeen& r) {
   if (r.records.empty()) return;
   if (request_ && request_->answer_expected) return hold(r.topic, r.partition, r.records);
+  if (first_field_ == nullptr) first_field_ = r.records.data();
   give(place_of(r), r.records, -1);
 }
 
@@ -224,7 +257,7 @@ void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
       hold(p.topic, p.partition, p.records);
     }
   }
-  end_request(c, r, {});
+  request_ = nullptr;
 }
 
 [[gnu::flatten]] void RecordObserver::on_produce_response(const ConversationInfo& c, const Response& r,
@@ -236,6 +269,7 @@ void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
 }
 
 void RecordObserver::on_fetch_partitions(std::span<const PartitionData> partitions) {
+  fits_ = true;
   for (const PartitionData& p : partitions)
     if (!p.records.empty() && (request_ || response_)) take_field({Via::fetch, named(p.topic), p.partition, p.records});
 }
@@ -281,7 +315,7 @@ void RecordObserver::give(const RecordsPlace& place, Bytes records, std::int64_t
 }
 
 void RecordObserver::give_cut(const RecordsPlace& place, Bytes records, std::int64_t base_offset) {
-  if (selects_ && !selects_(place)) return;
+  if (has_stopped() || (selects_ && !selects_(place))) return;
   const Bytes whole = CutRecords{records}.whole_batches();
   const std::uint64_t before = records_;
   give(place, whole, base_offset);

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "kparse/analysis/output.h"
 #include "kparse/cluster.h"
 #include "kparse/connection_map.h"
 #include "kparse/events.h"
@@ -44,14 +45,22 @@ class RecordObserver final : public Observer, RoutineObserver {
     Stamp cut_at;
     std::uint64_t unmatched = 0;  ///< responses that may have records, but cannot be decoded without their request
     Stamp unmatched_at;
+    std::uint64_t undecoded = 0;  ///< whole messages that may have records, but are malformed or of an unknown version
+    Error undecoded_error;
+    Stamp undecoded_at;
   };
   /// Also gives the whole records of batches that the capture has cut.
   void include_unverified() noexcept { unverified_ = true; }
+  /// A stop cuts the messages in flight, so nothing counts as cut or unmatched once `output` is no longer wanted.
+  void stop_with(const Output& output) noexcept { output_ = &output; }
   /// Opens only the fields for which `selects` is true.
   void select(std::function<bool(const RecordsPlace&)> selects) { selects_ = std::move(selects); }
   using ResponseTest = std::function<bool(const ConversationInfo&, const Response&)>;
   /// Counts only the responses without a request for which `selects` is true.
   void select_unmatched(ResponseTest selects) { selects_unmatched_ = std::move(selects); }
+  using MessageTest = std::function<bool(const ConversationInfo&, const Stamp&, int api_key)>;
+  /// Likewise for the messages that cannot be decoded.
+  void select_undecoded(MessageTest selects) { selects_undecoded_ = std::move(selects); }
   [[nodiscard]] const Unread& unread() const noexcept { return unread_; }
   [[nodiscard]] std::uint64_t records() const noexcept { return records_; }
 
@@ -88,6 +97,10 @@ class RecordObserver final : public Observer, RoutineObserver {
 
   Conversation& state_of(const ConversationInfo& c) { return conversations_.get(c, c); }
   [[gnu::cold, gnu::noinline]] void count_unmatched(const ConversationInfo&, const Response&);
+  [[gnu::cold, gnu::noinline]] void end_undecoded(const ConversationInfo&, const Frame&, int key, const Error&);
+  /// A count that is too low leaves records among the bytes after the last field, which no event reports.
+  [[gnu::noinline]] void check_surplus(const ConversationInfo&, const Frame&, const Message&, int version, Bytes body);
+  [[nodiscard]] bool has_stopped() const noexcept { return output_ != nullptr && !output_->wanted(); }
   /// Of the request at hand.
   void hold(const TopicRef&, std::int32_t partition, Bytes records);
   [[nodiscard]] TopicRef named(const TopicRef& t) const { return {t.id ? cluster_.topic_name(t.id) : t.name, t.id}; }
@@ -109,6 +122,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   RecordOut& out_;
   std::function<bool(const RecordsPlace&)> selects_;
   ResponseTest selects_unmatched_;
+  MessageTest selects_undecoded_;
   Scratch scratch_;
   AbortedBatches aborted_;
   ProduceHold hold_;
@@ -123,6 +137,9 @@ class RecordObserver final : public Observer, RoutineObserver {
   const Response* response_ = nullptr;
   ProgramSet programs_{interest_in_records()};
   std::optional<CutRecords> cut_;        ///< of the current message, once it has been searched
+  const Output* output_ = nullptr;
+  const std::uint8_t* first_field_ = nullptr;  ///< of the current response, among those with any bytes
+  bool fits_ = false;                          ///< a fast path has read the current response to its end
   bool unverified_ = false;
   Unread unread_;
   std::uint64_t records_ = 0;

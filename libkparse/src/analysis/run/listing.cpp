@@ -14,8 +14,10 @@
 #include "analysis/records/record_selection.h"
 #include "analysis/records/record_template.h"
 #include "analysis/records/record_text.h"
+#include "analysis/run/record_listing.h"
 #include "analysis/run/row_choice.h"
 #include "analysis/run/segment_records.h"
+#include "decode/error_text.h"
 #include "kparse/analysis/pipeline.h"
 #include "kparse/analysis/rows.h"
 #include "kparse/api_key.h"
@@ -38,6 +40,7 @@ struct ListingInput {
   const PipelineOptions& pipeline;
   const AnalyzerOptions* analyzers;
   Summary* summary;
+  RecordOut* records;      ///< Gets the records in place of the output, unless it is null.
   bool chosen = true;      ///< Whether the filters select the current event.
   bool explained = false;  ///< The reading has said why nothing was selected, or it read nothing.
 
@@ -55,6 +58,7 @@ struct ListingInput {
       return Pipeline(options, all).run(setup.captures, *summary);
     }
     EventOptions more{.as_given = &options, .needs_names = true, .reads_drafts = setup.records.draft != nullptr};
+    more.warns_after_stop = records != nullptr;
     std::optional<Chooser> chooser;
     if (has_filters(options)) {
       chooser.emplace(options, *options.cluster, observer, chosen);
@@ -199,6 +203,12 @@ void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& op
                                  name_of(unread.error.code)));
   }
   if (unread.cut_batches > 0) diagnostics.warning(file_of(unread.cut_at), cut_batches_text(unread, options.unverified));
+  if (unread.undecoded > 0) {
+    diagnostics.warning(file_of(unread.undecoded_at),
+                        fmt::format("records may be missing: {} could not be decoded, the first at packet {}, where {}",
+                                    plural(unread.undecoded, "message"), unread.undecoded_at.packet,
+                                    explain_error(unread.undecoded_error)));
+  }
   if (unread.unmatched > 0) {
     diagnostics.warning(file_of(unread.unmatched_at),
                         fmt::format("fetched records may be missing: the capture has {} without a request, the first "
@@ -236,12 +246,14 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
                             .header_types = &header_types,
                             .full = setup.full,
                             .unverified = setup.unverified};
-  const std::unique_ptr<RecordOut> lines = make_record_out(setup, extras, out, csv, segments);
+  const auto formatter = input.records != nullptr ? nullptr : make_record_out(setup, extras, out, csv, segments);
+  RecordOut* const lines = input.records != nullptr ? input.records : formatter.get();
   RecordSelection selection(setup.record_filter, !setup.record_template, limit, *lines, setup.records.values,
                             &header_types);
   const bool selects = selection.filters() || setup.count > 0 || setup.record_template;
   RecordOut& selected = selects ? selection : *lines;
   RecordObserver observer(*pipeline.cluster, setup.records, selected, ProduceHold::default_limit, pipeline.memory_hook);
+  observer.stop_with(*pipeline.output);
   if (setup.unverified) observer.include_unverified();
   const Criteria criteria(pipeline, *pipeline.cluster);
   const bool filtered = has_filters(pipeline) && !segments;
@@ -255,6 +267,9 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
     const auto may_be = [&](int key) { return (r.guess < 0 || r.guess == key) && criteria.api(find_api(key), key); };
     return criteria.connection(connection) && criteria.time(stamp_of(r.frame)) &&
            (may_be(api_key::fetch) || may_be(api_key::share_fetch));
+  });
+  observer.select_undecoded([&](const ConversationInfo& connection, const Stamp& at, int key) {
+    return criteria.connection(connection) && criteria.time(at) && criteria.api(find_api(key), key);
   });
   const auto flush = [&] {
     lines->flush();
@@ -290,8 +305,8 @@ Status list_records(ListingInput& input, const ListingSetup& setup, EntryLimit& 
 }
 
 Status list_with(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
-                 Output& out, const AnalyzerOptions* analyzers, Summary* summary,
-                 FieldVisitor* rows = nullptr) noexcept {
+                 Output& out, const AnalyzerOptions* analyzers, Summary* summary, FieldVisitor* rows = nullptr,
+                 RecordOut* records = nullptr) noexcept {
   return guarded([&]() -> Status {
     const Format format = options.format;
     if (format != Format::text && format != Format::ndjson &&
@@ -312,7 +327,7 @@ Status list_with(const std::vector<std::string>& files, const PipelineOptions& p
     reading.output = options.count > 0 ? &limit : &out;
     if (reading.cluster == nullptr) reading.cluster = &cluster;
     const ListingSetup setup{options, files, rows};
-    ListingInput input{reading, analyzers, summary};
+    ListingInput input{reading, analyzers, summary, records};
     Status status = (options.listing == Listing::records ? list_records : list_messages)(input, setup, limit, out);
     out.flush();
     return status;
@@ -329,6 +344,11 @@ Status list(const std::vector<std::string>& files, const PipelineOptions& pipeli
 Status list(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
             Output& out, const AnalyzerOptions& analyzers, Summary& summary) noexcept {
   return list_with(files, pipeline, options, out, &analyzers, &summary);
+}
+
+Status list_records_into(const std::vector<std::string>& files, const PipelineOptions& pipeline,
+                         const ListingOptions& options, Output& out, RecordOut& records) noexcept {
+  return list_with(files, pipeline, options, out, nullptr, nullptr, nullptr, &records);
 }
 
 Status list_rows(const std::vector<std::string>& files, const PipelineOptions& pipeline, const ListingOptions& options,
