@@ -42,7 +42,6 @@ local function add_error(message, tree, row, at, item, alias)
   if code == 0 then return end
   local name, rule = schema.errors[code] or "Error " .. code, schema.severities[code] or {}
   message.errors[#message.errors + 1] = name
-  if message.is_request then return end
   tree = item or tree
   local general = hidden(tree, fields.error_code, message.tvb, at, 2, code)
   if general and not alias then general:set_hidden(false) end

@@ -9,7 +9,7 @@ namespace kparse {
 
 /// Whether a broker sends the first batch of a response whole even if it exceeds the limits (KIP-74).
 [[nodiscard]] constexpr bool sends_first_batch_whole(int api, int version) noexcept {
-  return api == api_key::share_fetch || (api == api_key::fetch && version >= 3);
+  return api == api_key::fetch && version >= 3;
 }
 
 /// A down-converted response is padded with bytes whose offset is -1.

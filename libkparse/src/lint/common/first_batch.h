@@ -5,13 +5,9 @@
 #include "decode/read_fields.h"
 #include "lint/engine/rule.h"
 #include "model/readers.h"
+#include "records/first_batch.h"
 
 namespace kparse::lint {
-
-/// Whether these bytes are the padding of a down-converted response, which has the offset -1.
-[[nodiscard]] inline bool is_padding(Bytes partial) noexcept {
-  return partial.size() >= sizeof(std::int64_t) && load_be<std::int64_t>(partial.data()) == -1;
-}
 
 /// The reader of this field of the current response, if its request allowed the partition fewer than `size` bytes.
 [[nodiscard]] inline const model::Reader* reader_limited_below(const Desk& desk, model::Readers& readers,
@@ -27,8 +23,9 @@ class FirstBatch {
   /// Whether the partial batch in the last `bytes` of this field had to be whole. False if the capture has cut it.
   [[nodiscard]] bool must_be_whole(const Desk& desk, const RecordsSeen& field, std::uint64_t bytes) {
     const Response* const response = desk.frames().response;
-    if (field.via != Via::fetch || bytes != field.records.size() || is_padding(field.records)) return false;
-    if (response == nullptr || !response->known || response->version < 3 || !response->frame.whole()) return false;
+    if (field.via != Via::fetch || bytes != field.records.size() || is_conversion_padding(field.records)) return false;
+    if (response == nullptr || !response->known || !response->frame.whole()) return false;
+    if (!sends_first_batch_whole(response->api_key, response->version)) return false;
     // The body is read again, because a topic filter hides the events of other partitions.
     if (std::exchange(response_, desk.responses()) != desk.responses()) find_first(*response);
     return field.records.data() == first_;

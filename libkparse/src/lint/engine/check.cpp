@@ -6,6 +6,7 @@
 #include <iterator>
 #include <ostream>
 
+#include "frame/fit.h"
 #include "frame/produce_acks.h"
 #include "kparse/api_key.h"
 #include "lint/engine/checker.h"
@@ -21,11 +22,11 @@ std::vector<Finding> faults_among(std::vector<Finding> findings) {
 }
 
 /// A broker refuses a version of ApiVersions that it lacks in version 0, so that one need not be in the schema.
-bool is_refused_version(const RequestHeader& request, Bytes response) noexcept {
-  constexpr std::size_t error_at = size_field + 4;
-  constexpr std::int16_t unsupported_version = 35;
-  return request.api_key == api_key::api_versions && !request.known && response.size() >= error_at + 2 &&
-         load_be<std::int16_t>(&response[error_at]) == unsupported_version;
+bool is_refused_version(const RequestHeader& request, Bytes response) {
+  constexpr std::size_t size_and_id = size_field + 4;
+  if (request.api == nullptr || request.known || response.size() < size_and_id) return false;
+  const Bytes body = response.subspan(size_and_id);
+  return frame::response_layout(*request.api, request.version, body, body.size()) != request.version;
 }
 
 }  // namespace

@@ -35,7 +35,7 @@ class FetchTooSmall final : public Rule {
   void end_records(const RecordsSeen& seen, std::int32_t) override {
     const std::uint64_t need = std::exchange(need_, 0);
     const Response* const r = frames().response;
-    if (seen.via != Via::fetch || need == 0 || is_padding(seen.records) || !r || !r->matched) return;
+    if (seen.via != Via::fetch || need == 0 || is_conversion_padding(seen.records) || !r || !r->matched) return;
     const bool must_be_whole = first_batch_.must_be_whole(desk_, seen, seen.records.size());
     if (r->version >= 3 && !must_be_whole) return;
     const model::Reader* const reader = reader_limited_below(desk_, readers_, seen, need);
