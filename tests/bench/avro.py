@@ -19,8 +19,7 @@ import time
 from pathlib import Path
 
 os.environ["KPARSE"] = KPARSE = os.path.abspath(sys.argv[1])
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "core/serde"))
-from serde_case import import_fastavro, prefixed, produce, response
+from kit.serde_case import import_fastavro, prefixed, produce, response
 
 fastavro = import_fastavro()
 RECORDS, BATCH, FILES, RUNS = 20_000, 80, 15, 5

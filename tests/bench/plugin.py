@@ -18,8 +18,9 @@ from functools import partial
 from pathlib import Path
 
 from cluster import TILE, WORKLOADS
+from kit.paths import TESTS, import_from
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "dissector"))
+import_from(TESTS / "dissector")
 from craft import Pcap
 from gui import Gui
 from lua_wireshark import LuaWireshark

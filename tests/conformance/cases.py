@@ -18,15 +18,15 @@ import os
 import re
 import subprocess
 
-import common
+from kit import conformance
 
-SEVERITIES = common.table("rules/rules.tsv")
+SEVERITIES = conformance.table("rules/rules.tsv")
 # Lint may lower the severity of these where a client's habit does no harm.
 HABITS = {"KP-SNAPPY-RAW", "KP-SNAPPY-AMBIG", "KP-DUP-TOPIC", "KP-RETRANS", "KP-FRAME-TRAIL", "KP-ERR-RETRY"}
 
 
 def read_cases(folder):
-    cases = common.load(folder / "cases.json")
+    cases = conformance.load(folder / "cases.json")
     return cases if isinstance(cases, list) else [{"name": name, **case} for name, case in cases.items()]
 
 
@@ -44,13 +44,13 @@ def run_case(program, case, *options):
 
 
 def check_with_shell(args, case):
-    status, output, errors = run_case(common.tshark(args.plugin) if args.plugin else [args.kparse], case)
+    status, output, errors = run_case(conformance.tshark(args.plugin) if args.plugin else [args.kparse], case)
     shell = ["bash", "-c", case["check"]]
     failed, _, complaint = execute(shell, case["folder"], output, KPARSE=args.kparse, rc=str(status), err=errors)
     empty = case["check"].startswith("jq -e") and not output.strip()  # jq 1.6 accepts empty input
     if failed or empty or not 0 <= status <= 3:
         printed = complaint + errors + output.decode(errors="replace")
-        return [f"expected: {case['expect']} Got status {status}: {common.brief(printed)}"]
+        return [f"expected: {case['expect']} Got status {status}: {conformance.brief(printed)}"]
     return []
 
 
@@ -95,12 +95,14 @@ def check_with_reference(args, case):
     if case["expect"] == "message" and 0 <= status <= 3:
         if names_the_cause(args, case, output.decode(errors="replace") if case.get("where") == "output" else errors):
             return []
-    return [f"status {status}: {common.brief(output)}, {common.brief(errors)}; reference: {common.brief(expected)}"]
+    return [
+        f"status {status}: {conformance.brief(output)}, {conformance.brief(errors)}; reference: {conformance.brief(expected)}"
+    ]
 
 
 def check_lint(args, case):
     capture = case["folder"] / f"{case['name']}.pcap"
-    findings = common.ndjson(common.run(args, "lint", "--format", "ndjson", capture, statuses=(0, 1)), "lint")
+    findings = conformance.ndjson(conformance.run(args, "lint", "--format", "ndjson", capture, statuses=(0, 1)), "lint")
     required, forbidden = {case["expect"]} - {"ok"}, set(case.get("never", []))
     allowed = required | set(case["also"])
     problems = [f"{rule} is not in rules.tsv" for rule in (allowed | forbidden) - SEVERITIES.keys()]
@@ -119,12 +121,12 @@ def check_lint(args, case):
 
 
 def main():
-    parser = common.parser(__doc__)
+    parser = conformance.parser(__doc__)
     parser.add_argument("--plugin", type=os.path.abspath, help="run the cases for tshark instead, with this plugin")
     args = parser.parse_args()
     os.environ.pop("SSLKEYLOGFILE", None)
-    tally = common.Tally(args)
-    for case in common.entries(args, read_cases):
+    tally = conformance.Tally(args)
+    for case in conformance.entries(args, read_cases):
         if (case.get("program") == "tshark") == bool(args.plugin):
             check = check_with_shell if "check" in case else check_with_reference if "args" in case else check_lint
             with tally.guard(case["name"]):

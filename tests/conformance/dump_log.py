@@ -6,7 +6,7 @@ import json
 import re
 from pathlib import Path
 
-import common
+from kit import conformance
 
 RECORD = re.compile(
     r"\| offset: (\d+) (\w+): (\d+) keySize: (-?\d+) valueSize: (-?\d+) sequence: (-?\d+) headerKeys: \[(.*?)\]"
@@ -55,7 +55,7 @@ def differences_of_decoded(ours, theirs):
     found = []
     for part in ("key", "value"):
         if text := theirs.pop(part, None):
-            found += common.differences(ours[f"{part}Decoded"]["json"], json.loads(text)["data"], part, skip)
+            found += conformance.differences(ours[f"{part}Decoded"]["json"], json.loads(text)["data"], part, skip)
     return found
 
 
@@ -63,23 +63,23 @@ def check(args, printed):
     folder = printed.with_suffix("")
     topic, _, partition = folder.name.rpartition("-")
     topic_id = (folder / "partition.metadata").read_text().split()[-1]
-    text = common.run(args, "records", "--format", "ndjson", "--secrets", "show", folder)
-    listed, expected = common.ndjson(text, folder.name), list(printed_records(printed))
+    text = conformance.run(args, "records", "--format", "ndjson", "--secrets", "show", folder)
+    listed, expected = conformance.ndjson(text, folder.name), list(printed_records(printed))
     problems = [] if len(listed) == len(expected) else [f"{len(listed)} records, truth {len(expected)}"]
     for ours, theirs in zip(listed, expected, strict=False):
         ours.update(capture=Path(ours["capture"]).name, headers=",".join(name for name, *_ in ours["headers"]))
         theirs.update(topic=topic, partition=int(partition), topicId=topic_id)
         found = differences_of_decoded(ours, theirs) if topic.startswith("__") else []
-        found += common.differences({name: ours[name] for name in theirs}, theirs)
+        found += conformance.differences({name: ours[name] for name in theirs}, theirs)
         problems += [f"offset {theirs['offset']}: {problem}" for problem in found]
     return problems
 
 
 def main():
-    args = common.parser(__doc__).parse_args()
-    tally = common.Tally(args)
-    for printed in common.files(args, "*.txt"):
-        if common.wanted(args, printed.stem):
+    args = conformance.parser(__doc__).parse_args()
+    tally = conformance.Tally(args)
+    for printed in conformance.files(args, "*.txt"):
+        if conformance.wanted(args, printed.stem):
             with tally.guard(printed.stem):
                 tally.add(printed.stem, check(args, printed))
     tally.end()

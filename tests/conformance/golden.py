@@ -9,13 +9,13 @@ import re
 import struct
 from collections import Counter, defaultdict
 
-import common
+from kit import conformance
 
 
 def batch(args, rows, *argv):
     """Feeds rows as ndjson to one kparse, gives as many rows back."""
-    text = common.run(args, *argv, stdin="".join(json.dumps(row, ensure_ascii=False) + "\n" for row in rows))
-    out = common.ndjson(text, " ".join(argv))
+    text = conformance.run(args, *argv, stdin="".join(json.dumps(row, ensure_ascii=False) + "\n" for row in rows))
+    out = conformance.ndjson(text, " ".join(argv))
     if len(out) != len(rows):
         raise ValueError(f"{' '.join(argv)}: {len(rows)} lines in, {len(out)} out")
     return out
@@ -44,8 +44,8 @@ def skip(path, ours, theirs):
 def check_messages(args, tally, path, encode):
     # "layout":"old": previews wrote other bytes under the same version; which layout is meant can't be told from
     # the version.
-    rows = [r for r in common.lines(path) if r.get("layout") != "old"]
-    rows = [r for r in rows if common.wanted(args, r["message"])]
+    rows = [r for r in conformance.lines(path) if r.get("layout") != "old"]
+    rows = [r for r in rows if conformance.wanted(args, r["message"])]
     if encode:
         rows = [r for r in rows if not r.get("unknownTags")]  # they aren't in Kafka's JSON: check_tags
     if not rows:
@@ -61,19 +61,19 @@ def check_messages(args, tally, path, encode):
         key = r["message"], r["version"]
         total[key] += 1
         if "error" in o:
-            found = [f"error {common.brief(o['error'])}"]
+            found = [f"error {conformance.brief(o['error'])}"]
         elif encode:
             found = (
                 []
                 if o.get("hex") == r["hex"]
-                else [f"hex: ours {common.brief(o.get('hex'))}, Kafka {common.brief(r['hex'])}"]
+                else [f"hex: ours {conformance.brief(o.get('hex'))}, Kafka {conformance.brief(r['hex'])}"]
             )
         elif "json" not in o:
             found = ["no json"]
         else:
-            found = common.differences(o["json"], r["json"], "", skip)
+            found = conformance.differences(o["json"], r["json"], "", skip)
         if found:
-            given = common.brief(r["json" if encode else "hex"])
+            given = conformance.brief(r["json" if encode else "hex"])
             problems[key].append(
                 f"{r.get('mode', '')} ({r['source']}): " + "; ".join(found[: None if args.v else 2]) + f"  from {given}"
             )
@@ -116,8 +116,8 @@ def check_tags(args, tally, path):
     back."""
     rows = [
         r
-        for r in common.lines(path)
-        if r.get("unknownTags") and r.get("layout") != "old" and common.wanted(args, r["message"])
+        for r in conformance.lines(path)
+        if r.get("unknownTags") and r.get("layout") != "old" and conformance.wanted(args, r["message"])
     ]
     if not rows:
         return
@@ -141,17 +141,17 @@ def check_tags(args, tally, path):
         key, tags = (r["message"], r["version"]), []
         total[key] += 1
         if "json" not in o:
-            found = [f"error {common.brief(o.get('error'))}"]
+            found = [f"error {conformance.brief(o.get('error'))}"]
         else:
-            found = common.differences(split_tags(o["json"], "", tags), r["json"], "", skip)
+            found = conformance.differences(split_tags(o["json"], "", tags), r["json"], "", skip)
             wanted = [(t["path"], t["tag"], t["hex"]) for t in r["unknownTags"]]
             found += [f"{p or 'top'}: tag {n}: missing" for p, n, _ in set(wanted) - set(tags)] + [
                 f"{p or 'top'}: tag {n}: invented" for p, n, _ in set(tags) - set(wanted)
             ]
             if b.get("hex") != r["hex"]:
                 found.append(
-                    f"encoded again: ours {common.brief(b.get('hex') or b.get('error'))}, "
-                    f"Kafka {common.brief(r['hex'])}"
+                    f"encoded again: ours {conformance.brief(b.get('hex') or b.get('error'))}, "
+                    f"Kafka {conformance.brief(r['hex'])}"
                 )
         if found:
             problems[key].append(f"{r.get('mode', '')} ({r['source']}): " + "; ".join(found[: None if args.v else 2]))
@@ -181,8 +181,8 @@ def check_secrets(args, tally, path):
     """Without --secrets show every secret is "(redacted)"; encode refuses that as a value."""
     rows = [
         (r, SECRET_MESSAGES.get(re.sub("(Request|Response)$", "", r["message"])))
-        for r in common.lines(path)
-        if r.get("layout") != "old" and common.wanted(args, r["message"])
+        for r in conformance.lines(path)
+        if r.get("layout") != "old" and conformance.wanted(args, r["message"])
     ]
     rows = [(r, names) for r, names in rows if names and secrets_in(r["json"], names)]
     if not rows:
@@ -209,7 +209,7 @@ def check_secrets(args, tally, path):
         found = (
             [f"{k} shown" for k, v in secrets_in(o.get("json"), names) if v != "(redacted)"]
             if "json" in o
-            else [f"error {common.brief(o.get('error'))}"]
+            else [f"error {conformance.brief(o.get('error'))}"]
         )
         if not found and "error" not in b:
             found = ['encode takes "(redacted)" for a value']
@@ -220,7 +220,7 @@ def check_secrets(args, tally, path):
 def check_bad(args, tally, path):
     """Damaged bodies: what Kafka's reader refuses needs an error; what it accepts must read the same, unless we
     refuse it."""
-    rows = [r for r in common.lines(path) if common.wanted(args, r["message"])]
+    rows = [r for r in conformance.lines(path) if conformance.wanted(args, r["message"])]
     if not rows:
         return
     out = batch(
@@ -233,13 +233,13 @@ def check_bad(args, tally, path):
     good = Counter()
     for r, o in zip(rows, out, strict=False):
         if r["outcome"] == "refused":
-            found = [] if "error" in o else [f"no error, Kafka: {common.brief(r['exception'])}"]
+            found = [] if "error" in o else [f"no error, Kafka: {conformance.brief(r['exception'])}"]
         elif "error" in o or "surrogate" in r["note"]:
             found = []  # Kafka takes any negative length for null, and ignores the size of a tag
         else:
-            found = common.differences(o.get("json"), r["json"], "", skip)
+            found = conformance.differences(o.get("json"), r["json"], "", skip)
         if found:
-            tally.add(f"{path.name}: {r['message']} v{r['version']}: {r['note']}", found, common.brief(r["hex"]))
+            tally.add(f"{path.name}: {r['message']} v{r['version']}: {r['note']}", found, conformance.brief(r["hex"]))
         else:
             good[r["outcome"]] += 1
     for g, n in good.items():
@@ -257,8 +257,8 @@ def compare_batch(ours, truth):
     def want(name, *values):
         if name not in ours:
             out.append(f"{name}: missing, Kafka {values[0]}")
-        elif not any(common.same(ours[name], v) for v in values):
-            out.append(f"{name}: ours {common.brief(ours[name])}, Kafka {common.brief(values[0])}")
+        elif not any(conformance.same(ours[name], v) for v in values):
+            out.append(f"{name}: ours {conformance.brief(ours[name])}, Kafka {conformance.brief(values[0])}")
 
     want("magic", truth["magic"])
     # A compressed old message set has the last offset in its first field.
@@ -324,8 +324,8 @@ def compare_record(ours, truth, magic):
     if magic == 2:
         expected["sequence"] = truth["sequence"]
     for name, v in expected.items():
-        if name not in ours or not common.same(ours[name], v):
-            out.append(f"{name}: ours {common.brief(ours.get(name))}, Kafka {common.brief(v)}")
+        if name not in ours or not conformance.same(ours[name], v):
+            out.append(f"{name}: ours {conformance.brief(ours.get(name))}, Kafka {conformance.brief(v)}")
     return out
 
 
@@ -339,7 +339,7 @@ def check_record_set(row, json_):
         # Kafka throws; where exactly is its own affair, but a decoder must not take such bytes for sound ones.
         if not complaint and "partial" not in json_ and not any(b.get("crcValid") is False for b in ours):
             thrown = row.get("exception") or [b["recordsException"] for b in truth if "recordsException" in b]
-            out.append(f"no error, Kafka: {common.brief(thrown)}")
+            out.append(f"no error, Kafka: {conformance.brief(thrown)}")
         return out
     if complaint and (row["group"] == "bad" or re.search("(checksum|content size) wrong", row["note"])):
         return out  # Kafka reads it all the same: both are right
@@ -350,7 +350,7 @@ def check_record_set(row, json_):
     for i, (a, b) in enumerate(zip(ours, truth, strict=False)):
         found = compare_batch(a, b)
         if "error" in a:
-            found.append(f"error {common.brief(a['error'])}")
+            found.append(f"error {conformance.brief(a['error'])}")
         recs = a.get("records", [])
         if len(recs) != len(b["records"]):
             found.append(f"{len(recs)} records, Kafka {len(b['records'])}")
@@ -359,22 +359,22 @@ def check_record_set(row, json_):
         out += [f"batches[{i}].{p}" for p in found]
     if row["bytesAfterLastBatch"] and (json_.get("partial") or {}).get("bytes") != row["bytesAfterLastBatch"]:
         out.append(
-            f"partial: ours {common.brief(json_.get('partial'))}, Kafka leaves {row['bytesAfterLastBatch']} bytes"
+            f"partial: ours {conformance.brief(json_.get('partial'))}, Kafka leaves {row['bytesAfterLastBatch']} bytes"
         )
     if not row["bytesAfterLastBatch"] and json_.get("partial"):
-        out.append(f"partial: invented, {common.brief(json_['partial'])}")
+        out.append(f"partial: invented, {conformance.brief(json_['partial'])}")
     return out
 
 
 def check_records(args, tally, path):
-    rows = [r for r in common.lines(path) if common.wanted(args, f"records {r['id']} {r['note']}")]
+    rows = [r for r in conformance.lines(path) if conformance.wanted(args, f"records {r['id']} {r['note']}")]
     if not rows:
         return
     out = batch(args, [{"hex": r["hex"]} for r in rows], "decode", "--records", "--batch", "--bytes", "base64")
     groups = Counter()
     for r, o in zip(rows, out, strict=False):
         if "json" not in o:
-            found = [f"no json: {common.brief(o)}"]
+            found = [f"no json: {conformance.brief(o)}"]
         else:
             found = check_record_set(r, o["json"])
         if found:
@@ -423,7 +423,7 @@ def batch_of(rec):
 def check_varints(args, tally, path):
     """Kafka's varints, each put where it is a record's offset delta (varint), timestamp delta (varlong) or an
     unknown tag (uvarint)."""
-    rows = [r for r in common.lines(path) if common.wanted(args, "varints " + r["kind"])]
+    rows = [r for r in conformance.lines(path) if conformance.wanted(args, "varints " + r["kind"])]
     in_records, in_tags = [], []
     for r in rows:
         b = bytes.fromhex(r["hex"])
@@ -451,7 +451,7 @@ def check_varints(args, tally, path):
                 if not error:
                     found = [f"no error for a {r['kind']} that Kafka refuses: {r['exception']}"]
             elif error or not recs:
-                found = [f"error {common.brief(error or o)}"]
+                found = [f"error {conformance.brief(error or o)}"]
             elif r["kind"] == "record":
                 want = {
                     "offset": BASE_OFFSET + r["offsetDelta"],
@@ -461,9 +461,9 @@ def check_varints(args, tally, path):
                     "headers": r["headers"],
                 }
                 found = [
-                    f"{k}: ours {common.brief(recs[0].get(k))}, Kafka {common.brief(v)}"
+                    f"{k}: ours {conformance.brief(recs[0].get(k))}, Kafka {conformance.brief(v)}"
                     for k, v in want.items()
-                    if not common.same(recs[0].get(k), v)
+                    if not conformance.same(recs[0].get(k), v)
                 ]
             else:
                 got = recs[0]["offset"] - BASE_OFFSET if r["kind"] == "varint" else recs[0]["timestamp"] - BASE_TIME
@@ -484,7 +484,9 @@ def check_varints(args, tally, path):
             if ("exception" in r) != ("error" in o):
                 tally.add(
                     f"varints: uvarint {r['hex']}",
-                    [f"ours {common.brief(o.get('error') or 'no error')}, Kafka {r.get('exception') or r['value']}"],
+                    [
+                        f"ours {conformance.brief(o.get('error') or 'no error')}, Kafka {r.get('exception') or r['value']}"
+                    ],
                 )
             else:
                 good["uvarint"] += 1
@@ -494,16 +496,16 @@ def check_varints(args, tally, path):
 
 
 def main():
-    args = common.parser(__doc__).parse_args()
-    tally = common.Tally(args)
-    for path in common.files(args, "messages-*.jsonl*"):
+    args = conformance.parser(__doc__).parse_args()
+    tally = conformance.Tally(args)
+    for path in conformance.files(args, "messages-*.jsonl*"):
         with tally.guard(path.name):
             check_messages(args, tally, path, encode=False)
             check_messages(args, tally, path, encode=True)
             check_secrets(args, tally, path)
             check_tags(args, tally, path)
     for name, check in (("badmessages", check_bad), ("records", check_records), ("varints", check_varints)):
-        for path in common.files(args, f"{name}.jsonl*"):
+        for path in conformance.files(args, f"{name}.jsonl*"):
             with tally.guard(path.name):
                 check(args, tally, path)
     tally.end()

@@ -13,7 +13,7 @@ On captures/real: those marked healthy have no incident of high confidence.
 import datetime
 import json
 
-import common
+from kit import conformance
 
 
 def instant(text):
@@ -21,7 +21,7 @@ def instant(text):
 
 
 def incidents(args, path, *options):
-    return json.loads(common.run(args, "report", "--format", "json", *options, path))["incidents"]
+    return json.loads(conformance.run(args, "report", "--format", "json", *options, path))["incidents"]
 
 
 def matches(found, truth):
@@ -44,7 +44,7 @@ def false_alarms(found, truth):
 
 
 def read_manifest(folder):
-    listed = common.load(folder / "manifest.json")
+    listed = conformance.load(folder / "manifest.json")
     if isinstance(listed, list):
         return [{**entry, "cause": "none", "hosts": []} for entry in listed if entry.get("healthy")]
     hosts = [address.split(":")[0] for address in listed["brokers"].values()]
@@ -54,7 +54,7 @@ def read_manifest(folder):
 def check_named(args, path, found, truth):
     if not found or not matches(found[0], truth) or abs(instant(found[0]["start"]) - instant(truth["start"])) > 15:
         return [f"expected {truth['cause']} {truth['culprit']} at {truth['start']}, found {found[:1]}"]
-    top = "\n".join(common.run(args, "report", path).replace(str(path), "").split("\n")[:15])
+    top = "\n".join(conformance.run(args, "report", path).replace(str(path), "").split("\n")[:15])
     names = [truth["culprit"].get(key, "").removesuffix(":9092") for key in ("topicPartition", "clientId", "address")]
     if not any(name and name in top for name in names) or found[0]["start"][11:17] not in top:
         return ["the text report does not begin with the culprit and the time"]
@@ -62,10 +62,10 @@ def check_named(args, path, found, truth):
 
 
 def main():
-    args = common.parser(__doc__).parse_args()
-    tally = common.Tally(args)
-    for entry in common.entries(args, read_manifest):
-        name, path = entry["name"], common.capture(entry)
+    args = conformance.parser(__doc__).parse_args()
+    tally = conformance.Tally(args)
+    for entry in conformance.entries(args, read_manifest):
+        name, path = entry["name"], conformance.capture(entry)
         truth = entry if entry["cause"] != "none" else None
         with tally.guard(name):
             found = incidents(args, path)

@@ -14,9 +14,10 @@ import struct
 import sys
 from collections import Counter
 
-import common
+from kit import conformance
+from kit.paths import TESTS, import_from
 
-sys.path.insert(0, str(common.TESTS / "dissector"))
+import_from(TESTS / "dissector")
 import craft
 from lua_compare import Comparison
 from lua_wireshark import LuaWireshark, field_types
@@ -78,17 +79,17 @@ def differences(capture, expected, names, *options):
     # Null strings are empty in Wireshark, and absent from `expected`.
     extra = Counter({(n, v): c for (n, v), c in (found - expected).items() if v or TYPES[n][1] != "FT_STRING"})
     return [
-        f"{word} {count} times: {name} {common.brief(value)}"
+        f"{word} {count} times: {name} {conformance.brief(value)}"
         for word, counts in (("missing", expected - found), ("invented", extra))
         for (name, value), count in counts.items()
     ]
 
 
 def check_real(entry):
-    capture, expected = common.capture(entry), Counter()
+    capture, expected = conformance.capture(entry), Counter()
     keys = capture.parent / entry["keylog"].split("/")[-1] if entry.get("keylog") else None
     options = ["--secrets", "show", "--bytes", "base64", "--format", "ndjson", *(["--keylog", keys] if keys else [])]
-    lines = common.ndjson(common.run(args, "dump", "--records", "none", *options, capture), "dump")
+    lines = conformance.ndjson(conformance.run(args, "dump", "--records", "none", *options, capture), "dump")
     for line in lines:
         if line["kind"] == "sasl":
             add(expected, "kparse.length", line["size"])
@@ -98,7 +99,7 @@ def check_real(entry):
                 if line[member] is not None:
                     add(expected, "kparse." + name, line[member])
             add_body(expected, f"kparse.{line['api']}{line['kind'].title()}", line.get("body"))
-    for record in common.ndjson(common.run(args, "records", *options, capture), "records"):
+    for record in conformance.ndjson(conformance.run(args, "records", *options, capture), "records"):
         add_record(expected, record)
     names = {name for name, _ in expected} | set(PARTS)
     settings = ["-o", f"tls.keylog_file:{shark.readable(keys)}"] if keys else []
@@ -114,7 +115,7 @@ def compare_with_plugin(capture, *options):
 
 
 def check_real_with_plugin(entry):
-    capture, settings = common.capture(entry), ["-o", "kparse.tcp.port:" + ",".join(map(str, entry["ports"]))]
+    capture, settings = conformance.capture(entry), ["-o", "kparse.tcp.port:" + ",".join(map(str, entry["ports"]))]
     if entry.get("keylog"):
         settings += ["-o", f"tls.keylog_file:{shark.readable(capture.parent / entry['keylog'].split('/')[-1])}"]
     return compare_with_plugin(capture, *settings)
@@ -191,12 +192,12 @@ def check_damaged(capture):
     return [line for line in text.splitlines() if "Lua Error" in line or "issector bug" in line]
 
 
-parser = common.parser(__doc__)
+parser = conformance.parser(__doc__)
 parser.add_argument("check", choices=["real", "golden", "mangled"])
 parser.add_argument("--two-pass", action="store_true", help="read the real captures with tshark -2")
 parser.add_argument("--plugin", help="the path of kparse.so")
 args = parser.parse_args()
-tally = common.Tally(args)
+tally = conformance.Tally(args)
 if not shutil.which("tshark"):
     print("skipped: tshark is not installed")
     sys.exit(77)
@@ -211,21 +212,23 @@ with LuaWireshark() as shark, LuaWireshark(args.plugin) if args.plugin else cont
     TYPES = field_types(shark)
     PARENTS = {name.rpartition(".")[0] for name in TYPES}
     if args.check == "real":
-        for entry in common.manifest(args):
+        for entry in conformance.manifest(args):
             if entry.get("complete") is not False:
                 with tally.guard(entry["name"]):
                     tally.add(entry["name"], (check_real_with_plugin if native else check_real)(entry))
     elif args.check == "mangled":
-        for path in common.files(args, "*.pcap*"):
+        for path in conformance.files(args, "*.pcap*"):
             with tally.guard(path.name):
                 tally.add(path.name, check_damaged(path))
     else:
-        listed = json.loads(common.run(args, "schema", "--format", "json"))["apis"]
+        listed = json.loads(conformance.run(args, "schema", "--format", "json"))["apis"]
         APIS = {name: api for api in listed for name in (api["api"], api["formerName"])}
-        vectors = [row for path in common.files(args, "messages-*-clients.jsonl.gz") for row in common.lines(path)]
+        vectors = [
+            row for path in conformance.files(args, "messages-*-clients.jsonl.gz") for row in conformance.lines(path)
+        ]
         for side in ("request", "response"):
             tally.add(side, check_messages(vectors, side))
-        tally.add("records", check_records(common.lines(common.files(args, "records.jsonl.gz")[0])))
+        tally.add("records", check_records(conformance.lines(conformance.files(args, "records.jsonl.gz")[0])))
     if comparison:
         print(f"{len(comparison.seen)} of the {len(comparison.types)} fields that both have occurred")
 tally.end()

@@ -8,8 +8,8 @@ NAME.truth.json lists the frames of the undamaged streams, and whether the captu
 import json
 from collections import Counter, defaultdict
 
-import common
-from common import address
+from kit import conformance
+from kit.conformance import address
 
 
 def by_conversation(dump):
@@ -197,17 +197,19 @@ def check(truth, dump, report):
 
 
 def main():
-    args = common.parser(__doc__).parse_args()
-    tally = common.Tally(args)
-    for path in common.files(args, "*.truth.json"):
+    args = conformance.parser(__doc__).parse_args()
+    tally = conformance.Tally(args)
+    for path in conformance.files(args, "*.truth.json"):
         name = path.name.removesuffix(".truth.json")
-        if not common.wanted(args, name):
+        if not conformance.wanted(args, name):
             continue
-        truth = common.load(path)
+        truth = conformance.load(path)
         files = [path.parent / file for file in truth["files"]]
         with tally.guard(name):
-            dump = common.ndjson(common.run(args, "dump", "--format", "ndjson", "--records", "none", *files), "dump")
-            report = json.loads(common.run(args, "report", "--format", "json", *files))
+            dump = conformance.ndjson(
+                conformance.run(args, "dump", "--format", "ndjson", "--records", "none", *files), "dump"
+            )
+            report = json.loads(conformance.run(args, "report", "--format", "json", *files))
             tally.add(name, check(truth, dump, report))
     tally.end()
 

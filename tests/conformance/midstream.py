@@ -12,7 +12,7 @@ import json
 import struct
 import tempfile
 
-import common
+from kit import conformance
 
 
 def packets(path):
@@ -29,15 +29,15 @@ def packets(path):
 
 
 def read(args, path):
-    text = common.run(args, "frames", "--format", "ndjson", path)
-    groups = common.run(args, "groups", "--format", "json", path)
+    text = conformance.run(args, "frames", "--format", "ndjson", path)
+    groups = conformance.run(args, "groups", "--format", "json", path)
     offsets = {
         (g["group"], o["topic"], o["partition"]): o["committed"]
         for g in json.loads(groups)["groups"]
         for o in g["offsets"]
         if o.get("committed") is not None and o["topic"]
     }
-    return common.ndjson(text, path), offsets
+    return conformance.ndjson(text, path), offsets
 
 
 def ordered(frames):
@@ -79,11 +79,11 @@ def check(args, tally, path):
 
 
 def main():
-    args = common.parser(__doc__).parse_args()
-    tally = common.Tally(args)
-    for entry in common.manifest(args):
+    args = conformance.parser(__doc__).parse_args()
+    tally = conformance.Tally(args)
+    for entry in conformance.manifest(args):
         with tally.guard(entry["name"]):
-            check(args, tally, common.capture(entry))
+            check(args, tally, conformance.capture(entry))
     tally.end()
 
 

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: MIT
 """From one host's view, `report` names each visible fault, and nothing else with high confidence."""
 
-import common
 from incidents import incidents, instant
+from kit import conformance
 
 SLOW = ["slow-requests", "broker-stall", "slow-replication"]
 
@@ -20,14 +20,14 @@ def is_on_time(incident, fault, entry):
 
 
 def main():
-    args = common.parser(__doc__).parse_args()
-    entries = common.entries(
-        args, lambda folder: [{**e, "name": e["file"]} for e in common.load(folder / "manifest.json")["captures"]]
+    args = conformance.parser(__doc__).parse_args()
+    entries = conformance.entries(
+        args, lambda folder: [{**e, "name": e["file"]} for e in conformance.load(folder / "manifest.json")["captures"]]
     )
-    tally = common.Tally(args)
+    tally = conformance.Tally(args)
     for entry in entries:
         with tally.guard(entry["name"]):
-            found, faults = incidents(args, common.capture(entry)), entry["faults"]
+            found, faults = incidents(args, conformance.capture(entry)), entry["faults"]
             missed = [
                 f["cause"]
                 for f in faults

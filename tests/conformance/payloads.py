@@ -5,8 +5,8 @@
 import json
 from collections import defaultdict
 
-import common
 from golden import batch
+from kit import conformance
 
 
 def ordered(v):
@@ -19,13 +19,13 @@ def ordered(v):
 
 
 def main():
-    args = common.parser(__doc__).parse_args()
-    tally = common.Tally(args)
+    args = conformance.parser(__doc__).parse_args()
+    tally = conformance.Tally(args)
     rows = [
         r
-        for path in common.files(args, "embedded.jsonl*")
-        for r in common.lines(path)
-        if common.wanted(args, r["kind"])
+        for path in conformance.files(args, "embedded.jsonl*")
+        for r in conformance.lines(path)
+        if conformance.wanted(args, r["kind"])
     ]
     # A coordinator value has the type of its key, which is passed as "apiKey".
     ask = [
@@ -42,9 +42,11 @@ def main():
         key = r["kind"], r["version"]
         total[key] += 1
         loose = ordered if "without order" in (r.get("note") or "") else lambda v: v
-        found = [f"error {o['error']}"] if "error" in o else common.differences(loose(o.get("json")), loose(r["json"]))
+        found = (
+            [f"error {o['error']}"] if "error" in o else conformance.differences(loose(o.get("json")), loose(r["json"]))
+        )
         if found:
-            problems[key].append("; ".join(found[: None if args.v else 2]) + f"  from {common.brief(r['hex'])}")
+            problems[key].append("; ".join(found[: None if args.v else 2]) + f"  from {conformance.brief(r['hex'])}")
     for key in sorted(total):
         tally.add(f"{key[0]} {key[1]}", problems[key], f"{total[key]} payloads")
     tally.end()

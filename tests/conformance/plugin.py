@@ -5,20 +5,20 @@
 import os
 import sys
 
-import common
+from kit import conformance
 
 
 def main():
-    parser = common.parser(__doc__)
+    parser = conformance.parser(__doc__)
     parser.add_argument("script", choices=["compare", "stats"])
     parser.add_argument("plugin")
     args, options = parser.parse_known_args()
     captures = [
         path
-        for path in common.files(args, "**/*")
-        if path.name.removesuffix(".gz").endswith((".pcap", ".pcapng")) and common.wanted(args, path.name)
+        for path in conformance.files(args, "**/*")
+        if path.name.removesuffix(".gz").endswith((".pcap", ".pcapng")) and conformance.wanted(args, path.name)
     ]
-    script = common.TESTS / "dissector" / f"{args.script}.py"
+    script = conformance.TESTS / "dissector" / f"{args.script}.py"
     os.execv(
         sys.executable, [sys.executable, "-B", script, args.kparse, args.plugin, *captures, *options, *["-v"] * args.v]
     )

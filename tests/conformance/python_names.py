@@ -12,8 +12,9 @@ import os
 import re
 import sys
 from contextlib import redirect_stdout, suppress
-from pathlib import Path
 from unittest.mock import MagicMock
+
+from kit.paths import ROOT, import_from
 
 
 def show(name, value):
@@ -33,7 +34,7 @@ def show(name, value):
 
 
 def show_names():
-    sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tools/bindings/python"))
+    import_from(ROOT / "tools/bindings/python")
     sys.modules["kparse._native"] = MagicMock()
     import kparse
 

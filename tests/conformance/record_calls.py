@@ -12,7 +12,7 @@ from datetime import datetime
 from itertools import zip_longest
 from pathlib import Path
 
-import common
+from kit import conformance
 
 MESSAGES = {0: "ProduceRequest", 1: "FetchResponse", 78: "ShareFetchResponse"}
 RECORD_SET = -1
@@ -105,9 +105,9 @@ def framed(api, version, header, body):
 
 def check_vectors(path):
     if path.name.startswith("records"):
-        return check_bytes([(RECORD_SET, 0, b"", row["hex"]) for row in common.lines(path)])
+        return check_bytes([(RECORD_SET, 0, b"", row["hex"]) for row in conformance.lines(path)])
     inputs, keys = [], {name: key for key, name in MESSAGES.items()}
-    for row in common.lines(path):
+    for row in conformance.lines(path):
         if (api := keys.get(row["message"])) is not None:
             header = bytes(4) if api else struct.pack(">hhih", api, row["version"], 0, -1)
             inputs.append(framed(api, row["version"], header + b"\0" * row["flexible"], row["hex"]))
@@ -154,17 +154,17 @@ def check_hidden_records():
                 yield f"with a change at byte {at}, the last of {len(lines)} lines is {lines[-1]}"
 
 
-parser = common.parser(__doc__)
+parser = conformance.parser(__doc__)
 parser.add_argument("program", help="the path of record_calls")
 args = parser.parse_args()
-tally = common.Tally(args)
+tally = conformance.Tally(args)
 for pattern, check in (
     ("messages-*-clients.jsonl.gz", check_vectors),
     ("records.jsonl.gz", check_vectors),
     ("**/*.pcap*", check_capture),
 ):
-    for file in common.files(args, pattern):
-        if common.wanted(args, file.name):
+    for file in conformance.files(args, pattern):
+        if conformance.wanted(args, file.name):
             with tally.guard(file.name):
                 tally.add(file.name, check(file))
 tally.add("hidden records", list(check_hidden_records()))

@@ -22,9 +22,9 @@ import sys
 import tempfile
 from pathlib import Path
 
-import common
+from kit import conformance
 
-REAL = common.DATA / "captures/real"
+REAL = conformance.DATA / "captures/real"
 CAPTURES = [
     "kafka4/b-txn-tv2.pcap",
     "kafka4/b-group-classic-static.pcap",
@@ -125,8 +125,8 @@ def python_facts(*capture):
 
 
 def wireshark_names(plugin, protocols=("kparse",)):
-    rows = (line.split("\t") for line in output_of(*common.tshark(plugin), "-G", "fields").splitlines())
-    preferences = output_of(*common.tshark(plugin), "-G", "defaultprefs")
+    rows = (line.split("\t") for line in output_of(*conformance.tshark(plugin), "-G", "fields").splitlines())
+    preferences = output_of(*conformance.tshark(plugin), "-G", "defaultprefs")
     return {
         "tshark fields": {f"{row[2]} {row[3]}" for row in rows if row[0] == "F" and row[4] in protocols},
         "tshark preferences": set(re.findall(r"^#?(kparse\.[\w.]+):", preferences, re.M)),
@@ -223,7 +223,7 @@ def same_output(now, was):
 
 
 def removed(args, released, present):
-    return [f"{name} was removed" for name in sorted(set(released) - present) if common.wanted(args, name)]
+    return [f"{name} was removed" for name in sorted(set(released) - present) if conformance.wanted(args, name)]
 
 
 def check_command(args, release, facts):
@@ -238,9 +238,12 @@ def check_command(args, release, facts):
     for kind, names in command_names(args.kparse).items():
         if kind in facts["names"]:
             yield kind, removed(args, facts["names"][kind], names)
-    yield "stored files", common.differences(stored(args.kparse, release / "stored"), facts["stored"])
+    yield "stored files", conformance.differences(stored(args.kparse, release / "stored"), facts["stored"])
     rules = reported_rules(args.kparse, "--baseline", release / "stored/baseline.json") & set(facts["known"])
-    yield "baseline.json", [f"{rule} is no longer suppressed" for rule in sorted(rules) if common.wanted(args, rule)]
+    yield (
+        "baseline.json",
+        [f"{rule} is no longer suppressed" for rule in sorted(rules) if conformance.wanted(args, rule)],
+    )
 
 
 def check_python_names(args, release, facts):
@@ -307,7 +310,7 @@ PARTS = {
 
 
 def main():
-    parser = common.parser(__doc__)
+    parser = conformance.parser(__doc__)
     parser.add_argument("--part", choices=PARTS, default="command")
     parser.add_argument("--plugin", type=os.path.abspath, help="the Wireshark plugin")
     parser.add_argument("--build", type=os.path.abspath, help="a finished CMake build")
@@ -319,12 +322,12 @@ def main():
         if (args.record or args.part == part) and not getattr(args, option):
             parser.error(f"--{option} is required")
     if args.record:
-        record(args, common.DATA / args.set / args.record)
-    tally = common.Tally(args)
-    for facts in common.files(args, "*/facts.json"):
+        record(args, conformance.DATA / args.set / args.record)
+    tally = conformance.Tally(args)
+    for facts in conformance.files(args, "*/facts.json"):
         release = facts.parent
         with tally.guard(release.name):
-            for name, problems in PARTS[args.part](args, release, common.load(facts)):
+            for name, problems in PARTS[args.part](args, release, conformance.load(facts)):
                 tally.add(f"{release.name}: {name}", problems)
     tally.end()
 

@@ -11,8 +11,8 @@ import math
 import re
 from collections import Counter, defaultdict
 
-import common
-from common import address
+from kit import conformance
+from kit.conformance import address
 
 MEMBERS = "schemaVersion kparse inputs seen apis topics clients brokers groups headers slowest errors".split()
 METADATA_ID = "AAAAAAAAAAAAAAAAAAAAAQ"  # of __cluster_metadata, always
@@ -54,8 +54,8 @@ def versions(v):
 
 class Problems(list):
     def want(self, what, ours, *allowed):
-        if not any(common.same(ours, a) for a in allowed):
-            self.append(f"{what}: ours {common.brief(ours)}, truth {common.brief(allowed[0])}")
+        if not any(conformance.same(ours, a) for a in allowed):
+            self.append(f"{what}: ours {conformance.brief(ours)}, truth {conformance.brief(allowed[0])}")
 
 
 def answered(dump):
@@ -387,10 +387,10 @@ def check_logs(p, report, dump, log, truth):
 
 def check(args, e, names):
     def ask(*argv):
-        return common.run(args, *argv, "--names", "all", common.capture(e))
+        return conformance.run(args, *argv, "--names", "all", conformance.capture(e))
 
-    dump = common.ndjson(ask("dump", "--format", "ndjson", "--records", "batches", "--secrets", "show"), "dump")
-    records = common.ndjson(ask("records", "--format", "ndjson", "--bytes", "base64"), "records")
+    dump = conformance.ndjson(ask("dump", "--format", "ndjson", "--records", "batches", "--secrets", "show"), "dump")
+    records = conformance.ndjson(ask("records", "--format", "ndjson", "--bytes", "base64"), "records")
     report = json.loads(ask("report", "--format", "json"))
     p = Problems(f"{m}: missing" for m in MEMBERS if m not in report)
     if not p:
@@ -401,15 +401,15 @@ def check(args, e, names):
         check_topics(p, report, records, batches, ids)
         check_clients(p, report, dump)
         if e.get("complete") is not False and not e.get("keylog") and not e.get("tls"):
-            check_logs(p, report, dump, common.log(e, "requests") or [], common.log(e, "records") or [])
+            check_logs(p, report, dump, conformance.log(e, "requests") or [], conformance.log(e, "records") or [])
     return p, f"{report['seen']['requests']} requests, {report['seen']['records']} records" if "seen" in report else ""
 
 
 def main():
-    args = common.parser(__doc__).parse_args()
-    tally = common.Tally(args)
-    error_names = {int(code): name for code, name in common.table("protocol/errors.tsv").items()}
-    for entry in common.manifest(args):
+    args = conformance.parser(__doc__).parse_args()
+    tally = conformance.Tally(args)
+    error_names = {int(code): name for code, name in conformance.table("protocol/errors.tsv").items()}
+    for entry in conformance.manifest(args):
         with tally.guard(entry["name"]):
             tally.add(entry["name"], *check(args, entry, error_names))
     tally.end()

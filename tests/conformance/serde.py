@@ -8,7 +8,7 @@ registry's HTTP traffic in the capture, so schemas with references are left out 
 
 import math
 
-import common
+from kit import conformance
 
 
 def equal(a, b):
@@ -23,7 +23,7 @@ def equal(a, b):
 
 def has_references(schemas, schema):
     name = f"guids/{schema['guid']}" if "guid" in schema else schema["id"]
-    return bool(common.load(schemas / f"{name}.json").get("references"))
+    return bool(conformance.load(schemas / f"{name}.json").get("references"))
 
 
 def fault(want, got):
@@ -35,7 +35,9 @@ def fault(want, got):
     for part in ("key", "value"):
         schema = want.get(part + "Schema")
         if schema and (part + "Decoded" not in got or not equal(want[part], got[part + "Decoded"])):
-            return f"{part}Decoded is {common.brief(got.get(part + 'Decoded'))}, not {common.brief(want[part])}"
+            return (
+                f"{part}Decoded is {conformance.brief(got.get(part + 'Decoded'))}, not {conformance.brief(want[part])}"
+            )
         if schema and any((got.get(part + "Schema") or {}).get(k) != v for k, v in schema.items()):
             return f"{part}Schema is {got.get(part + 'Schema')}, not {schema}"
         if not schema and part + "Decoded" in got:
@@ -43,8 +45,8 @@ def fault(want, got):
 
 
 def check(args, tally, folder, expected, *options):
-    text = common.run(args, "records", "--format", "ndjson", *options, folder / "capture.pcap")
-    found = {(r["via"], r["topic"], r["partition"], r["offset"]): r for r in common.ndjson(text, "records")}
+    text = conformance.run(args, "records", "--format", "ndjson", *options, folder / "capture.pcap")
+    found = {(r["via"], r["topic"], r["partition"], r["offset"]): r for r in conformance.ndjson(text, "records")}
     for record in expected:
         for via in ("produce", "fetch"):
             place = (via, record["topic"], record["partition"], record["offset"])
@@ -53,11 +55,11 @@ def check(args, tally, folder, expected, *options):
 
 
 def main():
-    args = common.parser(__doc__).parse_args()
-    tally = common.Tally(args)
-    for path in common.files(args, "expected.jsonl"):
+    args = conformance.parser(__doc__).parse_args()
+    tally = conformance.Tally(args)
+    for path in conformance.files(args, "expected.jsonl"):
         schemas = path.with_name("schemas")
-        records = [record for record in common.lines(path) if common.wanted(args, record["topic"])]
+        records = [record for record in conformance.lines(path) if conformance.wanted(args, record["topic"])]
         check(args, tally, path.parent, records, "--schemas", schemas)
         standalone = [
             record

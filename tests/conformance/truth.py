@@ -15,8 +15,8 @@ import tempfile
 from collections import Counter, defaultdict
 from datetime import datetime
 
-import common
-from common import address
+from kit import conformance
+from kit.conformance import address
 
 REDACTED = "(redacted)"
 # The fields that are redacted unless --secrets show is given, (API key, name), and the values of configs with such
@@ -97,7 +97,7 @@ def skip(path, ours, theirs):
         return True
     # "[hidden]" is Kafka's, for sensitive values in AlterConfigs and IncrementalAlterConfigs.
     return isinstance(theirs, Secret) and (
-        ours == REDACTED or common.same(ours, theirs.value) or theirs.value == "[hidden]"
+        ours == REDACTED or conformance.same(ours, theirs.value) or theirs.value == "[hidden]"
     )
 
 
@@ -206,7 +206,7 @@ def compare_bodies(entry, req, resp, complete):
             continue
         out += [
             f"{part}: packet {frame['packet']}: {d}"
-            for d in common.differences(plain(frame["body"], frame["apiKey"]), theirs, "", skip)
+            for d in conformance.differences(plain(frame["body"], frame["apiKey"]), theirs, "", skip)
         ]
     return out
 
@@ -258,8 +258,8 @@ def check_requests(entry, log, dump):
         if diffs:
             problems.append(
                 f"{what}: "
-                + ("\n           " if common.FULL else "; ").join(diffs if common.FULL else diffs[:2])
-                + (f" (+{len(diffs) - 2})" if len(diffs) > 2 and not common.FULL else "")
+                + ("\n           " if conformance.FULL else "; ").join(diffs if conformance.FULL else diffs[:2])
+                + (f" (+{len(diffs) - 2})" if len(diffs) > 2 and not conformance.FULL else "")
             )
         elif (
             raw
@@ -378,8 +378,8 @@ def known_of(t, entry):
 def describe(r):
     at = "" if r.get("offset") is None else f" offset {r['offset']}"
     return (
-        f"{r['topic']}-{r['partition']}{at} key {common.brief(r['key'])} "
-        f"value {common.brief(r['value'])} headers {common.brief(r['headers'])}"
+        f"{r['topic']}-{r['partition']}{at} key {conformance.brief(r['key'])} "
+        f"value {conformance.brief(r['value'])} headers {conformance.brief(r['headers'])}"
     )
 
 
@@ -496,7 +496,7 @@ def check_tls_streams(args, plain, dump, secrets, capture):
     """The bytes inside: DIR/N-client.bin and N-server.bin by connection number."""
     numbers, out = {address(d["client"]): d["conversation"] for d in dump}, []
     with tempfile.TemporaryDirectory() as folder:
-        common.run(args, "decrypt", "--streams", folder, *secrets, capture)
+        conformance.run(args, "decrypt", "--streams", folder, *secrets, capture)
         for c in plain:
             for side in ("client", "server"):
                 path = os.path.join(folder, f"{numbers.get(address(c['client']))}-{side}.bin")
@@ -539,16 +539,16 @@ def check_tls_frames(plain, dump):
 
 def check(args, e):
     """(problems, what was compared) of one manifest entry."""
-    capture, summary = common.capture(e), []
+    capture, summary = conformance.capture(e), []
     secrets = ["--keylog", e["folder"] / e["keylog"]] if args.tls and e.get("keylog") else []
 
     def ask(*argv):
-        text = common.run(args, *argv, "--format", "ndjson", "--names", "all", *secrets, capture)
-        return common.ndjson(text, argv[0])
+        text = conformance.run(args, *argv, "--format", "ndjson", "--names", "all", *secrets, capture)
+        return conformance.ndjson(text, argv[0])
 
     problems, dump = [], ask("dump", "--records", "none")
     if e.get("keylog") or e.get("tls"):
-        plain = common.load(e["folder"] / e["plaintext"]) if e.get("plaintext") else []
+        plain = conformance.load(e["folder"] / e["plaintext"]) if e.get("plaintext") else []
         problems += check_tls_reported(dump, plain, args.tls)
         if not args.tls or not plain:
             return problems, "TLS"
@@ -556,22 +556,22 @@ def check(args, e):
         summary.append(f"{len(plain)} TLS conversations")
         if not all(c["clientBytes"] and c["serverBytes"] for c in plain):
             e = dict(e, complete=False)  # the secrets of some are lacking
-    if (log := common.log(e, "requests")) is not None:
+    if (log := conformance.log(e, "requests")) is not None:
         found, compared = check_requests(e, log, dump)
         problems += found
         summary.append(f"{compared} of {len(log)} requests")
-    if (truth := common.log(e, "records")) is not None:
+    if (truth := conformance.log(e, "records")) is not None:
         problems += check_records(e, truth, ask("records", "--bytes", "base64"))
         summary.append(f"{len(truth)} records")
     return problems, ", ".join(summary)
 
 
 def main():
-    parser = common.parser(__doc__)
+    parser = conformance.parser(__doc__)
     parser.add_argument("--tls", action="store_true", help="decrypt TLS captures and compare their content")
     args = parser.parse_args()
-    tally = common.Tally(args)
-    for entry in common.manifest(args):
+    tally = conformance.Tally(args)
+    for entry in conformance.manifest(args):
         with tally.guard(entry["name"]):
             tally.add(entry["name"], *check(args, entry))
     tally.end()

@@ -1,12 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Small captures for the tests, byte by byte."""
-import os
 import random
 import struct
-import sys
 
-sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'robustness', 'hostile'))
-from packets import ETHERNET, renumbered  # noqa: E402
+from kit.packets import ETHERNET, renumbered
 
 
 class Pcap:

@@ -11,7 +11,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from encapsulations import LINK_TYPES, NESTED, ethernet
+from kit.encapsulations import LINK_TYPES, NESTED, ethernet
 
 KPARSE = sys.argv.pop(1)
 # ApiVersions v0 and its response, as the Kafka protocol guide lays them out.

@@ -4,11 +4,9 @@
 import json
 import subprocess
 import sys
-from pathlib import Path
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "incidents"))
-from support import SAMPLE, TESTS, Run, instant
+from kit.incident_run import SAMPLE, TESTS, Run, instant
 
 __all__ = ["SAMPLE", "TESTS", "DiffRun", "instant", "names", "skipped"]
 

@@ -8,7 +8,7 @@ import sys
 
 from browser import Browser
 from hostile_page import MARKUP, hostile_capture
-from support import SAMPLE, Run
+from kit.incident_run import SAMPLE, Run
 
 if not shutil.which("chromium"):
     print("skipped: chromium is not installed")

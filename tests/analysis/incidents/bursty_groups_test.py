@@ -4,7 +4,7 @@
 
 import random
 
-from support import Run, brief
+from kit.incident_run import Run, brief
 from traffic import Traffic
 
 ROUND_TRIPS = {1: 0.0003, 2: 0.002, 3: 0.035, 4: 0.08, 5: 0.14, 6: 0.24}

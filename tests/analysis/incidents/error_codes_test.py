@@ -4,7 +4,7 @@
 
 import re
 
-from support import TESTS, Run
+from kit.incident_run import TESTS, Run
 from traffic import Traffic, every
 
 STEPS = {

@@ -7,7 +7,7 @@ import struct
 import subprocess
 
 from cluster import host_of
-from support import Run, brief
+from kit.incident_run import Run, brief
 from traffic import ACK, SYN, Link, Traffic, every, text
 
 run = Run()

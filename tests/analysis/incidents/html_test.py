@@ -11,7 +11,7 @@ from collections import defaultdict
 from html.parser import HTMLParser
 
 from hostile_page import MARKUP, hostile_capture
-from support import SAMPLE, TESTS, Run
+from kit.incident_run import SAMPLE, TESTS, Run
 
 run = Run()
 EMPTY = {"meta", "link"}

@@ -7,10 +7,10 @@ import re
 import ssl
 
 from cluster import START, duration
-from support import Run, brief, instant
+from kit.incident_run import Run, brief, instant
 from traffic import Traffic, every
 
-from packets import ACK, ETHERNET, RST, SYN, Packet, ethernet, write_pcap  # isort: skip
+from kit.packets import ACK, ETHERNET, RST, SYN, Packet, ethernet, write_pcap  # isort: skip
 
 run = Run()
 LENGTH = 20

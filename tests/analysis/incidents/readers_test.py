@@ -7,7 +7,7 @@ import json
 import struct
 
 from cluster import START
-from support import SAMPLE, TESTS, Run, brief, instant
+from kit.incident_run import SAMPLE, TESTS, Run, brief, instant
 from traffic import Traffic, every, host_of, text
 
 run = Run()

@@ -11,9 +11,9 @@ import random
 import sys
 from dataclasses import replace
 
-from support import SAMPLE, Run, brief, instant
+from kit.incident_run import SAMPLE, Run, brief, instant
 
-from packets import renumbered  # isort: skip
+from kit.packets import renumbered  # isort: skip
 
 run = Run()
 OWN = {

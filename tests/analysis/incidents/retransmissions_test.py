@@ -4,9 +4,9 @@
 
 import subprocess
 
-from support import Run
+from kit.incident_run import Run
 
-from packets import Packet, read_pcap, write_pcap  # isort: skip
+from kit.packets import Packet, read_pcap, write_pcap  # isort: skip
 
 run = Run()
 capture = run.folder / "capture.pcap"

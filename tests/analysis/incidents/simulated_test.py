@@ -6,10 +6,10 @@ import ipaddress
 from concurrent.futures import ThreadPoolExecutor
 
 from cluster import BROKERS, HOSTS, START, Cluster, duration, host_of
-from support import Run, brief, instant
+from kit.incident_run import Run, brief, instant
 from traffic import Traffic
 
-from packets import ACK, ETHERNET, RST, SYN, Packet, ethernet, write_pcap  # isort: skip
+from kit.packets import ACK, ETHERNET, RST, SYN, Packet, ethernet, write_pcap  # isort: skip
 
 run = Run()
 BROKER = {"broker": 3, "address": "172.16.0.3:9092"}

@@ -3,7 +3,7 @@
 """The other commands do not hide the symptoms of an incident."""
 
 from cluster import Cluster, duration
-from support import Run
+from kit.incident_run import Run
 
 run = Run()
 

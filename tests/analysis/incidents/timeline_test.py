@@ -8,9 +8,9 @@ from collections import Counter
 from dataclasses import replace
 
 from cluster import HOSTS, START, Cluster
-from support import SAMPLE, TESTS, Run, instant
+from kit.incident_run import SAMPLE, TESTS, Run, instant
 
-from packets import ACK, RST, Packet, ethernet, renumbered, segment_of  # isort: skip
+from kit.packets import ACK, RST, Packet, ethernet, renumbered, segment_of  # isort: skip
 
 run = Run()
 

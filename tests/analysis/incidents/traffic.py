@@ -9,9 +9,9 @@ import ipaddress
 import struct
 
 from cluster import START, host_of
-from support import instant
+from kit.incident_run import instant
 
-from packets import ACK, ETHERNET, FIN, RST, SYN, Packet, ethernet, write_pcap  # isort: skip
+from kit.packets import ACK, ETHERNET, FIN, RST, SYN, Packet, ethernet, write_pcap  # isort: skip
 
 START_NS = round(instant(START)) * 10**9
 DELAYED_ACK = 0.04

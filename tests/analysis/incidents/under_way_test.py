@@ -7,7 +7,7 @@ import struct
 from dataclasses import replace
 
 from cluster import host_of
-from support import TESTS, Run
+from kit.incident_run import TESTS, Run
 from traffic import ACK, START_NS, Link, Traffic, batch, every, partition_of, text
 
 run = Run()

@@ -10,9 +10,9 @@ import os
 import random
 import re
 
-from support import SAMPLE, Run
+from kit.incident_run import SAMPLE, Run
 
-from rewrite import truncated  # isort: skip
+from kit.rewrite import truncated  # isort: skip
 
 run = Run()
 WINDOWS, SEED = int(os.environ.get("KPARSE_WINDOWS", "8")), os.environ.get("KPARSE_SEED", "1")

@@ -8,7 +8,7 @@ import subprocess
 import sys
 
 from cluster import HOSTS, START, Cluster, duration, host_of
-from support import TESTS, Run
+from kit.incident_run import TESTS, Run
 from traffic import ACK, Traffic, every
 
 run = Run()

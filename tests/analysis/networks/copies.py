@@ -10,8 +10,8 @@ import tempfile
 from dataclasses import replace
 from pathlib import Path
 
-from results import OWN, Checks, without_places
-from rewrite import (
+from kit.results import OWN, Checks, without_places
+from kit.rewrite import (
     Capture,
     dnat,
     other_end,

@@ -9,7 +9,7 @@ import tempfile
 from collections import Counter
 from pathlib import Path
 
-from results import Checks
+from kit.results import Checks
 
 
 def check_messages(checks, what, frames, whole_frames, report, cut):

@@ -9,7 +9,7 @@ import sys
 import unittest
 from pathlib import Path
 
-from parts_case import BROKERS, CLUSTER, PLACES, SAMPLES, PartsCase, causes, split_by_host
+from kit.parts_case import BROKERS, CLUSTER, PLACES, SAMPLES, PartsCase, causes, split_by_host
 
 JAVA = SAMPLES / "java-4.3-headers-lz4.pcap"
 HERE = Path(__file__).parent

@@ -5,7 +5,7 @@ import random
 import sys
 import unittest
 
-from parts_case import PLACES, SHARED, PartsCase, causes, split_by_host
+from kit.parts_case import PLACES, SHARED, PartsCase, causes, split_by_host
 
 # A request without a response has waited until the last packet of its own host, not the last of all.
 WAITING = 0.01

@@ -13,10 +13,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
-TESTS = Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(TESTS / "robustness/hostile"), str(TESTS / "analysis/capture")]
-from encapsulations import NOT_READ, ORDINARY
-from packets import Packet, read_pcap, replace, segment_of, write_pcap
+from kit.encapsulations import NOT_READ, ORDINARY
+from kit.packets import Packet, read_pcap, replace, segment_of, write_pcap
+from kit.paths import TESTS
 
 KPARSE = sys.argv.pop(1)
 SAMPLES = TESTS.parent / "samples" / "captures"

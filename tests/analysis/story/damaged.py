@@ -14,7 +14,6 @@ import subprocess
 import sys
 import tempfile
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 from truth import shown, tasks  # noqa: E402
 
 NAMES = ("b-group-classic-roundrobin", "b-group-classic-static", "b-group-classic-cooperative", "b-group-kip848-uniform",

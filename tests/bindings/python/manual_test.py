@@ -2,17 +2,13 @@
 """Runs the Python and SQL examples of docs/python.md, and checks its lists of columns."""
 
 import contextlib
-import sys
 import unittest
-from pathlib import Path
 
 import duckdb
 
 import kparse
+from kit.pages import ROOT, code_blocks, inline_code, prose
 from python_case import SAMPLES, PythonCase
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "project/docs"))
-from pages import ROOT, code_blocks, inline_code, prose
 
 PAGE = ROOT / "docs/python.md"
 

@@ -1,14 +1,10 @@
 # SPDX-License-Identifier: MIT
 """What the tests of the Python package share. environment.py runs them."""
 
-import sys
 import warnings
-from pathlib import Path
 
 import kparse
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "analysis/parts"))
-from parts_case import CLUSTER, PLACES, SAMPLES, SHARED, PartsCase, causes, split_by_host
+from kit.parts_case import CLUSTER, PLACES, SAMPLES, SHARED, PartsCase, causes, split_by_host
 
 __all__ = ["CLUSTER", "JAVA", "PLACES", "SAMPLES", "SHARED", "PythonCase", "causes", "split_by_host"]
 

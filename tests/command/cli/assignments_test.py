@@ -5,7 +5,7 @@ import re
 import unittest
 from pathlib import Path
 
-from kparse_case import KparseCase
+from kit.kparse_case import KparseCase
 
 FIXTURES = Path(__file__).resolve().parents[2] / "lint" / "fixtures"
 

@@ -2,13 +2,10 @@
 """--memory-budget, and reports with more rows than they show."""
 
 import json
-import sys
 import unittest
-from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "top"))
-
-from traffic import KparseCase, commit, connection, fetch, produce
+from kit.craft_steps import commit, connection, fetch, produce
+from kit.kparse_case import KparseCase
 
 
 class Budget(KparseCase):

@@ -12,7 +12,7 @@ import tarfile
 import unittest
 import zipfile
 
-from kparse_case import SAMPLES, KparseCase
+from kit.kparse_case import SAMPLES, KparseCase
 
 FIRST = (SAMPLES / "java-4.3-headers-lz4.pcap").read_bytes()
 SECOND = (SAMPLES / "kafka-0.8-message-sets.pcap").read_bytes()

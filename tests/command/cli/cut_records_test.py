@@ -10,7 +10,7 @@ import unittest
 import zlib
 
 from draft_produce_test import BROKER, CLIENT, NDJSON, int32, pcap, sized, string
-from kparse_case import KparseCase
+from kit.kparse_case import KparseCase
 
 PACKET_HEADERS = 40
 BATCH_HEADER = 61

@@ -9,7 +9,7 @@ import struct
 import unittest
 import zlib
 
-from kparse_case import KparseCase
+from kit.kparse_case import KparseCase
 
 PROFILE = ("--draft-headers", "kip82-int32")
 NDJSON = ("--format", "ndjson")

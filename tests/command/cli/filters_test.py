@@ -4,7 +4,7 @@
 import json
 import unittest
 
-from kparse_case import SAMPLES, KparseCase
+from kit.kparse_case import SAMPLES, KparseCase
 from search_test import produce
 
 NAMES = ["shop-1", "shop-2", "a,b", "a", "star*", "what?", "dom\\user", " padded ", "größe"]

@@ -5,7 +5,7 @@ import json
 import struct
 import unittest
 
-from kparse_case import SAMPLES, KparseCase
+from kit.kparse_case import SAMPLES, KparseCase
 
 FIN, SYN, RST, ACK = 1, 2, 4, 16
 LIST_GROUPS = {"request": "ListGroups", "version": 0, "body": {}}

@@ -9,7 +9,7 @@ import unittest
 from collections import Counter
 from pathlib import Path
 
-from kparse_case import SAMPLES, KparseCase
+from kit.kparse_case import SAMPLES, KparseCase
 
 TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
 

@@ -8,7 +8,7 @@ import struct
 import subprocess
 import unittest
 
-from kparse_case import SAMPLES, KparseCase
+from kit.kparse_case import SAMPLES, KparseCase
 
 CAPTURE = SAMPLES / "errors-unknown-topic.pcap"
 TLS = SAMPLES.parent / "tls"

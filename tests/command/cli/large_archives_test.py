@@ -10,7 +10,7 @@ import subprocess
 import unittest
 
 from containers_test import FIRST, as_tar, as_zip
-from kparse_case import KPARSE, KparseCase
+from kit.kparse_case import KPARSE, KparseCase
 
 
 def padded(megabytes, seconds=0):

@@ -12,7 +12,7 @@ import unittest
 import zlib
 from pathlib import Path
 
-from kparse_case import SAMPLES, KparseCase
+from kit.kparse_case import SAMPLES, KparseCase
 
 DATA = Path(__file__).resolve().parents[2] / "data/log_segments"
 FIRST = "00000000000000000000.log"

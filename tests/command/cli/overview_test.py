@@ -4,7 +4,7 @@
 import json
 import unittest
 
-from kparse_case import KparseCase
+from kit.kparse_case import KparseCase
 
 
 def step(api, version, body, answer, **more):

@@ -6,7 +6,7 @@ import subprocess
 import unittest
 
 from containers_test import FIRST, as_zip
-from kparse_case import KPARSE, SAMPLES, KparseCase
+from kit.kparse_case import KPARSE, SAMPLES, KparseCase
 
 TLS = SAMPLES.parent / "tls"
 

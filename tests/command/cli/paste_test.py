@@ -9,7 +9,7 @@ import struct
 import subprocess
 import unittest
 
-from kparse_case import KparseCase
+from kit.kparse_case import KparseCase
 
 
 def string(text):

@@ -3,7 +3,7 @@
 
 import unittest
 
-from kparse_case import KparseCase
+from kit.kparse_case import KparseCase
 
 
 def produce(partition, records, error=0, **more):

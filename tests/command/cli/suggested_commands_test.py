@@ -7,7 +7,7 @@ import shlex
 import socket
 import unittest
 
-from kparse_case import SAMPLES, KparseCase
+from kit.kparse_case import SAMPLES, KparseCase
 
 TLS = SAMPLES.parent / "tls"
 ERRORS = SAMPLES / "errors-unknown-topic.pcap"

@@ -11,7 +11,7 @@ import subprocess
 import termios
 import unittest
 
-from kparse_case import KPARSE, SAMPLES, KparseCase
+from kit.kparse_case import KPARSE, SAMPLES, KparseCase
 
 CAPTURE = SAMPLES / "java-4.3-headers-lz4.pcap"
 

@@ -6,7 +6,7 @@ import json
 import unittest
 from datetime import UTC, datetime
 
-from kparse_case import KparseCase
+from kit.kparse_case import KparseCase
 
 ID, OTHER = "527Gxyc6SZOEMtxpxw8VHQ", "-K0VpgQ5RyGbxMXwWq_xbA"
 # As TopicCommand prints it. Newer releases add Elr and LastKnownElr.

@@ -5,7 +5,7 @@ import json
 import struct
 import unittest
 
-from kparse_case import KparseCase
+from kit.kparse_case import KparseCase
 from search_test import produce
 from terminal_test import in_terminal
 

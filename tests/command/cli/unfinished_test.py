@@ -9,7 +9,7 @@ import subprocess
 import unittest
 
 from containers_test import FIRST, as_tar
-from kparse_case import KPARSE, SAMPLES, KparseCase
+from kit.kparse_case import KPARSE, SAMPLES, KparseCase
 
 CHECKS = ["lint", "--fail-on", "error"], ["audit", "--fail-on", "refused"], ["report", "--fail-on-incident"]
 OTHER_PACKETS = (FIRST[24:32] + struct.pack("<II", 1000, 1000) + bytes(1000)) * 2000

@@ -10,7 +10,7 @@ import socket
 import subprocess
 import unittest
 
-from kparse_case import KPARSE, SAMPLES, KparseCase
+from kit.kparse_case import KPARSE, SAMPLES, KparseCase
 
 CAPTURE = SAMPLES / "errors-unknown-topic.pcap"
 TLS = SAMPLES.parent / "tls"

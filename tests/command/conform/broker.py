@@ -5,9 +5,9 @@ import socketserver
 import struct
 import threading
 
-import wire
-from harness import receive_frame
-from wire import array, numbers, sized, string
+from kit import wire
+from kit.proxy_harness import receive_frame
+from kit.wire import array, numbers, sized, string
 
 CREATE_TOPICS, DELETE_TOPICS = 19, 20
 VERSIONS = [

@@ -12,10 +12,9 @@ import xml.etree.ElementTree as xml
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent / "proxy"))
-import wire
 from broker import CREATE_TOPICS, DELETE_TOPICS, Broker
-from harness import KPARSE, TIMEOUT, free_port, read_packets, wait_until
+from kit import wire
+from kit.proxy_harness import KPARSE, TIMEOUT, free_port, read_packets, wait_until
 
 AUTHORIZATION_FAILED, TOPIC_EXISTS, DELETION_DISABLED = 29, 36, 73
 

@@ -5,11 +5,9 @@ import socket
 import struct
 import sys
 import time
-from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "proxy"))
-import wire
-from wire import array, numbers, sized, string
+from kit import wire
+from kit.wire import array, numbers, sized, string
 
 BUGS, ADDRESS, TOPIC, COUNT = sys.argv[1].split(","), sys.argv[2], sys.argv[3], int(sys.argv[4])
 INVALID_RECORD, DISCONNECTED = 87, -2

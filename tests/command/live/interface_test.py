@@ -13,7 +13,7 @@ import sys
 import unittest
 from pathlib import Path
 
-from kparse_case import KPARSE, SAMPLES
+from kit.kparse_case import KPARSE, SAMPLES
 from running import RunningCase, read_until
 
 API_VERSIONS = struct.pack(">ihhih4s", 14, 18, 0, 7, 4, b"live")

@@ -5,7 +5,7 @@ import os
 import select
 import subprocess
 
-from kparse_case import KPARSE, KparseCase
+from kit.kparse_case import KPARSE, KparseCase
 
 PATIENCE_SECONDS = 60
 

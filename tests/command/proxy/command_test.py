@@ -8,8 +8,8 @@ import socket
 import sys
 import unittest
 
-import wire
-from harness import TIMEOUT, ProxyTest, free_port, read_packets, wait_until
+from kit import wire
+from kit.proxy_harness import TIMEOUT, ProxyTest, free_port, read_packets, wait_until
 
 
 def sending(data, status=0):

@@ -8,8 +8,8 @@ import subprocess
 import unittest
 from pathlib import Path
 
-import wire
-from harness import KPARSE, TIMEOUT, ProxyTest, free_port, need, wait_until
+from kit import wire
+from kit.proxy_harness import KPARSE, TIMEOUT, ProxyTest, free_port, need, wait_until
 
 need("tshark")
 

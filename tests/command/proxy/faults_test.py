@@ -4,9 +4,9 @@
 import socket
 import unittest
 
-import wire
-from harness import ProxyTest, receive, receive_frame, wait_until
-from wire import NO_TAGS, NOT_LEADER_OR_FOLLOWER, array, compact, compact_array, numbers, string
+from kit import wire
+from kit.proxy_harness import ProxyTest, receive, receive_frame, wait_until
+from kit.wire import NO_TAGS, NOT_LEADER_OR_FOLLOWER, array, compact, compact_array, numbers, string
 
 
 class Faults(ProxyTest):

@@ -10,9 +10,9 @@ import subprocess
 import time
 import unittest
 
-import wire
-from harness import KPARSE, TIMEOUT, ProxyTest, receive, receive_frame
-from wire import numbers, sized, string
+from kit import wire
+from kit.proxy_harness import KPARSE, TIMEOUT, ProxyTest, receive, receive_frame
+from kit.wire import numbers, sized, string
 
 GROUP_AUTHORIZATION_FAILED = 30
 

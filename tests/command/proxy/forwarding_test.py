@@ -9,9 +9,9 @@ import subprocess
 import threading
 import unittest
 
-import wire
-from harness import ProxyTest, free_port, read_packets, receive, receive_frame, wait_until
-from wire import NO_TAGS, compact, compact_array, numbers, varint
+from kit import wire
+from kit.proxy_harness import ProxyTest, free_port, read_packets, receive, receive_frame, wait_until
+from kit.wire import NO_TAGS, compact, compact_array, numbers, varint
 
 FIN, SYN, RST, ACK = 1, 2, 4, 16
 

@@ -7,9 +7,9 @@ import sys
 import unittest
 from pathlib import Path
 
-import wire
-from harness import KPARSE, ProxyTest
-from wire import NO_TAGS, compact, compact_array, numbers, sized, string
+from kit import wire
+from kit.proxy_harness import KPARSE, ProxyTest
+from kit.wire import NO_TAGS, compact, compact_array, numbers, sized, string
 
 PLUGIN = sys.argv.pop(1) if len(sys.argv) > 1 and sys.argv[1].endswith(".so") else None
 TSHARK = Path(__file__).resolve().parents[2] / "dissector/tshark.py"

@@ -8,7 +8,7 @@ import subprocess
 import sys
 import unittest
 
-from harness import KPARSE, TIMEOUT, ProxyTest, need, read_packets
+from kit.proxy_harness import KPARSE, TIMEOUT, ProxyTest, need, read_packets
 
 need("kcat")
 try:

@@ -6,9 +6,9 @@ import json
 import subprocess
 import unittest
 
-import wire
-from harness import KPARSE, ProxyTest
-from wire import array, numbers, sized, string
+from kit import wire
+from kit.proxy_harness import KPARSE, ProxyTest
+from kit.wire import array, numbers, sized, string
 
 # RFC 7677, section 3.
 NONCE = b"rOprNGfwEbeRWgbNEkqO"

@@ -6,8 +6,8 @@ import struct
 import sys
 import unittest
 
-import wire
-from harness import ProxyTest, free_port, receive, wait_until
+from kit import wire
+from kit.proxy_harness import ProxyTest, free_port, receive, wait_until
 
 
 class Setups(ProxyTest):

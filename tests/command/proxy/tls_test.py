@@ -11,8 +11,8 @@ import threading
 import unittest
 from pathlib import Path
 
-import wire
-from harness import TIMEOUT, ProxyTest, need, receive, wait_until
+from kit import wire
+from kit.proxy_harness import TIMEOUT, ProxyTest, need, receive, wait_until
 
 need("openssl")
 PASSWORD = "pa=sé#7"

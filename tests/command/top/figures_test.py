@@ -3,7 +3,8 @@
 
 import unittest
 
-from traffic import SAMPLES, KparseCase, batch_bytes, commit, connection, fetch, heartbeat, produce, shop
+from kit.craft_steps import batch_bytes, commit, connection, fetch, heartbeat, produce, shop
+from kit.kparse_case import SAMPLES, KparseCase
 
 NAMES = {"topic": "topic", "client": "clientId", "broker": "server", "group": "group"}
 

@@ -14,7 +14,8 @@ import time
 import unicodedata
 import unittest
 
-from traffic import KPARSE, KparseCase, connection, produce, shop
+from kit.craft_steps import connection, produce, shop
+from kit.kparse_case import KPARSE, KparseCase
 
 ENTER, LEAVE = b"\x1b[?1049h", b"\x1b[?1049l"
 # Does a shell's job control: Ctrl-Z has no effect on a process whose parent is outside its session.

@@ -12,7 +12,7 @@ import unittest
 import urllib.error
 import urllib.request
 
-from serde_case import SerdeCase, downloads, import_fastavro, prefixed, response, skip
+from kit.serde_case import SerdeCase, downloads, import_fastavro, prefixed, response, skip
 
 VERSION = "2.3.1.Final"
 fastavro = import_fastavro()

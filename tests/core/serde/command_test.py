@@ -6,7 +6,7 @@ import io
 import json
 import unittest
 
-from serde_case import VALUES, SerdeCase, prefixed, produce, response
+from kit.serde_case import VALUES, SerdeCase, prefixed, produce, response
 
 ORDERS, SCHEMAS = VALUES / "orders.pcapng", VALUES / "schemas"
 ANN = {"number": 1041, "customer": {"name": "Ann"}, "total": "19.99", "placed": "2026-01-02T03:04:05.000000Z"}

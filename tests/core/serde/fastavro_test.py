@@ -12,7 +12,7 @@ import struct
 import unittest
 import uuid
 
-from serde_case import SerdeCase, import_fastavro, prefixed, response
+from kit.serde_case import SerdeCase, import_fastavro, prefixed, response
 
 fastavro = import_fastavro()
 SCHEMAS, VALUES_EACH = 400, 8

@@ -6,7 +6,7 @@ import re
 import unittest
 from pathlib import Path
 
-from serde_case import SerdeCase
+from kit.serde_case import SerdeCase
 
 DATA = Path(__file__).resolve().parents[2] / "data/framings"
 WRITTEN = [json.loads(line) for line in (DATA / "records.ndjson").read_text().splitlines()]

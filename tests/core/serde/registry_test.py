@@ -10,7 +10,7 @@ import subprocess
 import threading
 import unittest
 
-from serde_case import SerdeCase, prefixed, produce, response
+from kit.serde_case import SerdeCase, prefixed, produce, response
 
 INT = response('"int"').encode()
 PASSWORD = "p@ss/w#rd-7391"

@@ -18,8 +18,7 @@ from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[2] / "robustness/hostile"))
-from packets import read_pcap, segment_of
+from kit.packets import read_pcap, segment_of
 
 REQUESTS = 13  # tshark -o tls.keylog_file:tls13.keylog.txt shows as many
 KPARSE, SAMPLES = sys.argv[1], Path(sys.argv[2])

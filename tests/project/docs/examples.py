@@ -14,7 +14,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from pages import ROOT, all_pages, code_blocks, conclude
+from kit.pages import ROOT, all_pages, code_blocks, conclude
 
 
 def matches(shown, printed):

@@ -9,7 +9,7 @@ import re
 import subprocess
 import sys
 
-from pages import ROOT, conclude, inline_code, prose
+from kit.pages import ROOT, conclude, inline_code, prose
 
 # Command lines that read a capture, and the sections that describe their output.
 READERS = {

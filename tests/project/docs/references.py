@@ -8,7 +8,7 @@ import re
 import subprocess
 import sys
 
-from pages import FOLDERS, ROOT, all_pages, code_blocks, conclude, inline_code, prose
+from kit.pages import FOLDERS, ROOT, all_pages, code_blocks, conclude, inline_code, prose
 
 PATH = re.compile(rf"(?<![\w/.-])(?:{'|'.join(FOLDERS)})/[\w./-]*\w")
 HEADER = re.compile(r"(?<![\w/])kparse/\w+\.h")

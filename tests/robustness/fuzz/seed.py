@@ -14,10 +14,8 @@ import struct
 import sys
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, "..", "hostile"))
-sys.path.insert(0, os.path.join(HERE, "..", "..", "analysis", "capture"))
-from encapsulations import LINK_TYPES, NESTED, NOT_READ  # noqa: E402
-from packets import read_pcap, segment_of  # noqa: E402
+from kit.encapsulations import LINK_TYPES, NESTED, NOT_READ
+from kit.packets import read_pcap, segment_of
 
 MOST = 4000     # bytes of an input
 # As in packets() of captures.cpp.

@@ -14,7 +14,6 @@ import subprocess
 import sys
 import tempfile
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 from everything import craft, outputs  # noqa: E402
 
 EVIL = ["\x1b]0;owned\x07", "\x1b[2J\x1b[31mred", "\x9b31mC1", "\u202egnp.exe", "\u2066isolate", "line\nfeed\rreturn\ttab",

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 from id_fields import APIS, MODEL_APIS
 from id_messages import START_MS, Template
-from packets import ACK, ETHERNET, FIN, PSH, SYN, ethernet, sequence_shift
+from kit.packets import ACK, ETHERNET, FIN, PSH, SYN, ethernet, sequence_shift
 
 SECOND = 10**9
 CLIENT, SERVER, PORT = 0x0B000001, 0x0A640001, 9092

@@ -15,8 +15,7 @@ import sys
 import tempfile
 import time
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from packets import ACK, ETHERNET, FIN, PSH, RST, SYN, Packet, ethernet, sequence_shift, write_pcap  # noqa: E402
+from kit.packets import ACK, ETHERNET, FIN, PSH, RST, SYN, Packet, ethernet, sequence_shift, write_pcap
 
 CLIENT, SERVER, PORT = 0x0a000000, 0x0a640001, 9092
 COMMANDS = (["report", "--threads", "2", "--details", "--format", "json"], ["lint", "--format", "json"], ["groups", "--format", "json"], ["txns", "--format", "json"],

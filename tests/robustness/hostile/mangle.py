@@ -16,8 +16,7 @@ import sys
 from collections import defaultdict
 from dataclasses import dataclass, replace
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from packets import ACK, ETHERNET, FIN, RST, SYN, Packet, ethernet, read_pcap, segment_of, write_pcap  # noqa: E402
+from kit.packets import ACK, ETHERNET, FIN, RST, SYN, Packet, ethernet, read_pcap, segment_of, write_pcap
 
 
 @dataclass(frozen=True)

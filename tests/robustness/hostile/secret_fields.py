@@ -17,9 +17,9 @@ import tempfile
 from pathlib import Path
 
 from everything import craft, outputs
+from kit.paths import ROOT, import_from
 
-ROOT = Path(__file__).resolve().parents[3]
-sys.path.append(str(ROOT / "tests/dissector"))
+import_from(ROOT / "tests/dissector")
 KPARSE = str(Path(sys.argv[1]).resolve())
 SECRET = b"QZJXKV" * 5
 PIECE = SECRET[:6]  # Any eleven bytes of the secret contain it.

@@ -15,7 +15,6 @@ import subprocess
 import sys
 import tempfile
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 from everything import craft, outputs  # noqa: E402
 
 rng = random.Random(4)

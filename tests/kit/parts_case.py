@@ -4,15 +4,14 @@
 import json
 import os
 import subprocess
-import sys
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "command/cli"))
-from kparse_case import SAMPLES, KparseCase
+from kit.kparse_case import SAMPLES, KparseCase
+from kit.paths import TESTS
 
 SHARED = Path(os.environ.get("KPARSE_SHARED", SAMPLES.parents[1] / "tests/data")) / "captures"
 if not SHARED.is_dir():
-    SHARED = Path(__file__).resolve().parents[2] / "data/captures"
+    SHARED = TESTS / "data/captures"
 CLUSTER = SAMPLES.parent / "incidents" / "broker-stall.pcap.zst"
 BROKERS = ["10.20.0.11", "10.20.0.12", "10.20.0.13"]
 

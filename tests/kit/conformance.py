@@ -12,7 +12,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-TESTS = Path(__file__).resolve().parents[1]
+from kit.paths import TESTS
+
 DATA = TESTS / "data"
 SHARED = Path(os.environ.get("KPARSE_SHARED") or TESTS / "../../shared").resolve()
 

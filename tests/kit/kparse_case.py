@@ -8,8 +8,10 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from kit.paths import ROOT
+
 KPARSE = os.path.abspath(os.environ["KPARSE"])
-SAMPLES = Path(__file__).resolve().parents[3] / "samples" / "captures"
+SAMPLES = ROOT / "samples" / "captures"
 
 
 class KparseCase(unittest.TestCase):

@@ -7,8 +7,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "command/cli"))
-from kparse_case import SAMPLES, KparseCase
+from kit.kparse_case import SAMPLES, KparseCase
+from kit.paths import import_from
 
 VALUES = SAMPLES.parent / "values"
 FASTAVRO = "fastavro==1.14.0"
@@ -37,7 +37,7 @@ def import_fastavro():
                 skip(f"fastavro could not be installed: {done.stderr.strip()[-300:]}")
         if not folder.exists():
             (partial / "target").rename(folder)
-    sys.path.insert(0, str(folder))
+    import_from(folder)
     import fastavro
 
     return fastavro

@@ -1,15 +1,6 @@
 # SPDX-License-Identifier: MIT
 """Steps for `kparse craft` whose sizes and times are known."""
 
-import sys
-from pathlib import Path
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "command/cli"))
-
-from kparse_case import KPARSE, SAMPLES, KparseCase
-
-__all__ = ["KPARSE", "SAMPLES", "KparseCase"]
-
 
 def batch(count, **more):
     return [{"records": [{"value": "0123456789"}] * count, **more}] if count else []

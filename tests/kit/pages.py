@@ -2,9 +2,9 @@
 """Reads the repository's Markdown pages."""
 
 import re
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[3]
+from kit.paths import ROOT
+
 FOLDERS = ("dissector", "docs", "libkparse", "samples", "tests", "tools")
 FENCED = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 

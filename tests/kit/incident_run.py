@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""What the scripts here share: running kparse, counting checks, and reading compressed captures."""
+"""What the tests of incidents and of diff share: running kparse, counting checks, and reading compressed captures."""
 
 import json
 import subprocess
@@ -8,11 +8,10 @@ import tempfile
 from datetime import datetime
 from pathlib import Path
 
-TESTS = Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(TESTS / "analysis/networks"), str(TESTS / "robustness/hostile")]
-from packets import read_pcap  # noqa: E402
-from results import Checks  # noqa: E402
-from rewrite import Capture  # noqa: E402
+from kit.packets import read_pcap
+from kit.paths import TESTS
+from kit.results import Checks
+from kit.rewrite import Capture
 
 SAMPLE = TESTS.parent / "samples" / "incidents" / "broker-stall.pcap.zst"
 

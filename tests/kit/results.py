@@ -7,15 +7,15 @@ import subprocess
 import sys
 from pathlib import Path
 
-from rewrite import Capture
+from kit.paths import ROOT, TESTS
+from kit.rewrite import Capture
 
-HERE = Path(__file__).resolve().parent
-SAMPLES = HERE.parents[2] / "samples" / "captures"
+SAMPLES = ROOT / "samples" / "captures"
 OWN = [
     SAMPLES / "java-4.3-headers-lz4.pcap",
     SAMPLES / "otel-traceparent.pcap",
     SAMPLES / "librdkafka-share-group.pcap",
-    HERE / "data" / "librdkafka-txn.pcap",
+    TESTS / "analysis/networks/data/librdkafka-txn.pcap",
 ]
 SHARED = ["b-txn-tv1", "b-txn-tv2", "b-group-classic-static", "b-cluster-broker-restart"]
 COMMANDS = {

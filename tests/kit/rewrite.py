@@ -2,12 +2,10 @@
 """Turns a capture of a flat network into what other capture points would have recorded of the same traffic."""
 
 import struct
-import sys
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "robustness/hostile"))
-from packets import ACK, SYN, read_pcap, renumbered, segment_of, write_pcap
+from kit.packets import ACK, SYN, read_pcap, renumbered, segment_of, write_pcap
 
 SERVICE = bytes([10, 96, 0, 0])
 NODE = bytes([192, 168, 49, 0])
