@@ -26,6 +26,8 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
+from kit.encoding import crc32c, sized, string
+
 HOST, TOPIC = "127.0.0.1", b"bench"
 PRODUCE, METADATA, API_VERSIONS = 0, 3, 18
 LINES, ROUND_TRIPS, RUNS = 40, 5000, 5
@@ -45,25 +47,8 @@ def start_mock_broker() -> int:
     return int(library.rd_kafka_mock_cluster_bootstraps(cluster).rpartition(b":")[2])
 
 
-def string(text: bytes) -> bytes:
-    return struct.pack(">h", len(text)) + text
-
-
-def sized(data: bytes) -> bytes:
-    return struct.pack(">i", len(data)) + data
-
-
 def request(api: int, version: int, number: int, body: bytes = b"", client: bytes = b"bench") -> bytes:
     return sized(struct.pack(">hhi", api, version, number) + string(client) + body)
-
-
-def crc32c(data: bytes) -> int:
-    crc = 0xFFFFFFFF
-    for byte in data:
-        crc ^= byte
-        for _ in range(8):
-            crc = crc >> 1 ^ (0x82F63B78 if crc & 1 else 0)
-    return crc ^ 0xFFFFFFFF
 
 
 def produce_body() -> bytes:

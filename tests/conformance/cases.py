@@ -19,6 +19,7 @@ import re
 import subprocess
 
 from kit import conformance
+from kit.conformance import brief
 
 SEVERITIES = conformance.table("rules/rules.tsv")
 # Lint may lower the severity of these where a client's habit does no harm.
@@ -50,7 +51,7 @@ def check_with_shell(args, case):
     empty = case["check"].startswith("jq -e") and not output.strip()  # jq 1.6 accepts empty input
     if failed or empty or not 0 <= status <= 3:
         printed = complaint + errors + output.decode(errors="replace")
-        return [f"expected: {case['expect']} Got status {status}: {conformance.brief(printed)}"]
+        return [f"expected: {case['expect']} Got status {status}: {brief(printed)}"]
     return []
 
 
@@ -95,9 +96,7 @@ def check_with_reference(args, case):
     if case["expect"] == "message" and 0 <= status <= 3:
         if names_the_cause(args, case, output.decode(errors="replace") if case.get("where") == "output" else errors):
             return []
-    return [
-        f"status {status}: {conformance.brief(output)}, {conformance.brief(errors)}; reference: {conformance.brief(expected)}"
-    ]
+    return [f"status {status}: {brief(output)}, {brief(errors)}; reference: {brief(expected)}"]
 
 
 def check_lint(args, case):

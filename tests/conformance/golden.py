@@ -10,6 +10,8 @@ import struct
 from collections import Counter, defaultdict
 
 from kit import conformance
+from kit.conformance import brief
+from kit.encoding import crc32c, varint
 
 
 def batch(args, rows, *argv):
@@ -61,19 +63,15 @@ def check_messages(args, tally, path, encode):
         key = r["message"], r["version"]
         total[key] += 1
         if "error" in o:
-            found = [f"error {conformance.brief(o['error'])}"]
+            found = [f"error {brief(o['error'])}"]
         elif encode:
-            found = (
-                []
-                if o.get("hex") == r["hex"]
-                else [f"hex: ours {conformance.brief(o.get('hex'))}, Kafka {conformance.brief(r['hex'])}"]
-            )
+            found = [] if o.get("hex") == r["hex"] else [f"hex: ours {brief(o.get('hex'))}, Kafka {brief(r['hex'])}"]
         elif "json" not in o:
             found = ["no json"]
         else:
             found = conformance.differences(o["json"], r["json"], "", skip)
         if found:
-            given = conformance.brief(r["json" if encode else "hex"])
+            given = brief(r["json" if encode else "hex"])
             problems[key].append(
                 f"{r.get('mode', '')} ({r['source']}): " + "; ".join(found[: None if args.v else 2]) + f"  from {given}"
             )
@@ -141,7 +139,7 @@ def check_tags(args, tally, path):
         key, tags = (r["message"], r["version"]), []
         total[key] += 1
         if "json" not in o:
-            found = [f"error {conformance.brief(o.get('error'))}"]
+            found = [f"error {brief(o.get('error'))}"]
         else:
             found = conformance.differences(split_tags(o["json"], "", tags), r["json"], "", skip)
             wanted = [(t["path"], t["tag"], t["hex"]) for t in r["unknownTags"]]
@@ -149,10 +147,7 @@ def check_tags(args, tally, path):
                 f"{p or 'top'}: tag {n}: invented" for p, n, _ in set(tags) - set(wanted)
             ]
             if b.get("hex") != r["hex"]:
-                found.append(
-                    f"encoded again: ours {conformance.brief(b.get('hex') or b.get('error'))}, "
-                    f"Kafka {conformance.brief(r['hex'])}"
-                )
+                found.append(f"encoded again: ours {brief(b.get('hex') or b.get('error'))}, Kafka {brief(r['hex'])}")
         if found:
             problems[key].append(f"{r.get('mode', '')} ({r['source']}): " + "; ".join(found[: None if args.v else 2]))
     fold(tally, "unknown tags " + path.name, problems, total)
@@ -209,7 +204,7 @@ def check_secrets(args, tally, path):
         found = (
             [f"{k} shown" for k, v in secrets_in(o.get("json"), names) if v != "(redacted)"]
             if "json" in o
-            else [f"error {conformance.brief(o.get('error'))}"]
+            else [f"error {brief(o.get('error'))}"]
         )
         if not found and "error" not in b:
             found = ['encode takes "(redacted)" for a value']
@@ -233,13 +228,13 @@ def check_bad(args, tally, path):
     good = Counter()
     for r, o in zip(rows, out, strict=False):
         if r["outcome"] == "refused":
-            found = [] if "error" in o else [f"no error, Kafka: {conformance.brief(r['exception'])}"]
+            found = [] if "error" in o else [f"no error, Kafka: {brief(r['exception'])}"]
         elif "error" in o or "surrogate" in r["note"]:
             found = []  # Kafka takes any negative length for null, and ignores the size of a tag
         else:
             found = conformance.differences(o.get("json"), r["json"], "", skip)
         if found:
-            tally.add(f"{path.name}: {r['message']} v{r['version']}: {r['note']}", found, conformance.brief(r["hex"]))
+            tally.add(f"{path.name}: {r['message']} v{r['version']}: {r['note']}", found, brief(r["hex"]))
         else:
             good[r["outcome"]] += 1
     for g, n in good.items():
@@ -258,7 +253,7 @@ def compare_batch(ours, truth):
         if name not in ours:
             out.append(f"{name}: missing, Kafka {values[0]}")
         elif not any(conformance.same(ours[name], v) for v in values):
-            out.append(f"{name}: ours {conformance.brief(ours[name])}, Kafka {conformance.brief(values[0])}")
+            out.append(f"{name}: ours {brief(ours[name])}, Kafka {brief(values[0])}")
 
     want("magic", truth["magic"])
     # A compressed old message set has the last offset in its first field.
@@ -325,7 +320,7 @@ def compare_record(ours, truth, magic):
         expected["sequence"] = truth["sequence"]
     for name, v in expected.items():
         if name not in ours or not conformance.same(ours[name], v):
-            out.append(f"{name}: ours {conformance.brief(ours.get(name))}, Kafka {conformance.brief(v)}")
+            out.append(f"{name}: ours {brief(ours.get(name))}, Kafka {brief(v)}")
     return out
 
 
@@ -339,7 +334,7 @@ def check_record_set(row, json_):
         # Kafka throws; where exactly is its own affair, but a decoder must not take such bytes for sound ones.
         if not complaint and "partial" not in json_ and not any(b.get("crcValid") is False for b in ours):
             thrown = row.get("exception") or [b["recordsException"] for b in truth if "recordsException" in b]
-            out.append(f"no error, Kafka: {conformance.brief(thrown)}")
+            out.append(f"no error, Kafka: {brief(thrown)}")
         return out
     if complaint and (row["group"] == "bad" or re.search("(checksum|content size) wrong", row["note"])):
         return out  # Kafka reads it all the same: both are right
@@ -350,7 +345,7 @@ def check_record_set(row, json_):
     for i, (a, b) in enumerate(zip(ours, truth, strict=False)):
         found = compare_batch(a, b)
         if "error" in a:
-            found.append(f"error {conformance.brief(a['error'])}")
+            found.append(f"error {brief(a['error'])}")
         recs = a.get("records", [])
         if len(recs) != len(b["records"]):
             found.append(f"{len(recs)} records, Kafka {len(b['records'])}")
@@ -358,11 +353,9 @@ def check_record_set(row, json_):
             found += [f"records[{j}].{p}" for p in compare_record(x, y, b["magic"])]
         out += [f"batches[{i}].{p}" for p in found]
     if row["bytesAfterLastBatch"] and (json_.get("partial") or {}).get("bytes") != row["bytesAfterLastBatch"]:
-        out.append(
-            f"partial: ours {conformance.brief(json_.get('partial'))}, Kafka leaves {row['bytesAfterLastBatch']} bytes"
-        )
+        out.append(f"partial: ours {brief(json_.get('partial'))}, Kafka leaves {row['bytesAfterLastBatch']} bytes")
     if not row["bytesAfterLastBatch"] and json_.get("partial"):
-        out.append(f"partial: invented, {conformance.brief(json_['partial'])}")
+        out.append(f"partial: invented, {brief(json_['partial'])}")
     return out
 
 
@@ -374,7 +367,7 @@ def check_records(args, tally, path):
     groups = Counter()
     for r, o in zip(rows, out, strict=False):
         if "json" not in o:
-            found = [f"no json: {conformance.brief(o)}"]
+            found = [f"no json: {brief(o)}"]
         else:
             found = check_record_set(r, o["json"])
         if found:
@@ -389,30 +382,12 @@ def check_records(args, tally, path):
 # ---- varints -------------------------------------------------------------------------------
 
 
-def crc32c(data):
-    crc = 0xFFFFFFFF
-    for byte in data:
-        crc ^= byte
-        for _ in range(8):
-            crc = crc >> 1 ^ (0x82F63B78 if crc & 1 else 0)
-    return crc ^ 0xFFFFFFFF
-
-
 BASE_OFFSET, BASE_TIME = 1 << 40, 0
-
-
-def zigzag(n):
-    n = n << 1 if n >= 0 else (-n << 1) - 1
-    out = b""
-    while n > 127:
-        out += bytes([n & 127 | 128])
-        n >>= 7
-    return out + bytes([n])
 
 
 def record(delta_time=b"\0", delta_offset=b"\0"):
     body = b"\0" + delta_time + delta_offset + b"\x01\x01\0"
-    return zigzag(len(body)) + body
+    return varint(len(body)) + body
 
 
 def batch_of(rec):
@@ -451,7 +426,7 @@ def check_varints(args, tally, path):
                 if not error:
                     found = [f"no error for a {r['kind']} that Kafka refuses: {r['exception']}"]
             elif error or not recs:
-                found = [f"error {conformance.brief(error or o)}"]
+                found = [f"error {brief(error or o)}"]
             elif r["kind"] == "record":
                 want = {
                     "offset": BASE_OFFSET + r["offsetDelta"],
@@ -461,7 +436,7 @@ def check_varints(args, tally, path):
                     "headers": r["headers"],
                 }
                 found = [
-                    f"{k}: ours {conformance.brief(recs[0].get(k))}, Kafka {conformance.brief(v)}"
+                    f"{k}: ours {brief(recs[0].get(k))}, Kafka {brief(v)}"
                     for k, v in want.items()
                     if not conformance.same(recs[0].get(k), v)
                 ]
@@ -484,9 +459,7 @@ def check_varints(args, tally, path):
             if ("exception" in r) != ("error" in o):
                 tally.add(
                     f"varints: uvarint {r['hex']}",
-                    [
-                        f"ours {conformance.brief(o.get('error') or 'no error')}, Kafka {r.get('exception') or r['value']}"
-                    ],
+                    [f"ours {brief(o.get('error') or 'no error')}, Kafka {r.get('exception') or r['value']}"],
                 )
             else:
                 good["uvarint"] += 1

@@ -7,19 +7,10 @@ import struct
 import zlib
 
 from craft import Pcap
+from kit.encoding import crc32c, uvarint, varint
 
 RECORDS = 16500
 VALUE = 1000  # bytes: a record is a bit over 1 KiB
-
-
-def varint(n):
-    n = (n << 1) ^ (n >> 63)
-    out = bytearray()
-    while n > 0x7f:
-        out.append(n & 0x7f | 0x80)
-        n >>= 7
-    out.append(n)
-    return bytes(out)
 
 
 def record(n):
@@ -46,15 +37,6 @@ def chunks(size):
 
 def plain(records=None):
     return b''.join(a + v * VALUE + z for a, v, z in records or map(record, range(RECORDS)))
-
-
-def uvarint(n):
-    out = bytearray()
-    while n > 0x7f:
-        out.append(n & 0x7f | 0x80)
-        n >>= 7
-    out.append(n)
-    return bytes(out)
 
 
 def snappy_block(records):
@@ -136,31 +118,6 @@ def encode(codec):
         blocks = [lz4_block(c) for c in chunks(64 << 10)]
         return 3, b'\x04\x22\x4d\x18\x60\x40\x82' + b''.join(struct.pack('<I', len(b)) + b for b in blocks) + bytes(4)
     return 4, zstd_frame()
-
-
-def tables():
-    first = []
-    for n in range(256):
-        for _ in range(8):
-            n = n >> 1 ^ (0x82f63b78 if n & 1 else 0)
-        first.append(n)
-    all_of_them = [first]
-    for _ in range(7):
-        last = all_of_them[-1]
-        all_of_them.append([first[v & 255] ^ v >> 8 for v in last])
-    return all_of_them
-
-
-def crc32c(data):
-    t0, t1, t2, t3, t4, t5, t6, t7 = tables()
-    crc, whole = 0xffffffff, len(data) // 8 * 8
-    for low, high in struct.iter_unpack('<II', data[:whole]):
-        low ^= crc
-        crc = (t7[low & 255] ^ t6[low >> 8 & 255] ^ t5[low >> 16 & 255] ^ t4[low >> 24] ^
-               t3[high & 255] ^ t2[high >> 8 & 255] ^ t1[high >> 16 & 255] ^ t0[high >> 24])
-    for byte in data[whole:]:
-        crc = t0[(crc ^ byte) & 255] ^ crc >> 8
-    return crc ^ 0xffffffff
 
 
 def batch(codec):

@@ -8,8 +8,8 @@ import struct
 import zlib
 
 import coverage_tests
-from big import varint
 from craft import Pcap, request, text
+from kit.encoding import crc32c, varint
 from traffic import capture, contains, equal, fetch, produce, run, values
 
 
@@ -19,15 +19,6 @@ def sized(data):
 
 def int32_sized(data):
     return struct.pack(">i", len(data)) + data
-
-
-def crc32c(data):
-    crc = 0xFFFFFFFF
-    for byte in data:
-        crc ^= byte
-        for _ in range(8):
-            crc = crc >> 1 ^ 0x82F63B78 * (crc & 1)
-    return crc ^ 0xFFFFFFFF
 
 
 def batch(records, count, codec):

@@ -15,18 +15,11 @@ import os
 import struct
 import sys
 
+from kit.encoding import sized as framed, uvarint
+
 PORT = 9092
 SYN, PUSH, ACK = 2, 8, 16
 MAX_FRAME = 60000  # a frame fits into one TCP segment
-
-
-def uvarint(n):
-    out = bytearray()
-    while n > 0x7F:
-        out.append(n & 0x7F | 0x80)
-        n >>= 7
-    out.append(n)
-    return bytes(out)
 
 
 class Capture:
@@ -63,10 +56,6 @@ class Capture:
 
     def close(self):
         self.out.close()
-
-
-def framed(data):
-    return struct.pack(">i", len(data)) + data
 
 
 def request(api_key, version, header_version, correlation, body, client_id=b"kparse"):

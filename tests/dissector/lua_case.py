@@ -10,6 +10,7 @@ import sys
 import unittest
 
 import craft
+from kit.encoding import uvarint
 from lua_compare import Comparison
 from lua_wireshark import ROOT, LuaWireshark
 
@@ -26,10 +27,6 @@ def batch(codec, payload, count=1):
 def produce(number, records):
     topic = craft.text("t") + struct.pack(">iii", 1, 0, len(records)) + records
     return craft.request(0, 3, number, struct.pack(">hhii", -1, 0, 0, 1) + topic)
-
-
-def uvarint(value):
-    return bytes([value]) if value < 128 else bytes([value & 127 | 128]) + uvarint(value >> 7)
 
 
 def record_of(value):

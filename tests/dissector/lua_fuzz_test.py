@@ -11,7 +11,8 @@ import random
 import subprocess
 
 import traffic
-from lua_case import LuaCase, batch, main, produce, record_of, uvarint, zstd_frame
+from kit.encoding import uvarint
+from lua_case import LuaCase, batch, main, produce, record_of, zstd_frame
 from lua_wireshark import ROOT
 
 VALUE = "kparse.record.value"

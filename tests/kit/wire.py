@@ -3,6 +3,8 @@
 
 import struct
 
+from kit.encoding import sized, string, uvarint
+
 PRODUCE, FETCH, METADATA, FIND_COORDINATOR, HEARTBEAT = 0, 1, 3, 10, 12
 SASL_HANDSHAKE, API_VERSIONS, DESCRIBE_CONFIGS, ALTER_CONFIGS, SASL_AUTHENTICATE, RENEW_TOKEN = 17, 18, 32, 33, 36, 39
 NOT_LEADER_OR_FOLLOWER = 6
@@ -13,20 +15,8 @@ def numbers(layout, *values):
     return struct.pack(">" + layout, *values)
 
 
-def varint(value):
-    return bytes([value]) if value < 128 else bytes([value & 127 | 128]) + varint(value >> 7)
-
-
-def string(text):
-    return numbers("h", -1) if text is None else numbers("h", len(text)) + text.encode()
-
-
 def compact(text):
-    return b"\0" if text is None else varint(len(text) + 1) + text.encode()
-
-
-def sized(data):
-    return numbers("i", len(data)) + data
+    return b"\0" if text is None else uvarint(len(text) + 1) + text.encode()
 
 
 def array(items):
@@ -34,7 +24,7 @@ def array(items):
 
 
 def compact_array(structs):
-    return varint(len(structs) + 1) + b"".join(item + NO_TAGS for item in structs)
+    return uvarint(len(structs) + 1) + b"".join(item + NO_TAGS for item in structs)
 
 
 def request(key, version, correlation, body=b"", client="test", flexible=False):

@@ -14,6 +14,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from kit.encoding import crc32c
+
 KPARSE = sys.argv.pop(1)
 FOLDER = Path(sys.argv.pop(1)) if len(sys.argv) > 1 else None
 TESTS = Path(__file__).resolve().parents[2]
@@ -192,15 +194,6 @@ class Marks(Case):
             self.assertEqual(serious(copy), set())
             self.assertIn("has redacted them", kparse("records", copy).stderr)
             self.assertIn('"code":"redacted"', kparse("dump", "--format", "ndjson", copy).stdout)
-
-
-def crc32c(data):
-    crc = 0xFFFFFFFF
-    for byte in data:
-        crc ^= byte
-        for _ in range(8):
-            crc = crc >> 1 ^ (0x82F63B78 if crc & 1 else 0)
-    return crc ^ 0xFFFFFFFF
 
 
 if __name__ == "__main__":

@@ -15,25 +15,11 @@ import sys
 import tempfile
 
 from truth import shown, tasks  # noqa: E402
+from kit.raw_pcap import read_pcap
 
 NAMES = ("b-group-classic-roundrobin", "b-group-classic-static", "b-group-classic-cooperative", "b-group-kip848-uniform",
          "b-share-group", "b-streams-kip1071", "b-txn-tv1", "b-txn-tv2", "b-cluster-txn-440", "b-fetch-session-incremental",
          "k231-java-clients-codecs", "librdkafka-txn", "kafkajs-main")
-
-
-def read_pcap(path):
-    with open(path, "rb") as f:
-        data = f.read()
-    magic = data[:4]
-    order = {b"\xd4\xc3\xb2\xa1": "<", b"\xa1\xb2\xc3\xd4": ">", b"\x4d\x3c\xb2\xa1": "<", b"\xa1\xb2\x3c\x4d": ">"}.get(magic)
-    if order is None:
-        return None
-    packets, at = [], 24
-    while at + 16 <= len(data):
-        (size,) = struct.unpack_from(order + "I", data, at + 8)
-        packets.append(data[at:at + 16 + size])
-        at += 16 + size
-    return data[:24], packets
 
 
 def write(path, head, packets):

@@ -9,7 +9,8 @@ import struct
 import unittest
 import zlib
 
-from draft_produce_test import BROKER, CLIENT, NDJSON, int32, pcap, sized, string
+from draft_produce_test import BROKER, CLIENT, NDJSON, int32, pcap
+from kit.encoding import crc32c, sized, string, varint
 from kit.kparse_case import KparseCase
 
 PACKET_HEADERS = 40
@@ -18,25 +19,8 @@ GZIP, SNAPPY, TRANSACTIONAL = 1, 2, 16
 PRODUCER = 7
 
 
-def varint(number):
-    number = number << 1 ^ number >> 63
-    out = b""
-    while number >= 0x80:
-        out, number = out + bytes([number & 0x7F | 0x80]), number >> 7
-    return out + bytes([number])
-
-
 def with_length(data):
     return varint(len(data)) + data
-
-
-def crc32c(data):
-    crc = 0xFFFFFFFF
-    for byte in data:
-        crc ^= byte
-        for _ in range(8):
-            crc = crc >> 1 ^ 0x82F63B78 * (crc & 1)
-    return crc ^ 0xFFFFFFFF
 
 
 def record(index, value=None):

@@ -9,6 +9,7 @@ import struct
 import unittest
 import zlib
 
+from kit.encoding import sized, string
 from kit.kparse_case import KparseCase
 
 PROFILE = ("--draft-headers", "kip82-int32")
@@ -21,14 +22,6 @@ ACKS = [1, 0, -1, 0, 0, 1, -1]
 
 def int32(number):
     return struct.pack(">i", number)
-
-
-def sized(data):
-    return int32(len(data)) + data
-
-
-def string(text):
-    return struct.pack(">h", len(text)) + text.encode()
 
 
 def request(number, id_field=ABSENT, acks=1, timeout=30000, topics=("orders",), value=b"ordered"):

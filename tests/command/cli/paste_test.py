@@ -9,15 +9,8 @@ import struct
 import subprocess
 import unittest
 
+from kit.encoding import sized, string
 from kit.kparse_case import KparseCase
-
-
-def string(text):
-    return struct.pack(">h", len(text)) + text
-
-
-def sized(message):
-    return struct.pack(">i", len(message)) + message
 
 
 def heartbeat(group=b"billing", generation=-200):

@@ -6,8 +6,9 @@ import struct
 import threading
 
 from kit import wire
+from kit.encoding import sized, string
 from kit.proxy_harness import receive_frame
-from kit.wire import array, numbers, sized, string
+from kit.wire import array, numbers
 
 CREATE_TOPICS, DELETE_TOPICS = 19, 20
 VERSIONS = [

@@ -7,19 +7,11 @@ import sys
 import time
 
 from kit import wire
-from kit.wire import array, numbers, sized, string
+from kit.encoding import crc32c, sized, string
+from kit.wire import array, numbers
 
 BUGS, ADDRESS, TOPIC, COUNT = sys.argv[1].split(","), sys.argv[2], sys.argv[3], int(sys.argv[4])
 INVALID_RECORD, DISCONNECTED = 87, -2
-
-
-def crc32c(data):
-    crc = 0xFFFFFFFF
-    for byte in data:
-        crc ^= byte
-        for _ in range(8):
-            crc = crc >> 1 ^ 0x82F63B78 * (crc & 1)
-    return crc ^ 0xFFFFFFFF
 
 
 def batch_of(values, sequence):

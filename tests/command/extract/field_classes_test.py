@@ -12,7 +12,8 @@ import tempfile
 import unittest
 
 import packets
-from schema_messages import Encoder, messages, steps
+from kit.schema import messages
+from schema_messages import Encoder, steps
 
 KPARSE = sys.argv.pop(1)
 MESSAGES = messages()

@@ -5,8 +5,9 @@ import socket
 import unittest
 
 from kit import wire
+from kit.encoding import string
 from kit.proxy_harness import ProxyTest, receive, receive_frame, wait_until
-from kit.wire import NO_TAGS, NOT_LEADER_OR_FOLLOWER, array, compact, compact_array, numbers, string
+from kit.wire import NO_TAGS, NOT_LEADER_OR_FOLLOWER, array, compact, compact_array, numbers
 
 
 class Faults(ProxyTest):

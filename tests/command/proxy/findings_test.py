@@ -11,8 +11,9 @@ import time
 import unittest
 
 from kit import wire
+from kit.encoding import sized, string
 from kit.proxy_harness import KPARSE, TIMEOUT, ProxyTest, receive, receive_frame
-from kit.wire import numbers, sized, string
+from kit.wire import numbers
 
 GROUP_AUTHORIZATION_FAILED = 30
 

@@ -10,8 +10,9 @@ import threading
 import unittest
 
 from kit import wire
+from kit.encoding import uvarint
 from kit.proxy_harness import ProxyTest, free_port, read_packets, receive, receive_frame, wait_until
-from kit.wire import NO_TAGS, compact, compact_array, numbers, varint
+from kit.wire import NO_TAGS, compact, compact_array, numbers
 
 FIN, SYN, RST, ACK = 1, 2, 4, 16
 
@@ -37,7 +38,7 @@ class Rewriting(ProxyTest):
     def test_tagged_endpoints_of_produce_get_a_new_size(self):
         def produce_response(host, port):
             nodes = compact_array([numbers("i", 2) + compact(host) + numbers("i", port) + compact("rack")])
-            tags = varint(2) + varint(0) + varint(len(nodes)) + nodes + varint(9) + varint(3) + b"new"
+            tags = uvarint(2) + uvarint(0) + uvarint(len(nodes)) + nodes + uvarint(9) + uvarint(3) + b"new"
             return wire.response(1, compact_array([]) + numbers("i", 0) + tags, flexible=True)
 
         body = compact(None) + numbers("hi", 1, 1000) + compact_array([]) + NO_TAGS

@@ -8,8 +8,9 @@ import unittest
 from pathlib import Path
 
 from kit import wire
+from kit.encoding import crc32c, sized, string
 from kit.proxy_harness import KPARSE, ProxyTest
-from kit.wire import NO_TAGS, compact, compact_array, numbers, sized, string
+from kit.wire import NO_TAGS, compact, compact_array, numbers
 
 PLUGIN = sys.argv.pop(1) if len(sys.argv) > 1 and sys.argv[1].endswith(".so") else None
 TSHARK = Path(__file__).resolve().parents[2] / "dissector/tshark.py"
@@ -18,15 +19,6 @@ TSHARK = Path(__file__).resolve().parents[2] / "dissector/tshark.py"
 def find_coordinator(key, **how):
     """Version 3. Its key begins at byte 19."""
     return wire.request(wire.FIND_COORDINATOR, 3, 2, key + b"\0" + NO_TAGS, **{"flexible": True, **how})
-
-
-def crc32c(data):
-    crc = 0xFFFFFFFF
-    for byte in data:
-        crc ^= byte
-        for _ in range(8):
-            crc = crc >> 1 ^ (0x82F63B78 if crc & 1 else 0)
-    return crc ^ 0xFFFFFFFF
 
 
 def produce(record):

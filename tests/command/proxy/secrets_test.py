@@ -7,8 +7,9 @@ import subprocess
 import unittest
 
 from kit import wire
+from kit.encoding import sized, string
 from kit.proxy_harness import KPARSE, ProxyTest
-from kit.wire import array, numbers, sized, string
+from kit.wire import array, numbers
 
 # RFC 7677, section 3.
 NONCE = b"rOprNGfwEbeRWgbNEkqO"

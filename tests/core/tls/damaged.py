@@ -14,17 +14,7 @@ import subprocess
 import sys
 import tempfile
 
-
-def read_pcap(path):
-    with open(path, "rb") as f:
-        data = f.read()
-    order = {b"\xd4\xc3\xb2\xa1": "<", b"\xa1\xb2\xc3\xd4": ">", b"\x4d\x3c\xb2\xa1": "<", b"\xa1\xb2\x3c\x4d": ">"}[data[:4]]
-    packets, at = [], 24
-    while at + 16 <= len(data):
-        (size,) = struct.unpack_from(order + "I", data, at + 8)
-        packets.append(data[at:at + 16 + size])
-        at += 16 + size
-    return data[:24], packets
+from kit.raw_pcap import read_pcap
 
 
 def from_client(packet):

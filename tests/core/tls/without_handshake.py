@@ -16,7 +16,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from damaged import read_pcap
+from kit.raw_pcap import read_pcap
 
 KPARSE, *FOLDERS = sys.argv[1:]
 ENCRYPTED = Path(FOLDERS[0]) / "encrypted"

@@ -1,15 +1,13 @@
 # SPDX-License-Identifier: MIT
-"""Which fields of the protocol hold ids, and which APIs the model reads. Both come from the library's sources.
+"""Which fields of the protocol hold ids, and which APIs the model reads. Both come from the library's sources."""
 
-`kparse schema` shows neither marks nor entities, so this reads the .k files.
-"""
-
-import functools
 import re
-from dataclasses import dataclass, field
-from pathlib import Path
+from dataclasses import dataclass
 
-LIBRARY = Path(__file__).resolve().parents[3] / "libkparse"
+from kit import schema
+from kit.paths import ROOT
+
+LIBRARY = ROOT / "libkparse"
 
 # The kind of id that a mark, an entity or a Part of session/parts.cpp stands for. An unlisted one is an error.
 KINDS = {
@@ -41,40 +39,9 @@ UNMARKED = {
 }
 
 
-def version_range(text):
-    first, _, last = text.rstrip("+").partition("-")
-    return range(int(first), 1 << 15 if text.endswith("+") else int(last or first) + 1)
-
-
-@functools.cache
-def attribute_in(text, name):
-    found = re.search(rf"(?:^| ){name}(\S+)", text)
-    return found and found[1]
-
-
 @dataclass
-class Field:
-    name: str
-    type: str = "struct"
-    versions: range = range(1 << 15)
-    attributes: str = ""
-    kind: str | None = None
-    fields: list = field(default_factory=list)
-
-    def attribute(self, name):
-        return attribute_in(self.attributes, name)
-
-    @property
-    def mark(self):
-        return self.attribute("@")
-
-    def children(self, version):
-        return [child for child in self.fields if version in child.versions]
-
-    def descendants(self, version):
-        for child in self.children(version):
-            yield child
-            yield from child.descendants(version)
+class Field(schema.Field):
+    kind: str | None = None  # The kind of id that it holds.
 
     def kinds(self, version):
         return {f.kind for f in (self, *self.descendants(version))} - {None}
@@ -104,26 +71,6 @@ def kind_of(word):
     return KIND_OF[word]
 
 
-def read_blocks(path):
-    """Each unindented statement of a .k file, with its fields."""
-    blocks, parents = [], []
-    for line in path.read_text().splitlines():
-        words = line.partition("#")[0].split()
-        if not words:
-            continue
-        depth = (len(line) - len(line.lstrip())) // 2
-        added = Field(words[0], attributes=" ".join(words[1:]))
-        if depth > 0:
-            added.type = words[1]
-            if len(words) > 2 and words[2][0].isdigit():
-                added.versions = version_range(words[2])
-            for word in filter(None, (added.attribute("entity "), added.mark)):
-                added.kind = kind_of(word) or added.kind
-        (parents[depth - 1].fields if depth > 0 else blocks).append(added)
-        parents[depth:] = [added]
-    return blocks
-
-
 def read_parts():
     """For each API key in session/parts.cpp, the kind of each path that is read."""
     source = (LIBRARY / "src/session/parts.cpp").read_text()
@@ -136,23 +83,32 @@ def read_parts():
     return parts
 
 
-def add_kinds(parent, kinds, prefix=""):
-    for child in parent.fields:
-        if not child.fields:
-            child.kind = child.kind or kinds.get(prefix + child.name)
-        add_kinds(child, kinds, f"{prefix}{child.name}.")
+def with_kinds(fields, kinds, prefix=""):
+    """Copies of the fields, each with the kind of its mark, of its entity, or of its path in `kinds`."""
+    copies = []
+    for field in fields:
+        path = prefix + field.name
+        kind = None if field.fields else kinds.get(path)
+        for word in filter(None, (field.after("entity"), field.mark)):
+            kind = kind_of(word) or kind
+        copies.append(
+            Field(field.name, field.type, field.attributes, with_kinds(field.fields, kinds, path + "."), kind)
+        )
+    return copies
+
+
+def body(name, kinds):
+    return Field(name, "struct", [], with_kinds(MESSAGES[name].fields, kinds))
 
 
 def read_apis(parts):
     apis = {}
-    for path in sorted((LIBRARY / "schema").glob("[0-9]*.k")):
-        blocks = {block.name: block for block in read_blocks(path)}
-        key, name, versions = blocks["api"].attributes.split()[:3]
-        flexible = blocks["api"].attribute("flexible ")
-        flexible = version_range(flexible) if flexible else range(0)
-        apis[name] = Api(int(key), name, version_range(versions), flexible, blocks["request"], blocks["response"])
-        for message in (blocks["request"], blocks["response"]):
-            add_kinds(message, parts.get(int(key), {}) | UNMARKED.get(name, {}))
+    requests = [message for message in MESSAGES.values() if message.kind == "request"]
+    for request in sorted(requests, key=lambda message: message.api_key):
+        name = request.name.removesuffix("Request")
+        kinds = parts.get(request.api_key, {}) | UNMARKED.get(name, {})
+        bodies = body(name + "Request", kinds), body(name + "Response", kinds)
+        apis[name] = Api(request.api_key, name, request.versions, request.flexible, *bodies)
     return apis
 
 
@@ -165,7 +121,9 @@ def read_by_model(apis, parts):
     return [api for api in apis.values() if api.key in parts or api.name.lower() in names]
 
 
+# Reversed, so that a message replaces its older layouts, which have the same name.
+MESSAGES = {message.name: message for message in reversed(schema.messages())}
 PARTS = read_parts()
 APIS = read_apis(PARTS)
 MODEL_APIS = read_by_model(APIS, PARTS)
-PAYLOADS = {block.attributes.split()[0]: block for block in read_blocks(LIBRARY / "schema/consumer_protocol.k")}
+PAYLOADS = {name: body(name, {}) for name in MESSAGES if name.startswith("ConsumerProtocol")}

@@ -6,11 +6,11 @@ import struct
 from dataclasses import dataclass
 
 from id_fields import PAYLOADS
+from kit.encoding import crc32c, uvarint
+from kit.schema import NUMBERS
 from limits import record
 
 START_MS = 1_700_000_000_000
-FORMATS = {"bool": "?", "int8": "b", "int16": "h", "int32": "i", "int64": "q", "uint16": "H", "uint32": "I"}
-FORMATS["float64"] = "d"
 FIRST_REPLICA, FIRST_PRODUCER, FIRST_SESSION = 7_100_000, 7_200_000, 7_300_000
 TOPIC_ID_PREFIX = b"many-ids-"
 
@@ -93,29 +93,13 @@ USUAL = {
 ABSENT = {"instance": None, "session": 0}
 
 
-def uvarint(n):
-    return bytes([n & 127 | 128]) + uvarint(n >> 7) if n > 127 else bytes([n])
-
-
-def crc_entry(value):
-    for _ in range(8):
-        value = value >> 1 ^ 0x82F63B78 * (value & 1)
-    return value
-
-
-CRC_TABLE = [crc_entry(byte) for byte in range(256)]
-
-
 @functools.lru_cache(maxsize=1 << 16)
 def batch_after_offset(producer, sequence, transactional):
     """A batch of one record, from its length on."""
     epoch, sequence = (0, sequence) if producer >= 0 else (-1, -1)
     checked = struct.pack(">hiqqqhii", 16 * transactional, 0, START_MS, START_MS, producer, epoch, sequence, 1)
     checked += record()
-    crc = 0xFFFFFFFF
-    for byte in checked:
-        crc = CRC_TABLE[crc & 255 ^ byte] ^ crc >> 8
-    return struct.pack(">iibI", 9 + len(checked), 0, 2, crc ^ 0xFFFFFFFF) + checked
+    return struct.pack(">iibI", 9 + len(checked), 0, 2, crc32c(checked)) + checked
 
 
 class Template:
@@ -186,19 +170,19 @@ class Template:
     def structure(self, parent, index, repeated):
         parts, tagged = [], []
         for field in parent.children(self.version):
-            tag = field.attribute("tag ")
+            tag = field.tag(self.version)
             if tag is None:
                 parts += self.field(field, index, repeated)
             elif field.kinds(self.version) & self.varied:
                 content = self.field(field, index, repeated)
-                tagged.append([uvarint(int(tag)), uvarint(self.size(content)), *content])
+                tagged.append([uvarint(tag), uvarint(self.size(content)), *content])
         if self.flexible:
             parts += [uvarint(len(tagged)), *(part for one in tagged for part in one)]
         return parts
 
     def field(self, field, index, repeated):
         if not field.type.startswith("[]"):
-            marker = [b"\1"] if field.type == "struct" and " null" in field.attributes else []
+            marker = [b"\1"] if field.type == "struct" and "null" in field.attributes else []
             if marker and self.values.get(field.name, True) is None:
                 return [b"\xff"]
             return marker + self.element(field, field.type, index, repeated)
@@ -224,7 +208,7 @@ class Template:
         if type_name == "string":
             content = [] if value is None else self.text(value)
             return [self.length(-1 if value is None else self.size(content), ">h"), *content]
-        code = FORMATS[type_name]
+        code = NUMBERS[type_name]
         return [(code, value) if isinstance(value, Variable | Id) else struct.pack(">" + code, value)]
 
     def value_of(self, field, type_name, index):
@@ -234,11 +218,11 @@ class Template:
                 return self.values[name]
         if field.name == "replicaId" and "replica" not in self.varied:
             return -1
-        if field.kind == "transactional_id" and " null" in field.attributes and not self.transactional:
+        if field.kind == "transactional_id" and "null" in field.attributes and not self.transactional:
             return None
         if field.kind or field.mark == "host":
             return self.id_of(field.kind or "host", index)
-        default = field.attribute("default ")
+        default = field.after("default")
         if type_name in ("string", "uuid"):
             return None if default == "null" else b""
         return default == "true" if type_name == "bool" else int(default or 0)

@@ -16,18 +16,11 @@ import tempfile
 import time
 
 from kit.packets import ACK, ETHERNET, FIN, PSH, RST, SYN, Packet, ethernet, sequence_shift, write_pcap
+from kit.encoding import sized as frame, string, varint
 
 CLIENT, SERVER, PORT = 0x0a000000, 0x0a640001, 9092
 COMMANDS = (["report", "--threads", "2", "--details", "--format", "json"], ["lint", "--format", "json"], ["groups", "--format", "json"], ["txns", "--format", "json"],
             ["trace", "--format", "json"], ["audit", "--format", "json"], ["frames"], ["records", "--bytes", "none"], ["dump"])
-
-
-def frame(content):
-    return struct.pack(">I", len(content)) + content
-
-
-def string(s):
-    return struct.pack(">h", len(s)) + s
 
 
 def request(key, version, number, client=b"c", body=b""):
@@ -36,16 +29,6 @@ def request(key, version, number, client=b"c", body=b""):
 
 def answer(number, body):
     return frame(struct.pack(">i", number) + body)
-
-
-def varint(n):
-    n = n << 1 ^ n >> 63
-    out = bytearray()
-    while n > 127:
-        out.append(n & 127 | 128)
-        n >>= 7
-    out.append(n)
-    return bytes(out)
 
 
 class Capture:

@@ -16,6 +16,7 @@ import sys
 import tempfile
 
 from everything import craft, outputs  # noqa: E402
+from kit.encoding import uvarint
 
 rng = random.Random(4)
 planted = {}
@@ -56,14 +57,6 @@ def scram(n, version):
 def jwt(n):
     part = base64.urlsafe_b64encode(json.dumps({"sub": "carol", "jti": secret(f"jwt id {n}")}).encode()).decode().rstrip("=")
     return f"eyJhbGciOiJIUzI1NiJ9.{part}.{secret(f'jwt signature {n}')}"
-
-
-def uvarint(n):
-    out = b""
-    while n >= 128:
-        out += bytes([n & 127 | 128])
-        n >>= 7
-    return out + bytes([n])
 
 
 def metadata_record(kparse, key, message, body):
