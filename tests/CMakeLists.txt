@@ -73,7 +73,7 @@ function(kparse_script_test name script)
   if(NOT TARGET kparse_command OR NOT Python3_FOUND)
     return()
   endif()
-  add_test(NAME ${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_LIST_DIR}/${script} $<TARGET_FILE:kparse_command> ${ARGN})
+  add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/${script} $<TARGET_FILE:kparse_command> ${ARGN})
   set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)
 endfunction()
 

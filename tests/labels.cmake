@@ -5,8 +5,8 @@
 # These may need only the quick_packages of tools/packages.sh, the target quick_tests and the repository's data.
 set(quick conformance_.* cli_overview cli_search cli_typed_headers lint_command report_wording docs_references
           sample_readme_example sample_report_pcap wireshark_loads wireshark_header_fields wireshark_record_links
-          wireshark_secrets lua_is_current build_jobs demo_screen)
-set(not_quick conformance_record_calls conformance_plugin_cases conformance_plugin_statistics conformance_lua_golden conformance_released_python_tables)
+          wireshark_secrets lua_is_current build_jobs demo_screen agreement_lua_real agreement_record_calls_golden)
+set(not_quick conformance_plugin_cases conformance_released_python_tables)
 foreach(target kparse_command kparse_plugin sample_readme_example sample_report_pcap)
   if(TARGET ${target})
     add_dependencies(quick_tests ${target})
@@ -16,7 +16,7 @@ endforeach()
 # Too long for each change, or in need of Java or a browser. A tests.cmake may set this label too.
 set(slow craft_round_trip diff_real_captures extract_real extract_whole_real hostile_limits hostile_many_ids
          incidents_browser incidents_bursty_groups incidents_real_captures
-         interop_kafka_clients lint_real_brokers networks_copies pipeline_chosen_rows_real
+         interop_kafka_clients lint_real_brokers networks_copies
          pipeline_extracts_outages pipeline_extracts_real
          wireshark_big_batches wireshark_comparison_can_fail wireshark_damaged_copies
          wireshark_expert_list wireshark_lint wireshark_lua_each_field wireshark_odd_captures wireshark_one_pass_of_real_captures)

@@ -4,7 +4,7 @@
 # tshark, twice; writes the ratios to build/bench/table.md. Status 1 where a count or an output is wrong, never for a time.
 . "$(dirname "${BASH_SOURCE[0]}")/kit.sh"
 
-tests/analysis/report/long_way.py "$kparse" "$work"/captures/*.pcap
+tests/agreement/long_way.py "$kparse" "$work"/captures/*.pcap
 for run in 1 2; do
   "$kit/compare.py" --kparse "$kparse" --bin "$work/bin" --captures "$work/captures" --runs 21 --json "$work/run-$run.json" "$@"
 done

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The Lua dissector in tshark. tests/conformance/lua.py compares its decoding with Kafka's."""
+"""The Lua dissector in tshark. tests/agreement/lua.py compares its decoding with Kafka's."""
 
 import csv
 import gzip

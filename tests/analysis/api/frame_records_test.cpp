@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// kparse/for_each_record.h. tests/conformance/record_calls.py compares its records with the command's.
+// kparse/for_each_record.h. tests/agreement/record_calls.py compares its records with the command's.
 #include "record_frames.h"
 #include "support.h"
 

@@ -1,12 +1,10 @@
 # SPDX-License-Identifier: MIT
 # Saved summaries: report --save, --shard and merge.
-foreach(test command real)
-  if(TARGET kparse_command AND Python3_FOUND)
-    add_test(NAME parts_${test} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/${test}_test.py)
-    set_tests_properties(parts_${test} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900
-      ENVIRONMENT "KPARSE=$<TARGET_FILE:kparse_command>;KPARSE_SHARED=${shared}")
-  endif()
-endforeach()
+if(TARGET kparse_command AND Python3_FOUND)
+  add_test(NAME parts_command COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/command_test.py)
+  set_tests_properties(parts_command PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900
+    ENVIRONMENT "KPARSE=$<TARGET_FILE:kparse_command>;KPARSE_SHARED=${shared}")
+endif()
 if(TARGET kparse_analysis_private)
   kparse_test(parts_series_test SOURCES series_test.cpp USES kparse_analysis_private)
 endif()

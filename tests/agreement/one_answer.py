@@ -12,7 +12,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from agreement import document, output
+from details import document, output
 
 
 def figures_of(group):

@@ -16,8 +16,9 @@ import textwrap
 import unittest
 from pathlib import Path
 
-HERE = Path(__file__).resolve().parent
-RULES = HERE.parents[1] / "libkparse" / "src" / "lint" / "rules"
+from kit.paths import ROOT, TESTS
+
+RULES = ROOT / "libkparse" / "src" / "lint" / "rules"
 DECLARATION = re.compile(r'Needs::(\w+)}?,\s+\.id = "([^"]+)",\s+\.severity = Severity::(\w+)')
 NEEDS, SEVERITY = {}, {}
 for source in RULES.glob("kp_*.cpp"):
@@ -40,7 +41,7 @@ def kparse(*arguments, stdin=b""):
 
 
 def script_of(rule, case):
-    fixture = (HERE / "fixtures" / f"{rule}.yaml").read_text()
+    fixture = (TESTS / "lint/fixtures" / f"{rule}.yaml").read_text()
     return textwrap.dedent(re.search(rf"^{case}:(.*\n(?:[ #].*\n|\n)*)", fixture + "\n", re.MULTILINE)[1])
 
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """report --details, trace, txns and lint give the same answers, on the samples and on crafted captures.
 
-usage: agreement.py KPARSE SAMPLES
+usage: details.py KPARSE SAMPLES
 The expected values of the crafted captures follow from the times and offsets in their scripts.
 """
 

@@ -11,7 +11,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from agreement import TOPIC_ID, batch, client, fetch, output, produce
+from details import TOPIC_ID, batch, client, fetch, output, produce
 from one_answer import agreed_groups
 
 NOT_COORDINATOR, INVALID_REGULAR_EXPRESSION = 16, 128

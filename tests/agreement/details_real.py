@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """The analyzers against what the applications measured, on captures of a real cluster that start in mid-stream.
 
-usage: incidents.py KPARSE CAPTURES     CAPTURES: the folder with manifest.json; status 77 if it is not there
+usage: details_real.py KPARSE CAPTURES     CAPTURES: the folder with manifest.json; status 77 if it is not there
 """
 
 import json
@@ -11,7 +11,7 @@ import unittest
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from agreement import check_agreement, document
+from details import check_agreement, document
 
 TOLERANCE_MS = 1000
 
