@@ -4,7 +4,9 @@
 processor or on threads. Without captures: of one made here, of many producers that pipeline small requests and of
 consumers of mostly idle partitions, where the offsets of the records are known too.
 The last line is "N checked, N wrong"."""
-import base64, hashlib, json, os, random, subprocess, sys, tempfile
+import base64, json, random, subprocess, sys, tempfile
+
+from ways import compare
 
 COMMANDS = (['report', '--format', 'json'], ['records', '--format', 'ndjson'], ['lint', '--format', 'ndjson'])
 SLOWEST = ('1', {'KPARSE_SHORT_CUTS': 'off', 'KPARSE_CPU': 'baseline'})
@@ -12,13 +14,6 @@ OTHERS = (('1', {}), ('2', {}), ('7', {}))
 IDS = {name: base64.urlsafe_b64encode(name.encode().ljust(16)).decode().rstrip('=') for name in ('orders', 'bills', '_own')}
 METADATA = {'request': 'Metadata', 'version': 12, 'answer': {'topics': [{'name': n, 'topicId': i} for n, i in IDS.items()]}}
 kparse = sys.argv[1]
-
-
-def digest(command, threads, environment):
-    with subprocess.Popen([kparse, *command, '--quiet', '--threads', threads], stdout=subprocess.PIPE, env=os.environ | environment) as p:
-        found = hashlib.file_digest(p.stdout, 'sha1').hexdigest()
-    assert p.returncode in (0, 1), (command, p.returncode)
-    return found, p.returncode
 
 
 def producer(number, expected):
@@ -77,15 +72,6 @@ def make_capture(folder):
     return capture
 
 
-checked = wrong = 0
 with tempfile.TemporaryDirectory() as work:
-    for name in sys.argv[2:] or [make_capture(work)]:
-        for words in COMMANDS:
-            slowest = digest([*words, name], *SLOWEST)
-            for way in OTHERS:
-                checked += 1
-                if digest([*words, name], *way) != slowest:
-                    wrong += 1
-                    print(f'WRONG {words[0]} --threads {way[0]} {name}')
-print(f'{checked} checked, {wrong} wrong')
-sys.exit(1 if wrong else 0)
+    commands = [[kparse, *words, name, '--quiet'] for name in sys.argv[2:] or [make_capture(work)] for words in COMMANDS]
+    sys.exit(0 if compare(commands, [SLOWEST, *OTHERS]) else 1)

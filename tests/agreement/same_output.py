@@ -4,6 +4,8 @@
 The numbers are those that went in, and no output depends on threads or on the processor."""
 import gzip, json, os, random, resource, select, subprocess, sys, tempfile, time
 
+from ways import compare, with_threads
+
 random.seed(1)
 GOOD = '00-' + '1' * 32 + '-' + '2' * 16 + '-01'
 written = []
@@ -40,8 +42,7 @@ with tempfile.TemporaryDirectory() as folder:
     one = run(*report, '--threads', '1').stdout
     seen = json.loads(one)['seen']
     assert (seen['records'], seen['crcBad']) == (len(written), 1), seen
-    for threads in '2', '3', '8':
-        assert run(*report, '--threads', threads).stdout == one, threads
+    assert compare([[sys.argv[1], *report]], with_threads(1, 2, 3, 8))
     assert os.path.getsize(capture) > 4 << 20  # threads read on their own from the second MiB on
     data = open(capture, 'rb').read()
     with gzip.open(capture + '.gz', 'wb', 1) as f:

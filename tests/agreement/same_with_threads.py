@@ -11,17 +11,16 @@ import sys
 import tempfile
 from pathlib import Path
 
+from ways import compare, with_threads
+
 SUFFIXES = (".pcap", ".pcapng", ".gz", ".zst")
 REPORTS = ["", "--memory-budget 1M", "--details", "--brief", "--topic orders --topic absent"]
 
 
-def report(kparse, capture, options, threads):
+def report_command(kparse, capture, options=""):
     key_log = capture.with_suffix(".keylog.txt")
     secrets = ["--keylog", key_log] if key_log.exists() else []
-    command = [kparse, "report", "--format", "json", *options.split(), *secrets, "--threads", threads, capture]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert done.returncode in (0, 1), (command, done.stderr)
-    return done.returncode, done.stdout, done.stderr
+    return [kparse, "report", "--format", "json", *options.split(), *secrets, capture]
 
 
 def produce(codec, value_bytes, batches=1):
@@ -44,18 +43,13 @@ def craft_oversized(kparse, folder):
 
 def main():
     kparse = sys.argv[1]
-    checked = wrong = 0
     with tempfile.TemporaryDirectory() as folder:
         oversized, records = craft_oversized(kparse, Path(folder))
-        assert json.loads(report(kparse, oversized, "", "3")[1])["seen"]["records"] == records
-        for capture in [oversized, *sorted(p for p in Path(sys.argv[2]).rglob("*") if p.suffix in SUFFIXES)]:
-            for options in REPORTS:
-                checked += 1
-                if report(kparse, capture, options, "1") != report(kparse, capture, options, "3"):
-                    wrong += 1
-                    print(f"WRONG: report {options} {capture}")
-    print(f"{checked} checked, {wrong} wrong")
-    return 1 if wrong else 0
+        report = subprocess.check_output([*report_command(kparse, oversized), "--threads", "3"])
+        assert json.loads(report)["seen"]["records"] == records
+        captures = [oversized, *sorted(p for p in Path(sys.argv[2]).rglob("*") if p.suffix in SUFFIXES)]
+        commands = [report_command(kparse, capture, options) for capture in captures for options in REPORTS]
+        return 0 if compare(commands, with_threads(1, 3)) else 1
 
 
 if __name__ == "__main__":
