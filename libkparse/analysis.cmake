@@ -64,17 +64,22 @@ target_link_libraries(kparse_analysis_headers INTERFACE kparse absl::flat_hash_m
 add_library(kparse_analysis_private INTERFACE)
 target_link_libraries(kparse_analysis_private INTERFACE kparse_analysis kparse_analysis_headers)
 
-# Each folder is compiled as one unit, so that calls within it can be inlined.
-file(GLOB folders CONFIGURE_DEPENDS LIST_DIRECTORIES true ${analysis_sources}/analysis/*)
-foreach(folder ${analysis_sources}/pipeline ${analysis_sources}/render ${folders}
-               ${analysis_sources}/analysis/incidents/detectors ${analysis_sources}/analysis/incidents/harm
-               ${analysis_sources}/analysis/incidents/readers)
-  cmake_path(GET folder FILENAME name)
-  file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
+function(kparse_analysis_unit name pattern)
+  file(GLOB sources CONFIGURE_DEPENDS ${pattern})
   add_library(kparse_analysis_${name} OBJECT ${sources})
   target_link_libraries(kparse_analysis_${name} PRIVATE kparse_analysis_headers)
   target_sources(kparse_analysis PRIVATE $<TARGET_OBJECTS:kparse_analysis_${name}>)
+endfunction()
+
+# Each folder is compiled as one unit, so that calls within it can be inlined.
+file(GLOB folders CONFIGURE_DEPENDS LIST_DIRECTORIES true ${analysis_sources}/analysis/*)
+foreach(folder ${analysis_sources}/pipeline ${analysis_sources}/render ${folders})
+  cmake_path(GET folder FILENAME name)
+  kparse_analysis_unit(${name} ${folder}/*.cpp)
 endforeach()
+# The folders of the detectors are small, so they share a few units.
+kparse_analysis_unit(detectors ${analysis_sources}/analysis/incidents/*/*.cpp)
+set_target_properties(kparse_analysis_detectors PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 
 target_link_libraries(kparse_analysis_saved PRIVATE PkgConfig::ZSTD)
 

@@ -53,6 +53,8 @@ VARIANTS = [
 ]
 # These write to the last name on their command line, so they get one capture and "-".
 WRITERS = ["decrypt", "extract --conversation 0", "extract --conversation 1 --redact-names"]
+# Stands for a temporary file. Its bytes are compared, and so is the report that `merge` makes of it.
+SAVED = "SAVED"
 
 
 def command_lines(captures):
@@ -63,6 +65,7 @@ def command_lines(captures):
             yield [*command.split(), "--format", name, *inputs]
     for variant in VARIANTS:
         yield [*shlex.split(variant), *inputs]
+    yield ["report", "--save", SAVED, *inputs]
     for writer in WRITERS if len(captures) == 1 else []:
         yield [*writer.split(), *inputs, "-"]
 
@@ -82,8 +85,19 @@ def cases(folders, every):
 
 
 def checksum(program, arguments):
+    if SAVED in arguments:
+        with tempfile.TemporaryDirectory() as folder:
+            saved = Path(folder, "summary")
+            output = output_checksum(program, [saved.name if word == SAVED else word for word in arguments], folder)
+            content = hashlib.sha1(saved.read_bytes()).hexdigest() if saved.exists() else "none"
+            return f"{output} {content} {output_checksum(program, ['merge', '--format', 'json', saved.name], folder)}"
+    return output_checksum(program, arguments)
+
+
+def output_checksum(program, arguments, folder=None):
+    command = [Path(program).resolve(), *arguments]
     with tempfile.TemporaryFile() as errors:
-        with subprocess.Popen([program, *arguments], stdout=subprocess.PIPE, stderr=errors) as process:
+        with subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, stderr=errors) as process:
             digest = hashlib.file_digest(process.stdout, "sha1")
         errors.seek(0)
         digest.update(b"\0" + errors.read())

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "analysis/incidents/detectors/injected_faults.h"
+#include "analysis/incidents/context/injected_faults.h"
 #include "analysis/incidents/incidents_out.h"
 #include "command/incident_gate.h"
 #include "common/commands/check_status.h"
@@ -50,7 +50,8 @@ int IncidentGate::status_for(Context& context, const Summary& summary, int statu
   if (summary.observations) {
     const auto counts = [this](const Incident& incident) {
       // A symptom may be the client's own mistake.
-      if (allow_injected_ && incident.cause == incidents::injected_fault && incident.symptoms.empty()) return false;
+      if (allow_injected_ && incident.cause == incidents::injected_faults::cause && incident.symptoms.empty())
+        return false;
       return least_ == "low" || incident.high_confidence();
     };
     if (std::ranges::any_of(incidents::judge(summary).list, counts)) check.failure = "an incident";

@@ -72,6 +72,9 @@ class BlackHoles {
   static constexpr std::int64_t second = 1'000'000'000;
   /// After a longer silence, a firewall may have forgotten the connection.
   static constexpr std::int64_t max_quiet_ns = 60 * second;
+  /// Ordinary loss is repaired sooner: as the receiver sees a hole, and as the sender retransmits.
+  static constexpr std::int64_t least_hole_ns = 2 * second, least_retransmitting_ns = second / 2;
+  static constexpr std::uint64_t full_segment = 1'400;  ///< The least on Ethernet.
 
   using Hosts = std::pair<std::string, std::string>;  ///< The sender and the receiver.
   struct Path {
@@ -88,9 +91,9 @@ class BlackHoles {
 
   static std::string_view without_port(std::string_view address) { return address.substr(0, address.rfind(':')); }
 
-  /// A hole does not show the size of its segments. Full ones have at least 1,400 bytes on Ethernet.
+  /// A hole does not show the size of its segments.
   static std::uint64_t segment_size(const Stall& stall) noexcept {
-    return stall.hole ? std::min<std::uint64_t>(stall.size, 1'400) : stall.size;
+    return stall.hole ? std::min<std::uint64_t>(stall.size, full_segment) : stall.size;
   }
   static bool is_size_related(const Stall& stall) noexcept {
     const bool small_ones_fail =
@@ -99,9 +102,9 @@ class BlackHoles {
   }
   static bool is_suspect(const Flow& flow, const Stall& stall, std::int64_t end_ns) noexcept {
     if (!is_size_related(stall) || !(flow.progress || stall.receiver_alive)) return false;
-    if (stall.hole) return flow.acknowledged == stall.offset && end_ns - stall.since_ns >= 2 * second;
+    if (stall.hole) return flow.acknowledged == stall.offset && end_ns - stall.since_ns >= least_hole_ns;
     return stall.retransmissions >= Stall::least_retransmissions &&
-           stall.last.time_ns - stall.first.time_ns >= second / 2;
+           stall.last.time_ns - stall.first.time_ns >= least_retransmitting_ns;
   }
 
   [[nodiscard]] bool has_outage(const Hosts& hosts) const {

@@ -11,7 +11,7 @@
 int main(int count, char** arguments) {
   namespace analysis = kparse::analysis;
   const std::map<std::string_view, const analysis::incidents::Detector*> by_name = {
-#define KPARSE_DETECTOR(name) {#name, &analysis::incidents::name},
+#define KPARSE_DETECTOR(name) {#name, &analysis::incidents::name::detector},
 #include "analysis/incidents/detectors.def"
   };
   const auto disabled = count == 3 ? by_name.find(arguments[1]) : by_name.end();

@@ -14,12 +14,10 @@
 namespace kparse::analysis::incidents {
 namespace {
 
-/// Two starts are the same moment within a long poll and a retry.
-constexpr std::int64_t same_moment = 2 * second;
 /// Measures that sample at commits can date an effect this much before its cause.
 constexpr std::int64_t dating_error = 10 * second;
 /// Recovery takes a third as long as the fault, but at least a rebalance and at most a minute.
-constexpr double recovery_share = 1.0 / 3, shortest_recovery = 5, longest_recovery = 60;
+constexpr double recovery_share = 1.0 / 3, shortest_recovery_s = 5, longest_recovery_s = 60;
 /// A little more than the default request.timeout.ms, after which a client has tried again.
 constexpr std::int64_t retry_time = 35 * second;
 /// Slow responses run on into the backlog that follows a fault, whereas one bad moment of a lossy link explains no
@@ -128,7 +126,8 @@ struct Pair {
   // Their times
 
   [[nodiscard]] Period reach() const {
-    const double recovery = std::clamp(cause.period().length() * recovery_share, shortest_recovery, longest_recovery);
+    const double recovery =
+        std::clamp(cause.period().length() * recovery_share, shortest_recovery_s, longest_recovery_s);
     Period period = cause.period().widened(dating_error, static_cast<std::int64_t>(recovery * 1e9));
     if (cause.ongoing) period.to = std::max(period.to, facts.captured_around(cause.start_ns).to);
     return period;

@@ -1,24 +1,30 @@
 // SPDX-License-Identifier: MIT
 // A detector finds one cause, or one kind of harm. Its tracker records episodes while the capture is read, and its
-// judge turns them into incidents afterwards. To add one, write its file and list it in detectors.def.
+// judge turns them into incidents afterwards. This header includes all that every detector needs.
 #pragma once
 
 #include <array>
-#include <memory>
-#include <string_view>
-#include <vector>
+
+#include <fmt/format.h>
 
 #include "analysis/common/merge_limits.h"
 #include "analysis/common/model.h"
 #include "analysis/incidents/facts.h"
-#include "analysis/incidents/log.h"
+#include "analysis/incidents/signals.h"
+#include "kparse/saturate.h"
+#include "render/human.h"
 
 namespace kparse::analysis::incidents {
 
-using model::Client;
-using model::Exchange;
-using model::Needs;
-using model::Server;
+using model::Client, model::Exchange, model::Needs, model::Server;
+
+/// The subject for a client, alone or at one server.
+[[nodiscard]] inline Subject about(const Client& client, const Server* server = nullptr, std::int32_t number = -1) {
+  return {.server = server != nullptr ? server->address : "",
+          .client_id = client.id,
+          .host = client.host,
+          .number = number};
+}
 
 /// Derive a class, and listen to the model's records in its constructor.
 class Tracker {
@@ -35,22 +41,22 @@ class Tracker {
 
  protected:
   Model& model_;
-  const model::Connections& seen_;
+  const model::Connections& seen_;  ///< The open connections, and the current packet and message.
   Log& log_;
+};
+
+/// What a tracker must see at once. A merge of saved summaries joins the episodes of a tracker that needs only
+/// single connections, and runs the others again on the saved events.
+enum class Scope : std::uint8_t {
+  connection,
+  server,   ///< All connections of a server, with their TCP segments.
+  cluster,  ///< All connections, but only what parts::ChangeRecorder saves of them.
 };
 
 struct Detector {
   std::unique_ptr<Tracker> (*start)(Model&, Log&);
   void (*judge)(Facts&, std::vector<Candidate>&);  ///< Null if only other judges read its signals.
   Fault fault = Fault::none;  ///< What its incidents are, unless the judge says otherwise. See causes.cpp.
-
-  /// What the tracker must see at once. A merge of saved summaries joins the episodes of a tracker that needs only
-  /// single connections, and runs the others again on the saved events.
-  enum class Scope : std::uint8_t {
-    connection,
-    server,   ///< All connections of a server, with their TCP segments.
-    cluster,  ///< All connections, but only what parts::ChangeRecorder saves of them.
-  };
   Scope scope = Scope::connection;
   std::array<std::string_view, 5> signals = {};  ///< For the wider scopes: the names of all that it records.
 };
@@ -60,11 +66,14 @@ std::unique_ptr<Tracker> start(Model& model, Log& log) {
   return std::make_unique<T>(model, log);
 }
 
-#define KPARSE_DETECTOR(name) extern const Detector name;
+#define KPARSE_DETECTOR(name)     \
+  namespace name {                \
+  extern const Detector detector; \
+  }
 #include "analysis/incidents/detectors.def"
 
 inline constexpr const Detector* detectors[] = {
-#define KPARSE_DETECTOR(name) &(name),
+#define KPARSE_DETECTOR(name) &name::detector,
 #include "analysis/incidents/detectors.def"
 };
 

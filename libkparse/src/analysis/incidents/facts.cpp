@@ -8,7 +8,6 @@
 #include "analysis/incidents/signals.h"
 #include "kparse/analysis/packet.h"
 #include "kparse/convert.h"
-#include "kparse/saturate.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -19,55 +18,31 @@ constexpr std::int64_t max_file_gap = 10 * second;
 /// Longer than a throttle time, by which an episode may rightly end after the last packet.
 constexpr std::int64_t stray_time = 600 * second;
 
-std::int64_t valid_time(std::int64_t ns) noexcept {
-  return std::clamp(ns, -capture::max_time_ns, capture::max_time_ns);
-}
-
-std::vector<Period> periods_of(const RowList& rows) {
-  std::vector<Period> periods;
-  periods.reserve(rows.size());
-  for (const Row* row : rows) periods.push_back(row->period());
-  return periods;
-}
-
 /// The earliest `--from`, unless one of the merged summaries was made without it.
 std::optional<std::int64_t> given_start(const Summary& summary) {
-  const Signal* const signal = signal_of(summary, signals::given_start);
+  const Signal* const signal = signal_of(summary, signals::given_start.name);
   if (signal == nullptr || signal->tracks.empty()) return std::nullopt;
   const std::vector<Episode>& starts = signal->tracks.begin()->second.episodes;
-  if (starts.empty() || starts.front().count < coverage_count(summary, "summaries")) return std::nullopt;
+  if (starts.empty() || load<Occurrences>(starts.front()).times < coverage_count(summary, "summaries"))
+    return std::nullopt;
   return starts.front().first.time_ns;
 }
 
 }  // namespace
 
-const Signal* signal_of(const Summary& summary, const SignalType& type) {
+const Signal* signal_of(const Summary& summary, std::string_view name) {
   if (!summary.observations) return nullptr;
-  const auto found = summary.observations->signals.find(type.name);
+  const auto found = summary.observations->signals.find(name);
   return found != summary.observations->signals.end() ? &found->second : nullptr;
 }
 
 std::uint64_t coverage_count(const Summary& summary, const std::string& name) {
-  const Signal* const counts = signal_of(summary, signals::coverage);
+  const Signal* const counts = signal_of(summary, signals::coverage.name);
   if (counts == nullptr) return 0;
   const auto found = counts->tracks.find({.name = name});
-  return found != counts->tracks.end() && !found->second.episodes.empty() ? found->second.episodes.front().count : 0;
-}
-
-Period Period::widened(std::int64_t before, std::int64_t after) const noexcept {
-  return {valid_time(saturated_difference(from, before)), valid_time(saturated_sum(to, after))};
-}
-
-PeriodSet::PeriodSet(std::vector<Period> periods) : periods_(std::move(periods)) {
-  std::ranges::sort(periods_, {}, &Period::from);
-  for (std::size_t i = 1; i < periods_.size(); ++i) periods_[i].to = std::max(periods_[i].to, periods_[i - 1].to);
-}
-
-PeriodSet::PeriodSet(const RowList& rows) : PeriodSet(periods_of(rows)) {}
-
-std::int64_t PeriodSet::reach(std::int64_t time_ns) const {
-  const auto later = std::ranges::upper_bound(periods_, time_ns, {}, &Period::from);
-  return later == periods_.begin() ? INT64_MIN : (later - 1)->to;
+  return found != counts->tracks.end() && !found->second.episodes.empty()
+             ? load<Occurrences>(found->second.episodes.front()).times
+             : 0;
 }
 
 Losses losses_of(const Summary& summary) {
@@ -116,11 +91,11 @@ void Facts::name_servers() {
       brokers_.try_emplace(b.server != nullptr ? b.server->address : advertised, b.id);
     }
   }
-  for (const Row* row : rows(signals::responding)) brokers_.try_emplace(row->subject->server);
+  for (const auto* row : rows(signals::responding)) brokers_.try_emplace(row->subject->server);
   read_identities();
   // Without Metadata, a broker that is alone on its host still gives its id when it fetches as a follower.
   std::map<std::string_view, std::set<std::int32_t>> followers;
-  for (const Row* row : rows(signals::following)) followers[row->subject->host].insert(row->subject->number);
+  for (const auto* row : rows(signals::following)) followers[row->subject->host].insert(row->subject->number);
   for (auto& [address, id] : brokers_) {
     addresses_.emplace(host_of(address), address);
     const auto on_host = followers.find(host_of(address));
@@ -131,7 +106,7 @@ void Facts::name_servers() {
 
 void Facts::read_identities() {
   std::map<std::string_view, std::set<std::int32_t>> ids;
-  for (const Row* row : rows(signals::identity)) {
+  for (const auto* row : rows(signals::identity)) {
     const Subject& known = *row->subject;
     if (known.number >= 0) ids[known.server].insert(known.number);
     if (known.name.empty()) continue;
@@ -153,7 +128,7 @@ std::vector<std::pair<std::uint16_t, std::uint16_t>> given_ports(const Observati
   std::int64_t next = 0;  // The ranges are sorted, and may overlap.
   for (const auto& [subject, track] : signal->second.tracks) {
     const std::int64_t first = std::max<std::int64_t>(subject.number, next);
-    const std::int64_t last = track.episodes.empty() ? -1 : track.episodes.back().value;
+    const std::int64_t last = track.episodes.empty() ? -1 : load<signals::PortRange>(track.episodes.back()).last_port;
     if (last < first || last > UINT16_MAX) continue;
     ranges.emplace_back(static_cast<std::uint16_t>(first), static_cast<std::uint16_t>(last));
     next = last + 1;
@@ -161,60 +136,59 @@ std::vector<std::pair<std::uint16_t, std::uint16_t>> given_ports(const Observati
   return ranges;
 }
 
-const RowList& Facts::rows(const SignalType& type) {
-  const auto [entry, added] = loaded_.try_emplace(type.name);
-  Loaded& loaded = entry->second;
-  const auto signal = observations_.signals.find(type.name);
-  if (!added || signal == observations_.signals.end()) return loaded.list;
-  for (const auto& [subject, track] : signal->second.tracks) {
+std::vector<AnyRow> Facts::episodes(std::string_view signal) const {
+  std::vector<AnyRow> rows;
+  const Signal* const found = signal_of(summary_, signal);
+  if (found == nullptr) return rows;
+  for (const auto& [subject, track] : found->tracks) {
     for (const Episode& episode : track.episodes) {
-      Row& row = loaded.rows.emplace_back(Row{episode, &subject});
-      const std::int64_t end = captured_around(row.first.time_ns).to;
-      // It ends in a packet with a stray timestamp.
-      if (track.notable >= 0 && row.first.time_ns <= observations_.last.time_ns &&
-          row.last.time_ns - observations_.last.time_ns > stray_time) {
-        loaded.rows.pop_back();
-        continue;
-      }
-      // One that begins after the end is from before the clock was set back.
-      if (track.notable < 0 || row.last.time_ns <= end || row.first.time_ns > end) continue;
-      // What happened between the files is not known, so neither is how much of the episode belongs to this one.
-      row.total =
-          static_cast<std::int64_t>(0.999 * part_in(row, static_cast<double>(row.total), {row.first.time_ns, end}));
-      row.peak = std::min(row.peak, row.total);
-      row.last.time_ns = std::max(end, row.first.time_ns);
-      row.open = true;
+      const Period time{episode.first.time_ns, episode.last.time_ns};
+      // Leave out an episode that ends in a packet with a stray timestamp.
+      if (track.notable >= 0 && time.from <= end_ns() && time.to - end_ns() > stray_time) continue;
+      rows.push_back({episode.first, episode.last, episode.open, &subject, {std::shared_ptr<void>(), &episode}});
+      // An episode that begins after the end is from before the clock was set back.
+      const std::int64_t end = captured_around(time.from).to;
+      if (track.notable < 0 || time.to <= end || time.from > end) continue;
+      // What happened between two files is not known, so the episode keeps only its share of the first.
+      const auto cut = std::make_shared<Episode>(episode);
+      cut->total =
+          static_cast<std::int64_t>(0.999 * part_in(rows.back(), static_cast<double>(cut->total), {time.from, end}));
+      cut->peak = std::min(cut->peak, cut->total);
+      cut->last.time_ns = end;
+      cut->open = true;
+      rows.back() = {cut->first, cut->last, cut->open, &subject, cut};
     }
   }
-  for (const Row& row : loaded.rows) loaded.list.push_back(&row);
-  return loaded.list;
+  return rows;
 }
 
-Facts::OfClient* Facts::of_client(const SignalType& type, std::string_view client_id, std::string_view host) {
-  const RowList& all = rows(type);
-  auto& clients = loaded_[type.name].by_client;
-  if (clients.empty())
-    for (const Row* row : all) clients[{row->subject->client_id, row->subject->host}].rows.push_back(row);
-  const auto found = clients.find({client_id, host});
-  return found != clients.end() ? &found->second : nullptr;
+Facts::OfClient* Facts::of_client(std::string_view signal, std::string_view client_id, std::string_view host) {
+  Loaded& loaded = loaded_[signal];
+  if (!loaded.untyped)
+    for (const AnyRow& row : loaded.untyped.emplace(episodes(signal)))
+      loaded.by_client[{row.subject->client_id, row.subject->host}].rows.push_back(&row);
+  const auto found = loaded.by_client.find({client_id, host});
+  return found != loaded.by_client.end() ? &found->second : nullptr;
 }
 
-const RowList& Facts::rows_of_client(const SignalType& type, std::string_view client_id, std::string_view host) {
-  static const RowList none;
-  const OfClient* const known = of_client(type, client_id, host);
+const AnyRows& Facts::rows_of_client(std::string_view signal, std::string_view client_id, std::string_view host) {
+  static const AnyRows none;
+  const OfClient* const known = of_client(signal, client_id, host);
   return known != nullptr ? known->rows : none;
 }
 
-bool Facts::client_has(const SignalType& type, const Subject& client, const Period& period) {
-  OfClient* const known = of_client(type, client.client_id, client.host);
+bool Facts::client_has(std::string_view signal, const Subject& client, const Period& period) {
+  OfClient* const known = of_client(signal, client.client_id, client.host);
   if (known == nullptr) return false;
-  if (!known->periods) known->periods.emplace(known->rows);
-  return known->periods->any_touches(period);
+  if (known->periods) return known->periods->any_touches(period);
+  std::vector<Period> periods;
+  std::ranges::transform(known->rows, std::back_inserter(periods), &AnyRow::period);
+  return known->periods.emplace(std::move(periods)).any_touches(period);
 }
 
-bool Facts::complete(const SignalType& type) const {
-  const auto signal = observations_.signals.find(type.name);
-  return signal == observations_.signals.end() || signal->second.left_out == 0;
+bool Facts::complete(std::string_view signal) const {
+  const Signal* const found = signal_of(summary_, signal);
+  return found == nullptr || found->left_out == 0;
 }
 
 Period Facts::captured_around(std::int64_t time_ns) const {
@@ -300,7 +274,7 @@ std::string Facts::partition_of(const timeline::PartitionLag& lag) const {
 
 std::string Facts::group_of(const Subject& client) {
   if (groups_.empty()) {
-    for (const Row* row : rows(signals::heartbeats)) {
+    for (const auto* row : rows(signals::heartbeats)) {
       const Subject& member = *row->subject;
       std::string_view& group = groups_.try_emplace({member.client_id, member.host}, member.name).first->second;
       if (group != member.name) group = {};
@@ -322,46 +296,7 @@ std::vector<TableLimit> Facts::limits() const {
   return reached;
 }
 
-std::vector<RowList> bursts(const RowList& rows, std::int64_t gap_ns) {
-  return bursts_by(rows, gap_ns, [](const Row& /*row*/) { return 0; });
-}
-
-std::set<std::string> distinct(const RowList& rows, std::string Subject::*member) {
-  std::set<std::string> values;
-  for (const Row* row : rows) values.insert(row->subject->*member);
-  values.erase("");
-  return values;
-}
-
-std::string only(const std::set<std::string>& values) { return values.size() == 1 ? *values.begin() : std::string(); }
-
-Row joined(const RowList& rows) {
-  Row all = *rows.front();
-  for (std::size_t i = 1; i < rows.size(); ++i) join(all, *rows[i]);
-  return all;
-}
-
-double covered(const RowList& rows, const Period& period) {
-  std::vector<Period> parts;
-  for (const Row* row : rows)
-    if (row->period().touches(period)) parts.push_back(row->period());
-  std::ranges::sort(parts, {}, &Period::from);
-  double sum = 0;
-  Period rest = period;
-  for (const Period& part : parts) {
-    sum += part.overlap(rest);
-    rest.from = std::max(rest.from, part.to);
-  }
-  return sum;
-}
-
-double part_in(const Row& row, double amount, const Period& period) {
-  const double length = row.period().length();
-  if (length > 0) return amount * row.period().overlap(period) / length;
-  return period.contains(row.first.time_ns) ? amount : 0;
-}
-
-Candidate candidate(std::string_view cause, const Row& row) {
+Candidate candidate(std::string_view cause, const AnyRow& row) {
   Candidate made;
   made.cause = cause;
   made.start_ns = row.first.time_ns;
@@ -370,16 +305,14 @@ Candidate candidate(std::string_view cause, const Row& row) {
   return made;
 }
 
-Candidate about_clients(std::string_view cause, const RowList& rows) {
+Candidate about_clients(std::string_view cause, const AnyRows& rows) {
   Candidate made = candidate(cause, joined(rows));
   made.hosts = distinct(rows, &Subject::host);
   made.servers = distinct(rows, &Subject::server);
   made.culprit = {.address = only(made.hosts), .client_id = only(distinct(rows, &Subject::client_id))};
-  SmallSet<std::string> names(Episode::max_clients);
-  for (const Row* row : rows) {
-    const std::string& name = row->subject->client_id.empty() ? row->subject->host : row->subject->client_id;
-    if (!name.empty()) names.add(name);
-  }
+  Names names;
+  for (const AnyRow* row : rows)
+    if (const std::string& name = id_or_host(*row->subject); !name.empty()) names.add(name);
   add_affected(made, names);
   return made;
 }
@@ -396,38 +329,33 @@ std::string servers_text(const Facts& facts, const std::set<std::string>& server
   return servers.size() == 1 ? facts.name_of(facts.server(only(servers)), false) : plural(servers.size(), "server");
 }
 
-std::set<std::string> notes_of(const RowList& rows) {
-  std::set<std::string> notes;
-  for (const Row* row : rows) {
-    notes.insert(row->note);  // Summaries that 0.3.0 saved have no others.
-    notes.insert(row->clients.items().begin(), row->clients.items().end());
-  }
-  return notes;
-}
-
 std::string names_text(const std::set<std::string>& names, std::string_view noun) {
   if (names.size() <= 1) return only(names);
   return fmt::format("{} and {}", *names.begin(),
                      names.size() == 2 ? *names.rbegin() : plural(names.size() - 1, fmt::format("other {}", noun)));
 }
 
-RowList signs_of_life(Facts& facts, std::string_view host) {
-  RowList signs = facts.rows(signals::responding, [&](const Row& row) { return host_of(row.subject->server) == host; });
-  for (const SignalType& type : {signals::following, signals::quick_acks, signals::slow_acks})
-    for (const Row* row : facts.rows(type))
-      if (row->subject->host == host) signs.push_back(row);
+AnyRows signs_of_life(Facts& facts, std::string_view host) {
+  AnyRows signs =
+      facts.rows(signals::responding, [&](const auto& row) { return host_of(row.subject->server) == host; });
+  const auto is_own = [&](const AnyRow* row) { return row->subject->host == host; };
+  std::ranges::copy_if(facts.rows(signals::following), std::back_inserter(signs), is_own);
+  for (const auto& type : {signals::quick_acks, signals::slow_acks})
+    std::ranges::copy_if(facts.rows(type), std::back_inserter(signs), is_own);
   return signs;
 }
 
 bool is_wrong_address(Facts& facts, const std::string& address, const Period& period) {
   const Culprit target = facts.server(address);
-  const RowList& responses = facts.rows(signals::responding);
-  if (!target.broker || std::ranges::any_of(responses, [&](const Row* row) { return row->subject->server == address; }))
+  const auto& responses = facts.rows(signals::responding);
+  if (!target.broker ||
+      std::ranges::any_of(responses, [&](const auto* row) { return row->subject->server == address; }))
     return false;
   const bool local = is_loopback(host_of(address));
   bool remote_works = false, local_works = false;
-  for (const Row* row : responses) {
-    const bool meanwhile = row->period().touches(period.widened(-second, -second)) && period.length() > 2;
+  for (const auto* row : responses) {
+    const bool meanwhile =
+        row->period().touches(period.widened(-one_poll, -one_poll)) && period.length() > 2 * seconds(one_poll);
     if (meanwhile && facts.same_broker(target, facts.server(*row->subject))) return true;
     (is_loopback(host_of(row->subject->server)) ? local_works : remote_works) = true;
   }
@@ -440,21 +368,17 @@ void add_affected(Candidate& to, const SmallSet<std::string>& clients) {
 }
 
 bool lacks_traffic(Facts& facts, const Subject& client, const Period& period) {
-  const RowList& gaps = facts.rows_of_client(signals::missing, client.client_id, client.host);
-  return !gaps.empty() && covered(gaps, period) >= period.length() / 2;
+  const auto& gaps = facts.rows_of_client(signals::missing.name, client.client_id, client.host);
+  return !gaps.empty() && cover_half_of(gaps, period);
 }
 
-bool has_client(const Row& row, const std::string& name) {
-  return row.clients.cut() || row.clients.items().contains(name);
-}
-
-double time_waiting(Facts& facts, const std::string& client, const Period& period) {
-  return covered(facts.rows(signals::late_replicated, [&](const Row& row) { return has_client(row, client); }), period);
+const std::string& id_or_host(const Subject& client) {
+  return client.client_id.empty() ? client.host : client.client_id;
 }
 
 void add_waiting_clients(Facts& facts, Candidate& to) {
-  for (const SignalType& type : {signals::late, signals::late_replicated})
-    for (const Row* row : facts.rows(type))
+  for (const auto& type : {signals::late, signals::late_replicated})
+    for (const auto* row : facts.rows(type))
       if (row->period().overlap(to.period()) > 0 && facts.same_cluster(row->subject->server, to.culprit.address))
         add_affected(to, row->clients);
 }

@@ -2,65 +2,17 @@
 // What a judge works with: the episodes of a whole summary, and the names of servers and topics.
 #pragma once
 
-#include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <map>
-#include <optional>
-#include <set>
-#include <string>
-#include <vector>
+#include <any>
 
 #include "analysis/incidents/fault.h"
 #include "analysis/incidents/log.h"
 #include "analysis/report/report.h"
 #include "kparse/analysis/summary.h"
 #include "model/ports.h"
-#include "render/sort_rows.h"
 
 namespace kparse::analysis::incidents {
 
 using report::is_loopback;
-
-/// Durations are in seconds here, as floating point, so that no saved summary can make them overflow.
-[[nodiscard]] constexpr double seconds(std::int64_t ns) noexcept { return static_cast<double>(ns) / 1e9; }
-
-struct Period {
-  std::int64_t from = 0, to = 0;  ///< Nanoseconds since 1970.
-
-  [[nodiscard]] double length() const noexcept { return std::max(0.0, seconds(to - from)); }
-  /// The seconds that both have in common.
-  [[nodiscard]] double overlap(const Period& other) const noexcept {
-    return Period{std::max(from, other.from), std::min(to, other.to)}.length();
-  }
-  [[nodiscard]] bool touches(const Period& other) const noexcept { return from <= other.to && other.from <= to; }
-  [[nodiscard]] bool contains(std::int64_t time) const noexcept { return from <= time && time <= to; }
-  [[nodiscard]] Period widened(std::int64_t before, std::int64_t after) const noexcept;
-};
-
-/// An episode with its subject.
-struct Row : Episode {
-  const Subject* subject = nullptr;
-
-  [[nodiscard]] Period period() const noexcept { return {first.time_ns, last.time_ns}; }
-};
-using RowList = std::vector<const Row*>;
-
-/// Periods that are asked about often. Each question takes logarithmic time.
-class PeriodSet {
- public:
-  explicit PeriodSet(std::vector<Period> periods);
-  explicit PeriodSet(const RowList& rows);
-
-  [[nodiscard]] bool any_touches(const Period& period) const { return reach(period.to) >= period.from; }
-  [[nodiscard]] bool any_contains(const Period& period) const { return reach(period.from) >= period.to; }
-
- private:
-  /// The latest end of those that have begun by this time.
-  [[nodiscard]] std::int64_t reach(std::int64_t time_ns) const;
-
-  std::vector<Period> periods_;  ///< By their start. Each has the latest end so far.
-};
 
 /// An incident before it is known whether another one explains it.
 struct Candidate : Incident {
@@ -101,13 +53,6 @@ struct ReaderState {
   std::uint64_t sent_again = 0;
 };
 
-/// A fault that returns sooner, while clients are still recovering from it, is one incident.
-inline constexpr std::int64_t longest_respite = 15 * second;
-/// A shorter capture, in seconds, has too few commits to show that a reader loses ground or has stopped.
-inline constexpr double least_length_for_trends = 25;
-/// From this share of lost bytes on, a missing response or request is more likely the capture's fault.
-inline constexpr double least_telling_loss = 0.005;
-
 /// Of the bytes of the Kafka connections, the shares that the capture dropped and that its snapshot length cut off.
 struct Losses {
   double dropped = 0, cut = 0;
@@ -123,18 +68,27 @@ class Facts {
   explicit Facts(const Summary& summary);
 
   /// All episodes of a signal, by subject and then by time. None reaches into a gap between capture files.
-  [[nodiscard]] const RowList& rows(const SignalType& type);
-  template <class Predicate>
-  [[nodiscard]] RowList rows(const SignalType& type, const Predicate& wanted) {
-    RowList found = rows(type);
-    std::erase_if(found, [&](const Row* row) { return !wanted(*row); });
+  template <class T>
+  [[nodiscard]] const RowList<T>& rows(const SignalType<T>& type) {
+    using Typed = std::pair<std::vector<Row<T>>, RowList<T>>;
+    std::any& cached = loaded_[type.name].typed;
+    if (cached.has_value()) return std::any_cast<Typed&>(cached).second;
+    auto& [all, list] = cached.emplace<Typed>();
+    for (const AnyRow& row : episodes(type.name)) all.push_back({row, load<T>(*row.saved)});
+    for (const Row<T>& row : all) list.push_back(&row);
+    return list;
+  }
+  template <class T>
+  [[nodiscard]] RowList<T> rows(const SignalType<T>& type, const auto& wanted) {
+    RowList<T> found = rows(type);
+    std::erase_if(found, [&](const Row<T>* row) { return !wanted(*row); });
     return found;
   }
-  /// The episodes with this client id and host.
-  [[nodiscard]] const RowList& rows_of_client(const SignalType& type, std::string_view client_id,
+  /// The episodes of the named signal with this client id and host.
+  [[nodiscard]] const AnyRows& rows_of_client(std::string_view signal, std::string_view client_id,
                                               std::string_view host);
   /// Whether one of that client's episodes touches `period`.
-  [[nodiscard]] bool client_has(const SignalType& type, const Subject& client, const Period& period);
+  [[nodiscard]] bool client_has(std::string_view signal, const Subject& client, const Period& period);
   /// Keeps the max_judged items with the largest `weight(item)`, and reports the others.
   template <class T, class Weight>
   void keep_largest(std::vector<T>& items, const Weight& weight) {
@@ -143,15 +97,15 @@ class Facts {
     not_judged_ += items.size() - max_judged;
     items.erase(items.begin() + max_judged, items.end());
   }
-  /// The wanted episodes, but at most the max_judged longest.
-  template <class Predicate>
-  [[nodiscard]] RowList suspects(const SignalType& type, const Predicate& wanted) {
-    RowList found = rows(type, wanted);
-    keep_largest(found, [](const Row* row) { return row->period().length(); });
+  /// The same as rows(), but at most the max_judged longest episodes.
+  template <class T>
+  [[nodiscard]] RowList<T> suspects(const SignalType<T>& type, const auto&... wanted) {
+    RowList<T> found = rows(type, wanted...);
+    keep_largest(found, &AnyRow::length);
     return found;
   }
   /// Whether the signal has every subject that occurred.
-  [[nodiscard]] bool complete(const SignalType& type) const;
+  [[nodiscard]] bool complete(std::string_view signal) const;
 
   /// The stretch of capture without gaps that includes this time.
   [[nodiscard]] Period captured_around(std::int64_t time_ns) const;
@@ -184,10 +138,11 @@ class Facts {
   /// The highest of the wanted peaks of lag that were reached during `period`, or soon after it. Null if there is none.
   template <class Predicate>
   [[nodiscard]] const timeline::PartitionLag* worst_lag(const Period& period, const Predicate& wanted) const {
+    constexpr std::int64_t two_commits = 10 * second;  // A lag shows only at a later commit.
     const timeline::PartitionLag* worst = nullptr;
     if (!summary_.timeline) return worst;
     for (const timeline::PartitionLag& lag : summary_.timeline->lags) {
-      if (lag.peak > (worst != nullptr ? worst->peak : 0) && period.widened(0, 10 * second).contains(lag.at.time_ns) &&
+      if (lag.peak > (worst != nullptr ? worst->peak : 0) && period.widened(0, two_commits).contains(lag.at.time_ns) &&
           wanted(lag))
         worst = &lag;
     }
@@ -215,17 +170,18 @@ class Facts {
 
  private:
   struct OfClient {
-    RowList rows;
+    AnyRows rows;
     std::optional<PeriodSet> periods;
   };
   struct Loaded {
-    std::vector<Row> rows;
-    RowList list;
+    std::any typed;                                                               ///< What rows() returns.
+    std::optional<std::vector<AnyRow>> untyped;                                   ///< What `by_client` points to.
     std::map<std::pair<std::string_view, std::string_view>, OfClient> by_client;  ///< Filled on first use.
   };
 
-  /// Null if it has no episode.
-  OfClient* of_client(const SignalType& type, std::string_view client_id, std::string_view host);
+  [[nodiscard]] std::vector<AnyRow> episodes(std::string_view signal) const;
+  /// Null if the client has no episode.
+  OfClient* of_client(std::string_view signal, std::string_view client_id, std::string_view host);
   void find_captured();
   void name_servers();
   void read_identities();
@@ -245,90 +201,33 @@ class Facts {
   std::uint64_t not_judged_ = 0;
 };
 
-/// Null if nothing of that type was observed.
-[[nodiscard]] const Signal* signal_of(const Summary& summary, const SignalType& type);
-/// A count of harm/coverage.cpp, or 0.
+/// Null if that signal was not observed.
+[[nodiscard]] const Signal* signal_of(const Summary& summary, std::string_view name);
+/// A count of context/coverage.cpp, or 0.
 [[nodiscard]] std::uint64_t coverage_count(const Summary& summary, const std::string& name);
 
 /// The ranges of ports that `--port` named.
 [[nodiscard]] std::vector<std::pair<std::uint16_t, std::uint16_t>> given_ports(const Observations& observations);
 
-/// Splits episodes into sets that are `related(a, b)` to the first of their set, and follow each other within `gap_ns`.
-template <class Related>
-[[nodiscard]] std::vector<RowList> bursts(const RowList& unsorted, std::int64_t gap_ns, const Related& related) {
-  RowList rows = unsorted;
-  sort_rows(rows, {}, [](const Row* row) { return row->first.time_ns; });
-  std::vector<RowList> sets;
-  std::vector<std::int64_t> ends;
-  for (const Row* row : rows) {
-    std::size_t n = 0;
-    while (n < sets.size() && (row->first.time_ns - ends[n] > gap_ns || !related(*sets[n].front(), *row))) ++n;
-    if (n == sets.size()) {
-      sets.emplace_back();
-      ends.push_back(row->last.time_ns);
-    }
-    sets[n].push_back(row);
-    ends[n] = std::max(ends[n], row->last.time_ns);
-  }
-  return sets;
-}
-
-/// The same for episodes with an equal `key(row)`, however many there are.
-template <class Key>
-[[nodiscard]] std::vector<RowList> bursts_by(const RowList& unsorted, std::int64_t gap_ns, const Key& key) {
-  RowList rows = unsorted;
-  sort_rows(rows, {}, [](const Row* row) { return row->first.time_ns; });
-  std::vector<RowList> sets;
-  std::map<std::invoke_result_t<Key, const Row&>, std::pair<std::size_t, std::int64_t>> newest;
-  for (const Row* row : rows) {
-    const auto [entry, added] = newest.try_emplace(key(*row));
-    auto& [index, end_ns] = entry->second;
-    if (added || row->first.time_ns - end_ns > gap_ns) {
-      entry->second = {sets.size(), row->last.time_ns};
-      sets.emplace_back();
-    }
-    sets[index].push_back(row);
-    end_ns = std::max(end_ns, row->last.time_ns);
-  }
-  return sets;
-}
-/// Splits episodes by time alone.
-[[nodiscard]] std::vector<RowList> bursts(const RowList& rows, std::int64_t gap_ns);
-/// The values of this member of the subjects, without the empty one.
-[[nodiscard]] std::set<std::string> distinct(const RowList& rows, std::string Subject::*member);
-/// Empty unless the set has exactly one value.
-[[nodiscard]] std::string only(const std::set<std::string>& values);
-
-/// All of them as one episode, with the subject of the first. `rows` must not be empty.
-[[nodiscard]] Row joined(const RowList& rows);
-/// The seconds of `period` that at least one of the episodes covers.
-[[nodiscard]] double covered(const RowList& rows, const Period& period);
-/// The part of `amount` that falls into `period`, if it is spread evenly over the episode.
-[[nodiscard]] double part_in(const Row& row, double amount, const Period& period);
-
 /// A candidate with the times of this episode.
-[[nodiscard]] Candidate candidate(std::string_view cause, const Row& row);
+[[nodiscard]] Candidate candidate(std::string_view cause, const AnyRow& row);
 /// A candidate about the clients in the subjects of these episodes. Its culprit is the host and the id that they share.
-[[nodiscard]] Candidate about_clients(std::string_view cause, const RowList& rows);
+[[nodiscard]] Candidate about_clients(std::string_view cause, const AnyRows& rows);
 /// For such a candidate: "checkout (10.0.0.7)", "checkout on 3 hosts" or "4 clients on 3 hosts".
 [[nodiscard]] std::string clients_text(const Candidate& about);
 /// The name of the only server, or "3 servers".
 [[nodiscard]] std::string servers_text(const Facts& facts, const std::set<std::string>& servers);
-/// All that add_note() gave these episodes.
-[[nodiscard]] std::set<std::string> notes_of(const RowList& rows);
 /// "a", "a and b" or "a and 2 other topics".
 [[nodiscard]] std::string names_text(const std::set<std::string>& names, std::string_view noun);
 /// The episodes in which this host responded, fetched as a follower or acknowledged data.
-[[nodiscard]] RowList signs_of_life(Facts& facts, std::string_view host);
+[[nodiscard]] AnyRows signs_of_life(Facts& facts, std::string_view host);
 /// Whether nothing ever responded at this address, while the capture shows that its broker was running.
 [[nodiscard]] bool is_wrong_address(Facts& facts, const std::string& address, const Period& period);
 void add_affected(Candidate& to, const SmallSet<std::string>& clients);
 /// Whether the capture may lack what this client sent and received during most of `period`.
 [[nodiscard]] bool lacks_traffic(Facts& facts, const Subject& client, const Period& period);
-/// True also if the episode has too many clients to tell.
-[[nodiscard]] bool has_client(const Row& row, const std::string& name);
-/// The seconds of `period` in which requests of this client were waiting for replication.
-[[nodiscard]] double time_waiting(Facts& facts, const std::string& client, const Period& period);
+/// The name by which a client is listed as affected.
+[[nodiscard]] const std::string& id_or_host(const Subject& client);
 /// Adds the clients whose requests to any server were late during the incident.
 void add_waiting_clients(Facts& facts, Candidate& to);
 /// "checkout (10.0.0.7)", or "the client at 10.0.0.7" without a client id.

@@ -2,13 +2,7 @@
 // Runs the trackers of all detectors, for Summary::observations.
 #pragma once
 
-#include <algorithm>
-#include <memory>
-#include <optional>
-#include <vector>
-
 #include "analysis/incidents/detector.h"
-#include "analysis/incidents/signals.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/summary.h"
 
@@ -40,7 +34,7 @@ class IncidentAnalyzer final : public Analyzer {
     if (from_ns_) {
       Stamp start = copy.observations.last;
       start.time_ns = std::clamp(*from_ns_, -capture::max_time_ns, capture::max_time_ns);
-      copy.extend(signals::given_start, Subject(), start, start).count = 1;
+      copy.extend(signals::given_start, Subject(), start, start)->times = 1;
     }
     summary.observations = std::move(copy.observations);
   }

@@ -22,7 +22,7 @@ constexpr std::size_t shown_at_all = 20, shown_operations = 5, shown_clients = 6
 /// With this share of the bytes missing, so are the errors and offsets of many partitions.
 constexpr double most_missing = 1.0 / 3;
 /// Slow responses and a slow network must last for nearly so many seconds to be an incident.
-constexpr double least_length_for_delays = 10;
+constexpr double least_length_for_delays_s = 10;
 
 std::string share_text(double share) { return fmt::format("about {:.0f} %", std::max(100 * share, 1.0)); }
 
@@ -147,11 +147,13 @@ std::string coverage_text(const Summary& summary) {
   std::vector<std::string_view> measured = {"errors", "response times", "connections", "load"}, unseen;
   const bool lag =
       coverage_count(summary, "consumer positions") > 0 || (summary.timeline && !summary.timeline->groups.empty());
-  (signal_of(summary, signals::quick_acks) != nullptr || signal_of(summary, signals::slow_acks) != nullptr ? measured
-                                                                                                           : unseen)
+  (signal_of(summary, signals::quick_acks.name) != nullptr || signal_of(summary, signals::slow_acks.name) != nullptr
+       ? measured
+       : unseen)
       .emplace_back("network delay");
-  if (!lag || length_of(summary) >= least_length_for_trends) (lag ? measured : unseen).emplace_back("lag");
-  (signal_of(summary, signals::following) != nullptr ? measured : unseen).emplace_back("the progress of followers");
+  if (!lag || length_of(summary) >= least_length_for_trends_s) (lag ? measured : unseen).emplace_back("lag");
+  (signal_of(summary, signals::following.name) != nullptr ? measured : unseen)
+      .emplace_back("the progress of followers");
   if (!summary.run.connections.encrypted.empty()) unseen.emplace_back("encrypted requests");
   if (lag) unseen.emplace_back("consumers that stopped earlier or commit elsewhere");
   unseen.emplace_back("the traffic of other hosts");
@@ -161,12 +163,13 @@ std::string coverage_text(const Summary& summary) {
 
 std::string shortcomings_text(const Summary& summary) {
   std::vector<std::string> sentences;
-  if (const double length = length_of(summary); length < least_length_for_trends && !summary.run.analysed_nothing()) {
+  if (const double length = length_of(summary); length < least_length_for_trends_s && !summary.run.analysed_nothing()) {
     const bool filtered = summary.observations && summary.observations->filtered;
     sentences.push_back(fmt::format("A {} of {} is too short to judge {}. Capture for at least a minute.",
                                     filtered ? "selection" : "capture", duration_text(length),
-                                    length < least_length_for_delays ? "lag, slow brokers or open transactions"
-                                                                     : "whether readers fall behind or have stopped"));
+                                    length < least_length_for_delays_s
+                                        ? "lag, slow brokers or open transactions"
+                                        : "whether readers fall behind or have stopped"));
   }
   const Losses losses = losses_of(summary);
   // The acknowledgements of one direction make all bytes of the other count as lost.

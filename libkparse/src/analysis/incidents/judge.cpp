@@ -1,31 +1,28 @@
 // SPDX-License-Identifier: MIT
 // Runs the judges of all detectors, and puts their incidents in order.
-#include <algorithm>
-#include <iterator>
 
 #include "analysis/incidents/causes.h"
+#include "analysis/incidents/context/injected_faults.h"
 #include "analysis/incidents/detector.h"
-#include "analysis/incidents/detectors/injected_faults.h"
 #include "analysis/incidents/incidents_out.h"
-#include "analysis/incidents/signals.h"
 #include "model/error_code.h"
 #include "model/offsets.h"
 #include "render/guard.h"
-#include "render/human.h"
-#include "render/sort_rows.h"
 #include "support/extract_inputs.h"
 
 namespace kparse::analysis {
 namespace incidents {
 namespace {
 
+constexpr std::int64_t shutdown_time = 30 * second;  ///< A broker hands over its partitions before it stops.
+
 /// A controlled shutdown is an operation, and an incident only if clients suffered more than the usual retry.
 void excuse_restarts(Facts& facts, std::vector<Candidate>& all) {
-  for (const Row* request : facts.suspects(signals::shutting_down, [](const Row& /*row*/) { return true; })) {
+  for (const auto* request : facts.suspects(signals::shutting_down)) {
     const Culprit broker = facts.broker(request->subject->number, request->subject->host);
     Operation restart{"graceful-restart", request->first, request->last.time_ns,
                       facts.name_of(broker, true) + " asked for a controlled shutdown."};
-    Period soon = request->period().widened(2 * second, 30 * second);
+    Period soon = request->period().widened(same_moment, shutdown_time);
     const auto follows = [&](const Candidate& c) {
       const bool same = c.culprit.broker
                             ? c.culprit.broker == broker.broker && facts.same_cluster(c.culprit.address, broker.address)
@@ -60,7 +57,7 @@ void explain_findings(const Facts& facts, const std::vector<Candidate>& all, con
   for (const Finding& finding : found.findings) {
     if (finding.severity() < Severity::warning) continue;
     for (std::size_t i = 0; i < std::min(all.size(), shown_in_full); ++i) {
-      if (!explains(facts, all[i], finding) || (all[i].cause == injected_fault && !finding.injected)) continue;
+      if (!explains(facts, all[i], finding) || (all[i].cause == injected_faults::cause && !finding.injected)) continue;
       verdict.findings[i].push_back(&finding);
       verdict.explained.insert(&finding);
       break;
@@ -72,8 +69,8 @@ void mark_if_estimated(Facts& facts, const Summary& summary, Candidate& c) {
   if (!(faults::waits | Fault::broker_stall | Fault::stopped_consumer | Fault::load).has(c.fault)) return;
   // A client with an id was decrypted.
   const bool estimated =
-      c.culprit.client_id.empty() && std::ranges::any_of(facts.rows(signals::estimated), [&](const Row* row) {
-        return row->period().touches(c.period().widened(5 * second, 0)) &&
+      c.culprit.client_id.empty() && std::ranges::any_of(facts.rows(signals::estimated), [&](const auto* row) {
+        return row->period().touches(c.period().widened(usual_retry, 0)) &&
                (c.hosts.empty() ? c.servers.contains(row->subject->server) : c.hosts.contains(row->subject->host));
       });
   if (!estimated) return;
@@ -139,7 +136,7 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
   if (selected) keep_what_responses_prove(facts, all);
   absorb_symptoms(facts, all, summary.run);
   excuse_restarts(facts, all);
-  attribute_to_faults(facts, all);
+  injected_faults::attribute(facts, all);
   for (Candidate& c : all) add_lag(facts, c);
   std::erase_if(facts.operations, [&](const Operation& o) {
     if (o.group.empty() && o.kind != "leader-election") return false;

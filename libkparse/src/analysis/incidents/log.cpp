@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/incidents/log.h"
 
-#include <algorithm>
-#include <iterator>
-#include <utility>
-
 #include "analysis/common/merge_limits.h"
 #include "kparse/saturate.h"
 #include "render/sort_rows.h"
@@ -58,18 +54,20 @@ void join(Episode& episode, const Episode& later) {
   }
   episode.count += later.count;
   episode.total = saturated_sum(episode.total, later.total);
-  if (later.peak_at.packet != 0) raise_peak(episode, later.peak, later.peak_at);
+  Peak peak{episode.peak, episode.peak_at};
+  if (later.peak_at.packet != 0) peak.raise(later.peak, later.peak_at);
+  Adapter<Direction::store>{episode}.maximum(peak);
   episode.clients.merge(later.clients);
 }
 
-Slot Log::slot(const SignalType& type, Subject subject) {
-  auto named = observations.signals.find(type.name);
-  if (named == observations.signals.end()) named = observations.signals.emplace(type.name, Signal()).first;
+AnyTrack Log::find_track(std::string_view name, Subject&& subject, Track&& empty) {
+  auto named = observations.signals.find(name);
+  if (named == observations.signals.end()) named = observations.signals.emplace(name, Signal()).first;
   Signal& signal = named->second;
   auto found = signal.tracks.find(subject);
   if (found == signal.tracks.end()) {
     if (signal.tracks.size() >= track_limit_) return {&signal, nullptr};
-    found = signal.tracks.emplace(std::move(subject), Track{type.join_ns, type.notable, {}}).first;
+    found = signal.tracks.emplace(std::move(subject), std::move(empty)).first;
   }
   if (!expires_) return {&signal, &found->second};
   std::shared_ptr<const void>& hold = holds_[&found->second];
@@ -104,7 +102,7 @@ void Log::expire(model::Expiry& expiry) {
   }
 }
 
-Episode& Log::begin(const Slot& slot, const Stamp& from, const Stamp& to) {
+Episode& Log::begin_episode(const AnyTrack& slot, const Stamp& from, const Stamp& to) {
   if (slot.track == nullptr) {
     ++slot.signal->left_out;
     left_out_ns_ = to.time_ns;
@@ -123,11 +121,11 @@ Episode& Log::begin(const Slot& slot, const Stamp& from, const Stamp& to) {
   return all.back();
 }
 
-Episode& Log::extend(const Slot& slot, const Stamp& from, const Stamp& to) {
-  if (slot.track == nullptr || slot.track->episodes.empty()) return begin(slot, from, to);
+Episode& Log::extend_episode(const AnyTrack& slot, const Stamp& from, const Stamp& to) {
+  if (slot.empty()) return begin_episode(slot, from, to);
   std::vector<Episode>& all = slot.track->episodes;
   const bool clock_set_back = all.back().first.time_ns - to.time_ns > second;
-  if (clock_set_back || distance_ns(all.back(), from) > slot.track->join_ns) return begin(slot, from, to);
+  if (clock_set_back || distance_ns(all.back(), from) > slot.track->join_ns) return begin_episode(slot, from, to);
   if (to.time_ns >= all.back().last.time_ns) all.back().last = to;
   if (from.time_ns >= all.back().first.time_ns) return all.back();
   // A request that waited long may reach back over earlier episodes.
@@ -139,10 +137,6 @@ Episode& Log::extend(const Slot& slot, const Stamp& from, const Stamp& to) {
     all.pop_back();
   }
   return all.back();
-}
-
-void Log::add(const SignalType& type, Subject subject, const Episode& episode) {
-  join(extend(type, std::move(subject), episode.first, episode.last), episode);
 }
 
 void Observations::merge(Observations&& other, std::uint64_t memory_budget) {

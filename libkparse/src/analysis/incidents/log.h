@@ -2,36 +2,41 @@
 // Records episodes within fixed bounds.
 #pragma once
 
-#include <cstddef>
-#include <cstdint>
-#include <memory>
-#include <string_view>
 #include <unordered_map>
 
-#include "kparse/analysis/incidents.h"
+#include "analysis/incidents/rows.h"
 #include "model/budget.h"
 
 namespace kparse::analysis::incidents {
 
-inline constexpr std::int64_t millisecond = 1'000'000;
-inline constexpr std::int64_t second = 1'000 * millisecond;
-
-/// Something that a detector watches. The name is part of the saved format. See Track for the rest.
+/// A condition that a detector watches. `T` has the members of its episodes: see adapter.h.
+template <class T>
 struct SignalType {
-  std::string_view name;
-  std::int64_t join_ns = 0;
+  std::string_view name;     ///< Part of the saved format.
+  std::int64_t join_ns = 0;  ///< Closer episodes are one. Choose a little more than the time between two events.
+  /// A full track drops the episode with the smallest Adapter::sum(), and reports that if the sum is at least this.
+  /// It is no threshold for incidents. If it is negative, as for normal activity, episodes are joined instead.
   std::int64_t notable = -1;
 };
 
-/// A track of a Log, for callers that record often. The track does not expire while a Slot refers to it.
-struct Slot {
+/// The episodes of one signal and subject, for callers that record often. The track does not expire meanwhile.
+struct AnyTrack {
   Signal* signal = nullptr;  ///< Null: not looked up yet.
   Track* track = nullptr;    ///< Null: the signal had no room for it.
   std::shared_ptr<const void> hold = nullptr;
 
   /// False if it should be looked up, also again, since there may be room by now.
   explicit operator bool() const noexcept { return track != nullptr; }
+  [[nodiscard]] bool empty() const noexcept { return track == nullptr || track->episodes.empty(); }
 };
+template <class T>
+struct TrackOf : AnyTrack {
+  /// The track must not be empty.
+  [[nodiscard]] Edit<T> newest() const { return Edit<T>(track->episodes.back()); }
+};
+
+/// Adds `later` to `episode`.
+void join(Episode& episode, const Episode& later);
 
 class Log {
  public:
@@ -42,17 +47,31 @@ class Log {
   explicit Log(const model::Budget& budget = {}, bool expires = false)
       : track_limit_(budget.rows(Signal::max_tracks)), episode_limit_(budget.rows(max_episodes)), expires_(expires) {}
 
-  [[nodiscard]] Slot slot(const SignalType& type, Subject subject);
-  /// Extends the track's newest episode to `to` if it is close enough to `from`, and else begins one. The caller then
-  /// adds its numbers. The reference is valid until the next call.
-  Episode& extend(const Slot& slot, const Stamp& from, const Stamp& to);
+  template <class T>
+  [[nodiscard]] TrackOf<T> track(const SignalType<T>& type, Subject subject) {
+    return {find_track(type.name, std::move(subject), {type.join_ns, type.notable, {}})};
+  }
+  /// Extends the track's newest episode to `to` if it is close enough to `from`, and else begins one.
+  template <class T>
+  Edit<T> extend(const TrackOf<T>& track, const Stamp& from, const Stamp& to) {
+    return Edit<T>(extend_episode(track, from, to));
+  }
+  template <class T>
+  Edit<T> extend(const SignalType<T>& type, Subject subject, const Stamp& from, const Stamp& to) {
+    return extend(track(type, std::move(subject)), from, to);
+  }
   /// Begins an episode even if the newest one is close.
-  Episode& begin(const Slot& slot, const Stamp& from, const Stamp& to);
-  Episode& extend(const SignalType& type, Subject subject, const Stamp& from, const Stamp& to) {
-    return extend(slot(type, std::move(subject)), from, to);
+  template <class T>
+  Edit<T> begin(const TrackOf<T>& track, const Stamp& from, const Stamp& to) {
+    return Edit<T>(begin_episode(track, from, to));
   }
   /// Joins a finished episode to the track.
-  void add(const SignalType& type, Subject subject, const Episode& episode);
+  template <class T>
+  void add(const SignalType<T>& type, Subject subject, Row<T> row) {
+    Episode episode{.first = row.first, .last = row.last, .peak_at = {}, .note = {}, .open = row.open};
+    row.map(Adapter<Direction::store>{episode});
+    join(extend_episode(track(type, std::move(subject)), row.first, row.last), episode);
+  }
 
   [[nodiscard]] bool is_filling() const noexcept;
   /// Drops old episodes, and the tracks that have no others.
@@ -61,6 +80,10 @@ class Log {
   Observations observations;
 
  private:
+  AnyTrack find_track(std::string_view name, Subject&& subject, Track&& empty);
+  Episode& extend_episode(const AnyTrack& slot, const Stamp& from, const Stamp& to);
+  Episode& begin_episode(const AnyTrack& slot, const Stamp& from, const Stamp& to);
+
   std::size_t track_limit_, episode_limit_;
   bool expires_;
   std::unordered_map<const Track*, std::shared_ptr<const void>> holds_;
@@ -68,22 +91,5 @@ class Log {
   std::size_t episodes_ = 0;
   Episode discarded_;
 };
-
-/// Raises the episode's peak to `value`, if that is higher.
-inline void raise_peak(Episode& episode, std::int64_t value, const Stamp& at) noexcept {
-  if (value <= episode.peak && episode.peak_at.packet != 0) return;
-  episode.peak = value;
-  episode.peak_at = at;
-}
-
-/// Sets the note of an episode whose subject names its client, and keeps every distinct note in `clients`.
-inline void add_note(Episode& episode, std::string_view note) {
-  if (episode.note == note) return;
-  episode.note = note;
-  episode.clients.add(episode.note);
-}
-
-/// Adds `later` to `episode`.
-void join(Episode& episode, const Episode& later);
 
 }  // namespace kparse::analysis::incidents

@@ -2,40 +2,137 @@
 // The signals that several detectors read. The others are private to their detector.
 #pragma once
 
-#include "analysis/incidents/log.h"
+#include "analysis/incidents/gauge.h"
 
-namespace kparse::analysis::incidents::signals {
+namespace kparse::analysis::incidents {
 
-/// What is behind an address. Subject: server, the cluster id as name, and the broker id as number. Either may be
-/// unknown.
-inline constexpr SignalType identity{"identity", 3'600 * second};
-/// The ports of `--port`. Subject: the first of a range as number. value: the last.
-inline constexpr SignalType given_ports{"given-ports", 3'600 * second};
-/// The time of `--from`, as the first of an episode. count: the summaries that were made with it.
-inline constexpr SignalType given_start{"given-start", INT64_MAX};
-/// A server responds. Subject: server, and as number Server::route(). count: responses in time. total: how long these
-/// took beyond their wait, in ns.
-inline constexpr SignalType responding{"responding", second};
-/// Responses came late or never. Subject: server. count: requests. total, peak: time overdue in ns. note: an API.
-inline constexpr SignalType late{"late", 3 * second, 2 * second};
-/// The same for requests that wait for replication.
-inline constexpr SignalType late_replicated{"late-replicated", 3 * second, 2 * second};
-/// The capture lacks bytes of a connection, somewhere between its last response and now. What seems to be a silence may
-/// then be none. Subject: server, client_id, host. count: gaps.
-inline constexpr SignalType missing{"missing", 0, 60 * second};
-/// A throttle that was announced before a connection's first captured request held that request back. Subject: server,
-/// client_id, host. count: connections.
-inline constexpr SignalType muted{"muted", 0, 0};
-/// Retransmissions get no acknowledgement. Subject: server, client_id, host, and as name the sender, "client" or
-/// "server". count, total: retransmissions. value: 1 if the receiver's own packets still arrive. note: "connect" for a
-/// SYN. clients: the client's host. Summaries of 0.2.0 have only the server as subject.
-inline constexpr SignalType unreachable{"unreachable", 15 * second, 3};
-/// A host acknowledges data, as a Gauge records it. Subject: host. note: its only peer, if any. clients: applications.
-inline constexpr SignalType quick_acks{"quick-acks", 3 * second};
-inline constexpr SignalType slow_acks{"slow-acks", 0, 10 * second};
-/// Connections end without useful work. Subject: server, client_id, host, and an Ending as number. count, total:
-/// connections. notes: details.
-inline constexpr SignalType failed_connections{"failed-connections", 35 * second, 3};
+/// For a signal of which only the times matter.
+struct Presence {
+  void map(auto /*as*/) {}
+};
+struct Occurrences {
+  std::uint64_t times = 0;
+  void map(auto as) { as.counter(times); }
+};
+
+namespace signals {
+
+// Context
+
+/// What is behind an address. Subject: server, and if known the cluster id as name and the broker id as number.
+inline constexpr SignalType<Presence> identity{"identity", 3'600 * second};
+/// The time of `--from`, as the start of an episode. It occurs once for each summary that was made with that option.
+inline constexpr SignalType<Occurrences> given_start{"given-start", INT64_MAX};
+/// What the detectors had to work with. Subject: as name, what is counted. See context/coverage.cpp.
+inline constexpr SignalType<Occurrences> coverage{"coverage", INT64_MAX};
+/// Requests to a broker were estimated from TLS records. Subject: server, host.
+inline constexpr SignalType<Presence> estimated{"estimated", 60 * second};
+/// A broker asks for a controlled shutdown. Subject: its host, and its id as number.
+inline constexpr SignalType<Presence> shutting_down{"shutting-down", 10 * second, 0};
+
+/// The ports of `--port`. Subject: the first of a range as number.
+struct PortRange {
+  std::int64_t last_port = -1;
+  void map(auto as) { as.newest(last_port); }
+};
+inline constexpr SignalType<PortRange> given_ports{"given-ports", 3'600 * second};
+
+/// The capture lacks bytes of a connection, so an apparent silence may be none. Subject: server, client_id, host.
+struct CaptureGaps {
+  std::uint64_t gaps = 0;
+  std::int64_t length_ns = 0;  ///< From the last response before the gaps.
+  void map(auto as) { as.counter(gaps).sum(length_ns); }
+};
+inline constexpr SignalType<CaptureGaps> missing{"missing", 0, 60 * second};
+
+// Brokers
+
+/// Activity, with the number of messages that came promptly and the sum of their small delays.
+struct Promptness {
+  std::uint64_t prompt = 0;
+  std::int64_t delay_ns = 0;
+  void map(auto as) { as.counter(prompt).sum(delay_ns); }
+};
+/// A server responds. Subject: server, and Server::route() as number.
+inline constexpr SignalType<Promptness> responding{"responding", second};
+/// A follower fetches. Subject: the leader as server, and the follower's client_id, host and broker id as number.
+inline constexpr SignalType<Promptness> following{"following", 5 * second};
+
+/// Responses come late or never. The second signal has the requests that wait for replication. Subject: as
+/// `responding`.
+struct LateRequests {
+  std::uint64_t requests = 0;
+  std::int64_t overdue_ns = 0;
+  Peak longest_ns;
+  std::string slowest_api;
+  Names clients;
+  void map(auto as) { as.counter(requests).sum(overdue_ns).maximum(longest_ns).label(slowest_api).names(clients); }
+};
+inline constexpr SignalType<LateRequests> late{"late", 3 * second, 2 * second};
+inline constexpr SignalType<LateRequests> late_replicated{"late-replicated", 3 * second, 2 * second};
+
+/// A follower pauses before its next Fetch. Subject: as `following`.
+struct Pauses {
+  std::uint64_t pauses = 0;
+  std::int64_t paused_ns = 0;
+  Peak longest_ns;
+  enum InSync : std::int64_t { unknown = -1, never, at_times } in_sync = unknown;
+  void map(auto as) { as.counter(pauses).sum(paused_ns).maximum(longest_ns).newest(in_sync); }
+};
+inline constexpr SignalType<Pauses> pausing{"follower-pausing", 2 * second, 4 * second};
+
+// Network
+
+/// The names in the subjects of the next two signals: who sends the segments.
+inline constexpr const char *from_client = "client", *from_server = "server";
+
+/// Retransmissions get no acknowledgement. Subject: server, client_id, host, name. In summaries of 0.2.0, only server.
+struct Timeouts {
+  std::uint64_t retransmissions = 0;
+  Peak longest_ns;  ///< For which one segment was retransmitted.
+  bool receiver_sends = false, only_syns = false;
+  Names client_hosts;
+  void map(auto as) {
+    as.ranked_counter(retransmissions).maximum(longest_ns).newest(receiver_sends).names(client_hosts);
+    as.label(only_syns, {"", "connect"});
+  }
+};
+inline constexpr SignalType<Timeouts> unreachable{"unreachable", 15 * second, 3};
+inline constexpr double least_timeouts_s = 2.5;  ///< TCP recovers from ordinary loss sooner.
+inline bool outlasts_loss(const Row<Timeouts>& row) {
+  return row.retransmissions > 1 && row.length() >= least_timeouts_s;
+}
+
+/// Large segments are lost, and small ones are not. Subject: server, the client's host, name.
+struct StuckConnections {
+  std::uint64_t connections = 0;
+  std::int64_t certain = 0;  ///< Those that rule out an outage.
+  Peak stuck_bytes;
+  Names clients;
+  void map(auto as) { as.counter(connections).sum(certain).maximum(stuck_bytes).names(clients); }
+};
+inline constexpr SignalType<StuckConnections> black_hole{"black-hole", 300 * second};
+
+/// The times in which a host acknowledges data. Subject: host.
+struct AckTimes : Durations {
+  static constexpr std::string_view several = "several";
+  std::string peer;  ///< The host that got the slow acknowledgements, or `several`.
+  void map(auto as) { Durations::map(as.label(peer)); }
+};
+inline constexpr SignalType<AckTimes> quick_acks{"quick-acks", 3 * second}, slow_acks{"slow-acks", 0, 10 * second};
+
+// Clients
+
+/// A throttle from before the capture held back a connection's first request. Subject: server, client_id, host.
+inline constexpr SignalType<Occurrences> muted{"muted", 0, 0};
+
+/// Connections end without useful work. Subject: server, client_id, host, and an Ending as number.
+struct FailedConnections {
+  std::uint64_t connections = 0;
+  Labels details;  ///< Why the TLS handshake failed, or else the API that got no response.
+  void map(auto as) { as.ranked_counter(connections).labels(details); }
+};
+inline constexpr SignalType<FailedConnections> failed_connections{"failed-connections", 35 * second, 3};
 enum Ending : std::int32_t {
   refused,
   closed_at_once,
@@ -46,40 +143,59 @@ enum Ending : std::int32_t {
   cut_off,
   handshake_abandoned
 };
-/// Requests to a broker were estimated from TLS records. Subject: server, host.
-inline constexpr SignalType estimated{"estimated", 60 * second};
-/// A broker asks for a controlled shutdown. Subject: its host, and its id as number.
-inline constexpr SignalType shutting_down{"shutting-down", 10 * second, 0};
-/// These three have the subject client_id, host, name (the group) and server. count: requests.
-inline constexpr SignalType heartbeats{"heartbeats", 6 * second};
-inline constexpr SignalType leaving{"leaving", second};
-/// Only commits that advance an offset.
-inline constexpr SignalType committing{"committing", 6 * second};
-/// What the measures have had to work with. Subject: as name, what `count` counts. See harm/coverage.cpp.
-inline constexpr SignalType coverage{"coverage", INT64_MAX};
-/// Large segments are lost, and small ones are not. Subject: server, host of the client, and as name the sender,
-/// "client" or "server". count: connections. total: those that rule out an outage. peak: the bytes that got stuck.
-inline constexpr SignalType black_hole{"black-hole", 300 * second};
-/// A follower fetches. Subject: host and number of the follower, server of the leader. count: prompt fetches. total:
-/// the pauses before them in ns.
-inline constexpr SignalType following{"following", 5 * second};
-/// A follower pauses before its next Fetch. Subject: as above. count: pauses. total, peak: their length in ns.
-/// value: 0 if it was out of sync throughout.
-inline constexpr SignalType pausing{"follower-pausing", 2 * second, 4 * second};
-/// A server acts as the active controller. Subject: server. count: responses. clients: hosts.
-inline constexpr SignalType controlling{"controlling", 3 * second};
-/// Members of a group join, leave or get partitions. Subject: name. count: joins. clients: the members.
-inline constexpr SignalType rebalancing{"rebalancing", second};
-/// The last stable offset stays below the high watermark. Subject: topic, number, and the producer's client_id, host
-/// and name (its transactional id) if they are known. total: ns. value: the offset. peak: the records behind it, and
-/// peak_at: the last response that showed it. note: the name that the producer gave the topic. count: 1 if its start
-/// was seen. clients: the consumers with read_committed that were shown it.
-inline constexpr SignalType held{"held", 0, 8 * second};
-/// A transactional id is used from another host than before. Subject: name. count, total: times. clients: the hosts.
-inline constexpr SignalType taken_over{"taken-over", 70 * second, 3};
-/// A consumer gets records. Subject: client_id, host, topic. value: 1 with read_committed.
-inline constexpr SignalType receiving{"receiving", 5 * second};
-/// A topic gets records. Subject: topic, name (how that was seen). total: records.
-inline constexpr SignalType written{"written", 5 * second};
 
-}  // namespace kparse::analysis::incidents::signals
+// Readers
+
+/// A group member's requests. Only commits that advance count. Subject: server, client_id, host, the group as name.
+inline constexpr SignalType<Occurrences> heartbeats{"heartbeats", 6 * second}, leaving{"leaving", second},
+    committing{"committing", 6 * second};
+
+/// Members of a group join, leave or get partitions. Subject: the group as name.
+struct Rebalance {
+  std::uint64_t joins = 0;
+  Names members;
+  void map(auto as) { as.counter(joins).names(members); }
+};
+inline constexpr SignalType<Rebalance> rebalancing{"rebalancing", second};
+
+/// A consumer gets records. Subject: client_id, host, topic.
+struct Receipt {
+  enum Isolation : std::int64_t { unknown = -1, read_uncommitted, read_committed } isolation = unknown;
+  void map(auto as) { as.newest(isolation); }
+};
+inline constexpr SignalType<Receipt> receiving{"receiving", 5 * second};
+
+// Writers
+
+/// The last stable offset stays below the high watermark. Subject: topic, the partition as number, and if known the
+/// producer's client_id, host and transactional id as name.
+struct HeldOffset {
+  std::uint64_t starts_seen = 0;  ///< 0 if the hold began before the capture.
+  std::int64_t held_ns = 0, offset = -1, waiting_records = 0;
+  Stamp last_shown;
+  std::string topic_name;  ///< As the producer gave it.
+  Names consumers;         ///< Those with read_committed that were shown the offset.
+  void map(auto as) {
+    as.counter(starts_seen).sum(held_ns).newest(offset).maximum(waiting_records).packet(last_shown);
+    as.label(topic_name).names(consumers);
+  }
+};
+inline constexpr SignalType<HeldOffset> held{"held", 0, 8 * second};
+
+/// A transactional id is used from another host than before. Subject: that id as name.
+struct Takeovers {
+  std::uint64_t times = 0;
+  Names hosts;
+  void map(auto as) { as.ranked_counter(times).names(hosts); }
+};
+inline constexpr SignalType<Takeovers> taken_over{"taken-over", 70 * second, 3};
+
+/// A topic gets records. Subject: topic, and as name how that was seen, "produced" or "fetched".
+struct Writes {
+  std::int64_t records = 0;
+  void map(auto as) { as.sum(records); }
+};
+inline constexpr SignalType<Writes> written{"written", 5 * second};
+
+}  // namespace signals
+}  // namespace kparse::analysis::incidents

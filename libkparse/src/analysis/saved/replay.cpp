@@ -69,7 +69,7 @@ void replace_partitions(timeline::Timeline& timeline, timeline::Timeline replaye
   timeline.merge(std::move(replayed), memory_budget);
 }
 
-using Scope = incidents::Detector::Scope;
+using incidents::Scope;
 
 /// What every replay needs, and the trackers of one scope.
 struct Analysis {

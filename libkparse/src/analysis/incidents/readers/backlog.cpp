@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/incidents/readers/backlog.h"
-#include "kparse/analysis/packet.h"
 
-#include <algorithm>
-#include <cstdlib>
+#include "kparse/analysis/packet.h"
 
 namespace kparse::analysis::incidents::readers {
 namespace {
@@ -12,18 +10,13 @@ namespace {
 constexpr std::int64_t largest_lag = std::int64_t{1} << 40, largest_sum = std::int64_t{1} << 60;
 /// A trend ends without a new extreme in this time, which is longer than Kafka Connect's commit interval.
 constexpr std::int64_t longest_plateau = 70 * second;
-/// It also ends when only this part of it is left. Bursts can undo half of a real one.
-constexpr std::int64_t remaining_divisor = 4;
-/// Below this share of the arrivals or of the lag, a change may be the noise of sampling, and must be larger by the
-/// factor.
-constexpr double slight_share = 0.05, slight_factor = 3;
+constexpr std::int64_t remaining_divisor = 4;  ///< It also ends when only this part is left. Bursts can undo half.
+constexpr double slight_share = 0.05;  ///< A change below this share of the arrivals or of the lag may be noise,
+constexpr double slight_factor = 3;    ///< and must be worth this many times least_wait,
+constexpr double clear_share = 0.5;    ///< unless it is this share of the arrivals, however large the lag is.
+constexpr int least_rises = 10;  ///< A partition whose end rises less often gets bursts, and has no rate of its own.
 /// Three automatic commits, less their jitter. Applications pause a partition for shorter times.
 constexpr std::int64_t least_standstill = 3 * least_wait - second / 2;
-
-/// With fewer rises of its end, a partition gets bursts, and only the sum of all has a rate.
-constexpr std::uint32_t least_rises = 10;
-/// A change of this share of the arrivals is no noise, however large the lag is.
-constexpr double clear_share = 0.5;
 
 void add_to(std::int64_t& sum, std::int64_t amount) noexcept {
   sum = std::clamp(sum + std::clamp(amount, -largest_lag, largest_lag), -largest_sum, largest_sum);
@@ -58,7 +51,7 @@ void Backlog::add(Log& log, Place& place, const Sample& sample) {
   const bool continues = known && sample.position >= place.position && now_ns >= place.seen.time_ns;
   const bool behind = !continues || sample.position < place.end;
   if (sample.position != place.position || place.lag() == 0) {
-    add_standstill(log, place, {place.seen, place.position, place.end, sample.partition, sample.client});
+    add_standstill(log, place, {place.seen, place.position, place.end, sample.partition, sample.client}, {});
     place.still_since = sample.at;
     place.still_end = sample.end;
   }
@@ -121,38 +114,33 @@ void Backlog::end_round(Log& log) {
   overdue_ = false;
 }
 
-Episode& Backlog::begin(Log& log, const SignalType& type, const Stamp& from, const Point& to) const {
-  Subject subject = to.worst ? *to.worst : owner_;
-  if (&type == &signals_->backlog) subject.number = owner_.number;
-  Episode& episode = log.begin(log.slot(type, std::move(subject)), from, to.at);
-  episode.value = owner_.number;
-  return episode;
-}
-
 void Backlog::record(Log& log, const Trend& trend, bool open) const {
   if (!trend.is_notable()) return;
-  Episode& e = begin(log, trend.sign > 0 ? signals_->behind : signals_->catching_up, trend.first.at, trend.last);
-  e.count = trend.steps;
-  e.total = trend.size_at(trend.last);
-  e.note = "advancing";
+  const auto& type = trend.sign > 0 ? signals_->behind : signals_->catching_up;
+  auto e = log.begin(log.track(type, trend.last.worst ? *trend.last.worst : owner_), trend.first.at, trend.last.at);
+  e.follower_id = owner_.number;
+  e.steps = trend.steps;
+  e.records = trend.size_at(trend.last);
+  e.kind = LagChange::advancing;
   e.open = open;
-  raise_peak(e, trend.last.lag, trend.last.at);
+  e.final_lag.raise(trend.last.lag, trend.last.at);
 }
 
-Episode* Backlog::add_standstill(Log& log, const Place& place, const Sample& sample) const {
+void Backlog::add_standstill(Log& log, const Place& place, const Sample& sample, const Unfinished& state) const {
   if (place.still_end <= place.position || sample.end - place.still_end < least_change ||
       sample.at.time_ns - place.still_since.time_ns < least_standstill)
-    return nullptr;
-  Episode& e = begin(log, signals_->still, place.still_since, {.at = sample.at, .worst = subject_of(sample)});
-  e.count = least_steps;
-  e.total = sample.end - place.still_end;
-  e.note = "still";
-  raise_peak(e, sample.end - place.position, sample.at);
-  return &e;
+    return;
+  auto e = log.begin(log.track(signals_->still, *subject_of(sample)), place.still_since, sample.at);
+  e.follower_id = owner_.number;
+  e.steps = least_steps;
+  e.records = sample.end - place.still_end;
+  e.kind = state.deserted ? LagChange::left : LagChange::still;
+  e.open = state.open;
+  e.final_lag = {sample.end - place.position, state.last_commit != nullptr ? *state.last_commit : sample.at};
 }
 
 void Backlog::include(const Place& place) noexcept {
-  if (now_.at.time_ns - place.seen.time_ns > longest_plateau) return;  // It has most likely moved to another reader.
+  if (now_.at.time_ns - place.seen.time_ns > longest_plateau) return;  // Another reader likely has the partition.
   add_to(included_, place.counted);
   longest_wait_ns_ = std::max(longest_wait_ns_, place.wait_ns());
   if (place.counted == 0 || place.grew_ns - place.first_ns < step_time || place.end <= place.first_end) return;
@@ -169,13 +157,16 @@ void Backlog::finish(Log& log) {
   for (const Trend& trend : trends_)
     record(log, trend, now_.lag > 0 && trend.size_at(now_) >= trend.size_at(trend.last) / 2);
   if (included_ == 0) return;
-  Episode& e = begin(log, signals_->backlog, caught_up_.at, now_);
-  e.total = included_;
-  e.count = static_cast<std::uint64_t>(now_.arrived - caught_up_.arrived);
-  e.value = now_.change - caught_up_.change;
-  raise_peak(e, longest_wait_ns_, now_.at);
+  Subject subject = now_.worst ? *now_.worst : owner_;
+  subject.number = owner_.number;
+  auto e = log.begin(log.track(signals_->backlog, std::move(subject)), caught_up_.at, now_.at);
+  e.overdue = included_;
+  e.arrived = static_cast<std::uint64_t>(now_.arrived - caught_up_.arrived);
+  e.change = now_.change - caught_up_.change;
+  e.longest_wait_ns = longest_wait_ns_;
+  e.oldest_write = now_.at;
   const double delay = std::max(longest_delay_, rate_ > 0 ? growing_ / rate_ : 0);
-  e.peak_at.time_ns =
+  e.oldest_write.time_ns =
       std::max(now_.at.time_ns - static_cast<std::int64_t>(std::min(delay * 1e9, 1e18)), -capture::max_time_ns);
 }
 

@@ -7,18 +7,12 @@
 
 namespace kparse::analysis::incidents::readers {
 
-/// Transaction markers and a batch in flight explain a smaller lag.
-inline constexpr std::int64_t least_lag = 10;
-/// Likewise for a change, which has that error at both ends.
-inline constexpr std::int64_t least_change = 2 * least_lag;
-/// Records are overdue after the default interval of automatic commits.
-inline constexpr std::int64_t least_wait = 5 * second;
-/// Two rises may be two bursts.
-inline constexpr std::uint32_t least_steps = 3;
-/// Closer samples belong to one round of fetches or commits.
-inline constexpr std::int64_t step_time = 2 * second;
-/// A trend must outlast an ordinary rebalance.
-inline constexpr std::int64_t least_trend = 8 * second;
+inline constexpr std::int64_t least_lag = 10;  ///< Transaction markers and a batch in flight explain a smaller lag.
+inline constexpr std::int64_t least_change = 2 * least_lag;  ///< A change of lag has that error at both ends.
+inline constexpr std::int64_t least_wait = 5 * second;       ///< Records are overdue after the default commit interval.
+inline constexpr std::uint64_t least_steps = 3;              ///< Two rises of the lag may be two bursts.
+inline constexpr std::int64_t step_time = 2 * second;        ///< Closer samples are one round of fetches or commits.
+inline constexpr std::int64_t least_trend = 8 * second;      ///< A trend must outlast an ordinary rebalance.
 
 /// Where a reader is in one partition.
 struct Place {
@@ -44,12 +38,18 @@ class Backlog {
     const model::Client* client;
   };
 
+  /// What is known of a standstill that lasts until the end of the capture.
+  struct Unfinished {
+    bool open = false, deserted = false;  ///< The latter: the group has no members.
+    const Stamp* last_commit = nullptr;
+  };
+
   /// `owner` has the server or the group, and the broker id of a follower as number.
   Backlog(const LagSignals& signals, Subject owner) : signals_(&signals), owner_(std::move(owner)) {}
 
   void add(Log& log, Place& place, const Sample& sample);
-  /// Records the standstill that `place` has had until `sample`, if it is long enough. Returns it, or null.
-  Episode* add_standstill(Log& log, const Place& place, const Sample& sample) const;
+  /// Records the standstill that `place` has had until `sample`, if it is long enough.
+  void add_standstill(Log& log, const Place& place, const Sample& sample, const Unfinished& state) const;
 
   /// A snapshot works on a copy: it calls include() for each place that is still read, and then finish().
   void include(const Place& place) noexcept;
@@ -81,7 +81,6 @@ class Backlog {
   [[nodiscard]] std::shared_ptr<const Subject> subject_of(const Sample& sample) const;
   void end_round(Log& log);
   void record(Log& log, const Trend& trend, bool open) const;
-  Episode& begin(Log& log, const SignalType& type, const Stamp& from, const Point& to) const;
 
   const LagSignals* signals_;
   Subject owner_;

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: MIT
-// Measures groups by their commits.
-#include <map>
-
+// Measures groups by how far their committed offsets are from the end of the log. judge_readers.cpp draws conclusions.
 #include "analysis/common/group_partitions.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/readers/backlog.h"
-#include "kparse/saturate.h"
 #include "model/offsets.h"
 
-namespace kparse::analysis::incidents {
-namespace readers {
+namespace kparse::analysis::incidents::lagging_groups {
 namespace {
+
+using namespace readers;
+
+constexpr int overdue_factor = 2;  ///< Times the longest interval between commits, so that jitter does not count.
 
 class CommitWatcher final : public Tracker {
  public:
@@ -28,17 +28,17 @@ class CommitWatcher final : public Tracker {
     auto totals = count_group_partitions(offsets, model_.part<model::Partitions>());
     for (const auto& [index, partitions] : by_group) {
       const model::Group& group = *partitions.front()->group;
-      Episode& e = copy.extend(group_lag, {.name = offsets.label_of(group)}, seen_.now, seen_.now);
-      e.total = saturated_sum(e.total, offsets.lag_of(group).value_or(0));
-      e.count += static_cast<std::uint64_t>(
+      auto e = copy.extend(group_lag, {.name = offsets.label_of(group)}, seen_.now, seen_.now);
+      e.records = saturated_sum(e.records, offsets.lag_of(group).value_or(0));
+      e.measured += static_cast<std::uint64_t>(
           std::ranges::count_if(partitions, [](const model::Progress* p) { return p->lag >= 0; }));
-      e.peak += std::ranges::count_if(
+      e.listed += std::ranges::count_if(
           partitions, [](const model::Progress* p) { return p->lag >= 0 && p->partition->leader >= 0; });
-      e.value = std::max<std::int64_t>(e.value, 0) + totals[&group];
+      e.partitions = std::max<std::int64_t>(e.partitions, 0) + totals[&group];
       const OfGroup* const state = groups_.find(group);
       if (state != nullptr && state->compared &&
-          (seen_.now.time_ns - state->commit_ns) / 2 <= std::max(state->interval_ns, least_wait))
-        e.note = "committing";
+          (seen_.now.time_ns - state->commit_ns) / overdue_factor <= std::max(state->interval_ns, least_wait))
+        e.committing = true;
     }
     groups_.each([&](const model::Group& group, const OfGroup& state) {
       if (!state.backlog) return;
@@ -48,12 +48,9 @@ class CommitWatcher final : public Tracker {
         const Place* const place = places_.find(*progress);
         if (place == nullptr) continue;
         backlog.include(*place);
-        Episode* const e = backlog.add_standstill(
-            copy, *place, {place->seen, place->position, place->end, *progress->partition, progress->client});
-        if (e == nullptr) continue;
-        e->open = true;
-        e->peak_at = progress->committed.at;
-        if (deserted) e->note = "left";
+        backlog.add_standstill(copy, *place,
+                               {place->seen, place->position, place->end, *progress->partition, progress->client},
+                               {.open = true, .deserted = deserted, .last_commit = &progress->committed.at});
       }
       backlog.finish(copy);
     });
@@ -79,7 +76,7 @@ class CommitWatcher final : public Tracker {
     if (seen_.sample_ns != 0 && estimate_at_commit(m.progress)) return;
     const std::int64_t age_ns = m.at.time_ns - m.progress.committed.at.time_ns;
     if (age_ns <= least_wait || !m.progress.by_commit || m.progress.commits < 2 ||
-        age_ns / 2 < groups_[*m.progress.group].interval_ns)
+        age_ns / overdue_factor < groups_[*m.progress.group].interval_ns)
       return;
     const std::int64_t end = m.progress.partition->end.offset;
     Place* const place = places_.find(m.progress);
@@ -109,7 +106,7 @@ class CommitWatcher final : public Tracker {
     if (progress.lag < 0) return;
     std::optional<Backlog>& backlog = groups_[*progress.group].backlog;
     if (!backlog) backlog.emplace(by_commits, Subject{.name = model_.part<model::Offsets>().label_of(*progress.group)});
-    // If the capture lacks the partition's leader, the end is rarely seen, and every commit would look like a gain.
+    // Skip a commit if the end was not seen since the last sample, as without the leader. It would look like a gain.
     Place& place = places_[progress];
     const bool stale = place.counted > 0 && progress.lag > 0 && progress.partition->end.at.time_ns < place.seen.time_ns;
     if (stale && progress.committed.offset != place.position) {
@@ -126,14 +123,12 @@ class CommitWatcher final : public Tracker {
 };
 
 }  // namespace
-}  // namespace readers
 
-const Detector lagging_groups{
-    start<readers::CommitWatcher>,
-    nullptr,
-    Fault::none,
-    Detector::Scope::cluster,
-    {readers::by_commits.behind.name, readers::by_commits.catching_up.name, readers::by_commits.still.name,
-     readers::by_commits.backlog.name, readers::group_lag.name}};
+const Detector detector{start<CommitWatcher>,
+                        nullptr,
+                        Fault::none,
+                        Scope::cluster,
+                        {by_commits.behind.name, by_commits.catching_up.name, by_commits.still.name,
+                         by_commits.backlog.name, group_lag.name}};
 
-}  // namespace kparse::analysis::incidents
+}  // namespace kparse::analysis::incidents::lagging_groups

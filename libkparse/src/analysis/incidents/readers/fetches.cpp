@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: MIT
-// Measures consumers and followers by their fetches.
-#include <map>
-
+// Measures consumers and followers by their fetches: their backlog, and whether they get the same records again, or
+// none. judge_readers.cpp draws the conclusions.
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/readers/backlog.h"
 #include "analysis/incidents/readers/reader.h"
-#include "kparse/saturate.h"
 #include "model/readers.h"
 #include "model/replicas.h"
 #include "model/sweeps.h"
@@ -17,6 +15,7 @@ namespace {
 
 /// Without a pause to confirm it, a greater age is more likely that of copied or replayed records.
 constexpr std::int64_t oldest_unconfirmed = 60 * second;
+constexpr std::int64_t late_read = least_wait / 2;  ///< Less than overdue, so that the growth of waits shows.
 /// A broker may send nothing for a while as it loads a segment, or as a follower falls out of sync.
 constexpr std::int64_t least_starvation = 10 * second;
 constexpr std::uint64_t least_empty_responses = 5;
@@ -74,7 +73,7 @@ class FetchWatcher final : public Tracker {
     model.listen(this, &FetchWatcher::on_served, &FetchWatcher::on_window);
   }
 
-  // The fetchers of an expired client have gone with it.
+  // Count the fetchers again, since those of an expired client have gone with it.
   void expire(std::int64_t /*before_ns*/) override {
     quota_.give_back(quota_.limit());
     fetchers_.each([this](const Client& /*client*/, const Fetchers& fetchers) { (void)quota_.take(fetchers.size()); });
@@ -94,20 +93,16 @@ class FetchWatcher final : public Tracker {
           if (place.counted == 0 || moves.has_moved(*reader)) continue;
           backlog.include(place);
           if (place.counted > 0) age_ns = std::max(age_ns, state->age_ns);
-          // A session leaves out a partition for which nothing has changed.
+          // A fetch session omits unchanged partitions, so a follower's standstill lasts until its last response.
           const Stamp& until = reader->follower && reader->session == fetcher.session ? fetcher.served : place.seen;
-          if (Episode* const e =
-                  backlog.add_standstill(copy, place, {until, place.position, place.end, *reader->partition, &client}))
-            e->open = true;
+          backlog.add_standstill(copy, place, {until, place.position, place.end, *reader->partition, &client},
+                                 {.open = true});
         }
         backlog.finish(copy);
         if (fetcher.repeated == 0 && age_ns == 0) continue;
-        Episode& e = copy.extend(
-            delivered,
-            {.server = fetcher.server->address, .client_id = client.id, .host = client.host, .number = key.second},
-            fetcher.served, fetcher.served);
-        e.count = static_cast<std::uint64_t>(fetcher.repeated);
-        raise_peak(e, age_ns, fetcher.served);
+        auto e = copy.extend(delivered, about(client, fetcher.server, key.second), fetcher.served, fetcher.served);
+        e.sent_again = static_cast<std::uint64_t>(fetcher.repeated);
+        e.age_ns.raise(age_ns, fetcher.served);
       }
     });
   }
@@ -137,7 +132,7 @@ class FetchWatcher final : public Tracker {
     const model::Reader& reader = r.reader;
     if (reader.end < 0 || !is_known(reader) || r.connection.purpose == Purpose::controller) return;
     const bool at_end = reader.end - r.next < least_lag;
-    if (at_end && !reader.follower && (r.pause_ns < 0 || r.pause_ns >= least_wait / 2)) add_wait(r);
+    if (at_end && !reader.follower && (r.pause_ns < 0 || r.pause_ns >= late_read)) add_wait(r);
     const std::pair key(reader.server->index, r.connection.replica_id);
     // Readers that keep up need no state.
     if (at_end && r.repeated == 0) {
@@ -163,15 +158,15 @@ class FetchWatcher final : public Tracker {
     State& state = states_[r.reader];
     if (state.fetcher == nullptr) {
       state.fetcher = &fetcher;
-      // It had kept up, so all of this lag is new.
+      // The reader had kept up until now, so start from a lag of 0.
       if (r.previous_end >= 0)
         state.place = {.position = r.previous_end, .end = r.previous_end, .still_since = r.at, .seen = r.at};
     }
-    // It was further back than the capture could show, or has sought there. That is no growth.
+    // The reader's position moved back. Restart the measurement, so that the jump does not count as new lag.
     if (r.repeated == 0 && r.position <= state.place.position - least_lag) state.place.position = -1;
     if (r.timestamp > 0) state.age_ns = age_of(r);
     state.fetcher->backlog.add(log_, state.place, {r.at, r.next, r.reader.end, *r.reader.partition, r.reader.client});
-    // A consumer's response may be full of other partitions. StarvationWatcher has the other case.
+    // A consumer has no standstill here, since other partitions may fill its responses. See StarvationWatcher.
     if (!r.reader.follower) state.place.still_since = r.at;
   }
 
@@ -185,33 +180,31 @@ class FetchWatcher final : public Tracker {
     const std::int64_t wait_ns = r.pause_ns >= 0                ? std::min(r.pause_ns, age_ns)
                                  : age_ns <= oldest_unconfirmed ? age_ns
                                                                 : 0;
-    if (wait_ns < least_wait / 2 || r.next - r.position < least_lag) return;
-    const Slot slot = log_.slot(late_reads, {.client_id = r.reader.client->id, .host = r.reader.client->host});
-    const bool same_round = slot && !slot.track->episodes.empty() &&
-                            slot.track->episodes.back().total / step_time == r.at.time_ns / step_time;
-    Episode& e = same_round ? slot.track->episodes.back() : log_.begin(slot, r.at, r.at);
-    e.total = r.at.time_ns;
-    raise_peak(e, wait_ns, r.at);
+    if (wait_ns < late_read || r.next - r.position < least_lag) return;
+    const auto track = log_.track(late_reads, about(*r.reader.client));
+    const bool same_round = !track.empty() && track.newest().time_ns / step_time == r.at.time_ns / step_time;
+    auto e = same_round ? track.newest() : log_.begin(track, r.at, r.at);
+    e.time_ns = r.at.time_ns;
+    e.wait_ns.raise(wait_ns, r.at);
   }
 
   void add_return(const model::ReaderServed& r) {
     Returns& returns = returns_[r.reader];
     if (returns.offset != r.position) returns = {r.position, r.at};
     if (++returns.count == 1) return;
-    Episode& e = log_.extend(returning, subject_of(r.reader), returns.first, r.at);
-    e.count = returns.count;
-    e.total = static_cast<std::int64_t>(e.count);
-    e.value = returns.offset;
-    e.note = r.named ? "" : "session";
+    auto e = log_.extend(returning, subject_of(r.reader), returns.first, r.at);
+    e.times = returns.count;
+    e.offset = returns.offset;
+    e.from_session = !r.named;
   }
 
   void on_window(const model::WindowChanged& r) {
     if (r.closed || r.side != Side::client || r.client == nullptr || !r.connection.fetched) return;
     Stamp since = r.at;
     since.time_ns = std::min(r.connection.flow(Side::client).troubles->window_closed_ns, r.at.time_ns);
-    Episode& e = log_.extend(not_reading, {.client_id = r.client->id, .host = r.client->host}, since, r.at);
-    ++e.count;
-    e.total = saturated_sum(e.total, r.at.time_ns - since.time_ns);
+    auto e = log_.extend(not_reading, about(*r.client), since, r.at);
+    ++e.times;
+    e.closed_ns = saturated_sum(e.closed_ns, r.at.time_ns - since.time_ns);
   }
 
   model::Replicas& replicas_ = model_.part<model::Replicas>();
@@ -221,7 +214,7 @@ class FetchWatcher final : public Tracker {
   model::Slot<model::Reader, Returns> returns_{model_};
 };
 
-/// It needs the producers' connections too, since only they show the log beyond the high watermark.
+/// Finds consumers that get nothing while records wait. Only producers show the log beyond the high watermark.
 class StarvationWatcher final : public Tracker {
  public:
   StarvationWatcher(Model& model, Log& log) : Tracker(model, log) {
@@ -244,7 +237,7 @@ class StarvationWatcher final : public Tracker {
       check(r.reader, {r.at, !seen_.outcome.has_records && seen_.outcome.throttle_ms == 0});
   }
 
-  // A session leaves the partition out of its responses while the high watermark stands still.
+  // Check on writes too, since a fetch session omits the partition while its high watermark stands still.
   void on_end_moved(const model::EndMoved& moved) {
     const std::int64_t watermark = moved.partition.high_watermark.offset, now_ns = seen_.now.time_ns;
     if (watermark < 0 || now_ns - moved.partition.high_watermark.at.time_ns < step_time) return;
@@ -266,17 +259,17 @@ class StarvationWatcher final : public Tracker {
     const bool withheld = unreplicated || reader.next == reader.end;
     const std::int64_t end = withheld ? reader.partition->end.offset : reader.end;
     if (end <= reader.next || reader.follower || !is_known(reader)) return;
-    // Other partitions may have filled the responses, and a throttled one is empty.
+    // Readable records count only if the whole response was empty and not throttled: other partitions may fill it.
     if (!withheld && !last.empty) return;
     Wait& wait = waits_[reader];
     if (wait.offset != reader.next) wait = {reader.next, seen_.now};
     const Stamp& until = last.at;
     if (++wait.checks < least_empty_responses || until.time_ns - wait.since.time_ns < least_starvation) return;
-    Episode& e = log_.extend(starving, subject_of(reader), wait.since, until);
-    e.total = static_cast<std::int64_t>(++e.count);
-    e.value = reader.next;
-    e.note = unreplicated ? "unreplicated" : withheld ? "uncommitted" : "";
-    raise_peak(e, end - reader.next, until);
+    auto e = log_.extend(starving, subject_of(reader), wait.since, until);
+    ++e.checks;
+    e.offset = reader.next;
+    e.reason = unreplicated ? Starvation::unreplicated : withheld ? Starvation::uncommitted : Starvation::unknown;
+    e.waiting_records.raise(end - reader.next, until);
   }
 
   model::Readers& readers_ = model_.part<model::Readers>();
@@ -288,8 +281,8 @@ class StarvationWatcher final : public Tracker {
 }  // namespace
 }  // namespace readers
 
-const Detector lagging_readers{start<readers::FetchWatcher>, readers::judge, Fault::lag};
-const Detector starved_readers{
-    start<readers::StarvationWatcher>, nullptr, Fault::none, Detector::Scope::server, {readers::starving.name}};
+const Detector lagging_readers::detector{start<readers::FetchWatcher>, readers::judge, Fault::lag};
+const Detector starved_readers::detector{
+    start<readers::StarvationWatcher>, nullptr, Fault::none, Scope::server, {readers::starving.name}};
 
 }  // namespace kparse::analysis::incidents

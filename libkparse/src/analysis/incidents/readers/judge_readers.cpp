@@ -1,46 +1,36 @@
 // SPDX-License-Identifier: MIT
 // consumer-lag: a reader steadily loses ground, or stays far behind. consumer-stopped: it leaves a partition unread, or
 // keeps getting the same records, or none. For a follower, both are slow-replication.
-#include <fmt/format.h>
-
+#include "analysis/incidents/detector.h"
 #include "analysis/incidents/readers/backlog.h"
 #include "analysis/incidents/readers/reader.h"
-#include "analysis/incidents/signals.h"
-#include "kparse/saturate.h"
-#include "render/human.h"
 
 namespace kparse::analysis::incidents::readers {
 namespace {
 
-/// Fewer records are worked off in a poll or two.
-constexpr double least_backlog = 100;
-/// A reader is catching up if it needs fewer seconds, or reads twice as fast as its topics are written.
-constexpr double longest_recovery = 3600;
-/// If partitions that stand still have this share of the growth, the others keep up.
-constexpr double still_share = 0.75;
-/// Growth may be a burst unless it lasts for a quarter of the capture, within these seconds. After a recovery, which
+constexpr double least_backlog = 100;        ///< A smaller gain is no backfill: it takes a poll or two.
+constexpr double longest_recovery_s = 3600;  ///< A reader that needs longer must read twice as fast as records arrive.
+constexpr double still_share = 0.75;  ///< If partitions that stand still have this much of the growth, others keep up.
+/// Growth may be a burst unless it lasts for a quarter of the capture, within these bounds. After a recovery, which
 /// shows that the reader has spare capacity, it must last as long as the default max.poll.interval.ms.
-constexpr double burst_share = 0.25, shortest_burst = 25, longest_burst = 120, longest_burst_with_recovery = 300;
-/// The seconds for which an error handler commonly retries a record.
-constexpr double longest_retries = 30;
-/// Episodes of one reader that are closer, as across a restart, are one.
-constexpr std::int64_t longest_break = 10 * second;
-/// So many recoveries are a sample of the workload, and a setback must be so many times as long to stand out.
-constexpr std::size_t least_recoveries = 10;
-constexpr double unusual_factor = 3;
-/// Zero windows explain a lag if they cover the first share of its time. With the second, they are harm themselves.
-constexpr double explaining_share = 0.25, blocking_share = 0.5;
+constexpr double burst_share = 0.25, shortest_burst_s = 25, longest_burst_s = 120, longest_burst_with_recovery_s = 300;
+constexpr double longest_retries_s = 30;             ///< An error handler commonly retries a record for this long.
+constexpr std::int64_t longest_break = 10 * second;  ///< Closer episodes of a reader, as across a restart, are one.
+constexpr std::size_t least_recoveries = 10;         ///< So many recoveries are a sample of the workload,
+constexpr double unusual_factor = 3;                 ///< and a setback must be this many times as long to stand out.
+constexpr double explaining_share = 0.25;  ///< Zero windows explain a lag if they cover this share of its time.
+constexpr double blocking_share = 0.5;     ///< With this share, they are harm themselves.
 
 std::uint64_t records(double n) { return static_cast<std::uint64_t>(std::clamp(n, 0.0, 1e18)); }
 std::uint64_t records(std::int64_t n) { return records(static_cast<double>(n)); }
 
-Candidate begin(Facts& facts, const RowList& rows, std::string_view cause, std::int32_t follower) {
+Candidate begin(Facts& facts, const AnyRows& rows, std::string_view cause, std::int32_t follower) {
   Candidate incident = about_clients(cause, rows);
-  const Row& any = *rows.front();
+  const auto& any = *rows.front();
   incident.culprit.group = any.subject->name.empty() ? facts.group_of(*any.subject) : any.subject->name;
   incident.summary = fmt::format("{} {}{}", incident.affected.size() == 1 ? "Consumer" : "The", clients_text(incident),
                                  incident.culprit.group.empty() ? "" : " of group " + incident.culprit.group);
-  for (const Row* row : rows)
+  for (const auto* row : rows)
     if (row->subject->topic != TopicKept()) incident.topics.insert(facts.topic(*row->subject).shown());
   incident.next = "Find what the application spends its time on for each record, or add consumers.";
   if (follower < 0) return incident;
@@ -56,39 +46,40 @@ std::int32_t follower_of(const Reader& reader) { return reader.state.who.broker.
 void add_doubt_of_growth(const Facts& facts, const Reader& reader, Candidate& incident) {
   const Period period = incident.period();
   const bool recovered_before =
-      std::ranges::any_of(reader.catching_up, [&](const Row* row) { return row->last.time_ns < period.from; });
+      std::ranges::any_of(reader.catching_up, [&](const auto* row) { return row->last.time_ns < period.from; });
   const double burst =
-      std::clamp(burst_share * facts.captured_around(period.from).length(), shortest_burst, longest_burst);
-  if (period.length() < (incident.ongoing && !recovered_before ? burst : longest_burst_with_recovery))
+      std::clamp(burst_share * facts.captured_around(period.from).length(), shortest_burst_s, longest_burst_s);
+  if (period.length() < (incident.ongoing && !recovered_before ? burst : longest_burst_with_recovery_s))
     incident.doubt = "It may be working off a burst of records. A longer capture would settle it.";
 }
 
-Candidate describe_setback(Facts& facts, const Reader& reader, const RowList& rows) {
-  RowList stills, trends;
-  for (const Row* row : rows) (row->note == "still" || row->note == "left" ? stills : trends).push_back(row);
+Candidate describe_setback(Facts& facts, const Reader& reader, const RowList<LagChange>& rows) {
+  RowList<LagChange> stills, trends;
+  for (const auto* row : rows)
+    (row->kind == LagChange::still || row->kind == LagChange::left ? stills : trends).push_back(row);
   const Period period = joined(rows).period();
-  const bool all_open = std::ranges::all_of(stills, &Row::open);
+  const bool all_open = std::ranges::all_of(stills, &AnyRow::open);
   const bool still = trends.empty() || (all_open && !stills.empty() &&
                                         change_in(stills, period) >= still_share * change_in(trends, period));
-  const RowList& shown = still ? stills : trends;
-  const Row& worst = **std::ranges::max_element(shown, {}, &Row::total);
+  const auto& shown = still ? stills : trends;
+  const auto& worst = largest(shown, &LagChange::records);
   Candidate incident = begin(facts, rows, still ? "consumer-stopped" : "consumer-lag", follower_of(reader));
-  incident.ongoing = std::ranges::any_of(rows, &Row::open);
+  incident.ongoing = std::ranges::any_of(rows, &AnyRow::open);
   incident.culprit.topic = facts.topic(*worst.subject).shown();
   const std::string partition = fmt::format("{}-{}", incident.culprit.topic, worst.subject->number);
   const std::string growth =
       fmt::format("its lag grew by {} in {}", plural(records(change_in(shown, period)), "record"),
-                  duration_text(joined(shown).period().length()));
+                  duration_text(joined(shown).length()));
   incident.evidence = {{worst.first, "The lag begins to grow."}, {worst.last, "Its highest value."}};
   if (!still) {
     incident.summary += fmt::format(" fell behind: {}. It was highest on {}.", growth, partition);
     add_doubt_of_growth(facts, reader, incident);
-    if (all_are(rows, "pausing"))
+    if (all_are(rows, LagChange::pausing))
       incident.doubt = "Only its ever longer pauses between fetches show it. Its commits would settle it.";
   } else {
-    incident.summary +=
-        fmt::format(" {} {}{}: {}.", all_are(stills, "left") ? "left, and nobody took over" : "did not advance on",
-                    partition, stills.size() > 1 ? " and " + plural(stills.size() - 1, "other partition") : "", growth);
+    incident.summary += fmt::format(
+        " {} {}{}: {}.", all_are(stills, LagChange::left) ? "left, and nobody took over" : "did not advance on",
+        partition, stills.size() > 1 ? " and " + plural(stills.size() - 1, "other partition") : "", growth);
     if (follower_of(reader) >= 0) {
       incident.summary += " It kept fetching and was sent nothing there, so it is out of sync.";
       incident.doubt =
@@ -97,7 +88,7 @@ Candidate describe_setback(Facts& facts, const Reader& reader, const RowList& ro
       incident.next =
           "Look in that application's log for a record that keeps failing, and in a thread dump for calls of pause().";
       incident.doubt =
-          facts.client_has(signals::receiving, *worst.subject, period)
+          facts.client_has(signals::receiving.name, *worst.subject, period)
               ? "It may have been stopped on purpose, be busy with other partitions, or wait for a transaction or for "
                 "replication. Its log would settle it."
               : "It was not seen to get any records, but it may have been stopped on purpose, or be held back by a "
@@ -109,31 +100,32 @@ Candidate describe_setback(Facts& facts, const Reader& reader, const RowList& ro
   return incident;
 }
 
-Candidate describe_waits(Facts& facts, const RowList& waits) {
+Candidate describe_waits(Facts& facts, const RowList<LateRead>& waits) {
   Candidate incident = begin(facts, waits, "consumer-lag", -1);
-  for (const Row* row : facts.rows_of_client(signals::receiving, incident.culprit.client_id, incident.culprit.address))
+  for (const auto* row :
+       facts.rows_of_client(signals::receiving.name, incident.culprit.client_id, incident.culprit.address))
     incident.topics.insert(facts.topic(*row->subject).shown());
   incident.ongoing = true;
-  incident.start_ns = std::max(waits.front()->period().widened(waits.front()->peak, 0).from,
+  incident.start_ns = std::max(waits.front()->period().widened(waits.front()->wait_ns, 0).from,
                                facts.captured_around(incident.start_ns).from);
   incident.summary +=
       fmt::format(" fell behind: the time for which records waited before it fetched them grew from {} to {}.",
-                  duration_text(seconds(waits.front()->peak)), duration_text(seconds(waits.back()->peak)));
-  incident.evidence = {{waits.front()->peak_at, "The first late records."},
-                       {waits.back()->peak_at, "The latest ones."}};
+                  duration_text(seconds(waits.front()->wait_ns)), duration_text(seconds(waits.back()->wait_ns)));
+  incident.evidence = {{waits.front()->wait_ns.at, "The first late records."},
+                       {waits.back()->wait_ns.at, "The latest ones."}};
   incident.doubt = "It still fetches all there is each time. A longer capture, with its commits, would settle it.";
   return incident;
 }
 
 bool stays_behind(const Facts& facts, const Reader& reader) {
   if (reader.backlogs.empty() || reader.state.behind_ns.value_or(0) <= facts.max_lag_ns()) return false;
-  const Row all = joined(reader.backlogs);
-  const bool soon = -reader.change >= std::min(reader.arrivals, static_cast<double>(all.total) / longest_recovery);
+  const auto all = joined(reader.backlogs);
+  const bool soon = -reader.change >= std::min(reader.arrivals, static_cast<double>(all.overdue) / longest_recovery_s);
   // A gain after a burst is not yet in the change since the reader fell behind.
   const bool recovers =
       (reader.gains() && soon) ||
-      (reader.state.trend == "gaining" && reader.change * all.period().length() >= static_cast<double>(all.total) / 2);
-  return all.peak >= least_wait && all.total >= least_change && !recovers;
+      (reader.state.trend == "gaining" && reader.change * all.length() >= static_cast<double>(all.overdue) / 2);
+  return all.longest_wait_ns >= least_wait && all.overdue >= least_change && !recovers;
 }
 
 std::string distance_text(const ReaderState& state) {
@@ -143,7 +135,7 @@ std::string distance_text(const ReaderState& state) {
 }
 
 Candidate describe_distance(Facts& facts, const Reader& reader) {
-  const Row& worst = **std::ranges::max_element(reader.backlogs, {}, &Row::total);
+  const auto& worst = largest(reader.backlogs, &FinalBacklog::overdue);
   Candidate incident = begin(facts, reader.backlogs, "consumer-lag", follower_of(reader));
   incident.fault = Fault::old_lag;
   incident.ongoing = true;
@@ -154,40 +146,40 @@ Candidate describe_distance(Facts& facts, const Reader& reader) {
   incident.evidence = {{worst.first, "It is behind."}, {worst.last, "It is still behind."}};
   incident.next +=
       fmt::format(" If this delay is intended, raise --max-lag (now {}).", human_duration(facts.max_lag_ns()));
-  if (!reader.dated || incident.period().length() < least_length_for_trends)
+  if (!reader.dated || incident.period().length() < least_length_for_trends_s)
     incident.doubt = "Timestamps do not confirm this time, or only briefly. A longer capture would settle it.";
   return incident;
 }
 
-Candidate describe_windows(Facts& facts, const Row& row) {
+Candidate describe_windows(Facts& facts, const Row<ZeroWindows>& row) {
   Candidate incident = begin(facts, {&row}, "consumer-lag", -1);
   incident.ongoing = facts.near_end(row.last.time_ns, not_reading.join_ns);
   incident.summary +=
       fmt::format(" read its sockets too slowly: its Fetch responses waited {} for a zero TCP window to open.",
-                  plural(row.count, "time"));
+                  plural(row.times, "time"));
   incident.evidence = {{row.first, "The first zero window ends."}};
   incident.next = "Find what keeps that application from reading: slow processing, a lack of CPU, or pauses.";
   incident.doubt = "Its lag was not seen to grow steadily. A longer capture, with its commits, would settle it.";
   return incident;
 }
 
-Candidate describe_returns(Facts& facts, const RowList& rows) {
-  const Row& worst = **std::ranges::max_element(rows, {}, &Row::count);
+Candidate describe_returns(Facts& facts, const RowList<Rereading>& rows) {
+  const auto& worst = largest(rows, &Rereading::times);
   Candidate incident = about_clients("consumer-stopped", rows);
   incident.fault = Fault::repeats;
   const std::int64_t interval_ns = (worst.last.time_ns - worst.first.time_ns) /
-                                   static_cast<std::int64_t>(std::min<std::uint64_t>(worst.count, INT32_MAX) / 2);
-  incident.ongoing = facts.near_end(incident.end_ns, std::max(interval_ns, second));
+                                   static_cast<std::int64_t>(std::min<std::uint64_t>(worst.times, INT32_MAX) / 2);
+  incident.ongoing = facts.near_end(incident.end_ns, std::max(interval_ns, one_poll));
   incident.culprit.group = facts.group_of(*worst.subject);
   incident.culprit.topic = facts.topic(*worst.subject).shown();
   std::set<std::string> places;
-  for (const Row* row : rows)
-    if (row->count == worst.count)
+  for (const auto* row : rows)
+    if (row->times == worst.times)
       places.insert(
-          fmt::format("offset {} of {}-{}", row->value, facts.topic(*row->subject).shown(), row->subject->number));
+          fmt::format("offset {} of {}-{}", row->offset, facts.topic(*row->subject).shown(), row->subject->number));
   if (places.size() == 1) incident.culprit.partition = worst.subject->number;
   incident.detail = fmt::format("It went back {1} to {0}, although it had been sent the records there.",
-                                names_text(places, "partition"), plural(worst.count, "time"));
+                                names_text(places, "partition"), plural(worst.times, "time"));
   incident.summary =
       fmt::format("Consumer {}{} made no progress. {}", clients_text(incident),
                   incident.culprit.group.empty() ? "" : " of group " + incident.culprit.group, incident.detail);
@@ -195,26 +187,26 @@ Candidate describe_returns(Facts& facts, const RowList& rows) {
   incident.next = fmt::format(
       "Look in its log for a record at or soon after that offset on which it fails "
       "(kparse records --topic {} -p {} --offset {}- -c 10).",
-      incident.culprit.topic, worst.subject->number, worst.value);
-  if (worst.note == "session") {
+      incident.culprit.topic, worst.subject->number, worst.offset);
+  if (worst.from_session) {
     incident.detail = fmt::format(
         "It was sent the records at {} again {}. Its requests did not name that partition, so the broker used the "
         "offset that is left over in the fetch session.",
-        names_text(places, "partition"), plural(worst.count, "time"));
+        names_text(places, "partition"), plural(worst.times, "time"));
     incident.summary = fmt::format("{} made no progress. {}", begin(facts, rows, "", -1).summary, incident.detail);
     incident.next =
         "A client that no longer wants a partition must list it in forgottenTopicsData. Otherwise: " + incident.next;
   }
-  if (!incident.ongoing && incident.period().length() < longest_retries)
+  if (!incident.ongoing && incident.period().length() < longest_retries_s)
     incident.doubt = "It stopped going back, as after an error handler's retries. Its log would settle it.";
   if (incident.culprit.group.empty())
     incident.doubt = "It was seen in no group, so it may read these records again on purpose. Its log would settle it.";
   return incident;
 }
 
-Candidate describe_starvation(Facts& facts, const RowList& rows) {
-  const Row& worst = **std::ranges::max_element(rows, {}, &Row::peak);
-  const bool unreplicated = worst.note == "unreplicated";
+Candidate describe_starvation(Facts& facts, const RowList<Starvation>& rows) {
+  const auto& worst = largest(rows, &Starvation::waiting_records);
+  const bool unreplicated = worst.reason == Starvation::unreplicated;
   Candidate incident = about_clients(unreplicated ? "slow-replication" : "consumer-stopped", rows);
   incident.fault = unreplicated ? Fault::held_watermark : Fault::stopped_consumer;
   incident.topics = {facts.topic(*worst.subject).shown()};
@@ -222,17 +214,16 @@ Candidate describe_starvation(Facts& facts, const RowList& rows) {
   incident.culprit.group = facts.group_of(*worst.subject);
   incident.culprit.topic = facts.topic(*worst.subject).shown();
   incident.culprit.partition = worst.subject->number;
-  incident.summary =
-      fmt::format("For {}, {} fetched {}-{} at offset {} and got nothing, although {} waited{}.",
-                  duration_text(worst.period().length()), client_name(worst.subject->client_id, worst.subject->host),
-                  incident.culprit.topic, worst.subject->number, worst.value,
-                  plural(static_cast<std::uint64_t>(std::max<std::int64_t>(worst.peak, 0)), "record"),
-                  unreplicated ? ": the high watermark did not move" : "");
+  incident.summary = fmt::format(
+      "For {}, {} fetched {}-{} at offset {} and got nothing, although {} waited{}.", duration_text(worst.length()),
+      client_name(worst.subject->client_id, worst.subject->host), incident.culprit.topic, worst.subject->number,
+      worst.offset, plural(static_cast<std::uint64_t>(std::max<std::int64_t>(worst.waiting_records, 0)), "record"),
+      unreplicated ? ": the high watermark did not move" : "");
   incident.evidence = {{worst.first, "The first of the empty responses."}, {worst.last, "The last one."}};
   incident.next = unreplicated ? "Find the in-sync follower that does not fetch, and check min.insync.replicas."
                                : "Look in that broker's log for errors on this partition, and at remote storage.";
   incident.doubt = "The capture does not show why the broker withholds them. Its log would settle it.";
-  if (worst.note != "uncommitted") return incident;
+  if (worst.reason != Starvation::uncommitted) return incident;
   incident.cause = "consumer-lag";
   incident.fault = Fault::lag;
   incident.summary += " They were behind an open transaction.";
@@ -242,8 +233,8 @@ Candidate describe_starvation(Facts& facts, const RowList& rows) {
 }
 
 void add_backfills(Facts& facts, const Reader& reader) {
-  for (const RowList& rows : bursts(reader.catching_up, longest_break)) {
-    const Row all = joined(rows);
+  for (const auto& rows : bursts(reader.catching_up, longest_break)) {
+    const auto all = joined(rows);
     const double gain = change_in(rows, all.period());
     if (gain < least_backlog) continue;
     const bool unfinished = all.open && reader.state.lag.value_or(0) > 0;
@@ -260,7 +251,7 @@ void add_backfills(Facts& facts, const Reader& reader) {
 void judge_lag(Facts& facts, const Reader& reader, std::vector<Candidate>& found) {
   const std::size_t before = found.size();
   const bool far = stays_behind(facts, reader);
-  for (const RowList& rows : reader.setbacks) found.push_back(describe_setback(facts, reader, rows));
+  for (const auto& rows : reader.setbacks) found.push_back(describe_setback(facts, reader, rows));
   if (found.size() > before && !reader.longer_waits.empty() &&
       found.back().end_ns >= reader.longer_waits.front()->first.time_ns)
     found.back().ongoing = true;
@@ -275,9 +266,9 @@ void judge_lag(Facts& facts, const Reader& reader, std::vector<Candidate>& found
   if (found.size() > before) return;
   if (reader.behind.empty() && !reader.overstated) add_backfills(facts, reader);
   if (!reader.catching_up.empty()) return;
-  for (const Row* row : reader.not_reading)
-    if (row->count >= least_steps && row->period().length() >= seconds(not_reading.notable) &&
-        seconds(row->total) >= blocking_share * row->period().length())
+  for (const auto* row : reader.not_reading)
+    if (row->times >= least_steps && row->length() >= seconds(not_reading.notable) &&
+        seconds(row->closed_ns) >= blocking_share * row->length())
       found.push_back(describe_windows(facts, *row));
 }
 
@@ -292,8 +283,10 @@ void drop_usual_bursts(std::vector<Candidate>& found) {
   if (lengths.size() < least_recoveries) return;
   std::ranges::sort(lengths);
   std::ranges::sort(starts);
-  const double usual = lengths[lengths.size() * 3 / 4];
-  if (starts[starts.size() * 3 / 4] - starts[starts.size() / 4] < usual) return;
+  constexpr std::size_t quarters = 4;  // Quartiles ignore a few unusual readers.
+  const std::size_t lower = lengths.size() / quarters, upper = lengths.size() * (quarters - 1) / quarters;
+  const double usual = lengths[upper];
+  if (starts[upper] - starts[lower] < usual) return;
   std::erase_if(found, [usual](const Candidate& c) {
     return c.period().length() < unusual_factor * usual && c.fault != Fault::old_lag;
   });
@@ -306,20 +299,18 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   for (const Reader& reader : all) judge_lag(facts, reader, found);
   drop_usual_bursts(found);
   for (const Reader& reader : all) {
-    RowList returns = reader.returns;
-    std::erase_if(returns, [](const Row* row) {
-      return row->count < least_steps || row->period().length() < seconds(least_wait);
-    });
-    const auto client = [](const Row& row) { return std::pair(row.subject->client_id, row.subject->host); };
-    for (const RowList& rows : bursts_by(returns, longest_break, client))
-      found.push_back(describe_returns(facts, rows));
+    auto returns = reader.returns;
+    std::erase_if(returns,
+                  [](const auto* row) { return row->times < least_steps || row->length() < seconds(least_wait); });
+    const auto client = [](const auto& row) { return std::pair(row.subject->client_id, row.subject->host); };
+    for (const auto& rows : bursts_by(returns, longest_break, client)) found.push_back(describe_returns(facts, rows));
     const ReaderState& state = reader.state;
     if (state.lag || state.behind_ns || state.partitions > 0 || state.sent_again > 0) facts.readers.push_back(state);
   }
-  const RowList starved = facts.rows(starving, [&](const Row& row) {
-    return row.note != "uncommitted" || row.period().length() > seconds(facts.max_lag_ns());
+  const auto starved = facts.rows(starving, [&](const auto& row) {
+    return row.reason != Starvation::uncommitted || row.length() > seconds(facts.max_lag_ns());
   });
-  for (const RowList& rows : bursts_by(starved, longest_break, [](const Row& row) { return row.note; }))
+  for (const auto& rows : bursts_by(starved, longest_break, [](const auto& row) { return row.reason; }))
     found.push_back(describe_starvation(facts, rows));
   facts.keep_largest(found, [](const Candidate& c) { return std::pair(c.high_confidence(), c.period().length()); });
   sort_rows(facts.readers, std::greater(),

@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/incidents/readers/reader.h"
 
-#include <map>
-#include <set>
-#include <tuple>
-#include <utility>
-
 #include "analysis/incidents/readers/backlog.h"
 #include "analysis/incidents/signals.h"
 #include "kparse/convert.h"
@@ -15,131 +10,133 @@
 namespace kparse::analysis::incidents::readers {
 namespace {
 
-/// A state that is older at the end of the capture is that of a reader that has gone. Kafka Connect commits every
-/// minute.
-constexpr std::int64_t longest_silence = 70 * second;
-/// Rates vary by this factor in a short capture. Timestamps that claim more are not the times of the writes.
-constexpr double rate_tolerance = 2;
-/// Waits that grow by less than this share of the time are the jitter of a periodic job.
-constexpr double least_wait_growth = 0.25;
-/// One broker's share of a backlog changes by up to this part by chance.
-constexpr std::int64_t drift_divisor = 10;
-/// A consumer that gets nothing is checked every step_time, so after two of them it has got its records.
-constexpr std::int64_t starvation_ends = 2 * step_time;
+constexpr std::int64_t longest_silence = 70 * second;  ///< Then a reader has gone. Kafka Connect commits every minute.
+constexpr double rate_tolerance = 2;  ///< Rates vary by this factor. Timestamps that claim more are not write times.
+constexpr double least_wait_growth = 0.25;  ///< Waits that grow by a smaller share of the time are a job's jitter.
+constexpr std::int64_t drift_divisor = 10;  ///< One broker's share of a backlog changes by this part by chance.
+constexpr std::int64_t starvation_ends = 2 * step_time;  ///< A consumer that gets nothing is checked every step_time.
 
-bool by_commit(const Row* row) { return !row->subject->name.empty(); }
+bool by_commit(const AnyRow* row) { return !row->subject->name.empty(); }
+
+/// Commits and fetches may show the same records, so they are added up apart.
+struct Sums {
+  double commits = 0, fetches = 0;
+  void add(const AnyRow* row, double records) { (by_commit(row) ? commits : fetches) += records; }
+};
 
 /// The rebalances of the groups whose captured members are all on one host.
-std::map<std::string_view, RowList> rebalances_on_one_host(Facts& facts) {
+std::map<std::string_view, AnyRows> rebalances_on_one_host(Facts& facts) {
   std::map<std::string_view, std::set<std::string_view>> hosts;
-  for (const Row* row : facts.rows(signals::heartbeats))
+  for (const auto* row : facts.rows(signals::heartbeats))
     if (!row->subject->host.empty()) hosts[row->subject->name].insert(row->subject->host);
-  std::map<std::string_view, RowList> rebalances;
-  for (const Row* row : facts.rows(signals::rebalancing))
+  std::map<std::string_view, AnyRows> rebalances;
+  for (const auto* row : facts.rows(signals::rebalancing))
     if (hosts[row->subject->name].size() == 1) rebalances[row->subject->name].push_back(row);
   return rebalances;
 }
 
-/// On a consumer's host, a partition's commits also end when a rebalance gives it to another host.
-bool has_moved_away(const std::map<std::string_view, RowList>& rebalances, const Row& still) {
+/// Whether a rebalance gave the partition to another host. In a capture on a consumer's host, its commits then end.
+bool has_moved_away(const std::map<std::string_view, AnyRows>& rebalances, const Row<LagChange>& still) {
   const auto of_group = rebalances.find(still.subject->name);
-  if (!by_commit(&still) || still.note == "left" || of_group == rebalances.end()) return false;
-  const Period last_commit = Period{still.peak_at.time_ns, still.peak_at.time_ns}.widened(least_wait, least_wait);
+  if (!by_commit(&still) || still.kind == LagChange::left || of_group == rebalances.end()) return false;
+  const Period last_commit = instant(still.final_lag.at.time_ns).widened(least_wait, least_wait);
   return still.last.time_ns > last_commit.to &&
-         std::ranges::any_of(of_group->second, [&](const Row* row) { return row->period().touches(last_commit); });
+         std::ranges::any_of(of_group->second, [&](const auto* row) { return row->period().touches(last_commit); });
 }
 
-/// Some clients drain one partition or broker after the other. A trend already includes its own source's gains.
-bool is_made_up_elsewhere(const Reader& reader, const RowList& setback) {
+/// Whether the reader gained as much elsewhere, as when it drains one broker after the other.
+/// A trend already includes the gains of its own source.
+bool is_made_up_elsewhere(const Reader& reader, const RowList<LagChange>& setback) {
   bool has_all_gains = false;
   std::set<std::string_view> servers;
-  for (const Row* row : setback) {
-    const bool trend = row->note == "advancing";
-    has_all_gains = has_all_gains || row->note == "troughs" || (trend && by_commit(row));
+  for (const auto* row : setback) {
+    const bool trend = row->kind == LagChange::advancing;
+    has_all_gains = has_all_gains || row->kind == LagChange::troughs || (trend && by_commit(row));
     if (trend) servers.insert(row->subject->server);
   }
-  RowList gains = has_all_gains ? RowList() : reader.catching_up;
-  std::erase_if(gains, [&](const Row* gain) { return servers.contains(gain->subject->server); });
+  auto gains = has_all_gains ? RowList<LagChange>() : reader.catching_up;
+  std::erase_if(gains, [&](const auto* gain) { return servers.contains(gain->subject->server); });
   const Period period = joined(setback).period();
   return change_in(gains, period) >= change_in(setback, period);
 }
 
-/// Leaves out what the reader regularly does and recovers from.
-std::vector<RowList> setbacks_of(Facts& facts, const Reader& reader) {
-  RowList both = reader.behind;
+/// The periods in which the reader lost ground, without those that it regularly has and recovers from.
+std::vector<RowList<LagChange>> setbacks_of(Facts& facts, const Reader& reader) {
+  auto both = reader.behind;
   both.insert(both.end(), reader.still.begin(), reader.still.end());
-  std::vector<RowList> setbacks = bursts(both, step_time);
+  auto setbacks = bursts(both, step_time);
   std::vector<double> ended;
-  for (const RowList& rows : setbacks)
-    if (const Row all = joined(rows); !all.open) ended.push_back(all.period().length());
+  for (const auto& rows : setbacks)
+    if (const auto all = joined(rows); !all.open) ended.push_back(all.length());
   std::ranges::sort(ended, std::greater());
   const double usual = ended.size() > 1 ? ended[1] : 0;
-  std::erase_if(setbacks, [&](const RowList& rows) {
-    const Row all = joined(rows);
-    if (all.period().length() < rate_tolerance * usual && (all.open || ended.size() >= least_steps)) return true;
-    return all.count < least_steps || (all_are(rows, "pausing") && !all.open);
+  std::erase_if(setbacks, [&](const auto& rows) {
+    const auto all = joined(rows);
+    if (all.length() < rate_tolerance * usual && (all.open || ended.size() >= least_steps)) return true;
+    return all.steps < least_steps || (all_are(rows, LagChange::pausing) && !all.open);
   });
-  facts.keep_largest(setbacks, [](const RowList& rows) {
-    const Row all = joined(rows);
-    return std::pair(all.open, all.period().length());
+  facts.keep_largest(setbacks, [](const auto& rows) {
+    const auto all = joined(rows);
+    return std::pair(all.open, all.length());
   });
-  sort_rows(setbacks, {}, [](const RowList& rows) { return rows.front()->first.time_ns; });
-  std::erase_if(setbacks, [&](const RowList& rows) { return is_made_up_elsewhere(reader, rows); });
+  sort_rows(setbacks, {}, [](const auto& rows) { return rows.front()->first.time_ns; });
+  std::erase_if(setbacks, [&](const auto& rows) { return is_made_up_elsewhere(reader, rows); });
   return setbacks;
 }
 
 /// A client that fetches all there is, and then works through it, shows its lag only by ever longer waits.
-RowList longer_waits_of(const Facts& facts, const RowList& reads) {
-  RowList highs;
-  const Row* previous = nullptr;
+RowList<LateRead> longer_waits_of(const Facts& facts, const RowList<LateRead>& reads) {
+  RowList<LateRead> highs;
+  const Row<LateRead>* previous = nullptr;
   const auto is_trend = [&] {
     if (highs.size() < least_steps) return false;
-    const Row &first = *highs.front(), &last = *highs.back();
-    const double growth = seconds(last.peak) - seconds(first.peak),
+    const auto &first = *highs.front(), &last = *highs.back();
+    const double growth = seconds(last.wait_ns) - seconds(first.wait_ns),
                  length = Period{first.first.time_ns, last.first.time_ns}.length();
     return length >= seconds(least_trend) && growth >= std::max(seconds(least_wait), least_wait_growth * length) &&
-           facts.near_end(last.first.time_ns, saturated_sum(last.peak, last.peak));
+           facts.near_end(last.first.time_ns, saturated_sum(last.wait_ns, last.wait_ns));
   };
-  for (const Row* row : reads) {
+  for (const auto* row : reads) {
     const bool same_client = previous != nullptr && row->subject == previous->subject;
     if (!same_client && is_trend()) return highs;
-    // In between, nothing waited.
-    if (!same_client || row->first.time_ns - previous->first.time_ns - step_time > row->peak) highs.clear();
+    // Start again if the wait is shorter than the time since the previous read: the reader had caught up.
+    if (!same_client || row->first.time_ns - previous->first.time_ns - step_time > row->wait_ns) highs.clear();
     previous = row;
     if (!highs.empty() && row->first.time_ns - highs.back()->first.time_ns < step_time) {
-      if (row->peak > highs.back()->peak) highs.back() = row;
-    } else if (highs.empty() || seconds(row->peak) >= seconds(highs.back()->peak) + seconds(step_time / 2)) {
+      if (row->wait_ns > highs.back()->wait_ns) highs.back() = row;
+    } else if (highs.empty() || seconds(row->wait_ns) >= seconds(highs.back()->wait_ns) + seconds(step_time / 2)) {
       highs.push_back(row);
     }
   }
-  return is_trend() ? highs : RowList();
+  return is_trend() ? highs : RowList<LateRead>();
 }
 
 std::int64_t whole(double value) { return static_cast<std::int64_t>(std::clamp(value, 0.0, 1e18)); }
 
 /// Takes the commits' figures if they show more, since a client may have fetched what it has not processed.
 void add_backlog(Reader& reader) {
-  std::array<double, 2> sums{};
-  for (const Row* row : reader.backlogs) sums[by_commit(row) ? 1 : 0] += static_cast<double>(row->total);
-  std::erase_if(reader.backlogs, [&](const Row* row) { return by_commit(row) != (sums[1] >= sums[0]); });
+  Sums sums;
+  for (const auto* row : reader.backlogs) sums.add(row, static_cast<double>(row->overdue));
+  std::erase_if(reader.backlogs, [&](const auto* row) { return by_commit(row) != (sums.commits >= sums.fetches); });
   if (reader.backlogs.empty()) return;
-  const double overdue = std::max(sums[0], sums[1]), waited = seconds(joined(reader.backlogs).peak);
-  if (!reader.state.lag || whole(sums[0]) > *reader.state.lag) {
+  const double overdue = std::max(sums.fetches, sums.commits),
+               waited = seconds(joined(reader.backlogs).longest_wait_ns);
+  if (!reader.state.lag || whole(sums.fetches) > *reader.state.lag) {
     reader.state.lag = whole(overdue);
     reader.state.partial = true;
   }
-  for (const Row* row : reader.backlogs) {
-    if (row->period().length() < seconds(step_time)) continue;
-    reader.arrivals += static_cast<double>(row->count) / row->period().length();
-    reader.change += static_cast<double>(row->value) / row->period().length();
+  for (const auto* row : reader.backlogs) {
+    if (row->length() < seconds(step_time)) continue;
+    reader.arrivals += static_cast<double>(row->arrived) / row->length();
+    reader.change += static_cast<double>(row->change) / row->length();
   }
-  // A single sample may be a burst that is read at once.
+  // Without a measured wait, the time behind is unknown: a single sample may be a burst that is read at once.
   if (waited <= 0) return reader.state.behind_ns.reset();
   double by_rate = 0;
-  for (const Row* row : reader.backlogs)
-    by_rate = std::max(by_rate, Period{row->peak_at.time_ns, row->last.time_ns}.length());
-  const double by_timestamps = reader.delivered.empty() ? 0 : seconds(joined(reader.delivered).peak);
-  // That rate is too high for partitions that get bursts, since it leaves out their pauses.
+  for (const auto* row : reader.backlogs)
+    by_rate = std::max(by_rate, Period{row->oldest_write.time_ns, row->last.time_ns}.length());
+  const double by_timestamps = reader.delivered.empty() ? 0 : seconds(joined(reader.delivered).age_ns);
+  // `by_rate` is too short for partitions that get bursts, since their rate leaves out the pauses.
   const double at_most = std::max(by_rate, reader.arrivals > 0 ? overdue / reader.arrivals : 0);
   reader.dated = by_timestamps <= rate_tolerance * at_most && by_timestamps > by_rate / rate_tolerance;
   const double estimate = reader.dated ? by_timestamps : by_rate;
@@ -151,10 +148,10 @@ void add_backlog(Reader& reader) {
 void add_withheld(const Facts& facts, Reader& reader) {
   if (!reader.backlogs.empty()) return;
   std::map<std::pair<TopicKept, std::int32_t>, std::int64_t> waiting;
-  for (const Row* row : reader.starved) {
+  for (const auto* row : reader.starved) {
     if (facts.end_ns() - row->last.time_ns > starvation_ends) continue;
-    waiting[{row->subject->topic, row->subject->number}] = row->peak;
-    if (const std::int64_t length = whole(1e9 * row->period().length()); length > reader.state.behind_ns) {
+    waiting[{row->subject->topic, row->subject->number}] = row->waiting_records;
+    if (const std::int64_t length = whole(1e9 * row->length()); length > reader.state.behind_ns) {
       reader.state.behind_ns = length;
       reader.state.behind_at_least = true;
     }
@@ -169,8 +166,8 @@ void add_withheld(const Facts& facts, Reader& reader) {
 /// For each topic and partition, when an open transaction can explain that a group does not advance there.
 std::map<std::pair<std::string, std::int32_t>, PeriodSet> times_held(Facts& facts) {
   std::map<std::pair<std::string, std::int32_t>, std::vector<Period>> periods;
-  for (const Row* row : facts.rows(signals::held)) {
-    if (row->total < least_trend) continue;
+  for (const auto* row : facts.rows(signals::held)) {
+    if (row->held_ns < least_trend) continue;
     periods[{facts.topic(*row->subject).shown(), row->subject->number}].push_back(
         row->period().widened(2 * least_wait, least_wait));
   }
@@ -179,20 +176,20 @@ std::map<std::pair<std::string, std::int32_t>, PeriodSet> times_held(Facts& fact
   return sets;
 }
 
-using Names = std::set<std::string_view>;
+using NameSet = std::set<std::string_view>;
 
 /// The groups of which the capture has every member's commits. Replication between the coordinator and a third host
 /// shows that it was not taken on a member's host. Several client addresses do not, since containers have their own.
-Names seen_at_coordinator(Facts& facts) {
-  std::map<std::string_view, Names> peers;
-  for (const Row* row : facts.rows(signals::following)) {
+NameSet seen_at_coordinator(Facts& facts) {
+  std::map<std::string_view, NameSet> peers;
+  for (const auto* row : facts.rows(signals::following)) {
     peers[host_of(row->subject->server)].insert(row->subject->host);
     peers[row->subject->host].insert(host_of(row->subject->server));
   }
-  Names groups;
-  for (const SignalType& type : {signals::heartbeats, signals::committing}) {
-    for (const Row* row : facts.rows(type)) {
-      const Names& others = peers[host_of(row->subject->server)];
+  NameSet groups;
+  for (const auto& type : {signals::heartbeats, signals::committing}) {
+    for (const auto* row : facts.rows(type)) {
+      const NameSet& others = peers[host_of(row->subject->server)];
       if (others.size() > others.count(row->subject->host)) groups.insert(row->subject->name);
     }
   }
@@ -200,47 +197,48 @@ Names seen_at_coordinator(Facts& facts) {
 }
 
 /// The names that groups of several clusters have.
-Names shared_names(Facts& facts) {
-  Names names;
-  for (const Row* row : facts.rows(group_lag)) {
+NameSet shared_names(Facts& facts) {
+  NameSet names;
+  for (const auto* row : facts.rows(group_lag)) {
     const std::string_view label = row->subject->name;
     if (const std::string_view name = model::name_in_label(label); name != label) names.insert(name);
   }
   return names;
 }
 
-void add_state(const Facts& facts, const Names& with_all_members, Reader& reader) {
+void add_state(const Facts& facts, const NameSet& with_all_members, Reader& reader) {
   ReaderState& state = reader.state;
   if (!reader.lags.empty()) {
-    const Row& lag = *reader.lags.back();
-    state.measured = lag.count;
-    state.partitions = static_cast<std::uint64_t>(std::max<std::int64_t>(lag.value, 0));
+    const auto& lag = *reader.lags.back();
+    state.measured = lag.measured;
+    state.partitions = static_cast<std::uint64_t>(std::max<std::int64_t>(lag.partitions, 0));
     // Without Metadata, members on other hosts may have partitions that the capture never mentions.
-    const bool all_known = std::cmp_greater_equal(lag.peak, lag.count) || with_all_members.contains(state.who.group);
+    const bool all_known =
+        std::cmp_greater_equal(lag.listed, lag.measured) || with_all_members.contains(state.who.group);
     state.partial = state.measured < state.partitions || !all_known;
-    if (lag.count > 0) state.lag = std::max<std::int64_t>(lag.total, 0);
-    if (lag.count > 0 && (lag.total == 0 || !lag.note.empty())) state.behind_ns = 0;
+    if (lag.measured > 0) state.lag = std::max<std::int64_t>(lag.records, 0);
+    if (lag.measured > 0 && (lag.records == 0 || lag.committing)) state.behind_ns = 0;
   }
-  if (!reader.delivered.empty()) state.sent_again = joined(reader.delivered).count;
-  std::erase_if(reader.backlogs, [&](const Row* row) { return facts.end_ns() - row->last.time_ns > longest_silence; });
+  if (!reader.delivered.empty()) state.sent_again = joined(reader.delivered).sent_again;
+  std::erase_if(reader.backlogs, [&](const auto* row) { return facts.end_ns() - row->last.time_ns > longest_silence; });
   add_backlog(reader);
-  for (const Row* row : reader.still)
-    if (const std::int64_t length = whole(1e9 * row->period().length()); row->open && length > state.behind_ns)
+  for (const auto* row : reader.still)
+    if (const std::int64_t length = whole(1e9 * row->length()); row->open && length > state.behind_ns)
       std::tie(state.behind_ns, state.behind_at_least) = std::pair(length, true);
-  // A wait holds until the next one would have been seen. A single one may be an error of the producer's clock.
-  for (const Row* row : reader.late_reads)
-    if (facts.end_ns() - row->last.time_ns - step_time <= row->peak &&
-        joined({reader.late_reads.front(), row}).period().length() >= seconds(least_wait))
-      state.behind_ns = std::max(state.behind_ns.value_or(0), row->peak);
+  // A late read counts until the next one is due, but not alone: that may be an error of the producer's clock.
+  for (const auto* row : reader.late_reads)
+    if (facts.end_ns() - row->last.time_ns - step_time <= row->wait_ns &&
+        joined(AnyRows{reader.late_reads.front(), row}).length() >= seconds(least_wait))
+      state.behind_ns = std::max(state.behind_ns.value_or(0), row->wait_ns.amount);
 
-  const auto is_open = [](const Row* row) { return row->open; };
+  const auto is_open = [](const auto* row) { return row->open; };
   if (!reader.longer_waits.empty() ||
       (!reader.setbacks.empty() && std::ranges::any_of(reader.setbacks.back(), is_open))) {
     state.trend = "losing";
   } else if (!reader.backlogs.empty() && (std::ranges::any_of(reader.catching_up, is_open) ||
                                           (state.behind_ns > facts.max_lag_ns() && reader.gains()))) {
     if (!reader.overstated) state.trend = "gaining";
-  } else if (state.behind_ns && facts.captured_around(facts.end_ns()).length() >= least_length_for_trends) {
+  } else if (state.behind_ns && facts.captured_around(facts.end_ns()).length() >= least_length_for_trends_s) {
     state.trend = "steady";
   }
   add_withheld(facts, reader);
@@ -248,22 +246,21 @@ void add_state(const Facts& facts, const Names& with_all_members, Reader& reader
 
 }  // namespace
 
-double change_in(const RowList& rows, const Period& period) {
-  std::array<double, 2> sums{};
-  for (const Row* row : rows)
-    sums[row->subject->name.empty() ? 0 : 1] += part_in(*row, static_cast<double>(row->total), period);
-  return std::max(sums[0], sums[1]);
+double change_in(const RowList<LagChange>& rows, const Period& period) {
+  Sums sums;
+  for (const auto* row : rows) sums.add(row, part_in(*row, static_cast<double>(row->records), period));
+  return std::max(sums.fetches, sums.commits);
 }
 
-bool all_are(const RowList& rows, std::string_view note) {
-  return std::ranges::all_of(rows, [&](const Row* row) { return row->note == note; });
+bool all_are(const RowList<LagChange>& rows, LagChange::Kind kind) {
+  return std::ranges::all_of(rows, [&](const auto* row) { return row->kind == kind; });
 }
 
 std::vector<Reader> measure(Facts& facts) {
   std::map<std::tuple<std::string, std::string, std::string, std::int64_t>, Reader> by_name;
-  const Names ambiguous = shared_names(facts);
-  const auto add = [&](const RowList& rows, RowList Reader::*list, const auto& follower_of) {
-    for (const Row* row : rows) {
+  const NameSet ambiguous = shared_names(facts);
+  const auto add = [&](const auto& rows, auto list, const auto& follower_of) {
+    for (const auto* row : rows) {
       const Subject& who = *row->subject;
       const std::int64_t follower = follower_of(*row);
       Culprit name{.group = who.name.empty() ? facts.group_of(who) : who.name};
@@ -275,28 +272,28 @@ std::vector<Reader> measure(Facts& facts) {
       (reader.*list).push_back(row);
     }
   };
-  const auto in_value = [](const Row& row) { return row.value; };
-  const auto in_subject = [](const Row& row) { return row.subject->number; };
-  const auto nowhere = [](const Row& /*row*/) { return -1; };
+  const auto in_episode = [](const auto& row) { return row.follower_id; };
+  const auto in_subject = [](const auto& row) { return row.subject->number; };
+  const auto nowhere = [](const auto& /*row*/) { return -1; };
   // A group that waits for a transaction is not at fault. Whether the transaction is, its own judge decides.
   const auto holds = times_held(facts);
-  const auto is_free = [&](const Row& row) {
+  const auto is_free = [&](const auto& row) {
     const auto held = holds.find({facts.topic(*row.subject).shown(), row.subject->number});
     return !by_commit(&row) || held == holds.end() || !held->second.any_contains(row.period());
   };
   const auto rebalances = rebalances_on_one_host(facts);
   for (const LagSignals& source : {by_commits, by_fetches}) {
-    RowList still = facts.rows(source.still, is_free);
+    auto still = facts.rows(source.still, is_free);
     std::map<std::pair<std::string_view, std::int64_t>, bool> moved;  // One commit has many partitions.
-    std::erase_if(still, [&](const Row* row) {
-      // Two lost commits look like a short one.
-      if (facts.drops_packets() && row->period().length() < least_length_for_trends) return true;
-      const auto [known, added] = moved.try_emplace({row->subject->name, row->peak_at.time_ns});
+    std::erase_if(still, [&](const auto* row) {
+      // Ignore a short standstill if the capture drops packets, since two lost commits look the same.
+      if (facts.drops_packets() && row->length() < least_length_for_trends_s) return true;
+      const auto [known, added] = moved.try_emplace({row->subject->name, row->final_lag.at.time_ns});
       return known->second = added ? has_moved_away(rebalances, *row) : known->second;
     });
-    add(still, &Reader::still, in_value);
-    add(facts.rows(source.behind, is_free), &Reader::behind, in_value);
-    add(facts.rows(source.catching_up), &Reader::catching_up, in_value);
+    add(still, &Reader::still, in_episode);
+    add(facts.rows(source.behind, is_free), &Reader::behind, in_episode);
+    add(facts.rows(source.catching_up), &Reader::catching_up, in_episode);
     add(facts.rows(source.backlog), &Reader::backlogs, in_subject);
   }
   add(facts.rows(delivered), &Reader::delivered, in_subject);
@@ -306,16 +303,16 @@ std::vector<Reader> measure(Facts& facts) {
   add(facts.rows(returning), &Reader::returns, nowhere);
   add(facts.rows(starving), &Reader::starved, nowhere);
 
-  const Names with_all_members = seen_at_coordinator(facts);
+  const NameSet with_all_members = seen_at_coordinator(facts);
   std::vector<Reader> all;
   all.reserve(by_name.size());
   for (auto& entry : by_name) {
     Reader& reader = entry.second;
-    // Commits have all partitions of a backlog, whereas the share of one broker drifts.
+    // Ignore small changes at one broker if commits show the whole backlog, since each broker's share of it drifts.
     const auto whole_backlog = std::ranges::find_if(reader.backlogs, by_commit);
-    const auto drifts = [&](const Row* row) {
-      return whole_backlog != reader.backlogs.end() && !by_commit(row) && (*whole_backlog)->total >= row->peak &&
-             row->total < row->peak / drift_divisor;
+    const auto drifts = [&](const auto* row) {
+      return whole_backlog != reader.backlogs.end() && !by_commit(row) && (*whole_backlog)->overdue >= row->final_lag &&
+             row->records < row->final_lag / drift_divisor;
     };
     std::erase_if(reader.behind, drifts);
     std::erase_if(reader.catching_up, drifts);

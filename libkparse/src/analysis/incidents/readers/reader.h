@@ -3,16 +3,24 @@
 #pragma once
 
 #include "analysis/incidents/facts.h"
+#include "analysis/incidents/readers/signals.h"
 
 namespace kparse::analysis::incidents::readers {
 
 /// A group, a follower, or a client whose group is not known.
 struct Reader {
   ReaderState state;
-  RowList behind, still, catching_up, backlogs, lags, delivered, late_reads, not_reading, returns, starved;
+  RowList<LagChange> behind, still, catching_up;
+  RowList<FinalBacklog> backlogs;
+  RowList<GroupLag> lags;
+  RowList<Delivery> delivered;
+  RowList<LateRead> late_reads;
+  RowList<ZeroWindows> not_reading;
+  RowList<Rereading> returns;
+  RowList<Starvation> starved;
 
-  std::vector<RowList> setbacks;    ///< The periods in which it lost ground or left a partition unread.
-  RowList longer_waits;             ///< Late reads, each later than the one before, up to the end. Mostly empty.
+  std::vector<RowList<LagChange>> setbacks;  ///< The periods in which it lost ground or left a partition unread.
+  RowList<LateRead> longer_waits;   ///< Late reads, each later than the one before, up to the end. Mostly empty.
   double arrivals = 0, change = 0;  ///< Of its overdue records, per second.
   bool overstated = false;          ///< A cut response seems to leave records behind, and the next one to gain them.
   bool dated = false;               ///< Timestamps confirm state.behind_ns.
@@ -23,8 +31,8 @@ struct Reader {
 
 [[nodiscard]] std::vector<Reader> measure(Facts& facts);
 /// The change of lag during `period`. Commits and fetches may show the same partitions, so the larger sum counts.
-[[nodiscard]] double change_in(const RowList& rows, const Period& period);
-[[nodiscard]] bool all_are(const RowList& rows, std::string_view note);
+[[nodiscard]] double change_in(const RowList<LagChange>& rows, const Period& period);
+[[nodiscard]] bool all_are(const RowList<LagChange>& rows, LagChange::Kind kind);
 
 /// Also fills in Facts::readers.
 void judge(Facts& facts, std::vector<Candidate>& found);

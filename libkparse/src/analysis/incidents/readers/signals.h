@@ -7,18 +7,32 @@
 
 namespace kparse::analysis::incidents::readers {
 
+/// The lag grows or shrinks, or one partition stands still. Subject: also topic and number, of the worst partition.
+struct LagChange {
+  std::uint64_t steps = 0;
+  std::int64_t records = 0, follower_id = -1;
+  Peak final_lag;  ///< For a group that stands still until the end, its packet is the last commit.
+  /// `left`: the group has no members. Only summaries of 0.3.0, with an episode for each partition, have the last two.
+  enum Kind : std::uint8_t { unknown, advancing, still, left, troughs, pausing } kind = unknown;
+  void map(auto as) {
+    as.counter(steps).sum(records).newest(follower_id).maximum(final_lag);
+    as.label(kind, {"", "advancing", "still", "left", "troughs", "pausing"});
+  }
+};
+
+/// A reader's last state, from the time when it fell behind. Subject: also the broker id of a follower as number.
+struct FinalBacklog {
+  std::uint64_t arrived = 0;
+  std::int64_t overdue = 0, change = 0;  ///< All three count records.
+  std::int64_t longest_wait_ns = 0;
+  Stamp oldest_write;  ///< Its time is estimated from the rate of writes.
+  void map(auto as) { as.counter(arrived).sum(overdue).newest(change).maximum(longest_wait_ns).packet(oldest_write); }
+};
+
 /// Fetches and commits have the same signals, but a merge finds those of commits again.
 struct LagSignals {
-  /// The lag grows or shrinks, or one partition stands still. Subject: also topic and number, of the worst partition.
-  /// count: steps. total: the change in records. peak: the lag at the end. value: the broker id of a follower. note:
-  /// "advancing", "still" or "left"; in summaries of 0.3.0, which has one episode for each partition, also "troughs"
-  /// and "pausing".
-  SignalType behind, catching_up, still;
-  /// The last state, since the reader has been behind. Subject: also the broker id of a follower as number. total: the
-  /// overdue records. count: those that arrived meanwhile. value: the change. peak: the longest wait that was seen, in
-  /// ns.
-  /// The time of peak_at is when the oldest of them was written, by the rate of writes.
-  SignalType backlog;
+  SignalType<LagChange> behind, catching_up, still;
+  SignalType<FinalBacklog> backlog;
 };
 inline constexpr LagSignals by_fetches{{"fetches-behind", 0, 1'000},
                                        {"catching-up", 0, INT64_MAX},
@@ -29,24 +43,65 @@ inline constexpr LagSignals by_commits{{"commits-behind", 0, 1'000},
                                        {"commits-still", 0, 1'000},
                                        {"commit-backlog", 0, INT64_MAX}};
 
-/// The last state of a group. Subject: name. total: its lag. count: the partitions in that. value: all of its topics.
-/// peak: those of `count` that Metadata has listed, and with them the rest of their topics.
-/// note: "committing" if its commits would have shown a backlog.
-inline constexpr SignalType group_lag{"group-lag", 0, INT64_MAX};
-/// Subject: as for a backlog. count: offsets that were sent again. peak: the age of the backlog by its timestamps, in
-/// ns.
-inline constexpr SignalType delivered{"delivered", 0, INT64_MAX};
-/// A response has all the rest of a partition, which had to wait. Subject: without the server. peak: the wait in ns.
-/// total: the time, so that the oldest are dropped.
-inline constexpr SignalType late_reads{"late-reads", 0, INT64_MAX};
-/// A consumer gets none of the records that the log has. Subject: also topic and number. value: the offset. peak: the
-/// records that wait. note: "unreplicated" if they lie beyond the high watermark, or "uncommitted" beyond the last
-/// stable offset.
-inline constexpr SignalType starving{"starving", 5 * second, 10};
-/// A consumer gets one offset again. Subject: also topic and number. count, total: times. value: the offset. note:
-/// "session" if its requests did not name the partition.
-inline constexpr SignalType returning{"returning", 0, 3};
-/// A consumer advertises a zero window. Subject: without the server. count: times. total: ns.
-inline constexpr SignalType not_reading{"not-reading", 5 * second, 10 * second};
+/// The last state of a group. Subject: only name.
+struct GroupLag {
+  std::int64_t records = 0, partitions = -1;  ///< The latter counts all partitions of the group's topics.
+  std::uint64_t measured = 0;                 ///< The partitions whose lag is in `records`.
+  std::int64_t listed = 0;  ///< Those of them that Metadata has listed, together with the rest of their topics.
+  bool committing = false;  ///< Its commits would have shown a backlog.
+  void map(auto as) {
+    as.sum(records).newest(partitions).counter(measured).maximum(listed).label(committing, {"", "committing"});
+  }
+};
+inline constexpr SignalType<GroupLag> group_lag{"group-lag", 0, INT64_MAX};
+
+/// What a reader's responses contained. Subject: as for FinalBacklog.
+struct Delivery {
+  std::uint64_t sent_again = 0;  ///< Offsets.
+  Peak age_ns;                   ///< Of the backlog, by its timestamps.
+  void map(auto as) { as.counter(sent_again).maximum(age_ns); }
+};
+inline constexpr SignalType<Delivery> delivered{"delivered", 0, INT64_MAX};
+
+/// A response has all the remaining records of a partition, but they had to wait. Subject: without the server.
+struct LateRead {
+  std::int64_t time_ns = 0;  ///< Ranks the episodes, so that the oldest are dropped.
+  Peak wait_ns;
+  void map(auto as) { as.sum(time_ns).maximum(wait_ns); }
+};
+inline constexpr SignalType<LateRead> late_reads{"late-reads", 0, INT64_MAX};
+
+/// A consumer gets none of the records that the log has. Subject: also topic and number.
+struct Starvation {
+  std::uint64_t checks = 0;
+  std::int64_t offset = -1;
+  Peak waiting_records;
+  /// Whether the records lie beyond the high watermark, or beyond the last stable offset.
+  enum Reason : std::uint8_t { unknown, unreplicated, uncommitted } reason = unknown;
+  void map(auto as) {
+    as.ranked_counter(checks)
+        .newest(offset)
+        .maximum(waiting_records)
+        .label(reason, {"", "unreplicated", "uncommitted"});
+  }
+};
+inline constexpr SignalType<Starvation> starving{"starving", 5 * second, 10};
+
+/// A consumer gets one offset again. Subject: also topic and number.
+struct Rereading {
+  std::uint64_t times = 0;
+  std::int64_t offset = -1;
+  bool from_session = false;  ///< Its requests did not name the partition.
+  void map(auto as) { as.ranked_counter(times).newest(offset).label(from_session, {"", "session"}); }
+};
+inline constexpr SignalType<Rereading> returning{"returning", 0, 3};
+
+/// A consumer advertises a zero TCP window. Subject: without the server.
+struct ZeroWindows {
+  std::uint64_t times = 0;
+  std::int64_t closed_ns = 0;
+  void map(auto as) { as.counter(times).sum(closed_ns); }
+};
+inline constexpr SignalType<ZeroWindows> not_reading{"not-reading", 5 * second, 10 * second};
 
 }  // namespace kparse::analysis::incidents::readers

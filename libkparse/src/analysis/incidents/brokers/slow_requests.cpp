@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: MIT
+// slow-requests: single responses come seconds after the wait that their requests allow, or never. If all of them
+// wait for followers, the cause is slow-replication. The confidence is always low.
+#include "analysis/common/phrases.h"
+#include "analysis/incidents/detector.h"
+#include "model/estimates.h"
+
+namespace kparse::analysis::incidents::slow_requests {
+namespace {
+
+constexpr std::int64_t least_overdue = 800 * millisecond;  ///< Ordinary garbage collections are shorter.
+constexpr double least_delay_s = 2.0;  ///< The worst response must be noticeably late (twice that if few are late),
+constexpr int contrast = 20;           ///< and take this many times the mean, which a healthy tail does not.
+constexpr int total_factor = 10;       ///< Shorter delays do as much harm if they add up to this many such responses,
+constexpr int recurring_requests = 5;  ///< or if they keep coming: this many requests,
+constexpr double recurring_s = 15;     ///< for longer than a leader election disturbs,
+constexpr int recurring_divisor = 5;   ///< with delays that fill this part of the time.
+
+using signals::LateRequests;
+
+class Watcher final : public Tracker {
+ public:
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_response, &Watcher::on_no_response);
+    model.part<model::Estimates>().listen(this, &Watcher::on_response, &Watcher::on_no_response);
+  }
+
+  void on_response(const model::Responded& r) {
+    if (r.server == nullptr) return;
+    auto& track = responding_[*r.server];
+    if (!track) track = log_.track(signals::responding, {.server = r.server->address, .number = r.server->route()});
+    auto activity = log_.extend(track, r.at, r.at);
+    if (r.exchange == nullptr || r.exchange->needs == Needs::other) return;
+    if (r.overdue_ns >= least_overdue) return add_late(log_, r.connection, *r.exchange, r.overdue_ns, false);
+    ++activity.prompt;
+    activity.delay_ns += r.overdue_ns;
+  }
+
+  void on_no_response(const model::NoResponse& r) { add_waiting(log_, r.connection, r.exchange, r.overdue_ns); }
+
+  void add_unfinished(Log& copy) const override {
+    seen_.open().each([&](const model::Connection& link) {
+      if (const auto awaited = link.outstanding.awaited(); !awaited.empty())
+        add_waiting(copy, link, *awaited.front(), seen_.now.time_ns - link.due_ns(*awaited.front()));
+    });
+  }
+
+ private:
+  void add_waiting(Log& log, const model::Connection& link, const Exchange& request, std::int64_t overdue) const {
+    if (link.to != nullptr && seen_.is_sure(link, request) && request.needs != Needs::other && overdue >= least_overdue)
+      add_late(log, link, request, overdue, true);
+  }
+
+  void add_late(Log& log, const model::Connection& link, const Exchange& request, std::int64_t overdue,
+                bool open) const {
+    if (link.client_stopped_reading(request.sent_ns)) return;
+    Stamp due = request.first;
+    due.time_ns = seen_.now.time_ns - overdue;
+    const bool replicated = request.needs == Needs::replicas && !request.estimated;  // Its acks are not known.
+    auto e = log.extend(replicated ? signals::late_replicated : signals::late,
+                        {.server = link.to->address, .number = link.to->route()}, due, seen_.now);
+    ++e.requests;
+    e.overdue_ns = saturated_sum(e.overdue_ns, overdue);
+    e.open = open;
+    if (overdue > e.longest_ns) e.slowest_api = name_or_key(request.api_key);
+    e.longest_ns.raise(overdue, request.first);
+    if (link.from != nullptr && request.purpose == Purpose::application) e.clients.add(link.from->name());
+  }
+
+  model::Slot<Server, TrackOf<signals::Promptness>> responding_{model_};
+};
+
+double usual_latency(Facts& facts) {
+  const auto& all = facts.rows(signals::responding);
+  if (all.empty()) return 0;
+  const auto sum = joined(all);
+  return seconds(sum.delay_ns) / static_cast<double>(std::max<std::uint64_t>(sum.prompt, 1));
+}
+
+Candidate describe(Facts& facts, const RowList<LateRequests>& waits, bool only_replicated) {
+  const auto all = joined(waits);
+  Candidate incident = candidate(only_replicated ? "slow-replication" : "slow-requests", all);
+  if (only_replicated) incident.fault = Fault::late_replication;
+  incident.ongoing = all.open && facts.near_end(all.last.time_ns, one_poll);
+  for (const auto* row : waits) incident.servers.insert(row->subject->server);
+  const Culprit server = facts.server(*all.subject);
+  std::vector<Culprit> brokers;
+  for (const auto* row : waits) {
+    const Culprit listener = facts.server(*row->subject);
+    if (std::ranges::none_of(brokers, [&](const Culprit& known) { return facts.same_broker(known, listener); }))
+      brokers.push_back(listener);
+  }
+  const bool one = brokers.size() == 1;
+  if (one && !only_replicated) incident.culprit = server;
+  incident.summary = fmt::format(
+      "{} to {} {} overdue by up to {}.{}", plural(all.requests, "request"),
+      one ? facts.name_of(server, false) : plural(brokers.size(), "server"), all.requests == 1 ? "was" : "were",
+      duration_text(seconds(all.longest_ns)),
+      only_replicated ? " Only acks=all, commits or heartbeats were late, which wait for replication." : "");
+  const auto& worst = largest(waits, &LateRequests::longest_ns);
+  incident.evidence.push_back(
+      {worst.longest_ns.at, fmt::format("The {} request that was most overdue.", worst.slowest_api)});
+  add_affected(incident, all.clients);
+  incident.tolerable = all.longest_ns < usual_retry || incident.affected.empty();
+  if (only_replicated) {
+    incident.next = "Compare the followers' lag, and look at the in-sync replicas of the partitions.";
+    incident.doubt =
+        "No single follower stands out here. A capture on the leader, with its followers' fetches, would settle it.";
+  } else if (one) {
+    incident.next = "Look at that broker's request queue, disk and CPU at this time.";
+    incident.doubt =
+        "The broker, or the network on the way to it, may be slow. A capture on the broker would settle it.";
+  } else {
+    incident.next = "Look at what the brokers share: machines, storage, the network, or a surge in load.";
+    incident.doubt =
+        "No single broker or client stands out. Captures on the brokers would show whether they or the network were "
+        "slow.";
+  }
+  return incident;
+}
+
+void judge(Facts& facts, std::vector<Candidate>& found) {
+  const double threshold = std::max(least_delay_s, contrast * usual_latency(facts));
+  // If the capture dropped a connection's last packets, nothing shows the gap. So one request proves no wait.
+  const auto any = [lossy = facts.drops_packets()](const auto& row) {
+    return !lossy || !row.open || row.requests >= least_repeats;
+  };
+  const auto alone = facts.suspects(signals::late, any);
+  auto all = facts.suspects(signals::late_replicated, any);
+  all.insert(all.end(), alone.begin(), alone.end());
+  const auto related = [&](const auto& a, const auto& b) {
+    return facts.same_cluster(a.subject->server, b.subject->server);
+  };
+  for (const auto& waits : bursts(all, short_lull, related)) {
+    const auto sum = joined(waits);
+    const bool recurs = sum.requests >= recurring_requests && sum.length() >= recurring_s &&
+                        seconds(sum.overdue_ns) >= sum.length() / recurring_divisor;
+    if (!recurs && seconds(sum.longest_ns) < (sum.requests < least_repeats ? 2 : 1) * threshold &&
+        seconds(sum.overdue_ns) < total_factor * threshold)
+      continue;
+    const bool only_replicated = std::ranges::find_first_of(waits, alone) == waits.end();
+    found.push_back(describe(facts, waits, only_replicated));
+  }
+}
+
+}  // namespace
+
+const Detector detector{start<Watcher>, judge, Fault::late_responses};
+
+}  // namespace kparse::analysis::incidents::slow_requests

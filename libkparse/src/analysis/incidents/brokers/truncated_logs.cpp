@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: MIT
+// records-lost: a partition's log continues below offsets that it had acknowledged or shown to consumers. It takes two
+// responses with lower offsets, to requests that were sent after the old end was seen.
+#include "analysis/incidents/detector.h"
+#include "model/partitions.h"
+
+namespace kparse::analysis::incidents::truncated_logs {
+namespace {
+
+constexpr int least_rises = 2;  ///< The offsets of a mock or a crafted capture often do not rise at all.
+constexpr std::int64_t same_election = 30 * second;  ///< One failure moves its partitions within this time.
+
+/// It begins with the first response that has a lower offset. Subject: server, topic, and the partition as number.
+struct Truncation {
+  Peak old_end;
+  std::int64_t new_offset = -1, lost_records = 0;
+  bool acknowledged = false;  ///< Produce responses show it, and not the high watermark.
+  enum Caveat : std::uint64_t { none, leader_acks_only, cluster_unknown } caveat = none;
+  Names clients;
+  void map(auto as) {
+    as.maximum(old_end).newest(new_offset).sum(lost_records).counter(caveat).names(clients);
+    as.label(acknowledged, {"committed", "acknowledged"});
+  }
+};
+constexpr SignalType<Truncation> truncated{"truncated", 0, 1};
+
+class Watcher final : public Tracker {
+ public:
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_appended, &Watcher::on_fetched);
+  }
+
+ private:
+  struct Drop {
+    model::SeenOffset to;
+    std::int64_t newest = 0;
+  };
+  struct End {
+    model::SeenOffset highest;
+    model::Ref<Server> server;  ///< The one that showed it.
+    std::unique_ptr<Drop> drop;
+    std::uint8_t rises = 0;  ///< Up to least_rises.
+    bool mixed = false;      ///< It went back and forth, as with two logs of one name.
+  };
+
+  void on_appended(const model::Appended& a) {
+    if (a.error == 0 && a.base_offset >= 0 && a.write != nullptr && !a.write->may_be_resent)
+      follow(written_[a.partition], a, a.partition, {a.base_offset, saturated_sum(a.base_offset, a.records)});
+  }
+
+  void on_fetched(const model::Fetched& f) {
+    if (f.result.error == 0 && f.result.high_watermark >= 0 && f.exchange != nullptr &&
+        f.exchange->purpose == Purpose::application)
+      follow(committed_[f.partition], f, f.partition, {f.result.high_watermark, f.result.high_watermark});
+  }
+
+  /// `ends` are those of the log before and after the current request.
+  void follow(End& end, const model::Origin& origin, const model::Partition& partition,
+              std::pair<std::int64_t, std::int64_t> ends) {
+    const auto [before, after] = ends;
+    const bool write = after > before;
+    if (before >= end.highest.offset) {
+      if (after > end.highest.offset && end.rises < least_rises) ++end.rises;
+      if (end.drop && write && before > end.drop->newest) end.mixed = true;
+      end.highest = {after, origin.at};
+      if (end.server != origin.server) end.server = origin.server;
+      return end.drop.reset();
+    }
+    // Ignore a request from before the old end was seen, since responses on different connections overtake each other.
+    if (end.rises < least_rises || end.mixed || origin.server == nullptr ||
+        seen_.exchange->first.time_ns <= end.highest.at.time_ns)
+      return;
+    if (!end.drop || before < end.drop->newest) {
+      end.drop = std::make_unique<Drop>(Drop{{before, origin.at}, after});
+      return;
+    }
+    end.drop->newest = after;
+    // A lower high watermark must advance and stay low, since a new leader's or a follower's is behind for a moment.
+    const model::SeenOffset to = end.drop->to;
+    if (!write && (before == to.offset || origin.at.time_ns - to.at.time_ns < same_moment)) return;
+    auto e = log_.extend(
+        truncated, {.server = origin.server->address, .topic = partition.topic->kept(), .number = partition.number},
+        to.at, origin.at);
+    e.old_end.raise(end.highest.offset, end.highest.at);
+    const bool one_cluster = end.server == origin.server ||
+                             (end.server != nullptr && end.server->cluster_known && origin.server->cluster_known);
+    e.caveat = write && seen_.exchange->acks == 1 ? Truncation::leader_acks_only : Truncation::none;
+    if (!one_cluster) e.caveat = Truncation::cluster_unknown;
+    e.new_offset = to.offset;
+    e.lost_records = e.old_end - e.new_offset;
+    e.acknowledged = write;
+    if (origin.client != nullptr) e.clients.add(origin.client->name());
+    end = {{after, origin.at}, origin.server, nullptr};
+  }
+
+  model::Slot<model::Partition, End> written_{model_}, committed_{model_};
+};
+
+Candidate describe(Facts& facts, const RowList<Truncation>& rows) {
+  const auto all = joined(rows);
+  const auto& worst = largest(rows, [](const auto* row) { return std::pair(row->acknowledged, row->lost_records); });
+  Candidate incident = candidate("records-lost", all);
+  incident.culprit = {.topic = facts.topic(*worst.subject).shown(), .partition = worst.subject->number};
+  for (const auto* row : rows) incident.topics.insert(facts.topic(*row->subject).shown());
+  incident.summary =
+      fmt::format("{}-{} lost {}: its log had reached offset {}, and {} continued it at {}.", incident.culprit.topic,
+                  worst.subject->number,
+                  plural(static_cast<std::uint64_t>(worst.lost_records),
+                         worst.acknowledged ? "acknowledged record" : "committed record"),
+                  worst.old_end.amount, facts.name_of(facts.server(worst.subject->server), false), worst.new_offset);
+  if (std::ranges::any_of(rows, [&](const auto* row) { return row->subject->number != worst.subject->number; }))
+    incident.summary += " Other partitions went back too.";
+  incident.evidence = {{worst.old_end.at, "The response with the old end."},
+                       {worst.first, "The first one with a lower offset."}};
+  add_affected(incident, all.clients);
+  incident.next =
+      "Look for an unclean leader election, a change of leader with acks=1, or a topic that was deleted and created "
+      "again.";
+  if (worst.caveat == Truncation::leader_acks_only)
+    incident.doubt = "The producer uses acks=1, so its application may accept such a loss. Its owner can settle that.";
+  if (worst.new_offset == 0 || !worst.acknowledged || worst.caveat == Truncation::cluster_unknown ||
+      !facts.server(worst.subject->server).broker)
+    incident.doubt =
+        "The topic may have been recreated on purpose, or be in two clusters. The controller's log would settle it.";
+  return incident;
+}
+
+void judge(Facts& facts, std::vector<Candidate>& found) {
+  const auto without_gap = [&](const auto& row) {
+    return facts.captured_around(row.first.time_ns).contains(row.old_end.at.time_ns);
+  };
+  auto series = bursts(facts.rows(truncated, without_gap), same_election);
+  facts.keep_largest(series, [](const auto& rows) { return rows.size(); });
+  for (const auto& rows : series) found.push_back(describe(facts, rows));
+}
+
+}  // namespace
+
+const Detector detector{start<Watcher>, judge, Fault::truncated_log, Scope::cluster, {truncated.name}};
+
+}  // namespace kparse::analysis::incidents::truncated_logs

@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: MIT
+// connections-rejected: connections keep ending without useful work. If nothing listens, the cause is unreachable.
+// Each way to end (signals::Ending) is judged apart, and must repeat on one host. Failed attempts add up over hosts.
+#include "analysis/common/phrases.h"
+#include "analysis/incidents/detector.h"
+#include "model/brokers.h"
+#include "model/tcp.h"
+#include "model/tls_handshake.h"
+
+namespace kparse::analysis::incidents::failed_connections {
+namespace {
+
+constexpr std::int64_t longest_setup = 5 * second;       ///< TLS, SASL and the first request take less.
+constexpr std::int64_t least_idle_timeout = 5 * second;  ///< A close sooner after a request is no idle timeout.
+constexpr int handshake_flights = 3;  ///< With more turns, an encrypted connection may have done its work.
+constexpr int many_failures = 10;     ///< This many failed attempts count even if no host repeats them.
+constexpr int certain_failures = 5;   ///< Fewer may be a scanner's, so the confidence is low.
+constexpr std::int64_t longest_pause = 130 * second;  ///< Failures add up also for a job that runs every two minutes.
+constexpr double longest_restart_s = 120;  ///< A planned restart does not explain failures that go on for longer.
+
+using signals::Ending, signals::FailedConnections;
+
+class Watcher final : public Tracker {
+ public:
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_no_response, &Watcher::on_closed);
+  }
+
+ private:
+  struct Unanswered {
+    std::int16_t api_key = -1;
+    std::int64_t due_ns = 0;
+  };
+
+  void on_no_response(const model::NoResponse& r) {
+    if (r.sure && unanswered_.find(r.connection) == nullptr)
+      unanswered_[r.connection] = {r.exchange.api_key, r.connection.due_ns(r.exchange)};
+  }
+
+  void on_closed(const model::Closed& r) {
+    const model::Connection& c = r.connection;
+    if (c.closer < 0 || c.lost[0] || c.lost[1] || !seen_.brokers().is_kafka(c.server())) return;
+    if (c.refused) return add(c, Ending::refused, "");
+    const bool by_server = c.closer == c.direction_of(Side::server);
+    // The server has acknowledged a FIN that the capture lacks, so the client may have closed first.
+    if (const model::Flow& sent = c.flow(Side::client);
+        by_server && c.end[1 - c.closer] == model::End::open && sent.placed && sent.acknowledged > sent.next)
+      return;
+    const std::int64_t end_ns = c.ended[c.closer].time_ns;
+    const bool young = c.from_syn && !c.served && end_ns - c.opened.time_ns < longest_setup;
+    const Unanswered* const request = unanswered_.find(c);
+    const std::string api = request != nullptr ? name_or_key(request->api_key) : "";
+    if (young && by_server && c.flow(Side::server).segments == 0) return add(c, Ending::closed_at_once, api);
+    if (c.info->tls != nullptr && c.info->tls->why() == TlsSealed::plainClient)
+      return add(c, Ending::handshake_failed, "the client does not use TLS");
+    if (const auto failure = model::handshake_failure(c)) return add(c, Ending::handshake_failed, text_of(*failure));
+    // A client that closes right after the server's first flight likely rejects the certificate, as Node.js does.
+    if (young && !by_server && c.info->tls != nullptr && c.info->tls->version != 0 && c.opening.flight_count == 2)
+      return add(c, Ending::handshake_abandoned, "");
+    if (young && by_server && (c.kafka || c.opening.flight_count <= handshake_flights))
+      return add(c, Ending::closed_in_setup, api);
+    if (request == nullptr) {
+      if (by_server && c.served && end_ns - c.last_request.time_ns < least_idle_timeout) add(c, Ending::cut_off, "");
+      return;
+    }
+    if (by_server) return add(c, Ending::dropped, api);
+    if (c.from_syn && !c.served && end_ns - request->due_ns >= one_poll) add(c, Ending::abandoned, api);
+  }
+
+  static std::string text_of(const model::HandshakeFailure& failure) {
+    if (failure.server_silent) return "the server sent no TLS response";
+    return fmt::format("the {} sent {}", failure.by_server ? "server" : "client",
+                       failure.alert.empty() ? "an encrypted alert" : "the alert " + failure.alert);
+  }
+
+  void add(const model::Connection& c, Ending ending, std::string_view detail) {
+    const Stamp& at = c.ended[c.closer];
+    auto e = log_.extend(signals::failed_connections,
+                         {.server = std::string(c.server()),
+                          .client_id = c.client_id,
+                          .host = std::string(host_of(c.client())),
+                          .number = ending},
+                         at, at);
+    ++e.connections;
+    if (!detail.empty()) e.details.add(detail);
+  }
+
+  model::PerConnection<Unanswered> unanswered_{model_};
+};
+
+struct Explanation {
+  std::string_view what, next;
+};
+
+Explanation explanation_of(std::int32_t ending) {
+  switch (ending) {
+    case Ending::refused:
+      return {"were refused",
+              "Compare that address with the broker's listeners and advertised.listeners, and check firewalls."};
+    case Ending::closed_at_once:
+      return {"were closed by the server before it sent anything",
+              "Compare the client's security.protocol with the listener's, and check max.connections.per.ip and any "
+              "proxy."};
+    case Ending::handshake_failed:
+      return {"failed in the TLS handshake",
+              "Check the certificates' dates and names, both trust stores, and the listener's security protocol."};
+    case Ending::handshake_abandoned:
+      return {"were closed by the client when it had got the server's certificate",
+              "Check the certificate's dates and names, and the client's trust store."};
+    case Ending::closed_in_setup:
+      return {
+          "were closed by the server before any useful work",
+          "See the broker's log, and check security.protocol, the SASL settings, and the request's version and size."};
+    case Ending::dropped:
+      return {"were closed from the server's side in the middle of their work",
+              "See the broker's log, check the request's version and size, and look for a proxy or firewall that "
+              "resets connections."};
+    case Ending::cut_off:
+      return {"were closed from the server's side between two requests",
+              "See the broker's log: with acks=0, this is how it refuses a write. Also look for a proxy or firewall."};
+    default:
+      return {"were given up by the client, because no response came",
+              "Check that this port is a Kafka listener with the client's security.protocol, and any proxy in front of "
+              "it."};
+  }
+}
+
+Candidate describe(Facts& facts, const RowList<FailedConnections>& rows) {
+  const auto all = joined(rows);
+  const auto& main = largest(rows, &FailedConnections::connections);
+  const std::int32_t ending = rows.front()->subject->number;
+  const Explanation text = explanation_of(ending);
+  Candidate incident = about_clients(ending == Ending::refused ? "unreachable" : "connections-rejected", rows);
+  incident.ongoing = facts.near_end(all.last.time_ns, usual_retry);
+  incident.summary = fmt::format("{} from {} to {} {}", plural(all.connections, "connection"), clients_text(incident),
+                                 servers_text(facts, incident.servers), text.what);
+  std::set<std::string> details = distinct(rows, &FailedConnections::details);
+  // Bytes that are no request have a number in place of an API.
+  std::erase_if(details, [](const std::string& detail) { return detail.empty() || detail.front() < 'A'; });
+  if (ending == Ending::handshake_failed) {
+    incident.summary += (details.size() > 1 ? ", for example because " : ": ") + main.details.newest;
+  } else if (!details.empty()) {
+    incident.summary += fmt::format("; {} got no response", names_text(details, "API"));
+  }
+  incident.summary += '.';
+  incident.evidence = {{all.first, "The first of them ends."}, {all.last, "The last one ends."}};
+  incident.next = text.next;
+  incident.tolerable = !incident.ongoing || all.length() < longest_restart_s;
+  const std::string server = only(incident.servers);
+  if (!server.empty() && (ending == Ending::refused || incident.hosts.size() > 1))
+    incident.culprit = facts.server(server);
+  if (ending == Ending::cut_off) {
+    incident.doubt = "No request was pending, so the clients may not have suffered. Their logs would settle it.";
+  } else if (ending != Ending::refused) {
+    if (all.connections < certain_failures ||
+        (ending != Ending::handshake_failed && distinct(rows, &Subject::client_id).empty()))
+      incident.doubt =
+          "They may be a scanner's or a health check's, or too few to matter. The client's log would settle it.";
+  } else if (is_wrong_address(facts, server, all.period())) {
+    incident.summary += " Metadata advertises that address, but the broker was running elsewhere.";
+  } else {
+    incident.doubt = "The broker may be down, or the address may be wrong. A capture on that broker would settle it.";
+  }
+  incident.causes_others = incident.high_confidence();
+  return incident;
+}
+
+/// Whether the failures repeat. A broker that stops drops many connections at once, but each of them only once.
+bool keeps_failing(const RowList<FailedConnections>& rows) {
+  const std::int32_t ending = rows.front()->subject->number;
+  const bool established = ending == Ending::dropped || ending == Ending::cut_off;
+  std::map<std::string_view, RowList<FailedConnections>> by_host;
+  for (const auto* row : rows) by_host[row->subject->host].push_back(row);
+  for (const auto& [host, own] : by_host) {
+    const bool again = established ? largest(own, &AnyRow::length).length() >= seconds(usual_retry)
+                                   : joined(own).length() >= seconds(one_poll);
+    if (again && joined(own).connections >= least_repeats) return true;
+  }
+  return !established && joined(rows).connections >= many_failures;
+}
+
+/// A request that gets its connection closed is sometimes the first on that connection. Adds those to `dropped`.
+void add_first_requests(const RowList<FailedConnections>& too_few, RowList<FailedConnections>& dropped) {
+  const Period period = joined(dropped).period().widened(usual_retry, usual_retry);
+  std::set<Subject> subjects;
+  for (const auto* row : dropped) subjects.insert(*row->subject);
+  for (const auto* row : too_few) {
+    Subject same = *row->subject;
+    same.number = Ending::dropped;
+    if (!row->details.newest.empty() && row->period().touches(period) && subjects.contains(same))
+      dropped.push_back(row);
+  }
+}
+
+void judge(Facts& facts, std::vector<Candidate>& found) {
+  // Refusals count only at known brokers: for "localhost", a client tries ::1 and 127.0.0.1, and only one must work.
+  const auto failed = facts.rows(signals::failed_connections, [&](const auto& row) {
+    return row.subject->number != Ending::refused || facts.is_kafka(row.subject->server);
+  });
+  auto series = bursts_by(failed, longest_pause, [](const auto& row) {
+    return std::pair(row.subject->number, row.subject->number == Ending::refused ? row.subject->server : "");
+  });
+  RowList<FailedConnections> in_setup;
+  for (const auto& rows : series) {
+    const std::int32_t ending = rows.front()->subject->number;
+    if ((ending == Ending::closed_at_once || ending == Ending::closed_in_setup) && !keeps_failing(rows))
+      in_setup.insert(in_setup.end(), rows.begin(), rows.end());
+  }
+  std::erase_if(series, std::not_fn(keeps_failing));
+  facts.keep_largest(series, [](const auto& rows) { return rows.size(); });
+  for (RowList<FailedConnections>& rows : series) {
+    if (rows.front()->subject->number == Ending::dropped) add_first_requests(in_setup, rows);
+    found.push_back(describe(facts, rows));
+  }
+}
+
+}  // namespace
+
+const Detector detector{start<Watcher>, judge, Fault::failed_connections};
+
+}  // namespace kparse::analysis::incidents::failed_connections

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: MIT
+// Counts what the measures had to work with, so that an all-clear can say what it rests on.
+#include "analysis/common/broker_speed.h"
+#include "analysis/incidents/detector.h"
+#include "model/estimates.h"
+#include "model/readers.h"
+
+namespace kparse::analysis::incidents::coverage {
+namespace {
+
+class Watcher final : public Tracker {
+ public:
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_served,
+                 &Watcher::on_closed);
+    model.part<model::Estimates>().listen(this, &Watcher::on_estimated);
+  }
+
+  void add_unfinished(Log& copy) const override {
+    const std::pair<const char*, std::uint64_t> counts[] = {{"summaries", 1},
+                                                            {"summaries with readers", 1},
+                                                            {"consumer positions", positions_},
+                                                            {"requests at the end", in_flight_},
+                                                            {"responses at the start", orphans_},
+                                                            {"messages cut by the end", cut_}};
+    for (const auto& [name, count] : counts)
+      copy.extend(signals::coverage, {.name = name}, seen_.now, seen_.now)->times = count;
+  }
+
+ private:
+  void on_request(const model::Requested& r) {
+    if (!r.exchange.whole && is_open_and_complete(r.connection)) ++cut_;
+  }
+
+  void on_response(const model::Responded& r) {
+    // Clients keep only a few requests in flight, so further ones are missing for another reason.
+    constexpr std::uint64_t max_in_flight = 100;
+    const model::Connection& c = r.connection;
+    if (r.exchange == nullptr && !c.info->syn_seen && !c.lost[0] && !c.lost[1] && c.requests == c.outstanding.size() &&
+        c.responses <= max_in_flight && (c.responses == 1 || c.flow(Side::client).seen))
+      ++orphans_;
+    if (!seen_.whole && is_open_and_complete(c)) ++cut_;
+  }
+
+  void on_no_response(const model::NoResponse& r) {
+    if (!r.connection.is_ended() && r.sure && !waited_in_vain(r)) ++in_flight_;
+  }
+
+  /// On such a connection, only the end of the capture can have cut a message.
+  static bool is_open_and_complete(const model::Connection& c) { return !c.is_ended() && !c.lost[0] && !c.lost[1]; }
+
+  void on_estimated(const model::Requested& r) {
+    auto& track = estimated_[r.connection];
+    if (!track) track = log_.track(signals::estimated, subject_of(r.connection));
+    log_.extend(track, r.at, r.at);
+  }
+
+  void on_closed(const model::Closed& r) {
+    if (r.connection.estimated_exchange) log_.extend(signals::estimated, subject_of(r.connection), r.at, r.at);
+  }
+
+  static Subject subject_of(const model::Connection& c) {
+    return {.server = std::string(c.server()), .host = std::string(host_of(c.client()))};
+  }
+
+  void on_served(const model::ReaderServed& r) { positions_ += r.reader.follower ? 0 : 1; }
+
+  std::uint64_t positions_ = 0, in_flight_ = 0, orphans_ = 0, cut_ = 0;
+  model::PerConnection<TrackOf<Presence>> estimated_{model_};
+};
+
+}  // namespace
+
+const Detector detector{start<Watcher>, nullptr};
+
+}  // namespace kparse::analysis::incidents::coverage

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: MIT
+// Lists reassignments, leader elections and rolling deploys as normal operations. It finds no incident.
+#include "model/operations.h"
+#include "analysis/incidents/detector.h"
+#include "model/error_code.h"
+#include "model/partitions.h"
+#include "model/proxy_notes.h"
+
+namespace kparse::analysis::incidents::operations {
+namespace {
+
+constexpr int start_responses = 10;  ///< Until then, a client of a new topic gets the same errors as in an election.
+constexpr std::int64_t deploy_step = 60 * second;          ///< A deploy replaces its next instance within this time.
+constexpr std::int64_t least_restart = 100 * millisecond;  ///< A join that follows a leave sooner is no replacement.
+constexpr int least_replaced = 2;                          ///< One member that leaves and joins is a restart.
+
+struct Requests {
+  std::uint64_t requests = 0;
+  std::int64_t refused = 0;  ///< As a whole.
+  void map(auto as) { as.counter(requests).sum(refused); }
+};
+constexpr SignalType<Requests> reassigning{"reassigning", 30 * second, INT64_MAX};
+/// An election is requested, or responses say that a broker no longer is the leader. Subject: topic.
+constexpr SignalType<Requests> electing{"electing", 10 * second, INT64_MAX};
+/// Responses name a new leader. Subject: topic.
+constexpr SignalType<Requests> leader_moved{"leader-moved", electing.join_ns, INT64_MAX};
+
+class Watcher final : public Tracker {
+ public:
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen(this, &Watcher::on_requested, &Watcher::on_failed);
+  }
+
+ private:
+  void on_requested(const model::OperationRequested& r) {
+    using Kind = model::OperationRequested::Kind;
+    if (r.kind == Kind::shutdown) {
+      log_.extend(signals::shutting_down, {.host = std::string(host_of(r.connection.client())), .number = r.broker},
+                  r.at, r.at);
+    } else {
+      ++log_.extend(r.kind == Kind::election ? electing : reassigning, {}, r.at, r.at)->requests;
+    }
+  }
+
+  void on_failed(const model::Failed& f) {
+    const std::int16_t key = f.exchange != nullptr ? f.exchange->api_key : -1;
+    if (f.topic == nullptr && (key == api_key::elect_leaders || key == api_key::alter_partition_reassignments))
+      ++log_.extend(key == api_key::elect_leaders ? electing : reassigning, {}, f.at, f.at)->refused;
+    if (f.topic == nullptr ||
+        (f.code != error_code::not_leader_or_follower && f.code != error_code::fenced_leader_epoch))
+      return;
+    if (std::ranges::count(notes_.of_packet(f.at).errors, f.code) > 0) return;
+    if (f.connection.responses > start_responses || !f.connection.any_syn)
+      log_.extend(electing, {.topic = f.topic->kept()}, f.at, f.at);
+  }
+
+  const model::ProxyNotes& notes_ = model_.part<model::ProxyNotes>();
+};
+
+class LeaderWatcher final : public Tracker {
+ public:
+  LeaderWatcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &LeaderWatcher::on_leader); }
+
+ private:
+  void on_leader(const model::LeaderSeen& r) {
+    if (r.moved) log_.extend(leader_moved, {.topic = r.partition.topic->kept()}, r.at, r.at);
+  }
+};
+
+void add(Facts& facts, std::string_view kind, const AnyRow& row, std::string summary) {
+  facts.operations.push_back({kind, row.first, row.last.time_ns, std::move(summary)});
+}
+
+std::string requested_text(std::string_view what, const Row<Requests>& row) {
+  const bool refused = row.requests > 0 && std::cmp_greater_equal(row.refused, row.requests);
+  return fmt::format("{} was requested{}.", what, refused ? ", but the request failed" : "");
+}
+
+/// In a rolling deploy, members leave in good order and others join.
+void add_rebalances(Facts& facts) {
+  std::map<std::string_view, RowList<Occurrences>> leaves;
+  for (const auto* row : facts.rows(signals::leaving)) leaves[row->subject->name].push_back(row);
+  for (const auto& rows :
+       bursts_by(facts.rows(signals::rebalancing), deploy_step, [](const auto& row) { return row.subject; })) {
+    const auto all = joined(rows);
+    std::int64_t last_join_ns = all.first.time_ns;
+    for (const auto* row : rows)
+      if (row->joins > 0) last_join_ns = std::max(last_join_ns, row->last.time_ns);
+    std::uint64_t replaced = 0;
+    for (const auto* row : leaves[all.subject->name])
+      if (row->first.time_ns >= all.first.time_ns && last_join_ns - row->first.time_ns > least_restart)
+        replaced += row->times;
+    if (replaced < least_replaced) continue;
+    add(facts, "rolling-deploy", all,
+        fmt::format("{} left group {} in good order, and members joined again.", plural(replaced, "member"),
+                    all.subject->name));
+    facts.operations.back().group = all.subject->name;
+  }
+}
+
+void judge(Facts& facts, std::vector<Candidate>& /*found*/) {
+  for (const auto* row : facts.rows(reassigning))
+    add(facts, "reassignment", *row, requested_text("A reassignment of partitions", *row));
+  auto elections = facts.rows(electing);
+  std::ranges::copy(facts.rows(leader_moved), std::back_inserter(elections));
+  for (const auto& rows : bursts(elections, electing.join_ns)) {
+    std::set<std::string> topics;
+    for (const auto* row : rows) topics.insert(facts.topic(*row->subject).name);
+    topics.erase("");
+    const bool only_requested = rows.size() == 1 && rows.front()->subject->topic == TopicKept();
+    add(facts, "leader-election", joined(rows),
+        only_requested
+            ? requested_text("A leader election", *rows.front())
+            : fmt::format("Partitions{} got new leaders.", topics.empty() ? "" : " of " + names_text(topics, "topic")));
+  }
+  add_rebalances(facts);
+}
+
+}  // namespace
+
+const Detector detector{start<Watcher>, judge};
+
+}  // namespace kparse::analysis::incidents::operations
+
+namespace kparse::analysis::incidents::leader_moves {
+using operations::LeaderWatcher, operations::leader_moved;
+const Detector detector{start<LeaderWatcher>, nullptr, Fault::none, Scope::cluster, {leader_moved.name}};
+}  // namespace kparse::analysis::incidents::leader_moves

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: MIT
+// transactions-aborted: a producer's transactions keep aborting, so its records reach no consumer with read_committed.
+#include "analysis/incidents/detector.h"
+#include "model/producers.h"
+
+namespace kparse::analysis::incidents::aborted_transactions {
+namespace {
+
+constexpr std::int64_t least_aborts = 3;         ///< A restart or a rebalance aborts one or two transactions.
+constexpr double least_length_s = 5;             ///< A rebalance is over sooner.
+constexpr double least_share = 0.5;              ///< Of the transactions. Applications abort some on purpose.
+constexpr std::uint64_t commits_to_recover = 5;  ///< After so many commits in a row, the producer has recovered.
+
+/// Subject: client_id, host and the transactional id as name; or, from markers, server and the producer id as name.
+struct Aborts {
+  std::uint64_t transactions = 0;  ///< From the first abort to the last.
+  std::int64_t aborts = 0, producer_id = -1;
+  Names writers;
+  void map(auto as) { as.counter(transactions).sum(aborts).newest(producer_id).names(writers); }
+};
+constexpr SignalType<Aborts> aborting{"aborting", 70 * second, least_aborts};  ///< Joins over transaction.timeout.ms.
+
+class Watcher final : public Tracker {
+ public:
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.add_limit("producers that abort", quota_);
+    model.listen(this, &Watcher::on_response, &Watcher::on_sent);
+  }
+
+  void expire(std::int64_t before_ns) override {
+    std::erase_if(producers_, [before_ns](const auto& entry) { return entry.second.last_ns < before_ns; });
+  }
+
+ private:
+  struct Producer {
+    std::string writer;
+    std::uint64_t commits = 0;  ///< Since its last abort.
+    std::int64_t last_ns = 0;
+  };
+
+  void on_response(const model::TxnResponded& r) {
+    // A partition's leader sees only the markers, unless it is the coordinator too.
+    const bool marker = r.call.kind == TxnCall::Kind::write_markers;
+    if ((!marker && r.call.kind != TxnCall::Kind::end) || !r.call.whole || r.answer.error != 0 || r.client == nullptr)
+      return;
+    const Key key(r.call.producer_id, marker ? r.connection.number + 1 : 0);
+    const auto known = producers_.find(key);
+    if (r.call.committed) {
+      if (known != producers_.end() && ++known->second.commits == commits_to_recover) producers_.erase(known);
+      return;
+    }
+    if (known == producers_.end() && !quota_.has_room(producers_.size())) return;
+    Producer& producer = producers_[key];
+    Subject subject{.client_id = r.client->id, .host = r.client->host, .name = model::clipped(r.call.transactional_id)};
+    if (marker) subject = {.server = std::string(r.connection.server()), .name = std::to_string(r.call.producer_id)};
+    const auto track = log_.track(aborting, std::move(subject));
+    auto e = producer.last_ns == 0 ? log_.begin(track, r.at, r.at) : log_.extend(track, r.at, r.at);
+    e.transactions += 1 + std::exchange(producer.commits, 0);
+    ++e.aborts;
+    e.producer_id = r.call.producer_id;
+    if (!producer.writer.empty()) e.writers.add(producer.writer);
+    producer.last_ns = r.at.time_ns;
+  }
+
+  void on_sent(const model::BatchSent& sent) {
+    const auto known = producers_.lower_bound({sent.batch.producer_id, 1});
+    if (known != producers_.end() && known->first.first == sent.batch.producer_id && sent.client != nullptr)
+      known->second.writer = sent.client->name();
+  }
+
+  using Key = std::pair<std::int64_t, std::uint64_t>;  ///< The producer id, and the connection of its markers plus one.
+  Quota quota_{model_.budget().rows(Signal::max_tracks)};
+  std::map<Key, Producer> producers_;
+};
+
+Candidate describe(Facts& facts, const RowList<Aborts>& rows) {
+  const auto& worst =
+      largest(rows, [](const auto* row) { return std::pair(!row->subject->host.empty(), row->aborts); });
+  const Subject& who = *worst.subject;
+  Candidate incident = about_clients("transactions-aborted", {&worst});
+  incident.ongoing =
+      facts.near_end(worst.last.time_ns, one_poll + (worst.last.time_ns - worst.first.time_ns) / (worst.aborts / 2));
+  std::string producer = fmt::format("{}, transactional id {},", client_name(who.client_id, who.host), who.name);
+  if (who.host.empty()) {
+    add_affected(incident, joined(rows).writers);
+    if (incident.affected.size() == 1) incident.culprit.client_id = incident.affected.front();
+    producer = incident.culprit.client_id.empty() ? "producer id " + who.name : incident.culprit.client_id;
+  } else {
+    incident.culprit.transactional_id = who.name;
+  }
+  incident.summary = fmt::format(
+      "{} of {} transactions of {} were aborted in {}. Consumers with read_committed never get their records.",
+      worst.aborts, worst.transactions, producer, duration_text(worst.length()));
+  incident.evidence = {{worst.first, "The first abort."}, {worst.last, "The last one."}};
+  incident.next =
+      "Look in that application's log for the error before each abort, and at transaction.timeout.ms (kparse txns).";
+  if (static_cast<std::uint64_t>(worst.aborts) < worst.transactions)
+    incident.doubt = "Others were committed, so it may abort on purpose. Its log would settle it.";
+  return incident;
+}
+
+void judge(Facts& facts, std::vector<Candidate>& found) {
+  const auto suspects = facts.suspects(aborting, [](const auto& row) {
+    // Leave the first abort out of the share, since every episode begins with one.
+    return row.aborts >= least_aborts && row.length() >= least_length_s &&
+           static_cast<double>(row.aborts - 1) >= least_share * static_cast<double>(row.transactions - 1);
+  });
+  for (const auto& rows : bursts_by(suspects, aborting.join_ns, [](const auto& row) { return row.producer_id; }))
+    found.push_back(describe(facts, rows));
+}
+
+}  // namespace
+
+const Detector detector{start<Watcher>, judge, Fault::aborts};
+
+}  // namespace kparse::analysis::incidents::aborted_transactions
