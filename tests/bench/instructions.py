@@ -5,17 +5,19 @@
 Counted by callgrind, so the machine's speed and load don't matter. Each sample is repeated, as conversations of other
 ports: what 21 of them cost more than one is what traffic costs, without a program's start and warm-up. The budget (instructions.json) holds instructions per packet, per frame and per record of each
 sample; more than 10 % above or below is a fault: a regression, or an improvement that nobody wrote down (--write does).
+A budget above its figure in instructions_ceiling.json, which is never raised, needs a "reason" beside it. --write keeps
+a reason only while the budget does not rise again.
 Our code and the C library's are kept to their baseline; ISA-L (CRCs, gzip) has no such switch, so what it executes isn't counted.
 Status 77: valgrind isn't there, or the build isn't the optimised one that the budget is for.
 """
 import collections, json, os, re, shutil, struct, subprocess, sys, tempfile
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, '..', 'robustness', 'hostile'))
-from packets import renumbered  # noqa: E402
+from kit.packets import renumbered
 
+HERE = os.path.dirname(os.path.abspath(__file__))
 SAMPLES = os.path.join(HERE, '..', '..', 'samples', 'captures')
 BUDGET = os.path.join(HERE, 'instructions.json')
+CEILING = os.path.join(HERE, 'instructions_ceiling.json')
 NAMES = ['java-4.3-headers-lz4.pcap', 'otel-traceparent.pcap', 'kafka-0.8-message-sets.pcap', 'librdkafka-share-group.pcap']
 CHATTY = os.path.join(HERE, 'one-record-batches.pcap')  # librdkafka and its mock cluster: the beginning of chatty
 FETCHES = os.path.join(HERE, 'wide-fetches.pcap')  # a consumer of chatty: many partitions, all idle; a handshake was put in front
@@ -85,8 +87,31 @@ def repeated(data, times):
     return b''.join(out)
 
 
+def exceeds(figures, limits):
+    return any(n > limits.get(what, 0) for what, n in figures.items() if what != 'reason')
+
+
+def check_ceiling(budget):
+    """Prints and counts the budgets that are above their ceiling, or have none, and give no reason."""
+    with open(CEILING) as f:
+        ceiling = json.load(f)
+    wrong = [name for name, figures in budget.items()
+             if exceeds(figures, ceiling.get(name, {})) and not figures.get('reason', '').strip()]
+    for name in wrong:
+        print(f'WRONG {name}: the budget is above its ceiling. Lower it, or add a "reason" to it in instructions.json')
+    return len(wrong)
+
+
+def with_reason(figures, old):
+    return figures | {'reason': old['reason']} if 'reason' in old and not exceeds(figures, old) else figures
+
+
 def main():
     kparse = sys.argv[1]
+    with open(BUDGET) as f:
+        budget = json.load(f)
+    if '--write' not in sys.argv and check_ceiling(budget):
+        return 1
     if not shutil.which('valgrind'):
         print('skipped: no valgrind')
         return 77
@@ -109,11 +134,11 @@ def main():
         if one['records']:
             measured[name]['perRecord'] = round(cost / one['records'])
     if '--write' in sys.argv:
+        budget = {name: with_reason(figures, budget.get(name, {})) for name, figures in measured.items()}
         with open(BUDGET, 'w') as f:
-            json.dump(measured, f, indent=2)
+            json.dump(budget, f, indent=2)
             f.write('\n')
-        return 0
-    budget = json.load(open(BUDGET))
+        return 1 if check_ceiling(budget) else 0
     wrong = 0
     for name, figures in measured.items():
         for what, now in figures.items():

@@ -31,3 +31,6 @@ if(Python3_FOUND AND TARGET kparse_command AND CMAKE_BUILD_TYPE STREQUAL "RelWit
   add_test(NAME bench_instructions COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_LIST_DIR}/instructions.py $<TARGET_FILE:kparse_command>)
   set_tests_properties(bench_instructions PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300)
 endif()
+if(Python3_FOUND)
+  add_test(NAME bench_instructions_ceiling COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_LIST_DIR}/instructions_test.py)
+endif()

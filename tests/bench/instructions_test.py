@@ -1,0 +1,54 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Checks that instructions.py refuses a budget that was raised without a reason. It needs no valgrind."""
+
+import contextlib
+import io
+import json
+import tempfile
+import unittest
+from pathlib import Path
+from unittest import mock
+
+import instructions
+
+CASE = "wide-fetches.pcap"
+LIMIT = json.loads(Path(instructions.CEILING).read_text())[CASE]["perFrame"]
+REFUSED = 1
+ACCEPTED = 77  # The script goes on to measure, and finds no valgrind.
+
+
+def status_of(budget: object) -> int:
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder) / "instructions.json"
+        path.write_text(json.dumps(budget))
+        with (
+            mock.patch("instructions.BUDGET", path),
+            mock.patch("sys.argv", ["instructions.py", "kparse"]),
+            mock.patch("shutil.which", return_value=None),
+            contextlib.redirect_stdout(io.StringIO()),
+        ):
+            return int(instructions.main())
+
+
+class Ceiling(unittest.TestCase):
+    def test_the_recorded_budget_is_accepted(self) -> None:
+        self.assertEqual(status_of(json.loads(Path(instructions.BUDGET).read_text())), ACCEPTED)
+
+    def test_one_instruction_more_needs_a_reason(self) -> None:
+        self.assertEqual(status_of({CASE: {"perFrame": LIMIT}}), ACCEPTED)
+        self.assertEqual(status_of({CASE: {"perFrame": LIMIT + 1}}), REFUSED)
+        self.assertEqual(status_of({CASE: {"perFrame": LIMIT + 1, "reason": " "}}), REFUSED)
+        self.assertEqual(status_of({CASE: {"perFrame": LIMIT + 1, "reason": "It checks more."}}), ACCEPTED)
+
+    def test_a_renamed_case_does_not_escape(self) -> None:
+        self.assertEqual(status_of({"renamed": {"perFrame": LIMIT + 1}}), REFUSED)
+
+    def test_a_reason_does_not_cover_the_next_rise(self) -> None:
+        old = {"perFrame": 100, "reason": "It checks more."}
+        self.assertEqual(instructions.with_reason({"perFrame": 100}, old), old)
+        self.assertEqual(instructions.with_reason({"perFrame": 101}, old), {"perFrame": 101})
+
+
+if __name__ == "__main__":
+    unittest.main()
