@@ -15,7 +15,7 @@ import os
 import struct
 import sys
 
-from kit.encoding import sized as framed, uvarint
+from kit.encoding import sized as framed
 
 PORT = 9092
 SYN, PUSH, ACK = 2, 8, 16
