@@ -12,7 +12,6 @@
 #include "kparse/record_walk.h"
 #include "pipeline/dialog.h"
 #include "session/routine_body.h"
-#include "wire/checksums_ahead.h"
 
 namespace kparse::analysis {
 namespace {
@@ -22,23 +21,14 @@ constexpr std::size_t memory_of_thread = 3U << 19;        // its piece of the fi
 constexpr std::size_t max_retired = 256;                  // dialogs in one job, of a few kilobytes each
 constexpr std::size_t entries_ahead = 4;  // of the analysis, to prefetch: another processor may have written them
 
-/// Reads the headers of a record set's batches. It computes the checksums of those of magic 2, and decompresses them.
-struct BatchesAhead : RecordSink {
-  ChecksumsAhead* checksums;  ///< Null if no observer verifies them.
-  DecompressedAhead& decompressed;
-  bool produced = false;
-  bool has_room = true;  ///< in `decompressed`
+/// Reads the headers of a record set's batches, and decompresses those of magic 2.
+struct CompressedBatches : RecordSink {
+  DecompressedAhead& ahead;
+  bool goes_on = true;
 
   bool begin_batch(const Batch& batch) {
-    if (!batch.readable || batch.magic != 2 || batch.draft) return false;
-    if (checksums != nullptr) {
-      constexpr std::size_t checked_header = 40;  // from the attributes on
-      checksums->add({batch.payload.data() - checked_header, batch.payload.size() + checked_header});
-      // That of the payload tells a resent batch from a changed one.
-      if (produced && batch.producer_id >= 0) checksums->add(batch.payload);
-    }
-    if (has_room && batch.codec != Codec::none && batch.count > 0)
-      has_room = decompressed.add(batch.codec, batch.payload);
+    if (goes_on && batch.readable && batch.magic == 2 && batch.codec != Codec::none && batch.count > 0)
+      goes_on = ahead.add(batch.codec, batch.payload);
     return false;
   }
 };
@@ -65,7 +55,6 @@ struct alignas(64) LaterStages::Job {
   std::uint64_t turn = 0;  ///< guarded by the mutex
   bool ready = false;      ///< for the analysis; guarded by the mutex
   EventList list;
-  ChecksumsAhead checksums;
   DecompressedAhead ahead;
   std::vector<std::unique_ptr<Dialog>> retired;
   RoutineBody body;
@@ -115,11 +104,10 @@ void LaterStages::begin_turn(unsigned thread) {
   }
   list_ = &job_->list;
   // The output of a codec is held twice: in its scratch, and in the job.
-  largest_job_ = std::max(largest_job_, list_->bytes() + job_->checksums.bytes() + 2 * job_->ahead.bytes());
+  largest_job_ = std::max(largest_job_, list_->bytes() + 2 * job_->ahead.bytes());
   // Cleared here, so that freed buffers return to the reading thread's pool.
   list_->clear();
   job_->retired.clear();
-  job_->checksums.clear();
   job_->ahead.clear();
 }
 
@@ -128,7 +116,7 @@ std::size_t LaterStages::end_turn() { return list_->bytes(); }
 bool LaterStages::work(unsigned thread) {
   Job* const job = std::exchange(unfinished_[thread], nullptr);
   if (job == nullptr) return false;
-  prepare_batches(*job);
+  decompress(*job);
 
   std::unique_lock lock(mutex_);
   job->ready = true;
@@ -175,21 +163,17 @@ unsigned LaterStages::affordable_threads() const noexcept {
   return std::max(2U, static_cast<unsigned>(memory_of_all_threads / (memory_of_thread + largest_job_)));
 }
 
-// Batches that this misses are verified and decompressed when they are analysed.
-void LaterStages::prepare_batches(Job& job) const noexcept try {
+// Batches that this misses are decompressed when they are analysed.
+void LaterStages::decompress(Job& job) const noexcept try {
   if (!opens_) return;
-  // With one lane, nothing is computed twice.
-  BatchesAhead batches{{}, lanes_.size() > 1 && opens_->verify_crc ? &job.checksums : nullptr, job.ahead};
+  CompressedBatches batches{{}, job.ahead};
   for (const EventList::Entry& entry : job.list.entries()) {
-    if (!read_records_body(entry, job.body)) continue;
-    batches.produced = std::holds_alternative<Request>(entry.event);
+    if (!batches.goes_on || !read_records_body(entry, job.body)) continue;
     for (const PartitionData& partition : job.body.parts())
       read_records(partition.records, {.verify_crc = false, .open = false}, job.unused, batches);
   }
-  job.checksums.finish();
   job.ahead.finish();
 } catch (const std::bad_alloc&) {
-  job.checksums.clear();
   job.ahead.clear();
 }
 
@@ -198,8 +182,7 @@ void LaterStages::analyse(Job& job, unsigned lane, std::unique_lock<std::mutex>&
   lock.unlock();
   std::exception_ptr failure;
   try {
-    ChecksumsAhead::InUse checksums(job.checksums);
-    const DecompressedAhead::InUse decompressed(job.ahead);
+    const DecompressedAhead::InUse in_use(job.ahead);
     const std::span entries = job.list.entries();
     for (std::size_t i = 0; i < entries.size(); ++i) {
       if (i + entries_ahead < entries.size()) prefetch_object(&entries[i + entries_ahead]);

@@ -5,10 +5,9 @@
 //     thread 1            READ 1 | decompress 1 | LANE B 0          | LANE B 1          | LANE B 2
 //
 // A turn takes packets through TCP, TLS and framing, and lists the events. The same thread then decompresses their
-// batches, and computes the checksums that both lanes need. Each list goes through one or two lanes, which have an
-// observer each. A thread keeps to its own lane, so that the lane's state stays in one processor's cache, and helps
-// with the other only when it would have to wait. The stages in capitals run on one thread at a time and in capture
-// order, so no result depends on the number of threads.
+// batches. Each list goes through one or two lanes, which have an observer each. A thread keeps to its own lane, so
+// that the lane's state stays in one processor's cache, and helps with the other only when it would have to wait. The
+// stages in capitals run on one thread at a time and in capture order, so no result depends on the number of threads.
 #pragma once
 
 #include <array>
@@ -60,7 +59,7 @@ class LaterStages final : public capture::SideWork {
 
  private:
   struct Job;
-  void prepare_batches(Job& job) const noexcept;
+  void decompress(Job& job) const noexcept;
   /// Takes the next list through this lane, and releases the lock meanwhile. False: the list is not ready, or another
   /// thread is in the lane.
   bool run_lane(unsigned lane, std::unique_lock<std::mutex>& lock) noexcept;

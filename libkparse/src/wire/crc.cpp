@@ -9,7 +9,6 @@
 
 #include <algorithm>
 
-#include "wire/checksums_ahead.h"
 #include "wire/cpu.h"
 #include "wire/short_crc.h"
 
@@ -40,20 +39,13 @@ std::uint32_t any_crc32(Bytes data) noexcept { return crc32_gzip_refl(0, data.da
 std::uint32_t any_crc32(Bytes data) noexcept { return portable_crc::by_table<portable_crc::ieee>(data); }
 #endif
 
-inline std::uint32_t computed_crc32c(Bytes data) noexcept {
+}  // namespace
+
+std::uint32_t crc32c(Bytes data) noexcept {
 #if defined(__x86_64__)
   if (data.size() >= short_crc::least && data.size() <= short_crc::most && cpu::has_crc) return short_crc::of(data);
 #endif
   return any_crc32c(data);
-}
-
-}  // namespace
-
-std::uint32_t crc32c(Bytes data) noexcept {
-  if (detail::checksums_in_use != nullptr) {
-    if (const std::uint32_t* const known = detail::checksums_in_use->find(data)) return *known;
-  }
-  return computed_crc32c(data);
 }
 
 std::uint32_t crc32(Bytes data) noexcept { return any_crc32(data); }
