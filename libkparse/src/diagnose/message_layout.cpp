@@ -5,15 +5,28 @@
 #include <utility>
 
 #include "decode/fixed_size.h"
-#include "diagnose/batch_bounds.h"
 #include "diagnose/layout.h"
 #include "diagnose/verify.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
 #include "schema/defaults.h"
+#include "wire/batch_header.h"
 
 namespace kparse::diagnose {
 namespace {
+
+/// A broker may cut the last batch anywhere, but an end within a few bytes of a batch's end suggests a wrong length.
+bool are_plausible_records(Bytes records, bool may_be_cut) noexcept {
+  constexpr std::size_t near_miss = 4;
+  constexpr int max_batches = 16;  // This runs for every mistake that is tried.
+  for (int batch = 0; batch < max_batches && !records.empty(); ++batch) {
+    const std::size_t size = declared_batch_size(records);
+    if (size == 0) return may_be_cut && batch > 0 && records.size() > near_miss;
+    if (size > records.size()) return may_be_cut && size - records.size() > near_miss;
+    records = records.subspan(size);
+  }
+  return true;
+}
 
 constexpr Encoding plain_varint{Encoding::Format::unsigned_varint};
 constexpr std::uint32_t size_id = no_node;

@@ -6,13 +6,21 @@
 #include <utility>
 
 #include "decode/plausible.h"
-#include "diagnose/batch_bounds.h"
 #include "dump/utf8.h"
 #include "kparse/varint.h"
 #include "kparse/walker.h"
+#include "wire/batch_header.h"
 
 namespace kparse::diagnose {
 namespace {
+
+/// The size in bytes of the first batch, or 0 unless all of one is there.
+std::size_t whole_batch_size(Bytes records) noexcept {
+  const std::size_t size = declared_batch_size(records);
+  if (size == 0 || size > records.size()) return 0;
+  // A partition's offsets can look like a length and magic 0, so the key and the value must fill the message.
+  return records[batch_magic_at] == 2 || key_and_value_fill_message(records, size) ? size : 0;
+}
 
 using Format = Encoding::Format;
 

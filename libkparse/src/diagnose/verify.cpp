@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include "diagnose/batch_bounds.h"
 #include "diagnose/layout.h"
 #include "kparse/crc.h"
 #include "kparse/record_walk.h"
+#include "wire/batch_header.h"
 
 namespace kparse::diagnose {
 namespace {

@@ -3,9 +3,9 @@
 
 #include "frame/fit.h"
 #include "kparse/api_key.h"
-#include "kparse/crc.h"
 #include "kparse/decode.h"
 #include "kparse/varint.h"
+#include "wire/batch_header.h"
 
 namespace kparse::frame {
 
@@ -44,15 +44,8 @@ bool is_api_versions(Bytes b) {
 struct Batches : Sink {
   bool found = false;
   void records(NodeId, Bytes b, Bytes) noexcept {
-    constexpr std::size_t header2 = 61, header0 = 26;  // of magic 2 (KIP-98), and of the older ones
-    if (found || b.size() < header0) return;
-    const std::uint8_t magic = b[16];
-    const std::uint64_t length = load_be<std::uint32_t>(b.data() + 8);
-    if (magic > 2 || length < (magic == 2 ? header2 : header0) - 12 || length + 12 > b.size()) return;
-    const Bytes all = b.first(static_cast<std::size_t>(length) + 12);
-    // The checksum covers what follows it.
-    found = magic == 2 ? crc32c(all.subspan(21)) == load_be<std::uint32_t>(b.data() + 17)
-                       : crc32(all.subspan(16)) == load_be<std::uint32_t>(b.data() + 12);
+    const std::size_t size = possible_batch_size(b);
+    found = found || (size > 0 && size <= b.size() && batch_crc_is_right(b.first(size)));
   }
 };
 

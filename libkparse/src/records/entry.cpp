@@ -4,6 +4,7 @@
 #include "kparse/record_walk.h"
 #include "records/magic_two.h"
 #include "records/message.h"
+#include "wire/batch_header.h"
 
 namespace kparse::detail {
 
@@ -119,9 +120,7 @@ void read_outer_message(Bytes entry, const RecordOptions& options, Batch& b, Ent
 
 /// Could an entry begin here, or is this the end?
 bool plausible(Bytes set, std::uint64_t at) noexcept {
-  if (at == set.size()) return true;
-  if (set.size() - at < up_to_magic) return false;
-  return load_be<std::int32_t>(set.data() + at + 8) >= smallest_message && set[at + 16] <= 2;
+  return at == set.size() || declared_batch_size(set.subspan(at)) > 0;
 }
 
 }  // namespace
