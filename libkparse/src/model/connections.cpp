@@ -162,7 +162,7 @@ void Connections::release_exchange() noexcept {
   outcome = {};
 }
 
-Connection& Connections::begin_message(const ConversationInfo& c, const Frame& frame) {
+[[gnu::always_inline]] inline Connection& Connections::begin_message(const ConversationInfo& c, const Frame& frame) {
   release_exchange();
   first = frame.first;
   at = time_of(frame);
@@ -175,7 +175,7 @@ Connection& Connections::begin_message(const ConversationInfo& c, const Frame& f
   return on;
 }
 
-void Connections::identify_client(Connection& on, const Request& request) {
+[[gnu::always_inline]] inline void Connections::identify_client(Connection& on, const Request& request) {
   new_client = false;
   if (!request.client_id_null) {
     on.client_id_null = false;
@@ -196,7 +196,7 @@ void Connections::find_client(Connection& on) {
   });
 }
 
-void Connections::classify(Connection& on, Exchange& sent, const Request& request) {
+[[gnu::always_inline]] inline void Connections::classify(Connection& on, Exchange& sent, const Request& request) {
   if (sent.purpose == Purpose::setup) {
     on.sasl_seen = on.sasl_seen || request.api_key != api_key::api_versions;
     return;

@@ -112,8 +112,8 @@ std::span<const Write* const> Partitions::writes_of(const Exchange& request) con
 const Write* Partitions::add_write(const Partition* partition) {
   const Exchange* const request = traffic_.exchange;
   if (partition == nullptr || request == nullptr || !request->answer_expected) return nullptr;
-  if (const auto known = writes_of(*request); !known.empty() && known.back()->partition == partition)
-    return known.back();
+  const Writes* const known = writes_.find(*request);
+  if (known != nullptr && !known->all.empty() && known->all.back()->partition == partition) return known->all.back();
   // Connections whose responses are not captured would fill the table, and nothing is missed without their writes.
   if (!traffic_.connection->server_seen && write_quota_.remaining() < write_quota_.limit() / 2) return nullptr;
   if (!write_quota_.take()) return nullptr;
@@ -127,15 +127,17 @@ const Write* Partitions::add_write(const Partition* partition) {
 // A request and its response name a topic in the same form, while its Topic may change between them.
 const Write* Partitions::find_write(const ProduceAnswered& answer) {
   Writes* const writes = traffic_.exchange != nullptr ? writes_.find(*traffic_.exchange) : nullptr;
-  if (writes == nullptr) return nullptr;
+  if (writes == nullptr || writes->all.empty()) return nullptr;
   const auto key_of = [by_id = answer.topic.id != nullptr](const Write* write) {
     const Topic& topic = *write->partition->topic;
     return std::pair(write->partition->number, wire_form({topic.name, by_id ? topic.id.data() : nullptr}));
   };
   if (writes->all.size() > 1 && !std::exchange(writes->sorted, true)) std::ranges::sort(writes->all, {}, key_of);
   const std::pair key(answer.partition, kept_name(wire_form(answer.topic)));
-  const auto found = std::ranges::lower_bound(writes->all, key, {}, key_of);
-  return found != writes->all.end() && key_of(*found) == key ? *found : nullptr;
+  // The search may leave out the last write, which is often the only one: it ends there if all others are lower.
+  const Write* const found = *std::ranges::lower_bound(writes->all.begin(), writes->all.end() - 1, key, {}, key_of);
+  const auto [number, topic] = key_of(found);
+  return number == key.first && same_name(topic, key.second) ? found : nullptr;
 }
 
 void Partitions::on_batch(const BatchSeen& seen) {

@@ -303,7 +303,7 @@ void Tcp::follow_flags(const Step& step) const {
   emit(SideClosed{step.change(), first});
 }
 
-inline void Tcp::follow_server(const Step& step) const {
+[[gnu::always_inline]] inline void Tcp::follow_server(const Step& step) const {
   const auto& [on, s, now, servers, mine, theirs, side] = step;
   on.seen_ns = now.time_ns;
   // Sequence numbers show a lost response long before on_gap(), which waits for a retransmission.
@@ -353,7 +353,7 @@ void Tcp::follow_window(const Step& step) const {
   emit(WindowChanged{step.change(), closed});
 }
 
-inline void Tcp::follow_data(const Step& step) const {
+[[gnu::always_inline]] inline void Tcp::follow_data(const Step& step) const {
   const auto& [on, s, now, servers, mine, theirs, side] = step;
   if (s.has(SegmentSeen::rst)) return;  // Its data is a diagnostic text, and no part of the stream.
   ++mine.segments;
@@ -401,7 +401,7 @@ void Tcp::report_retransmission(const Step& step, bool syn) const {
   emit(Retransmitted{step.change(), syn, troubles.series, troubles.series_first});
 }
 
-void Tcp::end_round_trip(const Step& step) const {
+[[gnu::always_inline]] inline void Tcp::end_round_trip(const Step& step) const {
   step.theirs.timed_end = 0;
   if (is_closing(step.s)) return;
   if (step.s.length == 0) step.on.bare_acks = true;

@@ -85,7 +85,7 @@ class Topics final : public Part, public Channels<TopicsJoined, TopicInferred, F
   static constexpr unsigned recent_bits = 10;
   using Index = std::unordered_map<std::string_view, Topic*>;
 
-  [[nodiscard]] bool is(const Topic& known, const TopicRef& topic) const noexcept {
+  [[nodiscard, gnu::always_inline]] bool is(const Topic& known, const TopicRef& topic) const noexcept {
     if (topic.id == nullptr)
       return known.owns_name && same_name(known.name, topic.name) && known.cluster == traffic_.cluster();
     return known.has_id && same_id(known.id.data(), topic.id) && (topic.name.empty() || !known.name.empty());

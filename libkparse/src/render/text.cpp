@@ -126,6 +126,7 @@ std::size_t width_of(std::string_view text) noexcept {
 }
 
 bool take_style(std::string_view& text, Style& style) noexcept {
+  if (!text.starts_with('\x1b')) return false;
   for (std::size_t i = 0; i < std::size(style_sequences); ++i) {
     if (!text.starts_with(style_sequences[i])) continue;
     text.remove_prefix(style_sequences[i].size());

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <string_view>
 
@@ -22,17 +23,10 @@ class PartitionCounts {
     if (leader.source != LeaderTold::Source::metadata || leader.partition < 0 || leader.partition >= max_partitions)
       return;
     const std::uint64_t topic = text_hash(leader.topic.name);
-    const std::uint64_t server = text_hash(desk_.conn()->server());
-    for (const std::uint64_t key : {topic, mixed(topic, client_hash(*desk_.conn())), mixed(topic, server)}) {
-      Count* const count = counts_.get(key, room_);
-      if (count == nullptr) continue;
-      if (count->response != desk_.responses())
-        *count = {.response = desk_.responses(),
-                  .server = server,
-                  .of_other_server = count->server != server ? count->partitions : count->of_other_server,
-                  .disputed = count->is_disputed()};
-      count->partitions = std::max(count->partitions, leader.partition + 1);
-    }
+    // A response lists the partitions of a topic together. A full table is asked again, to count what it leaves out.
+    if (response_ != desk_.responses() || topic_ != topic || room_.left_out() > 0) begin_topic(topic);
+    for (Count* const count : current_)
+      if (count != nullptr) count->partitions = std::max(count->partitions, leader.partition + 1);
   }
 
   /// As last given to this connection's client, or else to any client. 0 if unknown.
@@ -65,9 +59,26 @@ class PartitionCounts {
 
   using Counts = Bounded<std::uint64_t, Count>;
 
+  void begin_topic(std::uint64_t topic) {
+    const std::uint64_t server = text_hash(desk_.conn()->server());
+    current_ = {counts_.get(topic, room_), counts_.get(mixed(topic, client_hash(*desk_.conn())), room_),
+                counts_.get(mixed(topic, server), room_)};
+    response_ = desk_.responses();
+    topic_ = topic;
+    for (Count* const count : current_) {
+      if (count == nullptr || count->response == response_) continue;
+      *count = {.response = response_,
+                .server = server,
+                .of_other_server = count->server != server ? count->partitions : count->of_other_server,
+                .disputed = count->is_disputed()};
+    }
+  }
+
   const Desk& desk_;
   ExpiringRoom room_;
   Counts& counts_;  ///< Rules share it, since adding a partition of one response twice changes nothing.
+  std::uint64_t response_ = 0, topic_ = 0;
+  std::array<Count*, 3> current_{};  ///< The counts of `topic_`. They are valid only during `response_`.
 };
 
 }  // namespace kparse::lint
