@@ -34,6 +34,7 @@ endif()
 
 # What the default run of tests/run.sh builds.
 add_custom_target(quick_tests)
+include(long_tests.cmake)
 
 function(kparse_test name)
   cmake_parse_arguments(arg "" "" "SOURCES;USES" ${ARGN})
@@ -55,7 +56,7 @@ function(kparse_test name)
       set(label "")
     endif()
   endforeach()
-  gtest_discover_tests(${name} DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600 ${label})
+  kparse_discover_tests(${name} ${label})
 endfunction()
 
 # kparse_script_test(NAME SCRIPT ARGUMENT...): a Python script of the caller's folder with the command as its first argument.

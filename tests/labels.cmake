@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-# Divides the tests among the parts of tests/run.sh. GoogleTest's tests are all in the part "quick".
+# Divides the tests among the parts of tests/run.sh. GoogleTest's tests are in "quick", unless long_tests.cmake lists them.
 # Every other test gets the label "extended", unless it is slow or is listed here as quick.
 
 # These may need only the quick_packages of tools/packages.sh, the target quick_tests and the repository's data.

@@ -12,6 +12,7 @@
 #include <limits>
 #include <optional>
 
+#include "../../short_form.h"
 #include "failing_new.h"
 #include "support.h"
 
@@ -60,6 +61,12 @@ std::string explain(int wait_status) {
   return code == wrong_result ? "a wrong result" : code == leaked ? "a leak" : "exit status " + std::to_string(code);
 }
 
+/// The distance between the allocations that a test makes fail.
+std::int64_t chosen_stride(std::int64_t usual) {
+  if (std::getenv("KPARSE_EVERY_ALLOCATION") != nullptr) return 1;
+  return kparse::test::short_form() ? 13 * usual : usual;
+}
+
 /// Each allocation fails once alone, and once together with all later ones.
 void expect_survives(const Scenario& scenario, std::int64_t max_tries = 100) {
   const Result expected = scenario();  // This also initialises the library's statics.
@@ -68,7 +75,7 @@ void expect_survives(const Scenario& scenario, std::int64_t max_tries = 100) {
   ASSERT_TRUE(scenario() == expected);
   const std::int64_t total = allocations.counted;
   ASSERT_GT(total, 0);
-  const std::int64_t stride = std::getenv("KPARSE_EVERY_ALLOCATION") != nullptr ? 1 : total / max_tries + 1;
+  const std::int64_t stride = chosen_stride(total / max_tries + 1);
 
   void* const shared = mmap(nullptr, sizeof(std::int64_t), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   ASSERT_NE(shared, MAP_FAILED);
@@ -128,7 +135,7 @@ TEST(OutOfMemory, OnFirstUse) {
     return status;
   };
   constexpr int all_tried = 20;
-  const int stride = std::getenv("KPARSE_EVERY_ALLOCATION") != nullptr ? 1 : 7;
+  const std::int64_t stride = chosen_stride(7);
   for (std::int64_t number = 1;; number += stride) {
     const int status = wait_status_of([&]() -> int {
       allocations = {.first_failure = number, .last_failure = number};

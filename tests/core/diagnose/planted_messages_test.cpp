@@ -4,6 +4,8 @@
 
 #include <set>
 
+#include "../../short_form.h"
+
 namespace kparse::planting {
 namespace {
 
@@ -40,7 +42,7 @@ bool decodes_exactly(const Message& message, int version, const std::string& byt
 TEST(PlantedMistakes, AreNamedInMessages) {
   Score score;
   std::set<int> planted_apis;
-  each_planted_message(5, [&](const PlantedMessage& planted) {
+  each_planted_message(test::short_form() ? 100 : 5, [&](const PlantedMessage& planted) {
     planted_apis.insert(planted.message->api_key);
     const diagnose::Diagnosis diagnosis = diagnosis_of({planted.message, planted.version, ""}, planted.bytes);
     if (diagnosis.mistakes.empty()) return;
@@ -49,6 +51,7 @@ TEST(PlantedMistakes, AreNamedInMessages) {
       return decodes_exactly(*planted.message, planted.version, corrected);
     });
   });
+  if (test::short_form()) return score.check_total();  // The sample is too small to have every kind and API.
   score.check(17);
   EXPECT_EQ(planted_apis.size(), apis().size());
 }

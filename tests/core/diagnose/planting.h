@@ -125,8 +125,12 @@ class Score {
       print(kind, counts);
       EXPECT_GT(counts.named, counts.planted / 2) << kind;
     }
-    print("all", all_);
     EXPECT_EQ(by_kind_.size(), kinds);
+    check_total();
+  }
+
+  void check_total() const {
+    print("all", all_);
     EXPECT_LT(all_.wrong, 0.02 * all_.planted);
     EXPECT_GE(all_.named, 0.9 * all_.planted);
   }
