@@ -3896,6 +3896,7 @@ local statistics = require("statistics")
 local stream = {}
 
 local MOST_PENDING, LARGEST_TOKEN, LARGEST_UNCERTAIN = 1024, 65536, 262144
+local PRODUCE = 0
 -- `servers` has the packet that first showed each broker, and `used_ports` the broker's port of each connection.
 local connections, servers, used_ports, steps, dissected, other_protocols
 
@@ -3975,7 +3976,11 @@ local function connection_of(packet, data)
   local there, back, source, destination = keys_of(packet)
   if connections[there] then return connections[there], true end
   if connections[back] then return connections[back], false end
-  local is_request = boundaries.is_request(data, 0, false)
+  local is_request, is_whole = boundaries.is_request(data, 0, false)
+  if servers[source] or (ports.is_configured(packet.src_port) and not ports.is_configured(packet.dst_port)) then
+    -- A response can begin like a request. With a small correlation id, all of it can pass for a Produce request.
+    is_request = is_request and is_whole and bytes.int16(data, 4) ~= PRODUCE
+  end
   if is_request then servers[destination] = servers[destination] or packet.number end
   local from_client = servers[destination] ~= nil
     or (not servers[source] and packet.pinfo.match_uint == packet.dst_port)

@@ -154,6 +154,15 @@ class Lua(LuaCase):
             for passes in ([], ["-2"]):
                 self.assertEqual(self.shark.values(capture, "kparse.correlation_id", *passes), ["1", "2", "3"], cut)
 
+    def test_a_broker_is_not_taken_for_the_client(self):
+        # With the correlation id 1, this Fetch v0 response begins like a Produce v1 request of the client "orders".
+        body = struct.pack(">ii", 1, 1) + craft.text("orders") + struct.pack(">iihqi", 1, 0, 0, 0, 2000) + bytes(2000)
+        pcap = craft.Pcap(self.path)
+        pcap.send(1, struct.pack(">i", len(body)) + body)
+        pcap.send(0, craft.request(18, 0, 2, b""))
+        pcap.close()
+        self.assertEqual(self.shark.values(self.path, "kafka.client_id", "-Y", "kafka.client_id"), ["craft"])
+
     def test_bombs_are_refused(self):
         lz4 = b"\x1fa\1\0" + b"\xff" * 20000 + b"\0\0"
         bombs = [

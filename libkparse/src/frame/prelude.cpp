@@ -8,6 +8,7 @@
 #include "frame/guess.h"
 #include "frame/head.h"
 #include "frame/sasl.h"
+#include "kparse/api_key.h"
 #include "kparse/detect.h"
 
 namespace kparse::frame {
@@ -19,6 +20,19 @@ constexpr std::uint64_t most_looked_at = 16u << 20;  // a direction; then it isn
 constexpr std::uint32_t largest_answer = 256u << 20;
 constexpr std::size_t least_header = 12;        // size, API, version, correlation id
 constexpr std::int32_t first_ids = 1 << 24;     // clients begin at 0 or 1, or count over all their connections
+constexpr std::size_t long_request = 4096;      // captured bytes; more than the first packet of a message
+
+/// Without a SYN, the end with the greater sum of this evidence is the client.
+namespace weight {
+constexpr std::uint32_t none = 0;
+constexpr std::uint32_t doubtful_request = 1;
+constexpr std::uint32_t higher_kafka_port = 2;  // A client's port may be 49092 by chance.
+constexpr std::uint32_t cut_request = 3;
+constexpr std::uint32_t kafka_port = 4;
+constexpr std::uint32_t responses = 4;
+constexpr std::uint32_t whole_request = 7;
+constexpr std::uint32_t certain_request = 16;
+}  // namespace weight
 
 /// Clients that count over several connections, or pipeline, leave some out here and there.
 bool follows_closely(std::int32_t before, std::int32_t id) noexcept {
@@ -62,7 +76,7 @@ void Prelude::missing(int direction, const Missing& m, Stamp now) {
   s.broken = true;
   s.proxy_open = false;
   try_requests(s, true);
-  s.cursor = s.bytes.size();
+  s.boundary = s.cursor = s.bytes.size();
   s.first_run = std::min(s.first_run, s.bytes.size());
   pieces_.push_back(piece);
 }
@@ -80,12 +94,50 @@ void Prelude::try_requests(SideState& s, bool last) {
     if (!r.found) return;
     const std::size_t full = 4 + static_cast<std::size_t>(load_be<std::uint32_t>(s.bytes.data() + s.cursor));
     const Bytes found = Bytes(s.bytes).subspan(s.cursor, std::min(full, s.bytes.size() - s.cursor));
-    // Answers can look like requests: an answer to Produce with id 2 like Produce v2, client id and all.
-    const bool sure = s.seeker.evidence() == Evidence::strong &&
-                      (syn_from >= 0 || to_kafka_port[&s - side_] || s.strong > 0 || found.size() < full || !fits_some_response(found.subspan(8)));
-    ++(sure ? s.strong : s.weak);
+    const std::uint32_t w = weigh_request(static_cast<int>(&s - side_), found);
+    if (w == weight::certain_request) {
+      ++s.strong;
+    } else if (w != weight::none) {
+      ++s.weak;
+      s.weak_weight = std::max(s.weak_weight, w);
+    }
     s.cursor += found.size();
+    s.boundary = s.cursor;
   }
+}
+
+std::uint32_t Prelude::weigh_request(int direction, Bytes found) {
+  const SideState& s = side_[direction];
+  const bool strong = s.seeker.evidence() == Evidence::strong;
+  if (syn_from >= 0 || s.strong > 0 || weigh_ports(direction) == weight::kafka_port)
+    return strong ? weight::certain_request : weight::doubtful_request;
+  const auto size = load_be<std::uint32_t>(found.data());
+  const RequestHead head = read_request_head(found.subspan(4), size);
+  if (found.size() - 4 < size) return weigh_cut_request(direction, head, found.size());
+  if (strong && !fits_some_response(found.subspan(8))) return weight::certain_request;
+  // Responses can look like requests: a Produce response with id 2 like Produce v2, client id and all. Any other API
+  // would need one of a few correlation ids above 65535.
+  const bool credible = head.key != api_key::produce && (strong || s.cursor == s.boundary);
+  return credible && weigh_ports(1 - direction) != weight::kafka_port ? weight::whole_request : weight::doubtful_request;
+}
+
+/// Nothing confirms the size of a cut request, and any string in a response can pass for its client id.
+std::uint32_t Prelude::weigh_cut_request(int direction, const RequestHead& head, std::size_t captured) {
+  SideState& s = side_[direction];
+  const bool at_boundary = s.cursor == s.boundary, named = head.client_id.size() >= 2;
+  const bool long_and_named = named && captured >= long_request;
+  if (at_boundary && long_and_named) return weight::certain_request;
+  const bool writes = head.key == api_key::produce && (head.version >= 3 || long_and_named);
+  if (!at_boundary && !writes) return weight::none;
+  const bool ports_disagree = weigh_ports(1 - direction) > 0 || (!named && higher_port == 1 - direction);
+  if (ports_disagree || s.seeker.evidence() != Evidence::strong) return weight::cut_request;
+  if (!s.among_responses) s.among_responses = answer_chain(direction).headers > 0 && known_answer(direction);
+  return s.among_responses ? weight::cut_request : weight::certain_request;
+}
+
+std::uint32_t Prelude::weigh_ports(int client) const noexcept {
+  if (!to_kafka_port[client]) return weight::none;
+  return higher_port == 1 - client ? weight::higher_kafka_port : weight::kafka_port;
 }
 
 /// True: wait for the rest of what may be a PROXY header.
@@ -96,7 +148,7 @@ bool Prelude::read_proxy(int direction, bool last) {
   if (h.state == ProxyHeader::State::cut && !last) return true;
   s.proxy_open = false;
   if (h.state == ProxyHeader::State::whole) {
-    s.proxy = s.cursor = h.length;
+    s.proxy = s.boundary = s.cursor = h.length;
     proxied_ = std::move(h.client);
   }
   return false;
@@ -285,12 +337,15 @@ Prelude::Decision Prelude::unoriented(bool last) {
   if (!last) return {};
   const auto score = [this](int client) {
     const SideState& c = side_[client];
-    return 4 * c.strong + std::min(c.weak, 1u) + (answers(1 - client) || known_answer(1 - client) ? 2 : 0);
+    return weight::certain_request * c.strong + c.weak_weight +
+           (answers(1 - client) || known_answer(1 - client) ? weight::responses : weight::none);
   };
-  const auto s0 = score(0), s1 = score(1);
-  if (s0 != s1) return kafka(s0 > s1 ? 0 : 1, false);
-  if (s0 > 0 || trust_port) return kafka(by_port(), true);
-  return {};
+  const std::uint32_t content[2] = {score(0), score(1)};
+  if (content[0] + content[1] == 0 && !trust_port) return {};
+  const auto s0 = content[0] + weigh_ports(0), s1 = content[1] + weigh_ports(1);
+  if (s0 == s1) return kafka(by_port(), true);
+  const int client = s0 > s1 ? 0 : 1;
+  return kafka(client, content[client] == 0);
 }
 
 Prelude::Decision Prelude::decide(bool last) {

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "frame/head.h"
 #include "frame/seek.h"
 #include "kparse/bytes.h"
 #include "kparse/connection.h"
@@ -84,6 +85,7 @@ class Prelude {
     std::size_t first_run = whole;  ///< bytes before the first gap; `whole`: no gap yet
     std::size_t start_need = 0;     ///< look at the first frame again when so many bytes are there
     std::size_t cursor = 0;         ///< bytes tried so far
+    std::size_t boundary = 0;       ///< where a message is likely to begin: at 0, or after the last gap or request
     std::size_t proxy = 0;
     bool begun = false;      ///< something was seen of this direction
     bool from_syn = false;   ///< the first byte kept is the stream's first
@@ -91,11 +93,17 @@ class Prelude {
     bool proxy_open = true;  ///< there may still be a PROXY header
     bool missed = false;     ///< offset 0 isn't where the stream begins
     bool headless = false;   ///< its beginning was seen, and told nothing: what is kept doesn't begin where it does
+    bool among_responses = false;  ///< a cut request was found, but the bytes begin with a whole response
     std::uint32_t strong = 0, weak = 0;
+    std::uint32_t weak_weight = 0;  ///< of the most convincing weak request
     RequestSeeker seeker;
   };
 
   void try_requests(SideState&, bool last);
+  /// The weight of the request that was just found, as evidence that its sender is the client.
+  [[nodiscard]] std::uint32_t weigh_request(int direction, Bytes found);
+  [[nodiscard]] std::uint32_t weigh_cut_request(int direction, const RequestHead&, std::size_t captured);
+  [[nodiscard]] std::uint32_t weigh_ports(int client) const noexcept;
   [[nodiscard]] Start starts_request(SideState&, bool last) const;
   SideState& touch(int direction, std::uint64_t offset, std::uint64_t bytes);
   [[nodiscard]] bool read_proxy(int direction, bool last);

@@ -353,3 +353,41 @@ TEST(Orientation, answers_of_known_kind_are_guessed) {
   (void)t.finish();
   EXPECT_EQ(t.heard.guesses, (std::vector<int>{18, -1, -1}));
 }
+
+TEST(Orientation, a_cut_request_inside_a_whole_response) {
+  // From its third byte on, this FindCoordinator response begins like a Metadata request of 1.6 MB.
+  const std::string coordinator = response(3, Out().i16(0).i32(1).str("10.66.3.3").i32(9092).bytes());
+  const std::string next = response(
+      4, Out().i32(1).i32(1).str("10.66.3.3").i32(9092).i16(-1).i32(1).i32(1).i16(0).str(std::string(40, 't')).i8(0).i32(0).bytes());
+  for (const int broker : {0, 1}) {
+    Talk t(false);
+    t.send(broker, coordinator).send(broker, next);
+    EXPECT_EQ(t.finish(), "client is " + std::to_string(1 - broker) + "\nresponse unmatched #3 @0\nresponse unmatched #4 @29\n");
+  }
+}
+
+TEST(Orientation, a_known_port_outweighs_the_first_bytes_of_a_request) {
+  Talk t(false);
+  t.connection.set_kafka_port(0);
+  t.s(request(3, 0, 1, "host", Out().i32(9092).raw(std::string(100'000, 'a')).bytes()).substr(0, 200));
+  EXPECT_TRUE(t.finish().starts_with("client is 0")) << t.heard.all();
+}
+
+TEST(Orientation, a_capture_that_begins_with_a_large_request) {
+  const std::string large = produce(7, 1, 1'600'000);
+  const auto check = [&](int client, int to_kafka_port, std::size_t earlier, std::size_t captured) {
+    Talk t(false);
+    if (to_kafka_port >= 0) t.connection.set_kafka_port(to_kafka_port);
+    const std::string sent = std::string(earlier, 'x') + large.substr(0, captured);
+    for (std::size_t at = 0; at < sent.size(); at += 1448) t.send(client, sent.substr(at, 1448));
+    const std::string all = t.finish();
+    EXPECT_TRUE(all.starts_with("client is " + std::to_string(client) + "\n")) << all;
+    EXPECT_NE(all.find("request 0 v2 #7 @" + std::to_string(earlier)), std::string::npos) << all;
+  };
+  for (const int client : {0, 1}) {
+    for (const std::size_t captured : {std::size_t{5000}, std::size_t{300'000}, large.size()}) {
+      for (const int to_kafka_port : {-1, client, 1 - client}) check(client, to_kafka_port, 0, captured);
+      for (const int to_kafka_port : {-1, client}) check(client, to_kafka_port, 700, captured);
+    }
+  }
+}
