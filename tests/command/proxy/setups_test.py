@@ -11,10 +11,10 @@ from kit.proxy_harness import ProxyTest, free_port, receive, wait_until
 
 
 class Setups(ProxyTest):
-    def advertise(self, address):
-        """Returns the listener that the client gets for it."""
+    def advertise(self, *addresses):
+        """Returns the listener that the client gets for the last one."""
         self.connect()
-        reply = self.exchange(wire.metadata(1), wire.metadata_response(1, [address]))
+        reply = self.exchange(wire.metadata(1), wire.metadata_response(1, addresses))
         return "127.0.0.1", struct.unpack(">i", reply[-8:-4])[0]
 
     def accepts(self, address):
@@ -53,8 +53,23 @@ class Setups(ProxyTest):
         port = free_port()
         self.assertEqual(receive(self.dial(self.advertise(("127.0.0.1", port))), 1), b"")
         self.stop(status=1)
-        self.assertIn(f"--map 127.0.0.1:{port}=", self.notes())
+        self.assertIn(f"--map 127.0.0.1:{port}={self.brokers}\n", self.notes())
         self.assertRegex((self.folder / "findings").read_text(), "KP-ADVERTISED.*--map")
+
+    def test_the_suggested_map_has_the_bootstrap_address_that_works(self):
+        working, port = self.brokers, free_port()
+        self.brokers = f"127.0.0.1:{free_port()},{working}"
+        self.start()
+        self.assertEqual(receive(self.dial(self.advertise(("127.0.0.1", port))), 1), b"")
+        self.stop()
+        self.assertIn(f"--map 127.0.0.1:{port}={working}\n", self.notes())
+
+    def test_no_address_is_suggested_for_one_of_several_brokers(self):
+        self.start()
+        port = free_port()
+        self.assertEqual(receive(self.dial(self.advertise(self.broker_address, ("127.0.0.1", port))), 1), b"")
+        self.stop()
+        self.assertIn(f"--map 127.0.0.1:{port}=HOST:PORT\n", self.notes())
 
     def test_an_advertised_host_does_not_end_at_a_nul_byte(self):
         self.start("--fail-on", "error", "-o", self.folder / "findings")

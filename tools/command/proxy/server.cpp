@@ -185,6 +185,12 @@ class AsioServer final : public Server {
          });
   }
 
+  /// The only broker of a cluster must be the one that was reached at the bootstrap address.
+  [[nodiscard]] std::string suggested_address() const {
+    const Listener& bootstrap = listeners_.front();
+    return routes_.size() == 1 ? bootstrap.brokers[bootstrap.first_choice].text() : "HOST:PORT";
+  }
+
   void report_failure(const Listener& listener, const WaitingClient& client, const DialResult& result) {
     // An address that has worked before has an outage, and needs no mapping.
     const Address& broker = listener.brokers.front();
@@ -193,9 +199,8 @@ class AsioServer final : public Server {
     context_->note_once(
         result.error +
         (wrongly_advertised
-             ? fmt::format(
-                   ". The cluster advertises that address; if another one reaches the broker, add --map {}=HOST:PORT",
-                   broker.text())
+             ? fmt::format(". The cluster advertises that address; if another one reaches the broker, add --map {}={}",
+                           broker.text(), suggested_address())
              : ""));
     if (!wrongly_advertised && !result.refused) return;
     RecordedConnection(context_->recording, recorded_address(client.peer.address),
