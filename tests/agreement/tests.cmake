@@ -24,6 +24,10 @@ agreement_test(merge merge.py ${sample_captures})
 add_test(NAME agreement_parts COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/parts_test.py)
 set_tests_properties(agreement_parts PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900
   ENVIRONMENT "KPARSE=$<TARGET_FILE:kparse_command>;KPARSE_SHARED=${shared}")
+agreement_test(two_clusters two_clusters.py)
+agreement_test(two_clusters_real SLOW two_clusters.py ${shared}/captures)
+agreement_test(without_metadata without_metadata.py)
+agreement_test(without_metadata_real SLOW without_metadata.py ${shared}/captures)
 agreement_test(chosen_rows chosen_rows.py ${sample_captures}/otel-traceparent.pcap ${sample_captures}/librdkafka-share-group.pcap)
 agreement_test(chosen_rows_real SLOW chosen_rows.py ${sample_captures} ${shared}/captures/real)
 

@@ -182,7 +182,7 @@ std::string unreachable(int others, std::size_t findings) {
 // "None succeeds" can't be said where those that did may have found no place.
 TEST(LintLimits, WhatATableLimitLacksIsNoProof) {
   EXPECT_EQ(unreachable(49'999, 1), "");   // and their server
-  EXPECT_EQ(unreachable(50'001, 0), "KP-ADVERTISED/reachable servers 50000 2\n");
+  EXPECT_EQ(unreachable(50'001, 0), "/reachable servers 50000 2\n");
 }
 
 // Whose connections have only begun is known: a client's port is no server.

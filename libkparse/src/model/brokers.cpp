@@ -10,10 +10,6 @@ namespace {
 
 constexpr std::size_t max_listings = 10'000;
 
-bool is_local_host(std::string_view host) noexcept {
-  return host.starts_with("127.") || host == "::1" || host == "localhost";
-}
-
 /// A client connects to the brokers that its Metadata names.
 std::uint32_t cluster_of_client(const Connection& on) noexcept {
   return on.from != nullptr && !on.from->several_clusters ? on.from->cluster : no_cluster;
@@ -22,6 +18,8 @@ std::uint32_t cluster_of_client(const Connection& on) noexcept {
 }  // namespace
 
 Registry& Server::registry(Model& model) { return model.part<Brokers>().servers_; }
+
+Registry& Listing::registry(Model& model) { return model.part<Brokers>().listings_; }
 
 Brokers::Brokers(Model& model)
     : servers_(model, "servers", 2'000),
@@ -57,20 +55,28 @@ const Listing* Brokers::listing_of(std::uint32_t cluster, std::int32_t broker) c
 }
 
 Brokers::Serves Brokers::serves(std::int32_t broker, std::string_view address) const {
-  if (const Listing* const here = listing_at(address); here != nullptr && here->broker == broker) return Serves::yes;
+  if (const Listing* const here = listing_of_address(address); here != nullptr && here->broker == broker)
+    return Serves::yes;
   const Server* const server = servers_.find(address);
   const Listing* const newest = listing_of(server != nullptr ? server->cluster : 0, broker);
   if (newest == nullptr) return Serves::unknown;
-  if (newest->key == address) return Serves::yes;
-  const bool numeric =
-      newest->key.starts_with('[') || newest->key.find_first_not_of("0123456789.:") == std::string::npos;
-  return numeric || port_of(newest->key) != port_of(address) ? Serves::no : Serves::unknown;
+  const Match same = match(newest->key, address);
+  return same == Match::possible ? Serves::unknown : same == Match::yes ? Serves::yes : Serves::no;
 }
 
 const Listing* Brokers::listing_of_address(std::string_view address) const {
-  const Listing* const exact = listing_at(address);
-  if (exact != nullptr || !is_local_host(host_of(address))) return exact;
-  return listing_at("localhost:" + std::to_string(port_of(address)));
+  if (const Listing* const exact = listing_at(address)) return exact;
+  const std::vector<const Listing*> all = listings_for(address);
+  return all.empty() ? nullptr : all.front();
+}
+
+std::vector<const Listing*> Brokers::listings_for(std::string_view address) const {
+  std::vector<const Listing*> all;
+  if (const Listing* const exact = listing_at(address)) all.push_back(exact);
+  if (!is_loopback(host_of(address))) return all;
+  for (const char* host : {"localhost", "0.0.0.0", "::"})
+    if (const Listing* const other = listing_at(endpoint(host, port_of(address)))) all.push_back(other);
+  return all;
 }
 
 const Listing* Brokers::listing_of_name(const Connection& on) const {
@@ -120,7 +126,8 @@ void Brokers::identify(Server& listener, const Connection& on) {
   } else if (!listener.cluster_known && listener.cluster == 0 && cluster_ids_.size() > 1) {
     // Metadata has names, or the addresses of another listener.
     const auto host = host_clusters_.find(host_of(listener.address));
-    std::uint32_t guess = host != host_clusters_.end() ? host->second.cluster : no_cluster;
+    std::uint32_t guess = placement_.cluster_of(on);
+    if (guess == no_cluster && host != host_clusters_.end()) guess = host->second.cluster;
     if (guess == no_cluster && on.epoch == 0) guess = cluster_of_client(on);
     if (guess != no_cluster) listener.newest_cluster = listener.cluster = guess;
   }
@@ -155,7 +162,7 @@ void Brokers::route(Connection& on, std::int64_t now_ns) {
 
 void Brokers::set_cluster(Connection& on, std::string_view id, std::int64_t now_ns) {
   if (on.listener == nullptr || (on.cluster != no_cluster && cluster_ids_[on.cluster] == id)) return;
-  const auto cluster = static_cast<std::uint32_t>(std::ranges::find(cluster_ids_, id) - cluster_ids_.begin());
+  const std::uint32_t cluster = cluster_with(id);
   if (cluster == cluster_ids_.size()) {
     if (!cluster_quota_.has_room(cluster)) return;
     cluster_ids_.emplace_back(id);
@@ -184,14 +191,13 @@ void Brokers::set_broker(Connection& on, std::int32_t broker) {
 
 void Brokers::advertise(Connection& on, const BrokerSeen& broker, std::int64_t now_ns) {
   if (on.to == nullptr || broker.id < 0 || broker.host.empty() || broker.host.size() > 255) return;
-  const bool ipv6 = broker.host.find(':') != std::string_view::npos;
-  key_.assign(ipv6 ? "[" : "").append(broker.host).append(ipv6 ? "]:" : ":").append(std::to_string(broker.port));
-  Listing* const listing = listings_.get(key_, now_ns, [this](const Listing& added) { ports_.add_broker(added.key); });
+  Listing* const listing = listings_.get(endpoint(broker.host, broker.port), now_ns,
+                                         [this](const Listing& added) { ports_.add_broker(added.key); });
   if (listing == nullptr) return;
   // Before version 2, Metadata has no cluster id, but its brokers may be known.
   Server& source = servers_.edit(*on.to);
-  const bool local = is_local_host(broker.host);
-  if (!source.cluster_known && listing->cluster_known && (!local || is_local_host(host_of(source.address)))) {
+  const bool local = is_loopback(broker.host);
+  if (!source.cluster_known && listing->cluster_known && (!local || is_loopback(host_of(source.address)))) {
     source.cluster_known = true;
     source.newest_cluster = source.cluster = listing->cluster;
     report(source, source.broker);
@@ -199,10 +205,10 @@ void Brokers::advertise(Connection& on, const BrokerSeen& broker, std::int64_t n
   const std::pair id(source.cluster, broker.id);
   if (by_broker_.contains(id) || broker_quota_.has_room(by_broker_.size())) by_broker_[id] = listing;
   if (source.cluster_known && !local) add_host(broker.host, source.cluster, now_ns);
-  if (std::pair(listing->cluster, listing->broker) == id && listing->cluster_known == source.cluster_known) return;
+  if (std::pair(listing->cluster, listing->broker) != id || listing->cluster_known != source.cluster_known) ++epoch_;
   std::tie(listing->cluster, listing->broker) = id;
   listing->cluster_known = source.cluster_known;
-  ++epoch_;
+  emit(Advertised{*listing});
 }
 
 void Brokers::add_host(std::string_view name, std::uint32_t cluster, std::int64_t now_ns) {

@@ -6,9 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "model/addresses.h"
 #include "model/cluster_id.h"
 #include "model/connection.h"
-#include "model/ports.h"
+#include "model/placement.h"
 
 namespace kparse::model {
 
@@ -24,14 +25,22 @@ struct ServerIdentified {
 
 /// A host and port that a cluster has advertised for a broker.
 struct Listing : Entity {
+  static Registry& registry(Model& model);
+
   std::string key;  ///< "host:port"
   std::uint32_t cluster = 0;
   bool cluster_known = false;
   std::int32_t broker = -1;
 };
 
+/// The current message has that host and port.
+struct Advertised {
+  using Source = Brokers;
+  const Listing& listing;
+};
+
 /// Connections passes it the events that it needs.
-class Brokers final : public Part, public Channels<ServerIdentified> {
+class Brokers final : public Part, public Channels<ServerIdentified, Advertised> {
  public:
   using PortRanges = std::vector<std::pair<std::uint16_t, std::uint16_t>>;
 
@@ -43,6 +52,12 @@ class Brokers final : public Part, public Channels<ServerIdentified> {
   void set_given_ports(const PortRanges& ranges);
   [[nodiscard]] const PortRanges& given_ports() const noexcept { return given_ports_; }
 
+  /// Call it before the first event.
+  void start_from(const Placement& placement) {
+    placement_ = placement;
+    cluster_ids_ = placement.cluster_ids;
+  }
+
   /// Whether the address has had a readable Kafka message.
   [[nodiscard]] bool has_traffic(std::string_view address) const;
   /// Whether its traffic, even if encrypted, Metadata or its port make it a Kafka server. Later traffic may still
@@ -53,17 +68,30 @@ class Brokers final : public Part, public Channels<ServerIdentified> {
   [[nodiscard]] bool may_be_kafka(std::string_view address) const;
   /// Null if no cluster has advertised this address.
   [[nodiscard]] const Listing* listing_at(std::string_view address) const { return listings_.find(address); }
+  /// All that lead a client to this "ip:port", the exact one first. Loopback has several spellings.
+  [[nodiscard]] std::vector<const Listing*> listings_for(std::string_view address) const;
+  [[nodiscard]] const Pool<Listing>& listings() const noexcept { return listings_; }
+  [[nodiscard]] const Pool<Server>& servers() const noexcept { return servers_; }
   /// The newest one. Null if there is none.
   [[nodiscard]] const Listing* listing_of(std::uint32_t cluster, std::int32_t broker) const;
   /// Whether this broker of the address's cluster is advertised at it. A host name cannot be compared with an address.
   [[nodiscard]] Serves serves(std::int32_t broker, std::string_view address) const;
   /// Whether the address is advertised, but not as this broker. Behind NAT no address is.
   [[nodiscard]] bool is_another_broker(std::int32_t broker, std::string_view address) const {
-    return listing_at(address) != nullptr && serves(broker, address) == Serves::no;
+    return listing_of_address(address) != nullptr && serves(broker, address) == Serves::no;
   }
-  /// Empty if it is not known.
-  [[nodiscard]] std::string_view cluster_id(const Server& server) const noexcept {
-    return server.cluster_known ? cluster_ids_[server.cluster] : std::string_view();
+  /// Of a Server or a Listing. Empty if it is not known.
+  [[nodiscard]] std::string_view cluster_id(const auto& of) const noexcept {
+    return of.cluster_known ? cluster_ids_[of.cluster] : std::string_view();
+  }
+  /// For Server::cluster, also if that is a guess. Empty until the first id is known.
+  [[nodiscard]] std::string id_of(std::uint32_t cluster) const {
+    return cluster < cluster_ids_.size() ? cluster_ids_[cluster] : "";
+  }
+  [[nodiscard]] std::size_t cluster_count() const noexcept { return cluster_ids_.size(); }
+  /// The reverse of id_of(). For an unknown id, it is cluster_count().
+  [[nodiscard]] std::uint32_t cluster_with(std::string_view id) const noexcept {
+    return static_cast<std::uint32_t>(std::ranges::find(cluster_ids_, id) - cluster_ids_.begin());
   }
   /// It changes whenever open connections may have to move to another Server.
   [[nodiscard]] std::uint32_t epoch() const noexcept { return epoch_; }
@@ -74,6 +102,7 @@ class Brokers final : public Part, public Channels<ServerIdentified> {
   friend class Connections;
   friend class Estimates;
   friend Server;
+  friend Listing;
 
   struct Host {
     std::uint32_t cluster;  ///< no_cluster if it has several.
@@ -101,11 +130,11 @@ class Brokers final : public Part, public Channels<ServerIdentified> {
   std::map<std::pair<std::uint32_t, std::int32_t>, const Listing*> by_broker_;
   std::map<std::string, Host, std::less<>> host_clusters_;
   std::vector<std::string> cluster_ids_;
+  Placement placement_;
   Quota cluster_quota_{256}, broker_quota_;
   ClusterIdReader reader_;
   KafkaPorts ports_;
   PortRanges given_ports_;
-  std::string key_;
   std::uint32_t epoch_ = 1;
   bool any_server_ = false;
 };

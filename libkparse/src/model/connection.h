@@ -44,6 +44,7 @@ struct Connection : Entity {
   bool sasl_seen = false;
   bool inter_broker = false;   ///< It has had a replica id, or a request that only brokers send.
   bool purpose_known = false;  ///< It has had a request other than for setup.
+  bool works = false;          ///< See Client::works.
   bool fetched = false;        ///< It has had a Fetch request.
   Purpose purpose = Purpose::application;
   std::int32_t replica_id = -1;  ///< Of a follower.

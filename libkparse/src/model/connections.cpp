@@ -58,8 +58,8 @@ Connections::Connections(Model& model)
       brokers_(model.part<Brokers>()),
       tcp_(model.part<Tcp>()),
       clients_(model, "clients", 50'000),
-      numbers_(interest_in({node::join_group_request::session_timeout_ms,
-                            node::join_group_request::rebalance_timeout_ms, node::share_fetch_request::max_wait_ms})) {
+      fields_(interest_in({node::join_group_request::session_timeout_ms, node::join_group_request::rebalance_timeout_ms,
+                           node::share_fetch_request::max_wait_ms, node::metadata_request::topics::name})) {
   model.add_limit("pending requests of a connection", outstanding_quota_);
   events_.add(closer_, Stage::release);
 }
@@ -186,6 +186,7 @@ void Connections::release_exchange() noexcept {
 }
 
 void Connections::find_client(Connection& on) {
+  on.works = false;
   const std::string_view host = host_of(on.client());
   // A sidecar proxy has the host and the id of its client.
   const std::string key = std::string(host) + (on.info->proxy_leg ? '\1' : '\0') + on.client_id;
@@ -216,7 +217,7 @@ void Connections::find_client(Connection& on) {
 void Connections::read_wait(Connection& on, Exchange& sent, const Request& request) {
   if (!request.known || !request.header_whole) return;
   std::int64_t ms = -1;
-  (void)read_fields(numbers_.require(*request.api->request, request.version), request.body,
+  (void)read_fields(fields_.require(*request.api->request, request.version), request.body,
                     [&ms](const FieldValue& value) { ms = std::max(ms, value.number); });
   if (request.api_key == api_key::join_group) {
     on.rebalance_ms = std::max(on.rebalance_ms, static_cast<std::int32_t>(ms));
@@ -229,6 +230,7 @@ void Connections::begin_request(const ConversationInfo& c, const Request& reques
   Connection& on = begin_message(c, request.frame);
   on.seen_ns = now.time_ns;
   if (whole) on.last_whole[static_cast<std::size_t>(Side::client)] = first.packet;
+  response_key = -1;
   count_request(on, request);
   identify_client(on, request);
   if (on.epoch != brokers_.epoch()) brokers_.route(on, now.time_ns);
@@ -291,8 +293,32 @@ void Connections::on_principal(const PrincipalSeen& principal) {
   on.user = kept_name(principal.user);
 }
 
-void Connections::end_request(const ConversationInfo& /*c*/, const Request& /*request*/, const Error& /*error*/) {
-  if (exchange != nullptr) emit(Requested{origin(), *exchange});
+[[gnu::noinline]] void Connections::note_work(Connection& on, const Request& request) {
+  if (purpose == Purpose::setup) return;
+  // A cut Fetch request may lack the replica id that shows a follower.
+  const bool known = whole || request.api_key != api_key::fetch;
+  if (on.listener != nullptr && known) {
+    Server& listener = brokers_.servers_.edit(*on.listener);
+    if (listener.cluster == 0 && !listener.cluster_known && !is_preparation(request.api_key))
+      listener.worked_unplaced = true;
+    listener.serves_clients = listener.serves_clients || purpose == Purpose::application;
+    listener.serves_replication = listener.serves_replication || purpose == Purpose::replication;
+  }
+  on.works = known && !is_preparation(request.api_key);
+  if (on.from == nullptr) return;
+  Client& client = clients_.edit(*on.from);
+  if (!is_preparation(request.api_key)) client.works |= cluster_bits(on.to);
+  client.is_producer = client.is_producer || request.api_key == api_key::init_producer_id;
+  if (request.api_key == api_key::metadata && !client.names_topics && request.known && request.api != nullptr &&
+      request.header_whole)
+    client.names_topics =
+        read_field(fields_.require(*request.api->request, request.version), request.body).node != no_node;
+}
+
+void Connections::end_request(const ConversationInfo& /*c*/, const Request& request, const Error& /*error*/) {
+  if (exchange == nullptr) return;
+  if (!connection->works) note_work(connections_.edit(*connection), request);
+  emit(Requested{origin(), *exchange});
 }
 
 void Connections::take(Connection& from, std::uint64_t serial, bool answered) {
@@ -310,6 +336,7 @@ void Connections::take(Connection& from, std::uint64_t serial, bool answered) {
 
 void Connections::begin_response(const ConversationInfo& c, const Response& response) {
   Connection& on = begin_message(c, response.frame);
+  response_key = response.api_key;
   tcp_.server_sent(on, now, brokers_.servers_);
   if (on.login) on.login->reply();
   if (response.api_key == api_key::metadata || response.api_key == api_key::describe_cluster) {

@@ -86,6 +86,7 @@ class Connections final : public Part,
   const Exchange* exchange = nullptr;      ///< Null for a response without its request.
   Purpose purpose = Purpose::application;  ///< That of a Fetch request is known from on_fetch_asked() on.
   Stamp first, at;                         ///< Where the newest message begins, and its time_of().
+  std::int16_t response_key = -1;          ///< The API of the response. -1 in a request.
   bool whole = true;
   bool new_client = false;  ///< The request has another client id than the one before it.
   Outcome outcome;          ///< Of the response, as far as it has been read.
@@ -107,6 +108,10 @@ class Connections final : public Part,
   /// Null if the connection is closed.
   [[nodiscard]] const Connection* find(std::uint64_t number) const noexcept;
   [[nodiscard]] const Pool<Connection>& open() const noexcept { return connections_; }
+  [[nodiscard]] const Pool<Client>& clients() const noexcept { return clients_; }
+  [[nodiscard]] bool has_client(const std::string& host, const std::string& id) const {
+    return clients_.find(host + '\0' + id) != nullptr;
+  }
   [[nodiscard]] const Brokers& brokers() const noexcept { return brokers_; }
   /// The limits that have kept events from being emitted, by name.
   [[nodiscard]] const std::map<std::string, Quota>& event_limits() const noexcept { return event_limits_; }
@@ -171,6 +176,7 @@ class Connections final : public Part,
   void identify_client(Connection& on, const Request& request);
   void find_client(Connection& on);
   void classify(Connection& on, Exchange& sent, const Request& request);
+  void note_work(Connection& on, const Request& request);
   void read_wait(Connection& on, Exchange& sent, const Request& request);
   void take(Connection& from, std::uint64_t serial, bool answered);
   void release_exchange() noexcept;
@@ -187,7 +193,7 @@ class Connections final : public Part,
   std::array<Connection*, 4'096> recent_{};  ///< By number. It saves two cache misses.
   Quota outstanding_quota_{Connection::max_outstanding};
   std::map<std::string, Quota> event_limits_;
-  ProgramSet numbers_;
+  ProgramSet fields_;
   FollowerTest followers_;
   std::uint64_t clients_added_ = 0;
   bool exchange_ends_ = false;  ///< `exchange` is not outstanding, and is freed before the next message.

@@ -26,7 +26,10 @@ struct Client : Entity {
 
   std::uint32_t cluster = no_cluster;  ///< That of its newest Metadata response.
   bool several_clusters = false;
-  std::int64_t metadata_ns = 0;  ///< The time of that response.
+  /// The clusters to which it has sent a request other than to start, or to look up an address. See cluster_bit().
+  std::uint64_t works = 0;
+  bool names_topics = false, is_producer = false;  ///< Until then: in a Metadata request; by InitProducerId.
+  std::int64_t metadata_ns = 0;                    ///< The time of that response.
 
   [[nodiscard]] const std::string& name() const noexcept { return id.empty() ? host : id; }
 };
@@ -37,23 +40,32 @@ struct Server : Entity {
   static Registry& registry(Model& model);
 
   std::string key;
-  std::string address;               ///< "ip:port"
-  std::uint32_t cluster = 0;         ///< Topics, groups and producers of different clusters stay apart.
-  std::int32_t broker = -1;          ///< Its id within the cluster. -1 if it is not known, or if `shared`.
-  bool cluster_known = false;        ///< Otherwise `cluster` is a guess.
-  bool cluster_stated = false;       ///< A response of this server has had the cluster's id.
-  bool advertised = false;           ///< Metadata has this very address.
-  bool shared = false;               ///< Its connections lead to several brokers.
-  bool kafka = false;                ///< It has had a readable Kafka message.
-  bool estimated = false;            ///< Its encrypted traffic has the sizes of Kafka's.
+  std::string address;           ///< "ip:port"
+  std::uint32_t cluster = 0;     ///< Topics, groups and producers of different clusters stay apart.
+  std::int32_t broker = -1;      ///< Its id within the cluster. -1 if it is not known, or if `shared`.
+  bool cluster_known = false;    ///< Otherwise `cluster` is a guess.
+  bool cluster_stated = false;   ///< A response of this server has had the cluster's id.
+  bool advertised = false;       ///< Metadata has this very address.
+  bool shared = false;           ///< Its connections lead to several brokers.
+  bool kafka = false;            ///< It has had a readable Kafka message.
+  bool estimated = false;        ///< Its encrypted traffic has the sizes of Kafka's.
+  bool worked_unplaced = false;  ///< Some of its work was counted for cluster 0, as a guess.
+  bool serves_clients = false, serves_replication = false;
   std::uint32_t newest_cluster = 0;  ///< Another than `cluster`, if several have used this address.
 
   Stamp last_data;                  ///< Its newest packet with data, a FIN or a RST.
   std::int64_t doubt_until_ns = 0;  ///< See ServerReached.
   bool in_doubt = true;
 
+  [[nodiscard]] bool was_misplaced() const noexcept { return worked_unplaced && cluster != 0; }
   /// The broker id that tells it from the other Servers of its address, or -1.
   [[nodiscard]] std::int32_t route() const noexcept { return key.size() > address.size() ? broker : -1; }
 };
+
+[[nodiscard]] constexpr std::uint64_t cluster_bit(std::uint32_t cluster) noexcept { return 1ULL << (cluster % 64); }
+/// All bits if its cluster is not known.
+[[nodiscard]] inline std::uint64_t cluster_bits(const Server* server) noexcept {
+  return server != nullptr && server->cluster_known ? cluster_bit(server->cluster) : UINT64_MAX;
+}
 
 }  // namespace kparse::model

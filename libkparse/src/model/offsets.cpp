@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "model/brokers.h"
 #include "model/error_code.h"
 
 namespace kparse::model {
@@ -57,20 +58,20 @@ std::string_view name_in_label(std::string_view label) noexcept {
   return numbered ? label.substr(0, mark) : label;
 }
 
-const std::string& Offsets::label_of(const Group& group) const noexcept {
+std::string Offsets::label_of(const Group& group) const {
   const OfGroup* const state = by_group_.find(group);
-  return state != nullptr && !state->label.empty() ? state->label : group.name;
+  return state != nullptr && !state->label.empty() ? state->label : new_label(group, false);
 }
 
-void Offsets::add_label(const Group& group) {
-  const bool taken = std::ranges::any_of(clusters_, [&](std::uint32_t cluster) {
+std::string Offsets::new_label(const Group& group, bool has_offset) const {
+  for (std::uint32_t cluster = 0; cluster < traffic_.brokers().cluster_count(); ++cluster) {
     const Group* const namesake = groups_.find_in(cluster, group.name);
-    const OfGroup* const state = namesake != nullptr ? by_group_.find(*namesake) : nullptr;
-    return state != nullptr && state->label == group.name;
-  });
-  clusters_.insert(group.cluster);
-  std::string& label = by_group_[group].label = group.name;
-  if (taken) label.append(cluster_mark).append(std::to_string(group.cluster + 1)).push_back(')');
+    if (namesake == nullptr) continue;
+    const OfGroup* const state = by_group_.find(*namesake);
+    if ((state != nullptr && state->label == group.name) || (!has_offset && cluster < group.cluster))
+      return group.name + std::string(cluster_mark) + std::to_string(group.cluster + 1) + ')';
+  }
+  return group.name;
 }
 
 bool Offsets::is_current(const Progress& progress) const noexcept {
@@ -119,7 +120,7 @@ void Offsets::set(Progress& progress, std::int64_t offset) {
   if (offset != progress.committed.offset) progress.replaced = {progress.committed.offset, traffic_.at};
   progress.committed.offset = offset;
   if (std::exchange(progress.outdated, false)) {
-    if (by_group_[*progress.group].label.empty()) add_label(*progress.group);
+    if (std::string& label = by_group_[*progress.group].label; label.empty()) label = new_label(*progress.group, true);
     by_group_[*progress.group].current.emplace(progress.index, &progress);
   }
   measure(progress);

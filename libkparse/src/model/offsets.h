@@ -70,8 +70,9 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Lag
 
   /// Nothing if it is known for none of the group's partitions.
   [[nodiscard]] std::optional<std::int64_t> lag_of(const Group& group) const noexcept;
-  /// Its name, or "billing (cluster 2)" if a group of that name in another cluster had an offset first.
-  [[nodiscard]] const std::string& label_of(const Group& group) const noexcept;
+  /// Its name, or "billing (cluster 2)" if a group of that name in another cluster had an offset first. Among groups
+  /// without offsets, that of the first cluster has the plain name.
+  [[nodiscard]] std::string label_of(const Group& group) const;
   /// False if the capture may lack later commits.
   [[nodiscard]] bool is_current(const Progress& progress) const noexcept;
   [[nodiscard]] const Pool<Progress>& all() const noexcept { return progress_; }
@@ -107,7 +108,7 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Lag
 
   Progress* get(std::string_view group, const TopicRef& topic, std::int32_t number, bool has_offset = true);
   void set(Progress& progress, std::int64_t offset);
-  void add_label(const Group& group);
+  [[nodiscard]] std::string new_label(const Group& group, bool has_offset) const;
   void outdate(Progress& progress);
   void measure(Progress& progress);
   void set_producer(Progress& progress, std::int64_t producer_id);
@@ -123,7 +124,6 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Lag
   Partitions& partitions_;
   Pool<Progress> progress_;
   std::vector<Progress*> unsampled_;
-  std::set<std::uint32_t> clusters_;  ///< Those of the groups with a label.
   /// Monitoring tools ask every group for every partition, and must not fill the table with empty rows.
   Quota without_offset_{10'000};
   Sweeps sweeps_;

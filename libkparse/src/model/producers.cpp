@@ -22,7 +22,10 @@ Producers::Producers(Model& model)
 const TransactionalId* Producers::named(std::string_view name) {
   if (name.empty()) return nullptr;
   return names_.get((std::to_string(traffic_.cluster()) + ' ').append(kept_name(name)), traffic_.now.time_ns,
-                    [name](TransactionalId& added) { added.name = clipped(name); });
+                    [&](TransactionalId& added) {
+                      added.name = clipped(name);
+                      added.cluster = traffic_.cluster();
+                    });
 }
 
 const TransactionalId* Producers::writer() const noexcept {

@@ -17,6 +17,7 @@ struct TransactionalId : Entity {
 
   std::string key;
   std::string name;
+  std::uint32_t cluster = 0;
   const Producer* producer = nullptr;  ///< The one that used it last, if any.
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "model/routing.h"
 #include "model/brokers.h"
+#include "model/error_code.h"
 
 namespace kparse::model {
 namespace {
@@ -19,12 +20,15 @@ Routing::Routing(Model& model)
       leader_seen_ns_(model),
       coordinators_(model),
       moved_(model),
+      racks_(model),
       has_rack_(model) {
   model.listen(this, &Routing::on_leader_seen, &Routing::on_appended, &Routing::on_fetched);
 }
 
 void Routing::on_fetch_asked(const FetchAsked& fetch) {
-  if (!fetch.rack.empty()) has_rack_[*traffic_.connection] = true;
+  const Connection& on = *traffic_.connection;
+  if (!fetch.rack.empty() && !std::exchange(has_rack_[on], true) && on.from != nullptr)
+    racks_[*on.from] = clipped(fetch.rack);
 }
 
 void Routing::on_leader_seen(const LeaderSeen& seen) {
@@ -58,18 +62,34 @@ void Routing::served(const Origin& origin, const Partition& partition) {
 
 void Routing::on_coordinator(const CoordinatorTold& coordinator) {
   const Client* const client = traffic_.connection->from;
-  if (client != nullptr && coordinator.of == CoordinatorTold::Of::group && coordinator.error == 0 &&
-      coordinator.node >= 0)
-    coordinators_[*client] = {std::string(kept_name(coordinator.key)), coordinator.node, traffic_.now.time_ns};
+  if (client == nullptr || coordinator.of != CoordinatorTold::Of::group || coordinator.error != 0 ||
+      coordinator.node < 0)
+    return;
+  Coordinator& known = coordinators_[*client];
+  if (known.broker != coordinator.node || known.group != kept_name(coordinator.key))
+    known = {std::string(kept_name(coordinator.key)), coordinator.node};
+  known.seen_ns = traffic_.now.time_ns;
+  known.tried = false;
 }
 
 void Routing::on_group_answer(const GroupCall& call, const GroupAnswer& answer) {
   const Connection& on = *traffic_.connection;
-  const Coordinator* const known =
-      needs_route(on) && on.from != nullptr && answer.error == 0 ? coordinators_.find(*on.from) : nullptr;
+  Coordinator* const known = on.from != nullptr ? coordinators_.find(*on.from) : nullptr;
   if (known == nullptr || known->group != call.group || on.from->several_clusters) return;
   const std::int64_t age_ns = call.first.time_ns - known->seen_ns;
-  if (age_ns >= 0 && age_ns <= own_response_ns) traffic_.set_broker(known->broker);
+  if (known->denials > 0 && (answer.error == 0 || answer.error == error_code::coordinator_load_in_progress)) {
+    if (known->denied_on == on.number)
+      emit(CoordinatorDenied{traffic_.origin(), known->broker, known->denials, known->first_denial, true});
+    known->denials = 0;
+  }
+  if (age_ns < 0 || age_ns > own_response_ns) return;
+  if (answer.error == 0 && needs_route(on)) traffic_.set_broker(known->broker);
+  if (answer.error != error_code::not_coordinator || std::exchange(known->tried, true) ||
+      traffic_.brokers().is_another_broker(known->broker, on.server()))
+    return;
+  known->denied_on = on.number;
+  if (++known->denials == 1) known->first_denial = traffic_.first;
+  emit(CoordinatorDenied{traffic_.origin(), known->broker, known->denials, known->first_denial});
 }
 
 }  // namespace kparse::model

@@ -9,9 +9,23 @@
 
 namespace kparse::model {
 
-class Routing final : public Part {
+class Routing;
+
+/// A server has refused a group's request, although FindCoordinator has just sent the client to it.
+struct CoordinatorDenied : Origin {
+  using Source = Routing;
+  std::int32_t broker;
+  std::uint64_t times;  ///< In a row, for this broker.
+  Stamp first;
+  bool took_over = false;  ///< Instead, the connection of the last refusal now serves the group.
+};
+
+class Routing final : public Part, public Channels<CoordinatorDenied> {
  public:
   explicit Routing(Model& model);
+
+  /// The racks that consumers have named in their fetches.
+  [[nodiscard]] const Slot<Client, std::string>& racks() const noexcept { return racks_; }
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::cluster | Wants::fetches | Wants::groups; }
   void on_fetch_asked(const FetchAsked& fetch) override;
@@ -23,6 +37,9 @@ class Routing final : public Part {
     std::string group;
     std::int32_t broker = -1;
     std::int64_t seen_ns = 0;
+    std::uint64_t denials = 0, denied_on = 0;
+    Stamp first_denial = {};
+    bool tried = false;  ///< Since `seen_ns`.
   };
 
   void on_leader_seen(const LeaderSeen& seen);
@@ -34,7 +51,8 @@ class Routing final : public Part {
   Slot<Partition, std::int64_t> leader_seen_ns_;
   Slot<Client, Coordinator> coordinators_;  ///< The newest one that it has looked up.
   Slot<Partition, bool> moved_;             ///< Its former leader may still serve consumers (KIP-392).
-  PerConnection<bool> has_rack_;            ///< It may fetch from a follower.
+  Slot<Client, std::string> racks_;
+  PerConnection<bool> has_rack_;  ///< It may fetch from a follower.
 };
 
 }  // namespace kparse::model

@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "kparse/saturate.h"
+#include "model/addresses.h"
 
 namespace kparse::model {
 namespace {
@@ -19,6 +20,12 @@ constexpr int most_misses = 8;
 constexpr std::int64_t least_telling_offset = 20;
 /// Keeps the comparison of a client's topics with each other short.
 constexpr std::size_t most_trails_compared = 32;
+
+/// Followers usually fetch from another listener than the one that producers write to.
+bool is_same_broker(const Server* a, const Server* b) noexcept {
+  if (a == nullptr || b == nullptr || a->cluster != b->cluster) return false;
+  return a == b || (a->broker >= 0 && b->broker >= 0 ? a->broker == b->broker : on_one_host(a->address, b->address));
+}
 
 /// As near as a mirror is to its source, or a commit to the fetches of its topic.
 bool are_near(std::int64_t a, std::int64_t b) noexcept {
@@ -101,7 +108,7 @@ void TopicInference::add(const NameClue& clue) {
 
 TopicInference::Sighting& TopicInference::sighting_of(std::int32_t partition, std::uint32_t crc) {
   sightings_.resize(std::size_t{1} << sighting_bits);
-  const std::uint64_t key = static_cast<std::uint64_t>(partition) << 32 | crc;
+  const std::uint64_t key = static_cast<std::uint64_t>(partition) << 32 | (crc + traffic_.cluster());
   Sighting& batch = sightings_[key * 0x9e3779b97f4a7c15U >> (64 - sighting_bits)];
   if (batch.key != key) batch = {key};
   return batch;
@@ -131,7 +138,7 @@ void TopicInference::add_fetch(const NameClue& clue, const Partition& partition)
   const bool existed = partition.end.offset > base && partition.end.at.time_ns < batch.sent_ns;
   if (existed || (batch.fetched != nullptr && batch.fetched != partition.topic)) batch.ambiguous = true;
   batch.fetched = partition.topic;
-  if (batch.server != nullptr && batch.server == traffic_.connection->to) batch.fetched_offset = base;
+  if (is_same_broker(batch.server, traffic_.connection->to)) batch.fetched_offset = base;
   check(batch);
 
   Trail* const trail = clue.kind == NameClue::Kind::consumed ? trail_of(*partition.topic, clue.partition) : nullptr;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/topics.h"
+#include "model/brokers.h"
 #include "session/cluster_state.h"
 
 #include <algorithm>
@@ -52,8 +53,18 @@ Topic* Topics::by_name(std::string_view name) {
 Topic* Topics::by_id(const TopicRef& topic) {
   const std::string_view name = topic.name.empty() ? cluster_.topic_name(topic.id) : topic.name;
   if (!name.empty() && same_id(topic.id, zero_topic_id.data())) return by_name(name);
-  const auto known = ids_.find(wire_form(topic));
-  Topic* found = known != ids_.end() ? known->second : nullptr;
+  const auto find_in = [&topic](const Index& index) {
+    const auto known = index.find(wire_form(topic));
+    return known != index.end() ? known->second : nullptr;
+  };
+  Topic* found = find_in(ids_);
+  const Server* const server = traffic_.connection != nullptr ? traffic_.connection->to : nullptr;
+  // A clone of a cluster has the same ids, so each cluster gets its own index once there are several.
+  const bool twin = found == nullptr ? traffic_.brokers().cluster_count() > 1
+                                     : found->stated && server != nullptr && server->cluster_known &&
+                                           server->cluster != found->cluster;
+  Index& ids = twin ? twins_[traffic_.cluster()] : ids_;
+  if (twin) found = find_in(ids);
   if (found == nullptr) {
     found = name.empty() ? nullptr : find_name(name, traffic_.cluster());
     if (found == nullptr || found->has_id) {
@@ -63,7 +74,7 @@ Topic* Topics::by_id(const TopicRef& topic) {
     }
     found->has_id = true;
     std::copy_n(topic.id, found->id.size(), found->id.begin());
-    ids_.emplace(wire_form(found->ref()), found);
+    ids.emplace(wire_form(found->ref()), found);
   }
   if (!found->name.empty()) return found;
   found->cluster = traffic_.cluster();
@@ -119,7 +130,11 @@ void Topics::on_error(const ErrorSeen& error) {
 void Topics::expire(std::int64_t before_ns) {
   recent_ = {};
   topics_.expire(before_ns, [this](const Topic& topic) {
-    if (topic.has_id) ids_.erase(wire_form(topic.ref()));
+    const auto erase_from = [&topic](Index& ids) {
+      if (const auto own = ids.find(wire_form(topic.ref())); own != ids.end() && own->second == &topic) ids.erase(own);
+    };
+    erase_from(ids_);
+    for (auto& entry : twins_) erase_from(entry.second);
     if (topic.owns_name) names_[topic.cluster].erase(topic.name);
     if (topic.joined != nullptr) --topic.joined->holders;
   });

@@ -88,7 +88,8 @@ class Topics final : public Part, public Channels<TopicsJoined, TopicInferred, F
   [[nodiscard, gnu::always_inline]] bool is(const Topic& known, const TopicRef& topic) const noexcept {
     if (topic.id == nullptr)
       return known.owns_name && same_name(known.name, topic.name) && known.cluster == traffic_.cluster();
-    return known.has_id && same_id(known.id.data(), topic.id) && (topic.name.empty() || !known.name.empty());
+    return known.has_id && same_id(known.id.data(), topic.id) && (topic.name.empty() || !known.name.empty()) &&
+           known.cluster == traffic_.cluster();
   }
   Topic* by_id(const TopicRef& topic);
   Topic* by_name(std::string_view name);
@@ -99,6 +100,7 @@ class Topics final : public Part, public Channels<TopicsJoined, TopicInferred, F
   const Connections& traffic_;
   Pool<Topic> topics_;
   Index ids_;
+  std::map<std::uint32_t, Index> twins_;  ///< By cluster: those whose id another cluster has too, as a clone does.
   std::map<std::uint32_t, Index> names_;  ///< By cluster.
   std::array<const Topic*, 1U << recent_bits> recent_{};
 };

@@ -49,6 +49,7 @@ class EventSource {
               Observer& observer, const EventOptions& more = {});
   ~EventSource();
 
+  [[nodiscard]] bool can_read_twice() const;
   void read_files();
   void feed(const Packet& packet);
   /// The pipe that feed() is given packets from has paused: see pipe_pause_ns.
@@ -69,7 +70,6 @@ class EventSource {
 
  private:
   struct Pass;
-  [[nodiscard]] bool can_read_twice() const;
   /// The first of two readings, for topic names and PipelineOptions::streams.
   void read_ahead();
   [[nodiscard]] bool filter_fails(const Pass& pass);

@@ -6,12 +6,15 @@ namespace api_test {
 namespace {
 
 /// Returns the status of both ways.
-Failure expect_same_through_capture_files(const std::vector<std::string>& files, const PipelineOptions& options) {
+Failure expect_same_through_capture_files(const std::vector<std::string>& files, const PipelineOptions& options,
+                                          const std::vector<kparse::Observer*>& observers = {}) {
   SCOPED_TRACE(files.front());
+  AnalyzerOptions analyzers = all_analyzers_for(options);
+  analyzers.observers = observers;
   Summary expected, summary;
-  const Status expected_status = Pipeline(options, all_analyzers_for(options)).run(files, expected);
+  const Status expected_status = Pipeline(options, analyzers).run(files, expected);
   CaptureFiles source(files);
-  const Status status = Pipeline(options, all_analyzers_for(options)).run(source, summary);
+  const Status status = Pipeline(options, analyzers).run(source, summary);
   EXPECT_TRUE(failed(status, expected_status.failure, expected_status.message()));
   EXPECT_TRUE(same_text(saved(summary), saved(expected)));
   return status.failure;
@@ -41,7 +44,10 @@ TEST(Source, AnObserverGetsEachBatchAfterItsRecordsField) {
 }
 
 TEST(Source, CaptureFilesMergesFiles) {
-  EXPECT_EQ(expect_same_through_capture_files(all_samples(), with_keys()), Failure::none);
+  // The samples have several clusters. With an observer, files are read only once, as a source is.
+  struct Nobody final : kparse::Observer {
+  } nobody;
+  EXPECT_EQ(expect_same_through_capture_files(all_samples(), with_keys(), {&nobody}), Failure::none);
   EXPECT_EQ(expect_same_through_capture_files({java_sample(), java_sample()}, {}), Failure::none);
 }
 

@@ -197,6 +197,12 @@ TEST(Storage, Version10HasInferredNamesAndTheLagThreshold) {
   EXPECT_EQ(summary.observations.value().max_lag_ns, 300'000'000'000);
 }
 
+// The file is the summary of `kparse report --details --save FILE captures/group-rebalance.pcap.gz`.
+TEST(Storage, Version11HasClusterIds) {
+  const Summary summary = restored(read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v11.json"));
+  EXPECT_EQ(summary.shards.at(0).groups.value().groups.at(0).cluster_id, "kparseCorpusB0000000AA");
+}
+
 TEST(Storage, TheCurrentVersionHasAFixture) {
   const std::string version = std::to_string(Summary::format_version);
   const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v" + version + ".json");

@@ -147,14 +147,16 @@ def check_group_names():
         return {"client": f"10.9.0.{cluster}:41000", "server": server, "begin": "0us", "steps": steps}
 
     east = "billing (cluster east)"
-    for name, label, connections in (
-        ("billing", "billing (cluster 2)", [group("billing", 1, 100), group("billing", 2, 10)]),
-        (east, east, [group(east, 1, 10)]),
-        (east, f"{east} (cluster 2)", [group(east, 1, 100), group(east, 2, 10)]),
+    for name, cluster, label, connections in (
+        ("billing", "2", "billing (cluster 2)", [group("billing", 1, 100), group("billing", 2, 10)]),
+        (east, "1", east, [group(east, 1, 10)]),
+        (east, "2", f"{east} (cluster 2)", [group(east, 1, 100), group(east, 2, 10)]),
     ):
-        found = run.incidents(run.craft("namesakes", {"start": START, "connections": connections}))
-        named = [(i["cause"], i["culprit"].get("group"), label in i["summary"]) for i in found]
-        run.equal(f"{label} falls behind", named, [("consumer-lag", name, True)])
+        capture = run.craft("namesakes", {"start": START, "connections": connections})
+        named = [(i["cause"], i["culprit"].get("group"), i["clusterId"]) for i in run.incidents(capture)]
+        run.equal(f"{label} falls behind", named, [("consumer-lag", name, cluster)])
+        for command in ("report", "groups"):
+            run.expect(f"{command} has the label {label}", label in run.run(command, capture).stdout)
 
 
 def check_ports():

@@ -220,4 +220,7 @@ for options in [], ["--topic", "orders"]:
         (row["producedRecords"], row["fetchedRecords"], row.get("nameInferred")),
         (topic["recordsProduced"], topic["recordsConsumed"], True),
     )
+
+note = run.json("report", "--no-lint", CAPTURES / "busy/steady-a.broker-1.21-31.s1500.pcap.zst")["notJudged"]
+run.expect("what the snapshot length cut off was not dropped", "cut off" in note and "dropped" not in note, note)
 run.finish()

@@ -199,7 +199,7 @@ class Files(PartsCase):
         single = self.report("--details", SAMPLES / "kraft-two-nodes.pcapng")
         self.assertEqual(merged["merged"]["parts"], 2)
         for name in ("apis", "topics", "clients", "brokers", "groups", "peakLag", "timeline", "details"):
-            self.assert_same(merged[name], single[name], PLACES)
+            self.assert_same(merged[name], single[name], PLACES | {"clusterId"})  # Version 1 has no cluster ids.
         self.assertGreater(len(merged["apis"]), 5)
 
 

@@ -9,6 +9,7 @@
 
 #include "analysis/common/phrases.h"
 #include "analysis/common/topic_names.h"
+#include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/incident_analyzer.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/report/report_observer.h"
@@ -29,12 +30,10 @@ namespace {
 /// How long an incident stays after its end. Some are only recognised when they are over.
 constexpr std::int64_t incident_linger_ns = 10 * second_ns;
 
-void name_brokers(std::vector<Row>& rows, const report::Traffic& traffic) {
-  std::map<std::string_view, std::int32_t> ids;
-  for (const report::NamedBroker& broker : report::named_brokers(traffic.servers, traffic.endpoints))
-    if (broker.server != nullptr && broker.id) ids.emplace(broker.server->address, *broker.id);
+void name_brokers(std::vector<Row>& rows, const Summary& summary) {
+  const report::Nodes nodes(summary, incidents::identities::clues(summary));
   for (Row& row : rows)
-    if (const auto id = ids.find(row.key.name); id != ids.end()) row.broker_id = id->second;
+    if (const auto id = nodes.at(row.key.name).id) row.broker_id = *id;
 }
 
 void mark_whole_lags(std::vector<Row>& rows, const std::vector<incidents::ReaderState>& readers) {
@@ -184,7 +183,7 @@ Sample Monitor::sample(std::int64_t time_ns) {
   });
   window_.fill(sample);
   for (Row& row : sample.tables[place(By::topic)]) row.inferred = inferred.contains(row.key.name);
-  if (summary.traffic) name_brokers(sample.tables[place(By::broker)], *summary.traffic);
+  if (summary.traffic) name_brokers(sample.tables[place(By::broker)], summary);
   describe_groups(sample.tables[place(By::group)], model_, time_ns);
 
   incidents::Verdict verdict = incidents::judge(summary);

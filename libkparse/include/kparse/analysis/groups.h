@@ -152,6 +152,9 @@ struct Group {
   /// The partitions that the capture shows of the topics in which the group has an offset or has sent a commit. A lag
   /// that is known for fewer is a lower bound. It is 0 in summaries that were stored before 0.4.0.
   std::uint64_t partition_count = 0;
+  std::string cluster_id = {};  ///< Empty if it is not known.
+  /// For people, as in "billing (cluster 2)", if another cluster has a group of this name. Otherwise empty.
+  std::string label = {};
 };
 
 /// Where a partition ends, as the newest Fetch or ListOffsets told.

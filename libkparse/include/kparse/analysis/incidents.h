@@ -48,13 +48,14 @@ struct Incident {
   bool ongoing = false;                   ///< The capture does not show its end. It lasted at least until `end_ns`.
   Culprit culprit = {};
   std::string summary = {};
-  std::vector<std::string> affected = {};  ///< Client ids, or hosts for clients without one. Sorted.
+  std::vector<std::string> affected = {};  ///< Sorted client ids, and then the hosts of other clients.
   bool more_affected = false;              ///< `affected` is incomplete.
   std::vector<Evidence> evidence = {};     ///< In time order.
   std::vector<std::string> symptoms = {};  ///< Summaries of what it explains, and is therefore not listed separately.
   std::string caused_by = {};              ///< The cause of another incident in the list that led to this one.
   std::string next = {};                   ///< What to check next.
   std::string doubt = {};                  ///< Why the confidence is low, and which capture would settle it.
+  std::string cluster_id = {};             ///< Empty if it is not known.
 
   [[nodiscard]] bool high_confidence() const noexcept { return doubt.empty(); }
 };
@@ -77,6 +78,7 @@ struct Subject {
   std::string name = {};  ///< A group or a transactional id.
   TopicKept topic = {};
   std::int32_t number = -1;  ///< A partition or a broker id.
+  std::string cluster = {};  ///< Its id, if the server does not show it. Empty if it is not known.
 
   auto operator<=>(const Subject&) const = default;
 };

@@ -44,7 +44,7 @@ using Metric = std::map<std::string, Histogram>;
 
 struct Summary {
   /// The version that serialize() writes. deserialize() reads this version and every earlier one.
-  static constexpr int format_version = 10;
+  static constexpr int format_version = 11;
 
   RunStats run;
   TopicNames topic_names;

@@ -69,7 +69,8 @@ struct Row {
 struct GroupLag {
   Buckets<Sample> buckets;  ///< Records behind, over all partitions with a known commit and end.
   std::int64_t peak = 0;
-  Stamp at;  ///< Of the peak.
+  Stamp at;                     ///< Of the peak.
+  std::string cluster_id = {};  ///< Empty if it is not known.
 };
 
 struct PartitionLag {

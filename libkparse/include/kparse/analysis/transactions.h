@@ -101,6 +101,8 @@ struct Producer {
   bool idle = false;            ///< it was seen to be between transactions
   std::int64_t idle_since = 0;
   std::set<std::uint64_t> conversations;
+
+  std::string cluster_id = {};  ///< Empty if it is not known.
 };
 
 /// A last stable offset that stayed behind the high watermark.

@@ -23,4 +23,8 @@ inline constexpr std::string_view not_admitted = "not admitted";
   return static_cast<std::size_t>(std::ranges::count_if(group.members, [](const Member& m) { return m.gone.empty(); }));
 }
 
+[[nodiscard]] inline const std::string& name_shown(const groups::Group& group) noexcept {
+  return group.label.empty() ? group.name : group.label;
+}
+
 }  // namespace kparse::analysis::groups

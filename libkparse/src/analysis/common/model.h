@@ -5,6 +5,7 @@
 #include "analysis/common/people.h"
 #include "analysis/common/topic_index.h"
 #include "kparse/analysis/table_limit.h"
+#include "model/brokers.h"
 #include "model/connections.h"
 
 namespace kparse::analysis {

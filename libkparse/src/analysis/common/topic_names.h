@@ -3,6 +3,7 @@
 
 #include "kparse/analysis/summary.h"
 #include "model/topics.h"
+#include "render/guard.h"
 
 namespace kparse::analysis {
 
@@ -12,6 +13,14 @@ inline void set_topic_names(const Cluster& cluster, const model::Topics* topics,
   if (topics == nullptr) return;
   summary.inferred_names.merge(topics->inferred_names());
   summary.topic_names.insert(summary.inferred_names.begin(), summary.inferred_names.end());
+}
+
+/// Gives findings the names of their topic ids, and joins those that are then the same.
+[[nodiscard]] inline std::vector<Finding> merge_named(std::vector<Finding> findings, const TopicNames& names) {
+  Cluster cluster;
+  for (const auto& [id, name] : names) cluster.learn_topic(id.data(), name);
+  throw_if_no_memory(cluster.take_error());
+  return merge_findings(std::move(findings), cluster);
 }
 
 }  // namespace kparse::analysis

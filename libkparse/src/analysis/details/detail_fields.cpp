@@ -12,6 +12,7 @@ void describe_groups(Fields& f, const groups::GroupsSeen& seen) {
   using groups::What;
   f.rows("groups", seen.groups, [&](const groups::Group& g) {
     f.text("group", g.name);
+    f.text_or_null("clusterId", g.cluster_id);
     f.text("type", kparse::name_of(g.kind), g.kind_known);
     f.count("members", admitted_members(g).size());
     f.count("currentMembers", count_current_members(g));

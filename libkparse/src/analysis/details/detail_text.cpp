@@ -40,7 +40,7 @@ struct Printer {
     for (std::size_t i = 0; i < std::min(shown, rows.size()); ++i) {
       const groups::Group& g = rows[i];
       const std::int64_t lag = total_lag(g, all.groups);
-      table.row({printable(g.name), g.kind_known ? std::string(kparse::name_of(g.kind)) : "–", number(count_current_members(g)),
+      table.row({printable(name_shown(g)), g.kind_known ? std::string(kparse::name_of(g.kind)) : "–", number(count_current_members(g)),
                  number(count_events(g, groups::What::joined)), number(count_events(g, groups::What::fenced)),
                  g.standstill_ns < 0 ? "–" : g.standstill_ns == 0 ? "none" : human_duration(g.standstill_ns),
                  lag < 0 ? "–" : human_count(static_cast<std::uint64_t>(lag))});

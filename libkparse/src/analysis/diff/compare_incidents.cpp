@@ -24,6 +24,7 @@ bool same_culprit(const IncidentFigures& a, const IncidentFigures& b) {
   const auto differs = [&](const std::string& name) {
     return a.culprit.contains(name) && b.culprit.contains(name) && a.culprit.at(name) != b.culprit.at(name);
   };
+  if (differs("clusterId")) return false;
   // A broker has several listeners, and a group's members come and go.
   for (const char* name : {"broker", "group"})
     if (a.culprit.contains(name) && b.culprit.contains(name)) return !differs(name);

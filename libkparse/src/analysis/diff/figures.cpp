@@ -9,6 +9,8 @@
 
 #include <fmt/format.h>
 
+#include "model/offsets.h"
+
 namespace kparse::analysis::diff {
 namespace {
 
@@ -89,6 +91,13 @@ double seconds_of(const Json& report) {
   return seconds;
 }
 
+Names clusters_of(const Json& report) {
+  Names ids;
+  for (const Json& node : elements(member(report, "nodes"))) ids.insert(text_at(node, "clusterId"));
+  ids.erase("");
+  return ids;
+}
+
 class FigureReader {
  public:
   FigureReader(const Json& report, const Json& other) : report_(report) {
@@ -96,6 +105,8 @@ class FigureReader {
       for (const Json& topic : elements(member(*source, "topics")))
         if (member(topic, "topic").IsString() && member(topic, "topicId").IsString())
           topic_names_.emplace(text_at(topic, "topicId"), text_at(topic, "topic"));
+    const Names own = clusters_of(report), others = clusters_of(other);
+    by_cluster_ = std::max(own.size(), others.size()) > 1 && std::ranges::find_first_of(own, others) != own.end();
   }
 
   Figures read() && {
@@ -232,24 +243,33 @@ class FigureReader {
       client.software.insert(software + " " + text_at(row, "softwareVersion"));
   }
 
+  /// Which of two groups with one name has the plain label differs from capture to capture.
+  ReaderFigures& reader_of(const Json& row, const std::string& label) {
+    const std::string cluster = by_cluster_ ? text_at(row, "clusterId") : "";
+    return out_.readers[cluster.empty() ? label : fmt::format("{} (cluster {})", model::name_in_label(label), cluster)];
+  }
+
   void read_readers() {
     for (const Json& row : elements(member(report_, "readers"))) {
       std::string name = text_at(row, "group");
       if (name.empty()) name = text_at(row, "clientId");
       if (name.empty()) name = text_at(row, "address");
-      ReaderFigures& reader = out_.readers[name];
+      ReaderFigures& reader = reader_of(row, name);
       reader.partitions = number_at(row, "partitionsMeasured");
       if (member(row, "behindMs").IsNumber())
         reader.behind_ms = std::max(reader.behind_ms.value_or(0), number_at(row, "behindMs"));
     }
-    for (const Json& row : elements(member(report_, "peakLag")))
-      out_.readers[text_at(row, "group")].peak = number_at(row, "peak");
+    Counts commits;
     for (const Json& row : elements(member(report_, "groups"))) {
-      const std::string group = text_at(row, "group");
-      ReaderFigures& reader = out_.readers[group];
       const Json& apis = member(row, "apis");
-      reader.commits = number_at(apis, "OffsetCommit") + number_at(apis, "TxnOffsetCommit");
-      reader.lags = buckets("lag", "group " + group);
+      commits[text_at(row, "group")] = number_at(apis, "OffsetCommit") + number_at(apis, "TxnOffsetCommit");
+    }
+    for (const Json& row : elements(member(report_, "peakLag"))) {
+      const std::string label = text_at(row, "group");
+      ReaderFigures& reader = reader_of(row, label);
+      reader.peak = number_at(row, "peak");
+      reader.commits = entry(commits, std::string(model::name_in_label(label)));
+      reader.lags = buckets("lag", "group " + label);
     }
   }
 
@@ -261,6 +281,7 @@ class FigureReader {
       incident.caused_by = text_at(row, "causedBy");
       incident.certain = text_at(row, "confidence") == "high";
       incident.rank = rank++;
+      if (by_cluster_) incident.culprit["clusterId"] = text_at(row, "clusterId");
       for (const char* name : {"broker", "address", "clientId", "group", "transactionalId", "topic", "partition"})
         if (std::string value = text_at(member(row, "culprit"), name); !value.empty())
           incident.culprit[name] = std::move(value);
@@ -272,6 +293,7 @@ class FigureReader {
   const Json& report_;
   std::map<std::string, std::string> topic_names_;                          ///< By id.
   std::multimap<std::pair<std::string, std::string>, const Json*> series_;  ///< By name and owner.
+  bool by_cluster_ = false;  ///< There are several clusters, and both reports have one of them.
   Figures out_;
 };
 

@@ -162,6 +162,7 @@ struct GroupFields {
   void describe() const {
     const auto row = [this](const auto& item) { describe(item); };
     f.text("group", g.name);
+    f.text_or_null("clusterId", g.cluster_id);
     f.text("type", kparse::name_of(g.kind), g.kind_known);
     f.text_or_null("protocolType", g.protocol_type);
     f.text_or_null("protocol", g.protocol);

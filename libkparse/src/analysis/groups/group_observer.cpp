@@ -100,6 +100,8 @@ void GroupObserver::finish(Summary& summary) {
   groups_.each([&](const model::Group& of, std::optional<GroupState>& state) {
     Group& done = out.groups.emplace_back(state->finish(budget_));
     done.generations = of.rebalances;
+    done.cluster_id = context_.brokers().id_of(of.cluster);
+    if (std::string label = offsets.label_of(of); label != of.name) done.label = std::move(label);
     done.partition_count = static_cast<std::uint64_t>(totals[&of]);
     for (Member& m : done.members) settle(m, known_.find(of, m.member), context_.now.time_ns);
   });

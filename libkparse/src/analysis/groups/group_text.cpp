@@ -288,7 +288,7 @@ struct Printer {
   }
 
   void print() const {
-    std::string head = styled(Style::bold, printable(g.name));
+    std::string head = styled(Style::bold, printable(name_shown(g)));
     if (g.kind_known) head += fmt::format("  {} group", kparse::name_of(g.kind));
     if (!g.protocol_type.empty() && g.protocol_type != "consumer")
       head += fmt::format(", {}", printable(g.protocol_type));
@@ -358,8 +358,6 @@ std::vector<OverviewRow> worst_groups(const GroupsSeen& seen, bool all) {
 void compose_overview(Page& page, const std::vector<OverviewRow>& rows, const GroupsSeen& seen) {
   const std::size_t total = seen.groups.size();
   const bool capped = !beyond_budget(seen.limits).empty();
-  std::map<std::string_view, int> namesakes;
-  for (const Group& g : seen.groups) ++namesakes[g.name];
   page.section("overview");
   page.heading(styled(Style::bold, (capped ? "At least " : "") + plural(total, "group") +
                                        (total > 1 ? ", worst first" : "")));
@@ -376,8 +374,7 @@ void compose_overview(Page& page, const std::vector<OverviewRow>& rows, const Gr
     std::string partitions = row.partitions == 0 ? "–" : human_count(row.with_lag);
     const bool partial = row.with_lag < row.partitions;
     if (partial) partitions += " of " + human_count(row.partitions);
-    const bool ambiguous = namesakes[g.name] > 1 && !g.coordinators.empty();
-    table.row({printable(ambiguous ? g.name + " at " + *g.coordinators.begin() : g.name),
+    table.row({printable(name_shown(g)),
                g.kind_known ? std::string(kparse::name_of(g.kind)) : "–",
                g.members.empty() ? "–" : human_count(count_current_members(g)),
                row.lag < 0 ? "–" : (partial ? "≥ " : "") + human_count(static_cast<std::uint64_t>(row.lag)), partitions,

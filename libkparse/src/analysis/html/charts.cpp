@@ -264,8 +264,8 @@ std::string charts(const timeline::View& view, const analysis::incidents::Verdic
   if (view.size() < 2) return {};
   const auto by_broker = [&view](const auto& values_of) {
     std::vector<ChartLine> lines;
-    lines.reserve(view.brokers.size());
-    for (const timeline::BrokerRow& broker : view.brokers) lines.push_back({broker.name(), values_of(*broker.row)});
+    lines.reserve(view.nodes.size());
+    for (const timeline::BrokerRow& broker : view.nodes) lines.push_back({broker.name(), values_of(*broker.row)});
     return lines;
   };
   const auto counts_by_broker = [&](std::uint64_t Counts::*member) {

@@ -168,6 +168,8 @@ constexpr Faults of_broker = outage | broker_errors | slow_follower;
 // clang-format off
 constexpr Link links[] = {
     {failed_logins | too_few_replicas | throttled | rejections, errors, &Pair::error, &Pair::near},
+    {wrong_address | misrouted, delays | old_lag | load | stuck_clients, &Pair::clients, &Pair::mostly_during},
+    {outage | broker_errors | controller_failover, misrouted, &Pair::server, &Pair::mostly_during},
     {fenced, fenced, &Pair::producer, &Pair::near},
     {stuck_clients | repeats | offset_reset | long_waits, lag | old_lag, &Pair::clients, &Pair::mostly_during},
     {rebalances | stopped_consumer | repeats, long_waits | load, &Pair::clients, &Pair::mostly_during},
@@ -276,7 +278,7 @@ struct Echo {
   Faults faults;
 };
 constexpr Echo echoes[] = {
-    {"KP-ADVERTISED", Fault::dead_path | Fault::failed_connections},
+    {"KP-ADVERTISED", Fault::dead_path | Fault::wrong_address | Fault::failed_connections},
     {"KP-APIV-NOREPLY", Fault::failed_connections},
     {"KP-COMMIT-RATE", Fault::load},
     {"KP-CONN-CHURN", Fault::load},
@@ -286,6 +288,7 @@ constexpr Echo echoes[] = {
     {"KP-HB-LATE", faults::waits},
     {"KP-HOT-PARTITION", Fault::hot_partition},
     {"KP-IDLE-DROP", Fault::dead_path},
+    {"KP-LEADER-DENIES", Fault::misrouted},
     {"KP-LSO-STUCK", Fault::open_transaction},
     {"KP-META-STORM", Fault::load},
     {"KP-MTU", Fault::black_hole},

@@ -40,6 +40,9 @@ class Tracker {
   virtual void expire(std::int64_t /*before_ns*/) {}
 
  protected:
+  /// Subject::cluster for the current message.
+  [[nodiscard]] std::string here() const { return in_cluster(seen_.cluster()); }
+
   Model& model_;
   const model::Connections& seen_;  ///< The open connections, and the current packet and message.
   Log& log_;

@@ -2,12 +2,15 @@
 #include "analysis/incidents/facts.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/common/merge_limits.h"
 #include "analysis/common/topic_index.h"
+#include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/signals.h"
 #include "kparse/analysis/packet.h"
 #include "kparse/convert.h"
+#include "model/offsets.h"
 #include "render/human.h"
 
 namespace kparse::analysis::incidents {
@@ -47,8 +50,9 @@ std::uint64_t coverage_count(const Summary& summary, const std::string& name) {
 
 Losses losses_of(const Summary& summary) {
   if (!summary.traffic) return {};
-  const auto lost = static_cast<double>(summary.traffic->seen.lost_bytes),
-             cut = static_cast<double>(summary.traffic->seen.cut_bytes);
+  const auto cut = static_cast<double>(summary.traffic->seen.cut_bytes);
+  const double lost =
+      std::max(static_cast<double>(summary.traffic->seen.lost_bytes) - cut, 0.0);  // That count has both.
   const report::EncryptedShare seen = report::encrypted_share(*summary.traffic);
   // A message counts with its whole size, even if it was cut.
   const double all =
@@ -56,7 +60,8 @@ Losses losses_of(const Summary& summary) {
   return {lost / all, cut / all};
 }
 
-Facts::Facts(const Summary& summary) : summary_(summary), observations_(summary.observations.value()) {
+Facts::Facts(const Summary& summary)
+    : summary_(summary), observations_(summary.observations.value()), nodes_(summary, identities::clues(summary)) {
   find_captured();
   name_servers();
 }
@@ -82,40 +87,10 @@ void Facts::find_captured() {
 }
 
 void Facts::name_servers() {
-  if (summary_.traffic) {
-    controllers_ = report::controllers_of(summary_.traffic->clients);
-    for (const report::NamedBroker& b : report::named_brokers(summary_.traffic->servers, summary_.traffic->endpoints)) {
-      const bool ipv6 = b.host.find(':') != std::string::npos;
-      const std::string advertised =
-          ipv6 ? fmt::format("[{}]:{}", b.host, b.port) : fmt::format("{}:{}", b.host, b.port);
-      brokers_.try_emplace(b.server != nullptr ? b.server->address : advertised, b.id);
-    }
-  }
-  for (const auto* row : rows(signals::responding)) brokers_.try_emplace(row->subject->server);
-  read_identities();
-  // Without Metadata, a broker that is alone on its host still gives its id when it fetches as a follower.
-  std::map<std::string_view, std::set<std::int32_t>> followers;
-  for (const auto* row : rows(signals::following)) followers[row->subject->host].insert(row->subject->number);
-  for (auto& [address, id] : brokers_) {
+  for (const auto& [address, listener] : nodes_.listeners) brokers_.emplace(address, listener.id);
+  brokers_.insert(nodes_.unused.begin(), nodes_.unused.end());
+  for (const auto& [address, id] : brokers_) {
     addresses_.emplace(host_of(address), address);
-    const auto on_host = followers.find(host_of(address));
-    if (!id && on_host != followers.end() && on_host->second.size() == 1 && !is_loopback(host_of(address)))
-      id = *on_host->second.begin();
-  }
-}
-
-void Facts::read_identities() {
-  std::map<std::string_view, std::set<std::int32_t>> ids;
-  for (const auto* row : rows(signals::identity)) {
-    const Subject& known = *row->subject;
-    if (known.number >= 0) ids[known.server].insert(known.number);
-    if (known.name.empty()) continue;
-    for (const std::string_view place : {std::string_view(known.server), host_of(known.server)})
-      if (std::string_view& cluster = clusters_.try_emplace(place, known.name).first->second; cluster != known.name)
-        cluster = {};
-  }
-  for (auto& [address, id] : brokers_) {
-    if (!id && ids[address].size() == 1) id = *ids[address].begin();
     ports_.add_broker(address);
   }
   for (const auto& [first, last] : given_ports(observations_)) ports_.add(first, last);
@@ -136,11 +111,40 @@ std::vector<std::pair<std::uint16_t, std::uint16_t>> given_ports(const Observati
   return ranges;
 }
 
-std::vector<AnyRow> Facts::episodes(std::string_view signal) const {
+void Facts::select(std::string_view cluster) {
+  selected_ = cluster;
+  loaded_.clear();
+  groups_.clear();
+  labels_.clear();
+}
+
+const Subject& Facts::without_label(const Subject& subject) {
+  const std::string_view name = model::name_in_label(subject.name);
+  if (clusters().size() == 1 || name == subject.name) return subject;
+  Subject plain = subject;
+  plain.name = name;
+  labels_[plain.name] = subject.name;
+  return *unlabelled_.insert(std::move(plain)).first;
+}
+
+std::string Facts::label_of_group(const std::string& name) const {
+  const auto label = labels_.find(name);
+  return label != labels_.end() ? label->second : name;
+}
+
+bool Facts::is_selected(const timeline::PartitionLag& lag) const {
+  const auto& groups = summary_.timeline.value().groups;
+  const auto group = groups.find(lag.group);
+  return clusters().size() == 1 || group == groups.end() || group->second.cluster_id == selected_;
+}
+
+std::vector<AnyRow> Facts::episodes(std::string_view signal) {
   std::vector<AnyRow> rows;
   const Signal* const found = signal_of(summary_, signal);
   if (found == nullptr) return rows;
-  for (const auto& [subject, track] : found->tracks) {
+  for (const auto& [saved, track] : found->tracks) {
+    if (!clusters_.is_in(selected_, saved)) continue;
+    const Subject& subject = without_label(saved);
     for (const Episode& episode : track.episodes) {
       const Period time{episode.first.time_ns, episode.last.time_ns};
       // Leave out an episode that ends in a packet with a stray timestamp.
@@ -209,14 +213,8 @@ Culprit Facts::server(const Subject& subject) const {
   return subject.number >= 0 ? Culprit{.broker = subject.number, .address = subject.server} : server(subject.server);
 }
 
-std::string_view Facts::cluster_of(std::string_view address) const {
-  auto known = clusters_.find(address);
-  if (known == clusters_.end()) known = clusters_.find(host_of(address));
-  return known != clusters_.end() ? known->second : std::string_view();
-}
-
 bool Facts::same_cluster(const std::string& a, const std::string& b) const {
-  const std::string_view one = cluster_of(a), other = cluster_of(b);
+  const std::string_view one = nodes_.cluster_of(a), other = nodes_.cluster_of(b);
   return one == other || one.empty() || other.empty();
 }
 
@@ -224,15 +222,16 @@ bool Facts::same_broker(const Culprit& a, const Culprit& b) const {
   const bool both_known = a.broker && b.broker;
   if ((both_known && a.broker != b.broker) || !same_cluster(a.address, b.address)) return false;
   if (a.address == b.address) return true;
-  // On loopback, only the broker id tells nodes apart.
+  // On loopback and at a load balancer, only the broker id tells nodes apart.
   const std::string_view host = host_of(a.address);
-  if (host == host_of(b.address) || host == b.address) return both_known || !is_loopback(host);
-  return both_known && !cluster_of(a.address).empty() && !cluster_of(b.address).empty();
+  if (host == host_of(b.address) || host == b.address)
+    return both_known || (!is_loopback(host) && !nodes_.has_several(host));
+  return both_known && !nodes_.cluster_of(a.address).empty() && !nodes_.cluster_of(b.address).empty();
 }
 
 Culprit Facts::broker(std::int32_t id, const std::string& host) const {
   for (auto [next, end] = addresses_.equal_range(host); next != end; ++next)
-    if (Culprit known = server(next->second); known.broker == id && !controllers_.contains(known.address)) return known;
+    if (Culprit known = server(next->second); known.broker == id && !nodes_.at(known.address).controller) return known;
   return {.broker = id, .address = host};
 }
 
@@ -240,7 +239,7 @@ Culprit Facts::on_host(const std::string& host) const {
   Culprit found;
   for (auto [next, end] = addresses_.equal_range(host); next != end; ++next) {
     const Culprit known = server(next->second);
-    if (found.address.empty()) found = known;
+    if (found.address.empty() || (!found.broker && nodes_.at(found.address).controller)) found = known;
     if (known.broker && found.broker != known.broker) found.broker = std::nullopt;
   }
   return found;
@@ -255,7 +254,7 @@ bool Facts::any_has_server(const std::set<std::string>& hosts) const {
 }
 
 std::string Facts::name_of(const Culprit& server, bool capital) const {
-  const bool controller = controllers_.contains(server.address);
+  const bool controller = nodes_.at(server.address).controller;
   std::string name;
   if (server.broker) {
     name = fmt::format("{} {} ({})", controller ? "controller" : "broker", *server.broker, server.address);
@@ -326,7 +325,20 @@ std::string clients_text(const Candidate& about) {
 }
 
 std::string servers_text(const Facts& facts, const std::set<std::string>& servers) {
-  return servers.size() == 1 ? facts.name_of(facts.server(only(servers)), false) : plural(servers.size(), "server");
+  constexpr std::size_t most_named = 3;
+  if (servers.size() == 1) return facts.name_of(facts.server(only(servers)), false);
+  std::set<std::int32_t> ids;
+  for (const std::string& address : servers) {
+    const std::optional<std::int32_t> id = facts.server(address).broker;
+    if (id) ids.insert(*id);
+    if (!id || ids.size() > most_named || facts.nodes().at(address).controller ||
+        !facts.same_cluster(address, *servers.begin()))
+      return plural(servers.size(), "server");
+  }
+  if (ids.size() == 1) return fmt::format("broker {} ({})", *ids.begin(), names_text(servers, "listener"));
+  return ids.empty()
+             ? "no server"
+             : fmt::format("brokers {} and {}", fmt::join(ids.begin(), std::prev(ids.end()), ", "), *ids.rbegin());
 }
 
 std::string names_text(const std::set<std::string>& names, std::string_view noun) {
@@ -343,23 +355,6 @@ AnyRows signs_of_life(Facts& facts, std::string_view host) {
   for (const auto& type : {signals::quick_acks, signals::slow_acks})
     std::ranges::copy_if(facts.rows(type), std::back_inserter(signs), is_own);
   return signs;
-}
-
-bool is_wrong_address(Facts& facts, const std::string& address, const Period& period) {
-  const Culprit target = facts.server(address);
-  const auto& responses = facts.rows(signals::responding);
-  if (!target.broker ||
-      std::ranges::any_of(responses, [&](const auto* row) { return row->subject->server == address; }))
-    return false;
-  const bool local = is_loopback(host_of(address));
-  bool remote_works = false, local_works = false;
-  for (const auto* row : responses) {
-    const bool meanwhile =
-        row->period().touches(period.widened(-one_poll, -one_poll)) && period.length() > 2 * seconds(one_poll);
-    if (meanwhile && facts.same_broker(target, facts.server(*row->subject))) return true;
-    (is_loopback(host_of(row->subject->server)) ? local_works : remote_works) = true;
-  }
-  return local && remote_works && !local_works;
 }
 
 void add_affected(Candidate& to, const SmallSet<std::string>& clients) {

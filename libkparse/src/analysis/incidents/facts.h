@@ -4,6 +4,7 @@
 
 #include <any>
 
+#include "analysis/incidents/clusters.h"
 #include "analysis/incidents/fault.h"
 #include "analysis/incidents/log.h"
 #include "analysis/report/report.h"
@@ -20,6 +21,7 @@ struct Candidate : Incident {
   std::set<std::string> hosts = {};    ///< Of the clients that it is about.
 
   std::set<std::string> coordinators = {};  ///< Of a consumer.
+  std::set<std::string> refusing = {};      ///< Of a broker that is down: the addresses that refused connections.
   Fault fault = Fault::none;                ///< If the judge sets none, that of its Detector.
   std::set<std::int16_t> errors = {};       ///< The codes that it is about.
   std::set<std::string> topics = {};        ///< Likewise, by name or id.
@@ -51,6 +53,7 @@ struct ReaderState {
   bool behind_at_least = false;  ///< Only the wait during the capture is known.
   std::string_view trend;        ///< "losing", "steady" or "gaining".
   std::uint64_t sent_again = 0;
+  std::string cluster_id;
 };
 
 /// Of the bytes of the Kafka connections, the shares that the capture dropped and that its snapshot length cut off.
@@ -66,6 +69,14 @@ class Facts {
 
   /// The summary must have observations, and outlive this object.
   explicit Facts(const Summary& summary);
+  [[nodiscard]] const Summary& summary() const noexcept { return summary_; }
+  Facts(const Facts&) = delete;
+
+  [[nodiscard]] const std::vector<std::string_view>& clusters() const noexcept { return clusters_.views(); }
+  /// From now on, there are only the episodes of this one of clusters(). Earlier rows become invalid.
+  void select(std::string_view cluster);
+  /// The report's label for a group of the selected cluster, such as "billing (cluster 2)". Its rows have the name.
+  [[nodiscard]] std::string label_of_group(const std::string& name) const;
 
   /// All episodes of a signal, by subject and then by time. None reaches into a gap between capture files.
   template <class T>
@@ -112,6 +123,7 @@ class Facts {
   /// Whether the capture ends, or has a gap, within `slack_ns` after this time.
   [[nodiscard]] bool near_end(std::int64_t time_ns, std::int64_t slack_ns) const;
 
+  [[nodiscard]] const report::Nodes& nodes() const noexcept { return nodes_; }
   /// The server with its broker id, if that is known.
   [[nodiscard]] Culprit server(const std::string& address) const;
   /// Likewise, for a subject that has Server::route() as its number.
@@ -143,7 +155,7 @@ class Facts {
     if (!summary_.timeline) return worst;
     for (const timeline::PartitionLag& lag : summary_.timeline->lags) {
       if (lag.peak > (worst != nullptr ? worst->peak : 0) && period.widened(0, two_commits).contains(lag.at.time_ns) &&
-          wanted(lag))
+          wanted(lag) && is_selected(lag))
         worst = &lag;
     }
     return worst;
@@ -166,7 +178,7 @@ class Facts {
   [[nodiscard]] std::vector<TableLimit> limits() const;
 
   std::vector<Operation> operations;  ///< Judges add what they find to be normal.
-  std::vector<ReaderState> readers;   ///< The furthest behind first.
+  std::vector<ReaderState> readers;
 
  private:
   struct OfClient {
@@ -179,23 +191,27 @@ class Facts {
     std::map<std::pair<std::string_view, std::string_view>, OfClient> by_client;  ///< Filled on first use.
   };
 
-  [[nodiscard]] std::vector<AnyRow> episodes(std::string_view signal) const;
+  [[nodiscard]] std::vector<AnyRow> episodes(std::string_view signal);
+  [[nodiscard]] const Subject& without_label(const Subject& subject);
+  [[nodiscard]] bool is_selected(const timeline::PartitionLag& lag) const;
   /// Null if the client has no episode.
   OfClient* of_client(std::string_view signal, std::string_view client_id, std::string_view host);
   void find_captured();
   void name_servers();
-  void read_identities();
-  [[nodiscard]] std::string_view cluster_of(std::string_view address) const;
 
   const Summary& summary_;
   const Observations& observations_;
   Losses losses_ = losses_of(summary_);
+  report::Nodes nodes_;
+  Clusters clusters_{summary_, nodes_};
+  std::string_view selected_;
+  std::set<Subject> unlabelled_;
+  std::map<std::string, std::string> labels_;  ///< By the name of the group.
+
   std::vector<Period> captured_;
   std::map<std::string_view, Loaded> loaded_;
-  std::map<std::string, std::optional<std::int32_t>> brokers_;      ///< By address.
-  std::multimap<std::string, std::string, std::less<>> addresses_;  ///< Those of `brokers_`, by host.
-  std::set<std::string, std::less<>> controllers_;
-  std::map<std::string_view, std::string_view> clusters_;  ///< By address and by host. Empty if it has several.
+  std::map<std::string, std::optional<std::int32_t>> brokers_;                        ///< By address.
+  std::multimap<std::string, std::string, std::less<>> addresses_;                    ///< Those of `brokers_`, by host.
   std::map<std::pair<std::string_view, std::string_view>, std::string_view> groups_;  ///< By client id and host.
   model::KafkaPorts ports_;
   std::uint64_t not_judged_ = 0;
@@ -215,14 +231,12 @@ class Facts {
 [[nodiscard]] Candidate about_clients(std::string_view cause, const AnyRows& rows);
 /// For such a candidate: "checkout (10.0.0.7)", "checkout on 3 hosts" or "4 clients on 3 hosts".
 [[nodiscard]] std::string clients_text(const Candidate& about);
-/// The name of the only server, or "3 servers".
+/// The name of the only server, "brokers 1 and 3" or "3 servers".
 [[nodiscard]] std::string servers_text(const Facts& facts, const std::set<std::string>& servers);
 /// "a", "a and b" or "a and 2 other topics".
 [[nodiscard]] std::string names_text(const std::set<std::string>& names, std::string_view noun);
 /// The episodes in which this host responded, fetched as a follower or acknowledged data.
 [[nodiscard]] AnyRows signs_of_life(Facts& facts, std::string_view host);
-/// Whether nothing ever responded at this address, while the capture shows that its broker was running.
-[[nodiscard]] bool is_wrong_address(Facts& facts, const std::string& address, const Period& period);
 void add_affected(Candidate& to, const SmallSet<std::string>& clients);
 /// Whether the capture may lack what this client sent and received during most of `period`.
 [[nodiscard]] bool lacks_traffic(Facts& facts, const Subject& client, const Period& period);

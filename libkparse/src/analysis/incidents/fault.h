@@ -24,6 +24,8 @@ enum class Fault : std::uint8_t {
   packet_loss,
   dead_path,
   slow_path,
+  wrong_address,
+  misrouted,
 
   // Of clients
   failed_logins,
@@ -72,7 +74,8 @@ inline constexpr Faults waits = slow_servers | Fault::long_waits;
 inline constexpr Faults network = Fault::black_hole | Fault::packet_loss | Fault::dead_path | Fault::slow_path;
 inline constexpr Faults rebalances = Fault::rebalance_storm | Fault::slow_polls;
 inline constexpr Faults stuck_clients = rebalances | Fault::stopped_consumer | Fault::open_transaction | Fault::aborts;
-inline constexpr Faults errors = Fault::broker_errors | Fault::retries | Fault::rejections | Fault::fenced;
+inline constexpr Faults errors =
+    Fault::broker_errors | Fault::retries | Fault::rejections | Fault::fenced | Fault::misrouted;
 /// What follows when requests do not get through in time.
 inline constexpr Faults delays = waits | Fault::retries | Fault::lag | Fault::held_watermark;
 }  // namespace faults

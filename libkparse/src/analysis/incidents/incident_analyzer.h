@@ -36,6 +36,7 @@ class IncidentAnalyzer final : public Analyzer {
       start.time_ns = std::clamp(*from_ns_, -capture::max_time_ns, capture::max_time_ns);
       copy.extend(signals::given_start, Subject(), start, start)->times = 1;
     }
+    copy.name_clusters(model_.part<model::Brokers>());
     summary.observations = std::move(copy.observations);
   }
 

@@ -70,6 +70,7 @@ void compose_details(Page& page, const Verdict& verdict, std::size_t index, cons
   const auto entry = [&page](std::string_view label, const std::string& text) {
     page.paragraph(printable(text), 13, styled(Style::dim, fmt::format("  {:<11}", label)));
   };
+  if (verdict.several_clusters && !incident.cluster_id.empty()) entry("Cluster", incident.cluster_id);
   if (!incident.doubt.empty()) entry("Caveat", incident.doubt);
   if (!incident.affected.empty())
     entry("Affected", report::listed(incident.affected, shown_clients, incident.more_affected));
@@ -188,6 +189,11 @@ std::string shortcomings_text(const Summary& summary) {
         "Capture whole packets (tcpdump -s 0).",
         share_text(losses.cut)));
   }
+  if (signal_of(summary, signals::placed_late.name) != nullptr) {
+    sentences.emplace_back(
+        "There are several clusters, and some traffic came before its cluster was known, so groups, producers and "
+        "topics with one name may be mixed. Select one cluster with --host.");
+  }
   return fmt::format("{}", fmt::join(sentences, " "));
 }
 
@@ -214,6 +220,7 @@ static void describe_incident(Fields& f, const Incident& incident) {
   f.text_or_null("causedBy", incident.caused_by);
   f.text("next", incident.next);
   f.text_or_null("doubt", incident.doubt);
+  f.text_or_null("clusterId", incident.cluster_id);
 }
 
 void describe(Fields& f, const Incidents& found) {
@@ -244,6 +251,7 @@ void describe(Fields& f, const Verdict& verdict) {
     f.flag("behindAtLeast", reader.behind_at_least);
     f.text_or_null("trend", reader.trend);
     f.count("sentAgain", reader.sent_again);
+    f.text_or_null("clusterId", reader.cluster_id);
   });
 }
 

@@ -5,6 +5,7 @@
 #include "analysis/incidents/context/injected_faults.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/incidents_out.h"
+#include "analysis/incidents/network/addresses.h"
 #include "model/error_code.h"
 #include "model/offsets.h"
 #include "render/guard.h"
@@ -57,6 +58,8 @@ void explain_findings(const Facts& facts, const std::vector<Candidate>& all, con
   for (const Finding& finding : found.findings) {
     if (finding.severity() < Severity::warning) continue;
     for (std::size_t i = 0; i < std::min(all.size(), shown_in_full); ++i) {
+      const std::string_view cluster = facts.nodes().cluster_of(finding.server);
+      if (!cluster.empty() && !all[i].cluster_id.empty() && cluster != all[i].cluster_id) continue;
       if (!explains(facts, all[i], finding) || (all[i].cause == injected_faults::cause && !finding.injected)) continue;
       verdict.findings[i].push_back(&finding);
       verdict.explained.insert(&finding);
@@ -98,21 +101,50 @@ void keep_what_responses_prove(Facts& facts, std::vector<Candidate>& all) {
   facts.readers.clear();
 }
 
-void tidy(Incident& incident) {
+/// The client ids that were seen on each host.
+using ClientsByHost = std::map<std::string_view, std::set<std::string_view>>;
+
+ClientsByHost clients_by_host(const Summary& summary) {
+  ClientsByHost all;
+  if (!summary.traffic) return all;
+  for (const auto& [key, client] : summary.traffic->clients.by_key)
+    for (const std::string& host : client.hosts.items()) all[host].insert(client.identity.name.id);
+  return all;
+}
+
+/// Network faults know only hosts, and others know client ids. This lists each client once, and names first.
+void list_once(std::vector<std::string>& affected, const ClientsByHost& clients) {
+  std::set<std::string, std::less<>> all(affected.begin(), affected.end());
+  // A broker uses its number as a client id, which says less than its host.
+  for (const std::string& host : affected) {
+    const auto ids = clients.find(host);
+    if (ids == clients.end()) continue;
+    for (const std::string_view id : ids->second)
+      if (id.find_first_not_of("0123456789") == std::string_view::npos) all.erase(std::string(id));
+  }
+  affected.assign(all.begin(), all.end());
+  std::erase_if(affected, [&](const std::string& host) {
+    const auto ids = clients.find(host);
+    return ids != clients.end() && !ids->second.contains("") &&
+           std::ranges::any_of(ids->second, [&](std::string_view id) { return id != host && all.contains(id); });
+  });
+  const auto is_host = [](const std::string& name) {
+    return model::is_numeric(name) && name.find_first_not_of("0123456789abcdef.:") == std::string::npos;
+  };
+  sort_rows(affected, {}, is_host);
+}
+
+void tidy(Incident& incident, const ClientsByHost& clients) {
   // The summary tells the groups of two clusters apart, but programs need the real name.
   std::string& group = incident.culprit.group;
   group.resize(model::name_in_label(group).size());
-  std::vector<std::string>& affected = incident.affected;
-  std::ranges::sort(affected);
-  affected.erase(std::unique(affected.begin(), affected.end()), affected.end());
+  list_once(incident.affected, clients);
   std::ranges::sort(incident.symptoms);
   sort_rows(incident.evidence, earlier, &Evidence::packet);
 }
 
-}  // namespace
-
-Verdict judge(const Summary& summary, const Detector* disabled) {
-  Facts facts(summary);
+/// The incidents of the cluster that `facts` has selected.
+std::vector<Candidate> judge_cluster(Facts& facts, const Summary& summary, const Detector* disabled) {
   std::vector<Candidate> all;
   for (const Detector* detector : detectors) {
     std::vector<Candidate> found;
@@ -122,6 +154,8 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
     sort_rows(found, std::greater(), [](const Candidate& c) { return c.period().length(); });
     std::ranges::move(found, std::back_inserter(all));
   }
+  wrong_addresses::explain(facts, all);
+  misrouting::explain(facts, all);
   for (Candidate& c : all) {
     mark_if_estimated(facts, summary, c);
     // The other causes follow from error codes, and not from the absence of something.
@@ -132,8 +166,7 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
                       "ones would settle it."
                     : "Only the selected messages were analysed. A report without that selection would settle it.";
   }
-  const bool selected = extract_mark::of_inputs(summary.run).selected;
-  if (selected) keep_what_responses_prove(facts, all);
+  if (extract_mark::of_inputs(summary.run).selected) keep_what_responses_prove(facts, all);
   absorb_symptoms(facts, all, summary.run);
   excuse_restarts(facts, all);
   injected_faults::attribute(facts, all);
@@ -147,21 +180,56 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
              c.period().touches({o.first.time_ns, o.end_ns});
     });
   });
+  return all;
+}
+
+}  // namespace
+
+Verdict judge(const Summary& summary, const Detector* disabled) {
+  Facts facts(summary);
+  Verdict incidents;
+  incidents.several_clusters = facts.clusters().size() > 1;
+  std::vector<Candidate> all;
+  std::vector<ReaderState> readers;
+  std::map<std::pair<std::int64_t, std::string>, std::size_t> known;
+  for (const std::string_view cluster : facts.clusters()) {
+    facts.select(cluster);
+    const std::size_t earlier_clusters = all.size();
+    for (Candidate& c : judge_cluster(facts, summary, disabled)) {
+      // The trouble of a client that uses two clusters may show in both.
+      const Stamp at = c.evidence.empty() ? Stamp() : c.evidence.front().packet;
+      const std::string key = fmt::format("{} {} {} {}", at.file, at.packet, c.cause, c.summary);
+      const std::size_t first = known.try_emplace({c.start_ns, key}, all.size()).first->second;
+      if (first < earlier_clusters) {
+        all[first].cluster_id.clear();
+        continue;
+      }
+      c.cluster_id = cluster;
+      all.push_back(std::move(c));
+    }
+    std::ranges::move(std::exchange(facts.operations, {}), std::back_inserter(incidents.operations));
+    for (ReaderState& reader : std::exchange(facts.readers, {})) {
+      reader.who.group = facts.label_of_group(reader.who.group);
+      if (!cluster.empty()) reader.cluster_id = cluster;
+      readers.push_back(std::move(reader));
+    }
+  }
+  sort_rows(readers, std::greater(),
+            [](const ReaderState& s) { return std::tuple(s.behind_ns.value_or(0), s.lag, s.sent_again); });
   sort_rows(all, std::greater(), [](const Candidate& c) {
     const bool of_broker =
         (faults::outage | Fault::broker_errors | Fault::slow_follower | Fault::slow_broker).has(c.fault);
     return std::tuple(c.high_confidence(), c.caused_by.empty(), of_broker);
   });
-  Verdict incidents;
-  if (!selected &&
+  if (!extract_mark::of_inputs(summary.run).selected &&
       coverage_count(summary, "summaries with readers") >= std::max<std::uint64_t>(summary.run.merged.parts, 1))
-    incidents.readers = std::move(facts.readers);
-  incidents.operations = std::move(facts.operations);
+    incidents.readers = std::move(readers);
   sort_rows(incidents.operations, earlier, &Operation::first);
   incidents.findings.resize(all.size());
   if (summary.shards.size() == 1)
     if (const auto& found = summary.shards.front().findings) explain_findings(facts, all, *found, incidents);
-  for (Candidate& c : all) tidy(incidents.list.emplace_back(std::move(static_cast<Incident&>(c))));
+  const ClientsByHost clients = all.empty() ? ClientsByHost() : clients_by_host(summary);
+  for (Candidate& c : all) tidy(incidents.list.emplace_back(std::move(static_cast<Incident&>(c))), clients);
   incidents.limits = facts.limits();
   return incidents;
 }

@@ -75,6 +75,17 @@ AnyTrack Log::find_track(std::string_view name, Subject&& subject, Track&& empty
   return {&signal, &found->second, hold};
 }
 
+void Log::name_clusters(const model::Brokers& brokers) {
+  for (auto& [name, signal] : observations.signals) {
+    for (auto unnamed = std::exchange(signal.tracks, {}); !unnamed.empty();) {
+      auto track = unnamed.extract(unnamed.begin());
+      if (std::string& cluster = track.key().cluster; !cluster.empty())
+        cluster = brokers.id_of(static_cast<std::uint32_t>(std::stoul(cluster)));
+      signal.tracks.insert(signal.tracks.end(), std::move(track));
+    }
+  }
+}
+
 bool Log::is_filling() const noexcept {
   return model::Expiry::is_filling(episodes_, episode_limit_) ||
          std::ranges::any_of(observations.signals, [this](const auto& named) {

@@ -5,7 +5,7 @@
 #include <unordered_map>
 
 #include "analysis/incidents/rows.h"
-#include "model/budget.h"
+#include "model/brokers.h"
 
 namespace kparse::analysis::incidents {
 
@@ -37,6 +37,10 @@ struct TrackOf : AnyTrack {
 
 /// Adds `later` to `episode`.
 void join(Episode& episode, const Episode& later);
+
+/// For Subject::cluster, which needs one if it has no server. The id of the model's first cluster may come late, so
+/// this stands for it until Log::name_clusters().
+[[nodiscard]] inline std::string in_cluster(std::uint32_t cluster) { return std::to_string(cluster); }
 
 class Log {
  public:
@@ -72,6 +76,9 @@ class Log {
     row.map(Adapter<Direction::store>{episode});
     join(extend_episode(track(type, std::move(subject)), row.first, row.last), episode);
   }
+
+  /// Call it once, after the last episode.
+  void name_clusters(const model::Brokers& brokers);
 
   [[nodiscard]] bool is_filling() const noexcept;
   /// Drops old episodes, and the tracks that have no others.

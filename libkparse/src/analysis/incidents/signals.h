@@ -19,14 +19,14 @@ namespace signals {
 
 // Context
 
-/// What is behind an address. Subject: server, and if known the cluster id as name and the broker id as number.
-inline constexpr SignalType<Presence> identity{"identity", 3'600 * second};
 /// The time of `--from`, as the start of an episode. It occurs once for each summary that was made with that option.
 inline constexpr SignalType<Occurrences> given_start{"given-start", INT64_MAX};
 /// What the detectors had to work with. Subject: as name, what is counted. See context/coverage.cpp.
 inline constexpr SignalType<Occurrences> coverage{"coverage", INT64_MAX};
 /// Requests to a broker were estimated from TLS records. Subject: server, host.
 inline constexpr SignalType<Presence> estimated{"estimated", 60 * second};
+/// A server was counted for the first cluster until its own became known. Subject: server.
+inline constexpr SignalType<Presence> placed_late{"placed-late", INT64_MAX};
 /// A broker asks for a controlled shutdown. Subject: its host, and its id as number.
 inline constexpr SignalType<Presence> shutting_down{"shutting-down", 10 * second, 0};
 

@@ -15,8 +15,9 @@ struct Detector;
 struct Verdict : Incidents {
   std::vector<Operation> operations;                  ///< In time order.
   std::vector<std::vector<const Finding*>> findings;  ///< For each incident, the warnings and errors that it explains.
-  std::optional<std::vector<ReaderState>> readers;    ///< Unknown if a summary is from 0.3.0 or earlier.
+  std::optional<std::vector<ReaderState>> readers;  ///< The furthest behind first. Unknown if a summary predates 0.4.0.
   std::set<const Finding*> explained;
+  bool several_clusters = false;
 };
 
 /// The summary must have observations. Tests leave out the incidents of `disabled`. Throws std::bad_alloc.

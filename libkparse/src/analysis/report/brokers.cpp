@@ -10,8 +10,6 @@
 
 namespace kparse::analysis::report {
 
-bool is_loopback(std::string_view host) noexcept { return host.starts_with("127.") || host == "::1"; }
-
 std::set<std::string, std::less<>> controllers_of(const Rows<ClientRow>& clients) {
   std::set<std::string, std::less<>> controllers;
   for (const auto& [key, client] : clients.by_key) {
@@ -45,19 +43,14 @@ void EndpointRow::merge(EndpointRow&& o) {
   mentions += o.mentions;
 }
 
-bool is_address_of(const NamedBroker& broker, std::string_view address) {
-  if (!address.ends_with(":" + std::to_string(broker.port))) return false;
-  const std::string_view host = host_of(address);
-  return broker.host == host || (broker.host == "localhost" && is_loopback(host));
-}
-
 std::vector<NamedBroker> named_brokers(const Rows<ServerRow>& servers, const Rows<EndpointRow>& endpoints) {
   std::vector<NamedBroker> out;
   std::set<const ServerRow*> named;
   for (const auto& [endpoint_key, e] : endpoints.by_key) {
     NamedBroker broker{.id = e.id, .host = e.host, .port = e.port, .server = nullptr};
+    const std::string advertised = model::endpoint(e.host, e.port);
     for (const auto& [key, server] : servers.by_key) {
-      if (!is_address_of(broker, server.address)) continue;
+      if (model::match(advertised, server.address) != model::Match::yes) continue;
       broker.server = &server;
       named.insert(&server);
       out.push_back(broker);

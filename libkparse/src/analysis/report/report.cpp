@@ -8,7 +8,7 @@
 
 namespace kparse::analysis::report {
 
-Report::Report(const Summary& s)
+Report::Report(const Summary& s, NodeClues clues)
     : data(s.traffic.value()),
       summary(s.run),
       topic_names(s.topic_names),
@@ -19,11 +19,12 @@ Report::Report(const Summary& s)
       header_use(s),
       errors(named_errors(data.errors, s.topic_names)),
       brokers(named_brokers(data.servers, data.endpoints)),
-      controllers(controllers_of(data.clients)),
+      nodes(s, std::move(clues)),
       timeline(s.timeline ? &*s.timeline : nullptr) {
   full = limits_reached(*this);
   if (timeline != nullptr) merge_limits(full, timeline->limits);
   for (const Shard& shard : s.shards) {
+    details = details || shard.details;
     if (!shard.findings) continue;
     const Findings& found = *shard.findings;
     const std::size_t limit = model::Budget::of_bytes(s.run.memory_budget).rows(LintOptions{}.max_findings);
@@ -50,7 +51,7 @@ void describe(Fields& f, const Report& report) {
   for (const auto section :
        {describe_inputs, describe_seen, describe_apis, describe_topics, describe_clients, describe_brokers,
         describe_groups, describe_headers, describe_slowest, describe_errors, describe_tls, describe_paths,
-        describe_schemas, describe_header_use}) {
+        describe_schemas, describe_header_use, describe_nodes}) {
     section(f, report);
   }
 }

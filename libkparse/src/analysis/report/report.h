@@ -13,7 +13,9 @@
 
 #include "analysis/common/describe.h"
 #include "analysis/report/header_use.h"
+#include "analysis/report/nodes.h"
 #include "kparse/analysis/summary.h"
+#include "model/addresses.h"
 #include "render/page.h"
 
 namespace kparse::analysis::report {
@@ -48,12 +50,14 @@ struct NamedBroker {
 };
 /// By id, then by address.
 [[nodiscard]] std::vector<NamedBroker> named_brokers(const Rows<ServerRow>&, const Rows<EndpointRow>&);
-/// Whether the broker advertises this "ip:port". No host name but localhost is resolved.
-[[nodiscard]] bool is_address_of(const NamedBroker& broker, std::string_view address);
 
 /// The servers that got requests which only a KRaft controller serves.
 [[nodiscard]] std::set<std::string, std::less<>> controllers_of(const Rows<ClientRow>&);
-[[nodiscard]] bool is_loopback(std::string_view host) noexcept;
+using model::is_loopback;
+
+struct ConsumerRack {
+  std::string_view client_id, host, rack;
+};
 
 struct EncryptedShare {
   std::uint64_t connections = 0, bytes = 0;  ///< What stayed encrypted.
@@ -63,7 +67,7 @@ struct EncryptedShare {
 
 /// A summary that has traffic, with topics by their names. The summary must outlive it.
 struct Report {
-  explicit Report(const Summary&);
+  explicit Report(const Summary&, NodeClues = {});
 
   const Traffic& data;
   const RunStats& summary;
@@ -74,7 +78,9 @@ struct Report {
   HeaderUse header_use;
   std::vector<NamedError> errors;
   std::vector<NamedBroker> brokers;
-  std::set<std::string, std::less<>> controllers;  ///< The addresses of KRaft controllers' listeners.
+  Nodes nodes;
+  std::vector<ConsumerRack> consumer_racks;
+  bool details = false;  ///< The summary was made with --details.
   const timeline::Timeline* timeline;              ///< Null if the summary has none.
   std::vector<TableLimit> full;  ///< The tables that left something out.
   std::size_t least_rows = 0;    ///< A table for people shows at least this many rows, if it has them.
@@ -117,6 +123,7 @@ void describe_apis(Fields&, const Report&);
 void describe_topics(Fields&, const Report&);
 void describe_clients(Fields&, const Report&);
 void describe_brokers(Fields&, const Report&);
+void describe_nodes(Fields&, const Report&);
 void describe_groups(Fields&, const Report&);
 void describe_headers(Fields&, const Report&);
 void describe_slowest(Fields&, const Report&);

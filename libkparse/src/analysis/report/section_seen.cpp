@@ -38,24 +38,16 @@ std::string span_of(const std::vector<capture::FileInfo>& inputs) {
 
 /// Brokers by their ids; where an id is missing, addresses, of which a broker may have several.
 std::string brokers_shown(const Report& r) {
-  // The listeners of one broker have different ports, so an id that has the same port twice is in two clusters.
-  std::map<std::int32_t, std::map<std::int32_t, std::set<std::string_view>>> hosts;
-  std::size_t addresses = 0, controllers = 0;
+  std::size_t brokers = 0, addresses = 0, controllers = 0;
   bool all = true;
-  std::set<const ServerRow*> counted;
-  for (const NamedBroker& b : r.brokers) {
-    if (!b.server || !counted.insert(b.server).second) continue;
-    if (r.controllers.contains(b.server->address)) {
-      ++controllers;
-      continue;
-    }
-    ++addresses;
-    all = all && b.id;
-    if (b.id) hosts[*b.id][b.port].insert(b.host);
+  for (const Node& node : r.nodes.all) {
+    const auto used = std::ranges::count_if(node.addresses, [&](const std::string& a) { return r.nodes.at(a).traffic != nullptr; });
+    if (used == 0) continue;
+    ++(node.controller ? controllers : brokers);
+    if (node.controller) continue;
+    addresses += static_cast<std::size_t>(used);
+    all = all && node.id;
   }
-  std::size_t brokers = 0;
-  for (const auto& [id, ports] : hosts)
-    brokers += std::ranges::max_element(ports, {}, [](const auto& port) { return port.second.size(); })->second.size();
   if (addresses == 0 && controllers > 0) return plural(controllers, "controller");
   return (all ? plural(brokers, "broker") : plural(addresses, "broker address", "broker addresses")) +
          (controllers > 0 ? ", " + plural(controllers, "controller") : "");

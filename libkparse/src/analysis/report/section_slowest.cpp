@@ -33,9 +33,8 @@ std::vector<SlowExchange> with_unanswered(const Report& r) {
 
 /// Its id, or else its address.
 std::string broker_shown(const Report& r, const std::string& address) {
-  for (const NamedBroker& b : r.brokers)
-    if (b.id && b.server && b.server->address == address) return std::to_string(*b.id);
-  return shown(address);
+  const std::optional<std::int32_t> id = r.nodes.at(address).id;
+  return id ? std::to_string(*id) : shown(address);
 }
 
 /// Packets from the request's first to the answer's last.

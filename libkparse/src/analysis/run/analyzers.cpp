@@ -68,6 +68,11 @@ bool chooses_rows(const AnalyzerOptions& o, const PipelineOptions& pipeline) {
   return o.groups || o.transactions || (o.report && o.filters_only_records);
 }
 
+/// Lint knows only the names that messages state.
+std::vector<Finding> with_names(std::vector<Finding> findings, const TopicNames& inferred) {
+  return inferred.empty() ? std::move(findings) : merge_named(std::move(findings), inferred);
+}
+
 Stamp last_packet(const RunStats& run) noexcept {
   Stamp end;
   for (std::size_t i = 0; i < run.inputs.size(); ++i) {
@@ -169,7 +174,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
 Analyzers::~Analyzers() = default;
 
 void Analyzers::choose_rows(const AnalyzerOptions& options, const PipelineOptions& pipeline) {
-  choice_ = std::make_unique<RowChoice>(pipeline, model_.cluster(), model_.budget().rows(1'000'000));
+  choice_ = std::make_unique<RowChoice>(pipeline, model_, model_.budget().rows(1'000'000));
   reading_ = without_filters(pipeline);
   // The others look at the names of topics only at the end.
   event_options_.needs_names = options.report && !pipeline.filter.topics.empty();
@@ -222,6 +227,11 @@ void Analyzers::add_report(const AnalyzerOptions& options) {
   if (options.timeline) add<report::EstimateAnalyzer>(model_);
 }
 
+void Analyzers::start_from(const model::Placement& placement) {
+  model_.part<model::Brokers>().start_from(placement);
+  if (lint_model_) lint_model_->part<model::Brokers>().start_from(placement);
+}
+
 void Analyzers::tick(std::int64_t time_ns) {
   if (traffic_ != nullptr) traffic_->tick(time_ns);
   if (linter_) linter_->advance(time_ns);
@@ -263,7 +273,9 @@ Summary Analyzers::begin_summary(RunStats run) const {
 
 Summary Analyzers::snapshot(RunStats run) const {
   Summary summary = begin_summary(std::move(run));
-  if (linter_) summary.shards.back().findings = findings_of(*linter_, linter_->findings_so_far());
+  if (linter_)
+    summary.shards.back().findings =
+        findings_of(*linter_, with_names(linter_->findings_so_far(), summary.inferred_names));
   for (const Analyzer* analyzer : all_) analyzer->snapshot(summary);
   if (choice_) choice_->apply(summary);
   report::forget_filler(summary);
@@ -272,7 +284,9 @@ Summary Analyzers::snapshot(RunStats run) const {
 
 Summary Analyzers::finish(RunStats run) {
   Summary summary = begin_summary(std::move(run));
-  if (linter_) summary.shards.back().findings = findings_of(*linter_, linter_->finish(last_packet(summary.run)));
+  if (linter_)
+    summary.shards.back().findings =
+        findings_of(*linter_, with_names(linter_->finish(last_packet(summary.run)), summary.inferred_names));
   for (Analyzer* analyzer : all_) analyzer->finish(summary);
   if (choice_) {
     choice_->apply(summary);

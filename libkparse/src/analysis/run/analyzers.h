@@ -12,6 +12,7 @@
 #include "analysis/details/detail_observer.h"
 #include "kparse/analysis/pipeline.h"
 #include "lint/engine/engine.h"
+#include "model/placement.h"
 #include "pipeline/event_source.h"
 
 namespace kparse::analysis {
@@ -44,6 +45,11 @@ class Analyzers {
   [[nodiscard]] Observer& observer() noexcept { return *entry_; }
   [[nodiscard]] const PipelineOptions& pipeline_options() const noexcept { return reading_; }
   [[nodiscard]] const EventOptions& event_options() const noexcept { return event_options_; }
+
+  /// After finish(): what a second reading must know to keep clusters apart.
+  [[nodiscard]] model::Placement placement() { return model::placement_of(model_); }
+  /// Call it before the first event.
+  void start_from(const model::Placement& placement);
 
   void tick(std::int64_t time_ns);
   /// Drops what is idle, if that is due. See AnalyzerOptions::expires_after_ns.

@@ -3,6 +3,7 @@
 
 #include "analysis/common/merge_limits.h"
 #include "analysis/details/everything.h"
+#include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/facts.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/report/tls_estimates.h"
@@ -10,7 +11,8 @@
 
 namespace kparse::analysis {
 
-FullReport::FullReport(const Summary& of) : summary(of), report(of) {
+FullReport::FullReport(const Summary& of) : summary(of), report(of, incidents::identities::clues(of)) {
+  report.consumer_racks = incidents::identities::consumer_racks(summary);
   if (summary.observations) {
     incidents = incidents::judge(summary);
     report.edges = {.requests = incidents::coverage_count(summary, "requests at the end"),

@@ -2,6 +2,7 @@
 #include "kparse/analysis/pipeline.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 
 #include "analysis/run/analyzers.h"
@@ -20,10 +21,11 @@ class PipelineRun {
 
   Status run(const std::vector<std::string>& files, Summary& summary) {
     if (events_) return {Failure::bad_argument, "run() cannot follow feed() or advance()"};
-    files_ = files;
-    if (Status status = start(nullptr); !status.ok()) return status;
-    events_->read_files();
-    return finish(summary);
+    Summary result;
+    Status status = read(files, {}, result);
+    if (status.ok() && goes_on()) status = separate_clusters(result);
+    if (!result.shards.empty()) summary = std::move(result);
+    return status;
   }
 
   Status run(PacketSource& source, Summary& summary) {
@@ -86,6 +88,44 @@ class PipelineRun {
   [[nodiscard]] Cluster& cluster() noexcept { return options_.cluster != nullptr ? *options_.cluster : own_cluster_; }
   [[nodiscard]] bool goes_on() const noexcept {
     return (options_.stop == nullptr || !*options_.stop) && (options_.output == nullptr || options_.output->wanted());
+  }
+
+  Status read(const std::vector<std::string>& files, const model::Placement& placement, Summary& summary) {
+    files_ = files;
+    if (Status status = start(nullptr); !status.ok()) return status;
+    if (placement.late) analyzers_->start_from(placement);
+    events_->read_files();
+    return finish(summary);
+  }
+
+  /// Reads the files again if they have several clusters, and traffic from before a cluster's id.
+  Status separate_clusters(Summary& summary) {
+    const model::Placement placement = analyzers_->placement();
+    if (!placement.late) return {};
+    if (!can_read_again()) {
+      if (wanted_.groups || wanted_.transactions)
+        diagnostics_of(options_).warning("",
+                                         "there are several clusters, and some traffic came before its cluster was "
+                                         "known; read it from a file, or select one cluster with --host");
+      return {};
+    }
+    events_.reset();
+    analyzers_.reset();
+    summary = {};
+    PipelineOptions quietly = options_;
+    quietly.diagnostics = nullptr;
+    return PipelineRun(std::move(quietly), wanted_, extension_).read(files_, placement, summary);
+  }
+
+  /// The caller's own code must get each event once.
+  [[nodiscard]] bool can_read_again() const {
+    const auto is_pipe = [](const std::string& name) {
+      std::error_code ignored;
+      return name == "-" || std::filesystem::is_fifo(name, ignored);
+    };
+    return events_->can_read_twice() && std::ranges::none_of(options_.key_logs, is_pipe) &&
+           !is_pipe(options_.fallback_key_log) && wanted_.custom.empty() && wanted_.observers.empty() &&
+           wanted_.finding_listener == nullptr && options_.streams == nullptr && options_.cluster == nullptr;
   }
 
   void tick(std::int64_t time_ns) {

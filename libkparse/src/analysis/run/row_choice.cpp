@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/brokers.h"
 #include "pipeline/reading.h"
 
 namespace kparse::analysis {
@@ -31,10 +32,11 @@ void RowChoice::RecordGate::on_gap(const ConversationInfo& c, const Gap& gap) {
   if (choice_.chosen_) next().on_gap(c, gap);
 }
 
-RowChoice::RowChoice(const PipelineOptions& options, const Cluster& cluster, std::size_t most_names)
+RowChoice::RowChoice(const PipelineOptions& options, model::Model& model, std::size_t most_names)
     : options_(options),
-      cluster_(cluster),
-      criteria_(options, cluster),
+      cluster_(model.cluster()),
+      traffic_(model.part<model::Connections>()),
+      criteria_(options, cluster_),
       topics_(options.filter.topics),
       room_(most_names) {}
 
@@ -54,11 +56,13 @@ bool RowChoice::has_room() {
 }
 
 void RowChoice::note(Names& names, std::string_view name) {
-  if (chooser_ && chosen_ && !name.empty() && !names.contains(name) && has_room()) names.emplace(name);
+  if (chooser_ && chosen_ && !name.empty() && !names.contains({traffic_.cluster(), std::string(name)}) && has_room())
+    names.emplace(traffic_.cluster(), name);
 }
 
 void RowChoice::note_producer(std::int64_t id) {
-  if (chooser_ && chosen_ && id >= 0 && !producer_ids_.contains(id) && has_room()) producer_ids_.insert(id);
+  if (chooser_ && chosen_ && id >= 0 && !producer_ids_.contains({traffic_.cluster(), id}) && has_room())
+    producer_ids_.emplace(traffic_.cluster(), id);
 }
 
 void RowChoice::on_txn_call(const TxnCall& call) {
@@ -77,7 +81,8 @@ bool RowChoice::has_topic(const PartitionKey& key, const TopicLabels& labels) co
 }
 
 bool RowChoice::has(const groups::Group& group, const TopicLabels& labels) const {
-  if (chooser_ && !full_ && !groups_.contains(group.name)) return false;
+  if (chooser_ && !full_ && !groups_.contains({traffic_.brokers().cluster_with(group.cluster_id), group.name}))
+    return false;
   const auto wanted = [&](const PartitionKey& key) { return has_topic(key, labels); };
   const auto wanted_entry = [&](const auto& entry) { return wanted(entry.first); };
   const auto wanted_name = [&](const std::string& name) { return topics_.matches_label(name, labels.id_of(name)); };
@@ -93,8 +98,9 @@ bool RowChoice::has(const groups::Group& group, const TopicLabels& labels) const
 }
 
 bool RowChoice::has(const txns::Producer& producer, const TopicLabels& labels) const {
-  if (chooser_ && !full_ && !producer_ids_.contains(producer.id) &&
-      !transactional_ids_.contains(producer.transactional_id))
+  const std::uint32_t cluster = traffic_.brokers().cluster_with(producer.cluster_id);
+  if (chooser_ && !full_ && !producer_ids_.contains({cluster, producer.id}) &&
+      !transactional_ids_.contains({cluster, producer.transactional_id}))
     return false;
   bool topic = topics_.empty(), group = options_.filter.groups.empty();
   for (const PartitionKey& key : producer.partitions) topic = topic || has_topic(key, labels);

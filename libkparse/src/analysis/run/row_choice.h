@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "kparse/analysis/summary.h"
+#include "model/connections.h"
 #include "pipeline/chooser.h"
 
 namespace kparse::analysis {
@@ -21,7 +22,7 @@ namespace kparse::analysis {
 class RowChoice final : public Observer {
  public:
   /// The references must outlive this object. `most_names` limits the groups and producers that it remembers.
-  RowChoice(const PipelineOptions& options, const Cluster& cluster, std::size_t most_names);
+  RowChoice(const PipelineOptions& options, model::Model& model, std::size_t most_names);
 
   /// Whether the filters other than those on topics and groups select the current message.
   [[nodiscard]] const bool& chosen() const noexcept { return chosen_; }
@@ -44,7 +45,8 @@ class RowChoice final : public Observer {
   void on_batch(const BatchSeen& seen) override { note_producer(seen.batch.producer_id); }
 
  private:
-  using Names = std::set<std::string, std::less<>>;
+  /// Names and ids are unique only within a cluster of the model.
+  using Names = std::set<std::pair<std::uint32_t, std::string>>;
 
   class RecordGate final : public ForwardingObserver {
    public:
@@ -67,6 +69,7 @@ class RowChoice final : public Observer {
 
   const PipelineOptions& options_;
   const Cluster& cluster_;
+  const model::Connections& traffic_;
   const Criteria criteria_;
   const TopicMatcher topics_;
   std::optional<Chooser> chooser_;
@@ -76,7 +79,7 @@ class RowChoice final : public Observer {
   std::size_t room_;
   bool full_ = false;  ///< Too many names were selected to remember them, so all count as selected.
   Names groups_, transactional_ids_;
-  std::set<std::int64_t> producer_ids_;
+  std::set<std::pair<std::uint32_t, std::int64_t>> producer_ids_;
 };
 
 }  // namespace kparse::analysis

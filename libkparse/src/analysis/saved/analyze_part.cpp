@@ -70,6 +70,7 @@ class PartRecorder final : public Analyzer {
       : changes_(model, std::max(max_bytes, Part::default_max_event_bytes),
                  max_bytes > Part::default_max_event_bytes ? max_bytes / bytes_of_point : usual_exact_points),
         part_(part) {
+    part.events.clear();  // The files may be read a second time.
     if (parts::Recorder::is_needed(analyzers, split))
       model.events().add(events_.emplace(analyzers, split, max_bytes), model::Stage::caller);
     if (events_) model.listen(&*events_, &parts::Recorder::on_clue);

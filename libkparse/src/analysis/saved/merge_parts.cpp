@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "analysis/common/merge_limits.h"
+#include "analysis/common/topic_names.h"
 #include "analysis/saved/part_sets.h"
 #include "analysis/saved/replay.h"
 #include "pipeline/not_seen.h"
@@ -61,10 +62,7 @@ Findings fold_findings(Summary& summary, const std::vector<parts::EventLog>& log
     all.left_out += found.left_out;
     merge_limits(all.limits, found.limits);
   }
-  Cluster cluster;
-  for (const auto& [id, name] : summary.topic_names) cluster.learn_topic(id.data(), name);
-  throw_if_no_memory(cluster.take_error());
-  all.findings = merge_findings(std::move(all.findings), cluster);
+  all.findings = merge_named(std::move(all.findings), summary.topic_names);
   return all;
 }
 

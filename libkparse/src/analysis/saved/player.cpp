@@ -280,7 +280,7 @@ class Player {
 }  // namespace
 
 Status play(const std::vector<EventLog>& logs, Cluster& cluster, Model& model, trace::TraceObserver* delays,
-            const std::atomic<bool>* stop) {
+            const std::atomic<bool>* stop, const std::function<void()>& at_end) {
   Stage stage{cluster, model.events(),     model.part<model::Connections>(),
               delays,  PointPlayer(model), model.part<model::TopicInference>()};
   model::Offsets& offsets = model.part<model::Offsets>();
@@ -310,6 +310,7 @@ Status play(const std::vector<EventLog>& logs, Cluster& cluster, Model& model, t
     if (const std::optional<Step>& next = player.next()) turns.emplace(next->at, index);
   }
   offsets.sample();
+  if (at_end && turns.empty()) at_end();
   return {};
 }
 

@@ -23,7 +23,8 @@ struct EventLog {
 
 /// `delays` may be null. It must be among the receivers of the model's events, and also gets the offsets of records.
 /// Returns bad_summary if a log is damaged. Ends early when `stop` becomes true. Throws std::bad_alloc.
+/// `at_end` is called after a whole replay. Once play() has returned, connections that are still open must not be read.
 Status play(const std::vector<EventLog>& logs, Cluster& cluster, Model& model, trace::TraceObserver* delays,
-            const std::atomic<bool>* stop);
+            const std::atomic<bool>* stop, const std::function<void()>& at_end = {});
 
 }  // namespace kparse::analysis::parts

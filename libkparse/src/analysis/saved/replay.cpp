@@ -11,6 +11,7 @@
 #include "analysis/common/topic_names.h"
 #include "analysis/details/detail_observer.h"
 #include "analysis/groups/group_observer.h"
+#include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/saved/events.h"
 #include "analysis/timeline/buckets.h"
@@ -73,8 +74,10 @@ using incidents::Scope;
 
 /// What every replay needs, and the trackers of one scope.
 struct Analysis {
-  explicit Analysis(const RunStats& run) : model(cluster, model::Budget::of_bytes(run.memory_budget)) {
+  Analysis(const RunStats& run, const model::Placement& placement)
+      : model(cluster, model::Budget::of_bytes(run.memory_budget)) {
     model.part<model::TopicInference>().replay();
+    model.part<model::Brokers>().start_from(placement);
   }
 
   void add_trackers(Scope wanted) {
@@ -87,6 +90,7 @@ struct Analysis {
   void replace_signals(incidents::Observations& observations) {
     traffic.advance(observations.last);
     for (const auto& tracker : trackers) tracker->add_unfinished(log);
+    log.name_clusters(traffic.brokers());
     for (const incidents::Detector* detector : incidents::detectors)
       if (detector->scope == scope)
         for (const std::string_view name : detector->signals) observations.signals.erase(std::string(name));
@@ -103,21 +107,30 @@ struct Analysis {
   std::vector<std::unique_ptr<incidents::Tracker>> trackers;
 };
 
+/// With several clusters, a first replay finds the cluster of each server.
+model::Placement find_placement(const std::vector<EventLog>& logs, const Summary& summary,
+                                const std::atomic<bool>* stop) {
+  std::set<std::string_view> ids;
+  for (const auto& entry : incidents::identities::clues(summary).servers)
+    ids.insert(entry.second.clusters.begin(), entry.second.clusters.end());
+  if (ids.size() < 2) return {};
+  Analysis a(summary.run, {});
+  return play(logs, a.cluster, a.model, nullptr, stop).ok() ? model::placement_of(a.model) : model::Placement();
+}
+
 }  // namespace
 
 Status replay_servers(const std::vector<EventLog>& logs, Summary& summary, const std::atomic<bool>* stop) {
-  Analysis a(summary.run);
+  Analysis a(summary.run, find_placement(logs, summary, stop));
   incidents::Observations& observations = summary.observations.value();
   a.model.part<model::Brokers>().set_given_ports(incidents::given_ports(observations));
   a.add_trackers(Scope::server);
-  Status status = play(logs, a.cluster, a.model, nullptr, stop);
-  if (status.ok() && (stop == nullptr || !*stop)) a.replace_signals(observations);
-  return status;
+  return play(logs, a.cluster, a.model, nullptr, stop, [&] { a.replace_signals(observations); });
 }
 
 Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summary& summary, Shard* whole,
               const std::atomic<bool>* stop) {
-  Analysis a(summary.run);
+  Analysis a(summary.run, find_placement(logs, summary, stop));
   const auto details = whole != nullptr ? std::make_unique<Details>(a.model) : nullptr;
   timeline::Timeline timeline;
   timeline::PartitionTracker partitions(a.model, timeline);

@@ -102,7 +102,7 @@ KPARSE_STORED(timeline::Buckets<timeline::Sample>, first, values);
 KPARSE_STORED(timeline::Counts, requests, responses, errors, request_bytes, response_bytes, produced, fetched,
               replicated, throttle_ms, timed, latency_sum, latency_max);
 KPARSE_STORED(timeline::Sample, count, max);
-KPARSE_STORED(timeline::GroupLag, buckets, peak, at);
+KPARSE_STORED(timeline::GroupLag, buckets, peak, at, cluster_id);
 KPARSE_STORED(timeline::PartitionLag, group, client_id, topic, partition, peak, at);
 KPARSE_STORED(timeline::Unanswered, api_key, version, waited_ns, request, conversation, client_id, server);
 
@@ -113,7 +113,7 @@ KPARSE_STORED(TlsEstimate, connections, requests, uncounted, unpaired, latency);
 KPARSE_STORED(incidents::Observations, signals, last, filtered, limits, max_lag_ns);
 KPARSE_STORED(incidents::Signal, tracks, left_out, dropped);
 KPARSE_STORED(incidents::Track, join_ns, notable, episodes);
-KPARSE_STORED(incidents::Subject, server, client_id, host, name, topic, number);
+KPARSE_STORED(incidents::Subject, server, client_id, host, name, topic, number, cluster);
 KPARSE_STORED(incidents::Episode, first, last, peak_at, count, total, peak, value, note, open, clients);
 
 KPARSE_STORED(details::Network, servers, kafka_ports, left_out, clients, clients_left_out);
@@ -136,7 +136,7 @@ KPARSE_STORED(audit::Unseen, tls, answers_only, requests_only, begun_before, los
 
 KPARSE_STORED(groups::GroupsSeen, groups, topics, ends, limits);
 KPARSE_STORED(groups::Group, name, kind_known, kind, kinds, protocol_type, protocol, people, members, events, commits,
-              progress, deliveries, coordinators, standstill_ns, generations, partition_count);
+              progress, deliveries, coordinators, standstill_ns, generations, partition_count, cluster_id, label);
 KPARSE_STORED(groups::Member, member, instance, person, rack, topic_regex, topics, topics_known, first, last, joined,
               gone, gone_reason, gone_at, generation, heartbeats, status, assigned_known, assigned, held, tasks,
               acknowledged, acquired);
@@ -154,7 +154,7 @@ KPARSE_STORED(groups::End, offset, at);
 KPARSE_STORED(txns::TxnsSeen, producers, held, first_offsets, topics, last, limits);
 KPARSE_STORED(txns::Producer, transactional_id, transactional, id, epochs, timeout_ms, own_adds, implied_adds, people,
               requests_seen, batches, records, repeated, gaps, old_epochs, committed, aborted, others, partitions,
-              transactions, faults, markers, idle, idle_since, conversations);
+              transactions, faults, markers, idle, idle_since, conversations, cluster_id);
 KPARSE_STORED(txns::Txn, begin_known, begin_first, begin, end_known, end_first, end, outcome, by_marker, epoch, whole,
               gaps, idle_since, end_asked, told, by_broker, partitions, offsets, groups, faults);
 KPARSE_STORED(txns::TxnPartition, added, batches, bytes, records, first_offset, last_offset, error, marker,

@@ -49,6 +49,7 @@ Row& row_of(Timeline& timeline, std::map<Key, Row>& rows, const Key& key, const 
 void add_groups(Timeline& to, const Timeline& from, std::size_t limit) {
   for (const auto& [name, lag] : from.groups) {
     GroupLag& group = to.groups[name];
+    if (group.cluster_id.empty()) group.cluster_id = lag.cluster_id;
     add_buckets(group.buckets, lag.buckets);
     if (group.at.packet != 0 && lag.peak <= group.peak) continue;
     group.peak = lag.peak;

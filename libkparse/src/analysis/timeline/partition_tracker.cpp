@@ -41,6 +41,7 @@ void PartitionTracker::add_results(Timeline& copy) const {
   const model::Offsets& offsets = model_.part<model::Offsets>();
   groups_.each([&](const model::Group& group, History history) {
     history.widen(copy.doublings);
+    history.lag.cluster_id = model_.part<model::Brokers>().id_of(group.cluster);
     copy.groups[offsets.label_of(group)] = std::move(history.lag);
   });
   peaks_.each([&](const model::Progress& progress, const Peak& peak) {

@@ -125,6 +125,7 @@ void describe_latencies(Fields& f, const View& view) {
 void describe_lag(Fields& f, const View& view) {
   f.rows("peakLag", view.groups, [&](const GroupRow& group) {
     f.text("group", group.name);
+    f.text_or_null("clusterId", group.lag->cluster_id);
     f.integer("peak", group.lag->peak);
     f.place(group.lag->at, group.lag->at);
     f.nest("partitions", Nesting::list, [&] {

@@ -48,7 +48,7 @@ std::vector<Column> latency_columns(const char* title) {
 
 void compose_brokers(Page& page, const View& view) {
   std::vector<const BrokerRow*> rows;
-  for (const BrokerRow& broker : view.brokers)
+  for (const BrokerRow& broker : view.nodes)
     if (broker.row->latency.count() > 0) rows.push_back(&broker);
   if (rows.empty()) return;
   const std::size_t most = view.report.rows_shown(12);
@@ -59,7 +59,8 @@ void compose_brokers(Page& page, const View& view) {
   for (const std::size_t i : most_important(rows, most, [](const BrokerRow* b) { return b->row->latency.max(); })) {
     const BrokerRow* const b = rows[i];
     const Histogram& h = b->row->latency;
-    table.row({b->id ? fmt::format("{} ({})", b->name(), printable(b->address)) : printable(b->name()),
+    table.row({b->id ? fmt::format("{} ({}{})", b->name(), printable(b->address), b->inferred ? ", inferred" : "")
+                     : printable(b->name()),
                brief_percentile(h, 50), brief_percentile(h, 99), brief_percentile(h, 100),
                spark(view.max_latency_ms(*b->row), top), spark(view.counts(*b->row, &Counts::responses))});
   }

@@ -23,8 +23,9 @@ View::View(const Summary& of, const report::Report& names) : summary(of), report
   for (const report::NamedBroker& broker : report.brokers)
     if (broker.server != nullptr) ids.try_emplace(broker.server->address, broker.id);
   for (const auto& [address, row] : timeline.brokers)
-    brokers.push_back({address, ids[address], report.controllers.contains(address), &row});
+    brokers.push_back({address, ids[address], report.nodes.at(address).controller, &row});
   sort_rows(brokers, {}, [](const BrokerRow& b) { return std::tuple(b.controller, !b.id, b.id); });
+  add_nodes();
 
   std::map<std::string, std::pair<TopicLabel, std::vector<const Row*>>> by_name;
   for (const auto& [kept, row] : timeline.topics) {
@@ -44,6 +45,30 @@ View::View(const Summary& of, const report::Report& names) : summary(of), report
   for (const PartitionLag& lag : timeline.lags) worst.try_emplace(lag.group, &lag);
   for (const auto& [name, lag] : timeline.groups) groups.push_back({name, &lag, worst[name]});
   sort_rows(groups, std::greater(), [](const GroupRow& group) { return group.lag->peak; });
+}
+
+void View::add_nodes() {
+  for (const report::Node& node : report.nodes.all) {
+    BrokerRow sum{.address = {}, .id = node.id, .controller = node.controller};
+    for (const std::string& address : node.addresses) {
+      const auto own = timeline.brokers.find(address);
+      if (own == timeline.brokers.end()) continue;
+      sum.inferred = sum.inferred || report.nodes.at(address).inferred;
+      if (sum.row == nullptr) {
+        sum.address = address;
+        sum.row = &own->second;
+        continue;
+      }
+      if (sums.empty() || sum.row != &sums.back()) {
+        sum.address = std::string(host_of(sum.address));
+        sum.row = &sums.emplace_back(*sum.row);
+      }
+      add_row(sums.back(), own->second);
+    }
+    if (sum.row != nullptr) nodes.push_back(std::move(sum));
+  }
+  for (const BrokerRow& other : brokers)
+    if (!report.nodes.listeners.contains(other.address)) nodes.push_back(other);
 }
 
 Values View::counts(const Row& row, std::uint64_t Counts::*member) const {

@@ -25,6 +25,7 @@ struct BrokerRow {
   std::optional<std::int32_t> id;
   bool controller = false;
   const Row* row = nullptr;
+  bool inferred = false;  ///< See report::Listener.
 
   /// "broker 2", "controller 100", or the address.
   [[nodiscard]] std::string name() const;
@@ -49,10 +50,11 @@ struct View {
   const Summary& summary;
   const report::Report& report;
   const Timeline& timeline;
-  std::vector<BrokerRow> brokers;  ///< By id, controllers last.
+  std::vector<BrokerRow> brokers;  ///< One for each address, by its advertised id, controllers last.
+  std::vector<BrokerRow> nodes;    ///< One for each broker. One with several addresses has its host.
   std::vector<TopicRow> topics;    ///< By name.
   std::vector<GroupRow> groups;    ///< The highest peak first.
-  std::list<Row> sums;             ///< For topics that have several rows in the timeline.
+  std::list<Row> sums;             ///< For topics and brokers that have several rows in the timeline.
 
   [[nodiscard]] std::size_t size() const noexcept { return static_cast<std::size_t>(timeline.end - timeline.first); }
   [[nodiscard]] std::int64_t start_ns() const noexcept { return timeline.first * timeline.step_ns(); }
@@ -71,6 +73,9 @@ struct View {
   [[nodiscard]] Values lag(const GroupLag& group) const;
   /// "orders-3"
   [[nodiscard]] std::string partition_name(const PartitionLag& lag) const;
+
+ private:
+  void add_nodes();
 };
 
 [[nodiscard]] std::string_view name_of(Role role) noexcept;

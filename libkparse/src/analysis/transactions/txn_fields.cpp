@@ -68,6 +68,7 @@ struct TxnFields {
 
   void describe(const Producer& p) const {
     f.text_or_null("transactionalId", p.transactional_id);
+    f.text_or_null("clusterId", p.cluster_id);
     f.integer_or_null("producerId", p.id);
     f.each("epochs", Nesting::list, p.epochs, [&](std::int16_t epoch) { f.integer({}, epoch); });
     f.flag("transactional", p.transactional);

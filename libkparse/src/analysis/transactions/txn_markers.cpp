@@ -165,6 +165,7 @@ void TxnObserver::finish(Summary& summary) {
   if (!producers_.empty() || !out.held.empty()) out.topics = labels_of(topics_);
   sort_gaps();
   for (Producer& p : producers_) {
+    if (p.cluster_id.empty()) p.cluster_id = context_.brokers().id_of(0);  // That id came after the producer.
     doubt(p);
     merge_partitions(p, out.topics);
     match_remaining_markers(p, out.topics);

@@ -59,7 +59,10 @@ TxnObserver::TxnObserver(Model& model, const Budget& budget) : budget_(budget), 
 Producer* TxnObserver::producer(const model::Producer* of) {
   if (!of || (!histories_.find(*of) && !budget_.producers.take())) return nullptr;
   Producer*& p = histories_[*of];
-  if (!p) p = &producers_.emplace_back();
+  if (!p) {
+    p = &producers_.emplace_back();
+    p->cluster_id = context_.brokers().id_of(of->cluster);
+  }
   p->id = of->id;
   if (of->transactional_id && p->transactional_id.empty()) {
     p->transactional_id = of->transactional_id->name;

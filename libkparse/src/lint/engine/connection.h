@@ -4,8 +4,11 @@
 
 #include "lint/engine/routine.h"
 #include "model/connections.h"
+#include "model/witness.h"
 
 namespace kparse::lint {
+
+using model::Witness;
 
 using Conn = model::Connection;
 using Asked = model::Exchange;

@@ -22,7 +22,7 @@
 #include "lint/engine/room.h"
 #include "lint/engine/routine.h"
 #include "lint/engine/text.h"
-#include "lint/engine/witness.h"
+#include "model/witness.h"
 
 namespace kparse::lint {
 

@@ -9,8 +9,7 @@
 #include "lint/common/keys.h"
 #include "lint/common/subject.h"
 #include "lint/common/telling.h"
-#include "model/brokers.h"
-#include "model/partition_map.h"
+#include "model/leader_denials.h"
 
 namespace kparse::lint::kp_leader_denies {
 namespace {
@@ -23,51 +22,10 @@ constexpr double min_unresolved_s = 0.5;
 
 class LeaderDenies final : public Rule {
  public:
-  LeaderDenies(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &LeaderDenies::on_leader_seen, &LeaderDenies::on_fetched, &LeaderDenies::on_appended);
-  }
+  using Rule::Rule;
 
   void on_error(const ErrorSeen& error) override {
-    const Response* const response = frames().response;
-    if (error.code != not_leader || error.partition < 0 || response == nullptr || !response->matched) return;
-    // Only for these two is a success seen, which ends the run.
-    if (response->api_key != api_key::fetch && response->api_key != api_key::produce) return;
-    const model::Partition* const partition = partitions_.of(error.topic, error.partition);
-    if (partition == nullptr || conn().from == nullptr) return;
-    Run* const run = runs_.get(*partition, conn().from->number);
-    if (run == nullptr) return;
-    if (run->first.server != conn().server()) {
-      *run = {};
-      run->first = witness_of(conn(), response->frame.first);
-      run->topic = topic(error.topic);
-      run->partition = error.partition;
-      run->api = api_text(response->api, response->api_key);
-    }
-    // A request that was sent before the leader was named again proves nothing.
-    if (!run->named_again || response->request_first.time_ns < run->named_ns) return;
-    run->named_again = false;
-    if (brokers().is_another_broker(run->leader, conn().server())) return;
-    if (++run->refusals == 1) run->quote = messages_.quote(error);
-    run->seconds = seconds_between(run->first.at, response->frame.first);
-    if (run->seconds >= option(1)) report(*run);
-  }
-
-  void on_leader_seen(const model::LeaderSeen& told) {
-    if (told.client == nullptr || told.source != LeaderTold::Source::metadata) return;
-    Run* const run = runs_.find(told.partition, told.client->number);
-    if (run == nullptr) return;
-    const bool changed = run->leader >= 0 && (told.leader != run->leader || told.epoch != run->epoch);
-    if (told.leader < 0 || changed) return runs_.erase(told.partition, told.client->number);
-    run->leader = told.leader;
-    run->epoch = told.epoch;
-    if (!std::exchange(run->named_again, true)) run->named_ns = frames().response->frame.first.time_ns;
-  }
-
-  void on_fetched(const model::Fetched& p) {
-    if (p.result.error == 0 && p.client != nullptr) runs_.erase(p.partition, p.client->number);
-  }
-  void on_appended(const model::Appended& p) {
-    if (p.error == 0 && p.client != nullptr) runs_.erase(p.partition, p.client->number);
+    if (error.code == not_leader) error_ = error;
   }
 
   void on_finish(const Stamp& /*end*/) override {
@@ -80,16 +38,23 @@ class LeaderDenies final : public Rule {
   }
 
  private:
-  /// Refusals of one client and partition by one server, while the named leader and its epoch stay the same.
-  struct Run {
-    Witness first;
+  struct Run : model::Denial {
     std::string topic, api, quote;
-    std::int32_t partition = -1, leader = -1, epoch = -1;
-    bool named_again = false;
-    std::int64_t named_ns = 0;
-    std::uint64_t refusals = 0, reported = 0;
+    std::int32_t partition = -1;
+    std::uint64_t reported = 0;
     double seconds = 0;
   };
+
+  void on_refusal(const model::Partition& partition, Run& run) {
+    if (run.refusals == 1) {
+      run.topic = topic(partition.topic->ref());
+      run.partition = partition.number;
+      run.api = api_text(find_api(run.api_key), run.api_key);
+      if (run.api_key == api_key::produce) run.quote = messages_.quote(error_);
+    }
+    run.seconds = seconds_between(run.first.at, {.time_ns = run.last_ns});
+    if (run.seconds >= option(1)) report(run);
+  }
 
   void report(Run& run) {
     if (static_cast<double>(run.refusals) < option(0) || run.reported == run.refusals) return;
@@ -104,6 +69,12 @@ class LeaderDenies final : public Rule {
          .stable_cause = "",
          .error_code = not_leader},
         [&](Text& t) {
+          if (run.names_itself) {
+            t << run.first.server << " returned NOT_LEADER_OR_FOLLOWER (6) for " << Partition{run.topic, run.partition}
+              << " " << run.refusals << " times in " << Decimal{run.seconds} << " s, and each leader hint named broker "
+              << run.leader << ", which is advertised at that address itself." << run.quote;
+            return;
+          }
           t << "Metadata named broker " << run.leader << " as the leader of " << Partition{run.topic, run.partition}
             << " " << run.refusals << " times in " << Decimal{run.seconds} << " s, and each time " << run.first.server
             << " returned NOT_LEADER_OR_FOLLOWER (6): "
@@ -114,9 +85,10 @@ class LeaderDenies final : public Rule {
         });
   }
 
-  model::Partitions& partitions_ = model().part<model::Partitions>();
+  ErrorSeen error_{};  ///< The newest refusal. Its views are valid during its response.
   BrokerMessages messages_{desk_};
-  model::PartitionMap<Run> runs_{model(), "partitions that a leader denies"};
+  model::LeaderDenials<Run> runs_{
+      model(), [this](const auto& /*origin*/, const auto& partition, Run& run) { on_refusal(partition, run); }};
 };
 
 constexpr std::string_view instead[] = {"KP-NOTLEADER-LOOP"};

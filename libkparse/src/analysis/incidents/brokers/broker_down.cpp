@@ -2,6 +2,7 @@
 // broker-down: a server refuses connections; or its host acknowledges nothing any more; or it closes its connections
 // and stops fetching as a follower; or a proxy in front of it closes every connection without a response.
 #include "analysis/incidents/detector.h"
+#include "analysis/incidents/network/addresses.h"
 #include "model/brokers.h"
 #include "model/tcp.h"
 
@@ -197,7 +198,7 @@ Candidate describe_refusals(Facts& facts, const RowList<Refusals>& outages) {
   for (const auto* row : outages) closed += static_cast<std::uint64_t>(std::max<std::int64_t>(row->closed, 0));
   // Without its beginning or its end, only the attempts to connect show how long it was down.
   const double tried = Period{incident.start_ns, all.first_refusal.time_ns}.length() + seconds(all.tried_ns);
-  const std::set<std::string> listeners = distinct(outages, &Subject::server);
+  const std::set<std::string>& listeners = incident.refusing = distinct(outages, &Subject::server);
   const std::string elsewhere =
       listeners.contains(incident.culprit.address) ? "" : " at " + names_text(listeners, "listener");
   incident.summary =
@@ -357,7 +358,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     const Period tried = instant(row->first_refusal.time_ns).widened(0, row->tried_ns);
     return is_other_address_of_localhost(facts, *row) ||
            (row->attempts >= least_repeats && tried.length() >= seconds(one_poll) &&
-            is_wrong_address(facts, row->subject->server, tried));
+            wrong_addresses::is_wrong(facts, row->subject->server, tried));
   });
   for (const auto& outages : bursts(refusals, one_poll, related)) {
     const auto all = joined(outages);

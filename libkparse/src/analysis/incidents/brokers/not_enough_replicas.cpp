@@ -33,7 +33,8 @@ class Watcher final : public Tracker {
     auto e = log_.extend(rejecting,
                          {.name = error_text(f.code),
                           .topic = f.topic != nullptr ? f.topic->kept() : TopicKept(),
-                          .number = in_transaction ? transactional : plain},
+                          .number = in_transaction ? transactional : plain,
+                          .cluster = here()},
                          f.at, f.at);
     ++e.writes;
     e.error = error_text(f.code);

@@ -3,6 +3,8 @@
 // Each way to end (signals::Ending) is judged apart, and must repeat on one host. Failed attempts add up over hosts.
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
+#include "analysis/incidents/links.h"
+#include "analysis/incidents/network/addresses.h"
 #include "model/brokers.h"
 #include "model/tcp.h"
 #include "model/tls_handshake.h"
@@ -143,6 +145,7 @@ Candidate describe(Facts& facts, const RowList<FailedConnections>& rows) {
     incident.summary += fmt::format("; {} got no response", names_text(details, "API"));
   }
   incident.summary += '.';
+  if (ending == Ending::refused) incident.summary.insert(0, broken_link_text(facts, incident));
   incident.evidence = {{all.first, "The first of them ends."}, {all.last, "The last one ends."}};
   incident.next = text.next;
   incident.tolerable = !incident.ongoing || all.length() < longest_restart_s;
@@ -156,8 +159,8 @@ Candidate describe(Facts& facts, const RowList<FailedConnections>& rows) {
         (ending != Ending::handshake_failed && distinct(rows, &Subject::client_id).empty()))
       incident.doubt =
           "They may be a scanner's or a health check's, or too few to matter. The client's log would settle it.";
-  } else if (is_wrong_address(facts, server, all.period())) {
-    incident.summary += " Metadata advertises that address, but the broker was running elsewhere.";
+  } else if (wrong_addresses::is_wrong(facts, server, all.period())) {
+    incident.summary += " The broker was running at another address.";
   } else {
     incident.doubt = "The broker may be down, or the address may be wrong. A capture on that broker would settle it.";
   }

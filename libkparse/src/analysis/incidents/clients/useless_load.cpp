@@ -130,6 +130,7 @@ double rate_of(const Row<Storm>& row) { return static_cast<double>(row.events) /
 Candidate describe(Facts& facts, const Row<Storm>& row, bool connections) {
   const std::string& host = row.subject->host;
   const std::string id = only(row.clients.items());
+  const bool fetches = row.main_api == "Fetch" || row.main_api == "ShareFetch";
   Candidate incident = candidate("request-storm", row);
   incident.ongoing = facts.near_end(row.last.time_ns, 2 * window_ns);
   incident.culprit = {.address = host, .client_id = id == host ? "" : id};
@@ -140,15 +141,14 @@ Candidate describe(Facts& facts, const Row<Storm>& row, bool connections) {
                                  connections ? "new connections" : "requests",
                                  client_name(id.empty() ? row.subject->name + '*' : incident.culprit.client_id, host),
                                  duration_text(row.length()),
-                                 connections                       ? ""
-                                 : row.main_api.ends_with("Fetch") ? ": most were fetches without records"
-                                                                   : ": most were " + row.main_api);
+                                 connections ? ""
+                                 : fetches   ? ": most were fetches without records"
+                                             : ": most were " + row.main_api);
   incident.evidence = {{row.first, "The storm begins."}};
   incident.next = connections
                       ? "Make the application keep its producer or consumer, instead of creating one for each use."
-                  : row.main_api.ends_with("Fetch")
-                      ? "Raise that consumer's fetch.max.wait.ms, and set fetch.min.bytes to at least 1."
-                      : "Find the loop in that application, and make it send that request less often.";
+                  : fetches ? "Raise that consumer's fetch.max.wait.ms, and set fetch.min.bytes to at least 1."
+                            : "Find the loop in that application, and make it send that request less often.";
   // A window has two seconds, so about half of the connections must be short ones.
   const bool certain =
       connections

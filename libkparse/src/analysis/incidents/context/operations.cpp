@@ -38,20 +38,20 @@ class Watcher final : public Tracker {
       log_.extend(signals::shutting_down, {.host = std::string(host_of(r.connection.client())), .number = r.broker},
                   r.at, r.at);
     } else {
-      ++log_.extend(r.kind == Kind::election ? electing : reassigning, {}, r.at, r.at)->requests;
+      ++log_.extend(r.kind == Kind::election ? electing : reassigning, {.cluster = here()}, r.at, r.at)->requests;
     }
   }
 
   void on_failed(const model::Failed& f) {
     const std::int16_t key = f.exchange != nullptr ? f.exchange->api_key : -1;
     if (f.topic == nullptr && (key == api_key::elect_leaders || key == api_key::alter_partition_reassignments))
-      ++log_.extend(key == api_key::elect_leaders ? electing : reassigning, {}, f.at, f.at)->refused;
+      ++log_.extend(key == api_key::elect_leaders ? electing : reassigning, {.cluster = here()}, f.at, f.at)->refused;
     if (f.topic == nullptr ||
         (f.code != error_code::not_leader_or_follower && f.code != error_code::fenced_leader_epoch))
       return;
     if (std::ranges::count(notes_.of_packet(f.at).errors, f.code) > 0) return;
     if (f.connection.responses > start_responses || !f.connection.any_syn)
-      log_.extend(electing, {.topic = f.topic->kept()}, f.at, f.at);
+      log_.extend(electing, {.topic = f.topic->kept(), .cluster = here()}, f.at, f.at);
   }
 
   const model::ProxyNotes& notes_ = model_.part<model::ProxyNotes>();
@@ -63,7 +63,7 @@ class LeaderWatcher final : public Tracker {
 
  private:
   void on_leader(const model::LeaderSeen& r) {
-    if (r.moved) log_.extend(leader_moved, {.topic = r.partition.topic->kept()}, r.at, r.at);
+    if (r.moved) log_.extend(leader_moved, {.topic = r.partition.topic->kept(), .cluster = here()}, r.at, r.at);
   }
 };
 

@@ -2,6 +2,8 @@
 // unreachable: TCP retransmits again and again, and nothing is acknowledged. Dead paths that share a host at the same
 // time are one incident. signals::outlasts_loss() has the least length.
 #include "analysis/incidents/detector.h"
+#include "analysis/incidents/links.h"
+#include "analysis/incidents/network/addresses.h"
 #include "model/brokers.h"
 #include "model/tcp.h"
 
@@ -77,14 +79,9 @@ void explain(Facts& facts, const RowList<Timeouts>& rows, const std::string& hos
   incident.next = "Check the routes, firewalls and security groups between them, in both directions.";
   if (std::ranges::any_of(rows, &Timeouts::receiver_sends)) {
     incident.summary += " Packets still arrived in the other direction, so both hosts were running.";
-  } else if (only_connects && facts.server(server).broker &&
-             (life.empty() || is_wrong_address(facts, server, period))) {
-    incident.summary += " Metadata advertises that address, but no connection to it ever opened.";
-    incident.next =
-        "Check that clients can reach the broker's advertised.listeners: the address, routes and firewalls.";
-    if (!is_wrong_address(facts, server, period))
-      incident.doubt =
-          "Its host may also have failed just before the capture. A capture on that broker would settle it.";
+  } else if (only_connects && facts.server(server).broker && life.empty() &&
+             !wrong_addresses::is_wrong(facts, server, period)) {
+    incident.doubt = "Its host may also have failed just before the capture. A capture on that broker would settle it.";
   } else if (only_connects && cover_half_of(life, period)) {
     incident.summary += " Only new connections failed, while the host served others.";
     incident.next = "Check firewalls, and the broker's max.connections, connection rate limits and listen backlog.";
@@ -127,6 +124,7 @@ Candidate describe(Facts& facts, const RowList<Timeouts>& rows, const std::strin
     incident.end_ns = back->time_ns;
     incident.evidence.push_back({*back, "Packets arrive again."});
   }
+  incident.summary.insert(0, broken_link_text(facts, incident));
   explain(facts, rows, host, incident);
   if (incident.doubt.empty() && all.retransmissions < certain_retransmissions)
     incident.doubt = "A lossy link can also drop a few packets in a row. A longer capture would settle it.";

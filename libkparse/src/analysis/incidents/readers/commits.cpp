@@ -28,7 +28,8 @@ class CommitWatcher final : public Tracker {
     auto totals = count_group_partitions(offsets, model_.part<model::Partitions>());
     for (const auto& [index, partitions] : by_group) {
       const model::Group& group = *partitions.front()->group;
-      auto e = copy.extend(group_lag, {.name = offsets.label_of(group)}, seen_.now, seen_.now);
+      auto e = copy.extend(group_lag, {.name = offsets.label_of(group), .cluster = in_cluster(group.cluster)},
+                           seen_.now, seen_.now);
       e.records = saturated_sum(e.records, offsets.lag_of(group).value_or(0));
       e.measured += static_cast<std::uint64_t>(
           std::ranges::count_if(partitions, [](const model::Progress* p) { return p->lag >= 0; }));
@@ -105,7 +106,9 @@ class CommitWatcher final : public Tracker {
   void sample(const model::Progress& progress, const Stamp& at, std::int64_t end) {
     if (progress.lag < 0) return;
     std::optional<Backlog>& backlog = groups_[*progress.group].backlog;
-    if (!backlog) backlog.emplace(by_commits, Subject{.name = model_.part<model::Offsets>().label_of(*progress.group)});
+    if (!backlog)
+      backlog.emplace(by_commits, Subject{.name = model_.part<model::Offsets>().label_of(*progress.group),
+                                          .cluster = in_cluster(progress.group->cluster)});
     // Skip a commit if the end was not seen since the last sample, as without the leader. It would look like a gain.
     Place& place = places_[progress];
     const bool stale = place.counted > 0 && progress.lag > 0 && progress.partition->end.at.time_ns < place.seen.time_ns;

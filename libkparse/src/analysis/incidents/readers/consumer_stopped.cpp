@@ -320,8 +320,9 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
       incident.summary += " Its heartbeats stopped too, and it did not leave the group: it died, froze or was cut off.";
     incident.next = "Check whether that process was running: a crash, the kernel's OOM killer, an eviction.";
   }
-  if (const timeline::PartitionLag* const lag = facts.worst_lag(
-          period, [&](const timeline::PartitionLag& l) { return l.group == group && l.client_id == who.client_id; })) {
+  if (const timeline::PartitionLag* const lag = facts.worst_lag(period, [&](const timeline::PartitionLag& l) {
+        return model::name_in_label(l.group) == group && l.client_id == who.client_id;
+      })) {
     incident.summary += fmt::format(" It fell {} behind on {}.",
                                     plural(static_cast<std::uint64_t>(lag->peak), "record"), facts.partition_of(*lag));
   }

@@ -313,8 +313,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   for (const auto& rows : bursts_by(starved, longest_break, [](const auto& row) { return row.reason; }))
     found.push_back(describe_starvation(facts, rows));
   facts.keep_largest(found, [](const Candidate& c) { return std::pair(c.high_confidence(), c.period().length()); });
-  sort_rows(facts.readers, std::greater(),
-            [](const ReaderState& s) { return std::tuple(s.behind_ns.value_or(0), s.lag, s.sent_again); });
 }
 
 }  // namespace kparse::analysis::incidents::readers

@@ -269,6 +269,7 @@ std::vector<Reader> measure(Facts& facts) {
       if (follower >= 0) name = {.broker = static_cast<std::int32_t>(follower), .address = who.host};
       Reader& reader = by_name[{name.group, name.client_id, name.address, follower}];
       reader.state.who = std::move(name);
+      if (!who.cluster.empty()) reader.state.cluster_id = who.cluster;
       (reader.*list).push_back(row);
     }
   };

@@ -68,7 +68,7 @@ class Watcher final : public Tracker {
   static constexpr std::size_t max_recent = 256;
 
   void mark_rebalance(const GroupCall& call, const Stamp& since, bool joins) {
-    auto e = log_.extend(signals::rebalancing, {.name = std::string(call.group)}, since, seen_.now);
+    auto e = log_.extend(signals::rebalancing, {.name = std::string(call.group), .cluster = here()}, since, seen_.now);
     e.joins += joins ? 1 : 0;
     e.members.add(client()->name());
   }
@@ -103,8 +103,11 @@ class Watcher final : public Tracker {
     e.in_a_row.raise(consumer.departures, at);
   }
 
-  static Subject subject_of(const GroupCall& call, const Consumer& consumer) {
-    return {.client_id = consumer.first_client->id, .host = consumer.client->host, .name = std::string(call.group)};
+  [[nodiscard]] Subject subject_of(const GroupCall& call, const Consumer& consumer) const {
+    return {.client_id = consumer.first_client->id,
+            .host = consumer.client->host,
+            .name = std::string(call.group),
+            .cluster = here()};
   }
 
   static void add_consumer(Flapping& e, const Consumer& consumer) {

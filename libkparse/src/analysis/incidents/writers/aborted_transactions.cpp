@@ -43,7 +43,9 @@ class Watcher final : public Tracker {
     const bool marker = r.call.kind == TxnCall::Kind::write_markers;
     if ((!marker && r.call.kind != TxnCall::Kind::end) || !r.call.whole || r.answer.error != 0 || r.client == nullptr)
       return;
-    const Key key(r.call.producer_id, marker ? r.connection.number + 1 : 0);
+    const Key key(marker ? identities_.of_marker(r.call.producer_id) : r.producer,
+                  marker ? r.connection.number + 1 : 0);
+    if (key.first == nullptr) return;
     const auto known = producers_.find(key);
     if (r.call.committed) {
       if (known != producers_.end() && ++known->second.commits == commits_to_recover) producers_.erase(known);
@@ -53,6 +55,7 @@ class Watcher final : public Tracker {
     Producer& producer = producers_[key];
     Subject subject{.client_id = r.client->id, .host = r.client->host, .name = model::clipped(r.call.transactional_id)};
     if (marker) subject = {.server = std::string(r.connection.server()), .name = std::to_string(r.call.producer_id)};
+    subject.cluster = here();
     const auto track = log_.track(aborting, std::move(subject));
     auto e = producer.last_ns == 0 ? log_.begin(track, r.at, r.at) : log_.extend(track, r.at, r.at);
     e.transactions += 1 + std::exchange(producer.commits, 0);
@@ -63,12 +66,15 @@ class Watcher final : public Tracker {
   }
 
   void on_sent(const model::BatchSent& sent) {
-    const auto known = producers_.lower_bound({sent.batch.producer_id, 1});
-    if (known != producers_.end() && known->first.first == sent.batch.producer_id && sent.client != nullptr)
+    if (producers_.empty() || !sent.batch.transactional) return;
+    const model::Producer* const sender = identities_.of(sent);
+    const auto known = producers_.lower_bound({sender, 1});
+    if (known != producers_.end() && known->first.first == sender && sent.client != nullptr)
       known->second.writer = sent.client->name();
   }
 
-  using Key = std::pair<std::int64_t, std::uint64_t>;  ///< The producer id, and the connection of its markers plus one.
+  using Key = std::pair<model::Ref<model::Producer>, std::uint64_t>;  ///< With the connection of its markers plus one.
+  model::Producers& identities_ = model_.part<model::Producers>();
   Quota quota_{model_.budget().rows(Signal::max_tracks)};
   std::map<Key, Producer> producers_;
 };

@@ -85,7 +85,8 @@ class Watcher final : public Tracker {
     if (records == 0) return;
     if (!topic.written) {
       topic.name = partition.topic->kept();
-      topic.written = log_.track(signals::written, {.name = std::string(source), .topic = topic.name});
+      topic.written =
+          log_.track(signals::written, {.name = std::string(source), .topic = topic.name, .cluster = here()});
     }
     // With sampled series, a window is a whole number of their intervals.
     Stamp since = seen_.now;
@@ -132,8 +133,9 @@ class Watcher final : public Tracker {
   }
 
   void add_window(const Topic& topic, const Partition& top, std::string_view source) {
-    auto e = log_.extend(skewed, {.name = std::string(source), .topic = topic.name, .number = top.number}, topic.window,
-                         seen_.now);
+    auto e =
+        log_.extend(skewed, {.name = std::string(source), .topic = topic.name, .number = top.number, .cluster = here()},
+                    topic.window, seen_.now);
     if (e.topic_records == 0) e.first = top.first;  // The window may have begun seconds before the skew.
     e.records = saturated_sum(e.records, top.records);
     e.topic_records += static_cast<std::uint64_t>(topic.records);

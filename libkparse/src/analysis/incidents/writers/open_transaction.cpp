@@ -43,8 +43,10 @@ struct Idle {
 constexpr SignalType<Idle> idle{"idle-transaction", 0, 8 * second};
 
 Subject subject_of(const model::TransactionalId& id, const Client& client) {
-  return {.client_id = client.id, .host = client.host, .name = id.name};
+  return {.client_id = client.id, .host = client.host, .name = id.name, .cluster = in_cluster(id.cluster)};
 }
+
+Subject subject_of(const model::Topic& topic) { return {.topic = topic.kept(), .cluster = in_cluster(topic.cluster)}; }
 
 void count(Log& log, const TrackOf<Lengths>& track, const Stamp& now, std::int64_t length_ns) {
   auto totals = log.extend(track, now, now);
@@ -62,7 +64,7 @@ class HoldWatcher final : public Tracker {
   void add_unfinished(Log& copy) const override {
     holders_.each([&](const model::Hold& hold, const Write& /*holder*/) {
       if (hold.state != model::Hold::State::held && hold.begin_seen)
-        count(copy, copy.track(holds, {.topic = hold.partition->topic->kept()}), seen_.now,
+        count(copy, copy.track(holds, subject_of(*hold.partition->topic)), seen_.now,
               hold.until.time_ns - hold.since.time_ns);
       add_hold(copy, hold);
     });
@@ -96,14 +98,14 @@ class HoldWatcher final : public Tracker {
   void on_hold_ended(const model::HoldEnded& ended) {
     const model::Topic& topic = *ended.hold.partition->topic;
     auto& totals = totals_[topic];
-    if (!totals) totals = log_.track(holds, {.topic = topic.kept()});
+    if (!totals) totals = log_.track(holds, subject_of(topic));
     if (ended.hold.begin_seen) count(log_, totals, seen_.now, ended.hold.until.time_ns - ended.hold.since.time_ns);
     add_hold(log_, ended.hold);
   }
 
   /// A producer may name the topic and a consumer give its id, with nothing to pair the two.
   static bool may_be_same(const model::Topic& a, const model::Topic& b) noexcept {
-    if (a.has_id && b.has_id) return a.id == b.id;
+    if (a.has_id && b.has_id) return &a == &b;
     return a.cluster == b.cluster && (a.name.empty() || b.name.empty() || a.name == b.name);
   }
   /// The write at the held offset. Its id is null if there is none, or if several producers have one.
@@ -138,6 +140,7 @@ class HoldWatcher final : public Tracker {
     }
     subject.topic = hold.partition->topic->kept();
     subject.number = hold.partition->number;
+    subject.cluster = in_cluster(hold.partition->topic->cluster);
     log.add(held, std::move(subject), e);
   }
 
@@ -177,7 +180,8 @@ class IdleWatcher final : public Tracker {
     Producer& producer = producers_[id];
     if (producer.user != nullptr && producer.user != request.client && producer.user->host != request.client->host) {
       if (request.at.time_ns - producer.used_ns < forwarding_time) return;
-      auto e = log_.extend(signals::taken_over, {.name = id.name}, request.at, request.at);
+      auto e = log_.extend(signals::taken_over, {.name = id.name, .cluster = in_cluster(id.cluster)}, request.at,
+                           request.at);
       ++e.times;
       e.hosts.add(producer.user->host);
       e.hosts.add(request.client->host);
