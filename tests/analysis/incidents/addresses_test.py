@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""An incident names an address that a client is sent to in vain, the API that gave it, and the setting to correct."""
+"""An incident names an address that a client cannot reach, the API that gave it, and the setting to correct."""
 
 from cluster import START, duration
 from kit.incident_run import Run
