@@ -39,9 +39,9 @@ class TopCommand final : public Command {
     add_choice(table,
                {"--sort", "COLUMN",
                 "Sort by name, requests (default), produced, fetched, latency or errors; groups also by members, "
-                "commits or lag"},
+                "commits or lag; applications only by name or worst (their default)"},
                {top::sort_names.begin(), top::sort_names.end()},
-               [this](std::size_t index) { arrangement_.sort = static_cast<top::Sort>(index); });
+               [this](std::size_t index) { sort_ = static_cast<top::Sort>(index); });
     add_flag(table, "--reverse", arrangement_.reverse, "Reverse the order", option_group::own);
     add_flag(table, "--plain", plain_, "Print a block for each interval (default if the output is not a terminal)",
              option_group::own);
@@ -70,6 +70,7 @@ class TopCommand final : public Command {
 
   std::string check_arguments(CommonOptions& options) override {
     if (speed_ && !options.interface.name.empty()) return "--speed is for replaying a capture, and does not go with -i";
+    arrangement_.sort = sort_.value_or(top::default_sort(arrangement_.by));
     if (std::ranges::count(top::sorts_of(arrangement_.by), arrangement_.sort) == 0) {
       return fmt::format("--by {} has no column for --sort {}", top::by_names[top::place(arrangement_.by)],
                          top::sort_names[top::place(arrangement_.sort)]);
@@ -124,6 +125,7 @@ class TopCommand final : public Command {
   }
 
   top::Arrangement arrangement_;
+  std::optional<top::Sort> sort_;
   bool plain_ = false;
   std::int64_t interval_ns_ = top::second_ns;
   std::int64_t window_ns_ = 0, max_lag_ns_ = 0;  ///< 0: not given.

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <numeric>
-#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -42,11 +41,14 @@ class TableFitter {
         least_[i] = natural_[i] = widest_cell(i, width_ / 2);
       }
     }
+    // Key columns cannot make way, so the names that leave them no room get lines of their own.
+    if (const std::size_t needed = total(key_columns(), least_); needed > width_ && needed - width_ < least_[0])
+      least_[0] = natural_[0] = widest_cell(0, least_[0] - (needed - width_));
   }
 
-  void print(Output& out, const Painter& paint) const {
+  void print(Output& out, const Painter& paint, Overflow overflow) const {
     bool first = true;
-    for (const TablePart& part : parts()) {
+    for (const TablePart& part : parts(overflow)) {
       if (!std::exchange(first, false)) out.write('\n');
       const std::vector<std::size_t> widths = widths_of(part.columns);
       std::vector<std::string> titles;
@@ -69,6 +71,12 @@ class TableFitter {
     ColumnIndexes columns(natural_.size());
     std::iota(columns.begin(), columns.end(), 0);
     return columns;
+  }
+
+  [[nodiscard]] ColumnIndexes key_columns() const {
+    ColumnIndexes keys = all_columns();
+    std::erase_if(keys, [this](std::size_t i) { return fit_of(i) != Fit::key; });
+    return keys;
   }
 
   /// Cells that are wider than `limit` do not count.
@@ -105,21 +113,33 @@ class TableFitter {
     return widths;
   }
 
-  [[nodiscard]] std::optional<TablePart> as_one_table() const {
+  [[nodiscard]] TablePart as_one_table() const {
     TablePart part{all_columns()};
-    while (!fits(part.columns)) {
-      if (fit_of(part.columns.back()) != Fit::text) return std::nullopt;
+    while (!part.columns.empty() && !fits(part.columns) && fit_of(part.columns.back()) == Fit::text) {
       part.below.insert(part.below.begin(), part.columns.back());
       part.columns.pop_back();
     }
     return part;
   }
 
-  [[nodiscard]] std::vector<TablePart> parts() const {
-    if (std::optional<TablePart> whole = as_one_table()) return {std::move(*whole)};
-    ColumnIndexes keys;
-    for (const std::size_t i : all_columns())
-      if (fit_of(i) == Fit::key) keys.push_back(i);
+  [[nodiscard]] bool has_values(std::size_t column) const {
+    return std::ranges::any_of(table_.rows(), [column](const std::vector<std::string>& cells) {
+      return !cells[column].empty() && cells[column] != "–";
+    });
+  }
+
+  void drop_columns(ColumnIndexes& columns) const {
+    for (const bool with_values : {false, true}) {
+      for (std::size_t i = natural_.size(); i > 0 && !fits(columns); --i)
+        if (fit_of(i - 1) != Fit::key && has_values(i - 1) == with_values) std::erase(columns, i - 1);
+    }
+  }
+
+  [[nodiscard]] std::vector<TablePart> parts(Overflow overflow) const {
+    TablePart whole = as_one_table();
+    if (overflow == Overflow::drop) drop_columns(whole.columns);
+    if (overflow == Overflow::drop || fits(whole.columns)) return {std::move(whole)};
+    const ColumnIndexes keys = key_columns();
     const auto joined = [](ColumnIndexes columns, std::size_t begin, std::size_t end) {
       for (std::size_t i = begin; i < end; ++i) columns.insert(std::ranges::upper_bound(columns, i), i);
       return columns;
@@ -195,8 +215,9 @@ class TableFitter {
 
 }  // namespace
 
-void print_fitted(const Table& table, Output& out, const Painter& paint, std::size_t indent, std::size_t width) {
-  TableFitter(table, indent, width).print(out, paint);
+void print_fitted(const Table& table, Output& out, const Painter& paint, std::size_t indent, std::size_t width,
+                  Overflow overflow) {
+  TableFitter(table, indent, width).print(out, paint, overflow);
 }
 
 }  // namespace kparse::analysis

@@ -105,7 +105,7 @@ void TextRenderer::write(const TableBlock& block) {
     for (const Spans& cell : row) cells.push_back(painted(cell));
     table.row(std::move(cells));
   }
-  if (width_ > 0) return print_fitted(table, out_, paint_, block.indent, width_);
+  if (width_ > 0) return print_fitted(table, out_, paint_, block.indent, width_, overflow_);
   table.print(out_, paint_, block.indent);
 }
 

@@ -8,6 +8,7 @@
 
 #include "kparse/analysis/document.h"
 #include "kparse/analysis/output.h"
+#include "render/fitted_table.h"
 #include "render/text.h"
 
 namespace kparse::analysis {
@@ -15,7 +16,8 @@ namespace kparse::analysis {
 class TextRenderer final : public BlockVisitor {
  public:
   /// `width`: see RenderOptions::width.
-  TextRenderer(Output& out, bool color, std::size_t width = 0) noexcept : out_(out), paint_(color), width_(width) {}
+  TextRenderer(Output& out, bool color, std::size_t width = 0, Overflow overflow = Overflow::split) noexcept
+      : out_(out), paint_(color), width_(width), overflow_(overflow) {}
 
   void section(std::string_view /*id*/) override {}
   void block(const Block& block) override;
@@ -34,6 +36,7 @@ class TextRenderer final : public BlockVisitor {
   Output& out_;
   Painter paint_;
   std::size_t width_;
+  Overflow overflow_;
 };
 
 }  // namespace kparse::analysis

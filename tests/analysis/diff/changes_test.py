@@ -167,7 +167,9 @@ class Changes(DiffRun):
             self.expect(f"{what} is not compared fully", expected <= skipped(result), skipped(result))
             self.expect(f"{what} changes no rate", not {"rate", "api"} & set(dict(names(result))), names(result))
             text = self.diff_text(self.base, other).stdout.partition("Not compared")[2]
-            self.expect(f"{what} is in the text", all(kind in text for kind in expected), text)
+            reasons = [entry["reason"] for entry in result["notCompared"]]
+            self.expect(f"{what} is in the text", all(reason in " ".join(text.split()) for reason in reasons), text)
+            self.expect("without the keys of JSON", "connect:" not in text, text)
         for release, expected in [
             ("586ef1e", {"incident", "lag"}),
             ("7da7a4c", {"incident", "lag"}),

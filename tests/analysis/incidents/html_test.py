@@ -61,7 +61,7 @@ def check_safe(name, page):
 page = Page(SAMPLE)
 check_safe("sample", page)
 sections = [section["id"] for section in page.all("section")]
-run.equal("the order", sections[:3], ["verdict", "timeline", "findings"])
+run.equal("the order", sections[:4], ["verdict", "timeline", "findings", "applications"])
 run.expect("the other sections", {"latency", "topics", "groups", "headers", "clients"} <= set(sections), sections)
 run.expect("the verdict", "Broker 2 (10.20.0.12:9092) sent no response" in page.text)
 run.expect("charts, a heat map and the incident's band", len(page.all("path")) >= 10 and len(page.all("rect")) >= 100)
@@ -92,7 +92,7 @@ if run.shared:
 run.expect("--brief says what it skipped", "Incidents were not looked for" in Page("--brief", SAMPLE).text)
 run.expect(
     "encrypted traffic is not called healthy",
-    "Nothing stood out" not in Page(TESTS.parent / "samples/tls/tls13.pcap").text,
+    "the result is inconclusive" in Page(TESTS.parent / "samples/tls/tls13.pcap").text,
 )
 separate = subprocess.run(
     [run.kparse, "report", "--format", "html", "--separate", SAMPLE], capture_output=True, text=True

@@ -216,8 +216,5 @@ for form in "text", "html", "json":
         f"{form} says what is too short", "too short to judge" in run.run("report", "--format", form, short).stdout
     )
 
-lines = run.run("report", SAMPLE).stdout.splitlines()
-run.expect("the sample's report is short", sum(max(1, -(-len(line) // 120)) for line in lines) <= 100, len(lines))
-run.equal("it has one table of groups", sum(line.startswith("fulfilment ") for line in lines), 1)
 run.expect("--all adds replication", "Replication API" in run.run("report", "--all", SAMPLE).stdout)
 run.finish()

@@ -277,7 +277,7 @@ def check_doubts(captures):
     later = run.craft("later", {**Cluster().script(), "start": "2026-03-01T11:00:00Z", "seed": 1})
     run.equal("two captures an hour apart", brief(run.incidents(captures["healthy"], later)), [])
     text = run.run("report", "--no-lint", captures["healthy"]).stdout
-    run.expect("a healthy capture says so first", "Nothing stood out" in "".join(text.splitlines()[:8]), text[:600])
+    run.expect("a healthy capture says so first", text.splitlines()[2] == "No incident was found.", text[:600])
 
 
 with ThreadPoolExecutor(2) as pool:

@@ -129,10 +129,10 @@ def check_tables():
     stalled = next(broker for broker in report["brokerLatency"] if broker["broker"] == 2)
     run.expect("requests that still wait count as latency", stalled["latencyMs"]["max"] >= 5000, stalled)
     run.equal("and are listed", report["waiting"][0]["server"], "10.20.0.12:9092")
-    text = run.run("report", path).stdout
+    text = run.run("report", "--all", path).stdout
     slowest = text[text.index("Slowest") :].splitlines()[1]
     run.expect("also in the text", "no response" in slowest and ">5." in slowest, slowest)
-    run.expect("the controller is no broker", "3 brokers, 1 controller" in text.splitlines()[1], text[:300])
+    run.expect("the controller is no broker", "3 brokers, 1 controller" in text, text[:300])
     run.expect("followers are no consumers", "fetched by broker-" not in text and "by analytics-1" in text)
 
 

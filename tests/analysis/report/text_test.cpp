@@ -65,7 +65,6 @@ TEST(ReportText, ASmallObservation) {
   const char* expected =
       R"(dir/node1-1.pcap, dir/node1-2.pcap: 2 files, 1.52 KiB, 12,618 packets, 2026-11-30 02:41:07 – 02:46:31 UTC (5 min 24 s)
 1 Kafka connection, 1 client, 1 broker address, 4 requests, 3 responses, 6 records
-Records: 6 produced, 0 fetched in 3 batches, 6 B of keys, 12 B of values, 198 B in 3 headers
 Not read as Kafka: 1 TLS (encrypted)
 Not seen: 17,059 bytes lost in 1 connection
 Missing, or in flight at the start or the end: 1 request without a response
@@ -75,7 +74,7 @@ Produce  v9   3.00ms  checkout  10.1.0.1:9092  02:41:07.020  10,232 – 10,242 o
 Produce  v9   2.00ms  checkout  10.1.0.1:9092  02:41:07.010  10,231 – 10,241 of node1-2.pcap
 Produce  v9   1.00ms  checkout  10.1.0.1:9092  02:41:07.000  10,230 – 10,240 of node1-2.pcap
 
-Error responses   each partition in a response counts
+Error responses (counted for each partition)
   NOT_LEADER_OR_FOLLOWER  ×1  Produce  orders-2 · client checkout · first at packet 10,241 of node1-2.pcap
 
 API       requests  no response  errors     p50     p99     max     bytes  versions
@@ -85,8 +84,9 @@ Metadata         1            1       –       –       –       –      24 
 Topic   partitions  produced  fetched  on the wire  codec  size p50   p99   max  per batch
 orders           1         6        –        450 B  none        1 B  71 B  71 B        2.0
   orders  produced by checkout (6 records, 450 B, uncompressed, acks=all) · 3 null values
+Records: 6 produced, 0 fetched in 3 batches, 6 B of keys, 12 B of values, 198 B in 3 headers
 
-Headers   share of each topic's produced records, or else of its fetched ones; kparse headers has each client's
+Headers   share of produced records, or else of fetched ones; see kparse headers
   orders  traceparent 50.0 %, all valid
 
 Client    software          host      conns  requests  APIs

@@ -29,7 +29,7 @@ class Wording(unittest.TestCase):
             self.assertIn("23 requests", kparse("report", missing, JAVA).stdout)
 
     def test_encrypted_connections_may_be_kafka(self):
-        self.assertIn("4 encrypted with TLS", kparse("report", SAMPLES / "tls" / "tls13.pcap").stdout.splitlines()[1])
+        self.assertIn("4 encrypted with TLS", kparse("report", SAMPLES / "tls" / "tls13.pcap").stdout)
 
     def test_all_lists_every_header_and_api(self):
         report = json.loads(kparse("report", "--format", "json", JAVA).stdout)

@@ -32,6 +32,11 @@ class Reports(PythonCase):
         start = datetime(2026, 12, 26, 8, 2, 30, tzinfo=UTC)
         self.assertEqual(kparse.report(CLUSTER, from_=start), self.report("--from", "08:02:30", CLUSTER))
 
+    def test_report_has_the_applications(self):
+        applications = kparse.report(CLUSTER)["applications"]
+        self.assertGreater(len(applications), 8)
+        self.assertEqual(applications, self.report(CLUSTER)["applications"])
+
     def test_notebook_gets_the_html_report(self):
         report = kparse.report(JAVA)
         self.assertEqual(report.to_html(), self.run_kparse("report", "--format", "html", JAVA))

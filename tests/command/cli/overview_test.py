@@ -66,7 +66,7 @@ class Overview(KparseCase):
         steps = [step("Metadata", 4, {}, {})]
         connections = [{"client": f"10.0.0.{n}:40000", "clientId": "app", "steps": steps} for n in (11, 12, 13)]
         capture = self.craft("hosts.pcapng", {"connections": connections})
-        self.assertIn("10.0.0.11 and 2 more", self.run_kparse("report", capture))
+        self.assertIn("10.0.0.11 and 2 more", self.run_kparse("report", "--brief", capture))
         self.assertRegex(self.run_kparse("report", "--all", capture), r"app .*10.0.0.11.*10.0.0.12.*10.0.0.13")
 
     def test_trace(self):

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "kparse/analysis/render.h"
+#include "render/fitted_table.h"
 #include "render/page.h"
 #include "render/reflow.h"
 
@@ -53,6 +54,24 @@ TEST(ReflowTest, WideCharactersTakeTwoColumns) { EXPECT_EQ(reflow("日本 語", 
 TEST(ReflowTest, ALongNameIsIndentedLessAndNeverCut) {
   EXPECT_EQ(hanging("Note: ", "a 123456789 b", 6, 10), "Note: a\n 123456789\n      b\n");
   EXPECT_EQ(hanging("Note: ", "123456789012", 6, 10), "Note:\n123456789012\n");
+}
+
+TEST(FitTest, EmptyColumnsAreDroppedBeforeTheLastOnes) {
+  Table table({{"name"}, {"a"}, {"b"}, {"c"}, key_column("d")});
+  table.row({"x", "–", "2", "3", "4"});
+  const auto dropped = [&table](std::size_t width) {
+    StringOutput out;
+    print_fitted(table, out, Painter(false), 0, width, Overflow::drop);
+    out.flush();
+    return std::string(out.text());
+  };
+  EXPECT_EQ(dropped(13), "name  b  c  d\nx     2  3  4\n");
+  EXPECT_EQ(dropped(12), "name  b  d\nx     2  4\n");
+}
+
+TEST(FitTest, ALongNameMakesWayForKeyColumns) {
+  EXPECT_EQ(fitted({{"name"}, key_column("twelve chars")}, {{"x", "1"}, {"long-name", "2"}}, 20),
+            "name  twelve chars\nx     1\nlong-name\n      2\n");
 }
 
 TEST(FitTest, LinesAndListsHaveHangingIndents) {

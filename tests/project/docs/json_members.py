@@ -23,7 +23,7 @@ READERS = {
     "groups --format json": ["groups"],
     **{
         f"top --interval 1m --by {by} --format ndjson": ["top", "report"]
-        for by in ("topic", "client", "broker", "group")
+        for by in ("topic", "client", "broker", "group", "application")
     },
     "txns --format json": ["txns"],
     "trace --format json": ["trace"],

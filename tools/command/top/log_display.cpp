@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "analysis/common/describe.h"
+#include "analysis/incidents/applications_out.h"
 #include "analysis/incidents/incidents_out.h"
 #include "command/top/layout.h"
 #include "render/human.h"
@@ -35,6 +36,8 @@ void describe_name(Fields& f, const Row& row, By by) {
       f.integer_or_null("members", row.members.value_or(-1));
       f.integer_or_null("lag", row.lag.value_or(-1));
       f.flag("partial", row.partial);
+      break;
+    case By::application:
       break;
   }
 }
@@ -87,6 +90,16 @@ void LogDisplay::write_json(const Sample& sample) {
       if (application) describe_state(f, sample);
     });
   }
+  if (options_.arrangement.by == By::application) {
+    for (const Application* application : arrange_applications(sample, options_.arrangement)) {
+      f.object({}, [&] {
+        f.time("time", sample.time_ns);
+        f.text("by", by_names[place(By::application)]);
+        incidents::describe(f, *application);
+      });
+    }
+    return;
+  }
   for (const Row* row : arrange(sample, options_.arrangement, false))
     f.object({}, [&] { describe_row(f, sample, *row, options_.arrangement.by); });
 }
@@ -102,6 +115,11 @@ void LogDisplay::write_text(const Sample& sample) {
   write(layout.totals());
   write(layout.not_seen());
   write(layout.incidents());
+  if (options_.arrangement.by == By::application) {
+    if (sample.applications.empty()) return;
+    write({layout.applications_caption(options_.arrangement)});
+    return write(layout.applications(options_.arrangement));
+  }
   const std::vector<const Row*> rows = arrange(sample, options_.arrangement, false);
   if (!rows.empty()) write(layout.table(options_.arrangement, rows));
 }

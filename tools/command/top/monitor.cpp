@@ -188,6 +188,7 @@ Sample Monitor::sample(std::int64_t time_ns) {
 
   incidents::Verdict verdict = incidents::judge(summary);
   if (verdict.readers) mark_whole_lags(sample.tables[place(By::group)], *verdict.readers);
+  if (verdict.applications) sample.applications = std::move(*verdict.applications);
   sample.incidents = std::move(static_cast<Incidents&>(verdict));
   const std::int64_t linger_ns = std::max(incident_linger_ns, options_.intervals * options_.interval_ns);
   std::erase_if(sample.incidents.list,

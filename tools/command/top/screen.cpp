@@ -19,7 +19,8 @@ constexpr std::chrono::milliseconds least_frame_time(50);
 
 Lines help_lines() {
   return {"",
-          "t c b g       Show topics, clients, brokers or groups; Tab shows the next",
+          "t c b g a     Show topics, clients, brokers, groups or applications",
+          "Tab           Show the next table",
           "s S → ←       Sort by the next or the previous column",
           "r             Reverse the order",
           "p Space       Pause. A replay waits; live traffic is still counted",
@@ -35,6 +36,12 @@ Lines help_lines() {
 }
 
 void append_lines(Lines& to, const Lines& more) { to.insert(to.end(), more.begin(), more.end()); }
+
+/// The details of an application scroll like a row of their own.
+std::size_t scrolled_rows(const Sample& sample, const Arrangement& how) {
+  if (how.by == By::application) return Layout(sample, Painter(false), 0).applications(how).size() - 1;
+  return sample.tables[place(how.by)].size();
+}
 
 }  // namespace
 
@@ -86,7 +93,7 @@ void Screen::on_input_end() {
 void Screen::switch_table(std::size_t by) {
   Arrangement& how = options_.arrangement;
   how.by = static_cast<By>(by % by_names.size());
-  if (std::ranges::count(sorts_of(how.by), how.sort) == 0) how.sort = Sort::requests;
+  if (std::ranges::count(sorts_of(how.by), how.sort) == 0) how.sort = default_sort(how.by);
   first_row_ = 0;
 }
 
@@ -100,7 +107,7 @@ void Screen::step_sort(bool forward) {
 
 void Screen::scroll(std::string_view key) {
   const auto is = [key](std::initializer_list<std::string_view> keys) { return std::ranges::count(keys, key) > 0; };
-  const std::size_t rows = shown_ ? shown_->tables[place(options_.arrangement.by)].size() : 0;
+  const std::size_t rows = shown_ ? scrolled_rows(*shown_, options_.arrangement) : 0;
   if (is({"k", "\x1b[A", "\x1bOA"})) first_row_ -= std::min<std::size_t>(first_row_, 1);
   if (is({"j", "\x1b[B", "\x1bOB"})) ++first_row_;
   if (is({"\x1b[5~"})) first_row_ -= std::min(first_row_, page_rows_);
@@ -111,7 +118,7 @@ void Screen::scroll(std::string_view key) {
 }
 
 void Screen::press(std::string_view key) {
-  constexpr std::string_view table_keys = "tcbg";
+  constexpr std::string_view table_keys = "tcbga";
   const bool was_help = std::exchange(help_, false);
   if (key == "q" || key == "Q") {
     quit_ = true;
@@ -157,13 +164,24 @@ Lines Screen::body(std::size_t width, std::size_t height) {
   append_lines(lines, layout.incidents(std::max<std::size_t>(1, height / 4)));
   lines.emplace_back();
 
-  const std::vector<const Row*> rows = arrange(*shown_, options_.arrangement, true);
+  const Arrangement& how = options_.arrangement;
+  if (how.by == By::application) lines.push_back(layout.applications_caption(how));
   page_rows_ = height > lines.size() + 1 ? height - lines.size() - 1 : 1;
-  first_row_ = std::min(first_row_, rows.size() - std::min(rows.size(), page_rows_));
-  const auto page = std::span(rows).subspan(first_row_, std::min(page_rows_, rows.size() - first_row_));
-  if (page.size() < rows.size())
-    position_ = fmt::format("{}–{} of {}  ", first_row_ + 1, first_row_ + page.size(), rows.size());
-  append_lines(lines, layout.table(options_.arrangement, page));
+  const auto visible = [this](auto rows) {
+    first_row_ = std::min(first_row_, rows.size() - std::min(rows.size(), page_rows_));
+    const auto page = rows.subspan(first_row_, std::min(page_rows_, rows.size() - first_row_));
+    if (page.size() < rows.size())
+      position_ = fmt::format("{}–{} of {}  ", first_row_ + 1, first_row_ + page.size(), rows.size());
+    return page;
+  };
+  if (how.by == By::application) {
+    const Lines table = layout.applications(how);
+    lines.push_back(table.front());
+    for (const std::string& line : visible(std::span(table).subspan(1))) lines.push_back(line);
+  } else {
+    const std::vector<const Row*> rows = arrange(*shown_, how, true);
+    append_lines(lines, layout.table(how, visible(std::span(rows))));
+  }
   return lines;
 }
 
@@ -172,7 +190,7 @@ void Screen::draw() {
   if (size.rows == 0) return;
   Lines lines = body(size.columns, size.rows - 1);
   lines.resize(size.rows - 1);
-  lines.push_back(position_ + paint_(Style::dim, "q quit  h help  t c b g table  s sort  r reverse  p pause"));
+  lines.push_back(position_ + paint_(Style::dim, "q quit  h help  t c b g a table  s sort  r reverse  p pause"));
   // Every line is drawn each time, which also removes what other programs of the pipeline have printed.
   std::string frame;
   for (std::size_t row = 0; row < lines.size(); ++row) {

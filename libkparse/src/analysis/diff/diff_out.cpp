@@ -74,13 +74,26 @@ void compose_differences(Page& page, const std::vector<Difference>& all) {
     page.paragraph(fmt::format("{}", fmt::join(paths, ", ")), 2, fmt::format("{:<9}", what));
 }
 
+/// Empty for the kinds whose reason already says what was not compared.
+std::string_view skipped_kind_text(std::string_view what) {
+  static constexpr std::pair<std::string_view, std::string_view> texts[] = {
+      {"api", "APIs"}, {"codec", "codecs"},    {"error", "errors"},         {"header", "headers"}, {"incident", "incidents"},
+      {"lag", "lag"},  {"latency", "latency"}, {"operation", "operations"}, {"rate", "rates"}};
+  for (const auto& [kind, text] : texts)
+    if (kind == what) return text;
+  return {};
+}
+
 void compose_not_compared(Page& page, const std::vector<NotCompared>& all) {
   if (all.empty()) return;
   page.title("Not compared");
+  std::vector<std::string_view> kinds;
   for (std::size_t i = 0; i < all.size(); ++i) {
-    std::string kinds = all[i].what;
-    for (; i + 1 < all.size() && all[i + 1].reason == all[i].reason; ++i) kinds += ", " + all[i + 1].what;
-    page.paragraph(fmt::format("{}: {}", kinds, printable(all[i].reason)), 2);
+    if (const std::string_view kind = skipped_kind_text(all[i].what); !kind.empty()) kinds.push_back(kind);
+    if (i + 1 < all.size() && all[i + 1].reason == all[i].reason) continue;
+    const std::string affected = kinds.empty() ? "" : fmt::format(" This affects {}.", fmt::join(kinds, ", "));
+    page.paragraph(printable(all[i].reason) + affected, 4, "  - ");
+    kinds.clear();
   }
 }
 

@@ -182,6 +182,19 @@ std::string finding_line(const Finding& f, bool color) {
                      printable(marked_message(f)), at.packet, excerpts);
 }
 
+static void compose_only_notices(Page& page, const Findings& found, bool some_explained) {
+  const auto count = [&found](Severity severity) {
+    return static_cast<std::uint64_t>(std::ranges::count(found.findings, severity, &Finding::severity));
+  };
+  const std::uint64_t notices = count(Severity::notice), infos = count(Severity::info);
+  if (notices == 0) return;
+  page.section("findings");
+  page.blank();
+  page.line(0, "{}  No {}errors or warnings{}. `kparse lint` lists {}.", styled(Style::bold, "Findings"),
+            some_explained ? "other " : "", found.left_out > 0 ? " were kept" : "",
+            infos > 0 ? human_count(notices + infos) + " notices and infos" : plural(notices, "notice"));
+}
+
 void compose_top(Page& page, const Found& found, const RunStats& run, const std::set<const Finding*>& explained) {
   std::vector<std::pair<const Finding*, std::uint64_t>> rules;  // the first finding of each, and the rule's count
   for (const Finding& f : found.all.findings) {
@@ -192,10 +205,7 @@ void compose_top(Page& page, const Found& found, const RunStats& run, const std:
       at->first = &f;
     at->second += f.count;
   }
-  std::vector<std::string_view> notices;
-  for (const Finding& f : found.all.findings)
-    if (f.severity() == Severity::notice && std::ranges::count(notices, f.rule->id) == 0) notices.push_back(f.rule->id);
-  if (rules.empty() && notices.empty()) return;
+  if (rules.empty()) return compose_only_notices(page, found.all, !explained.empty());
   page.section("findings");
   page.title("Findings");
   std::uint64_t shown = 0;
@@ -206,9 +216,8 @@ void compose_top(Page& page, const Found& found, const RunStats& run, const std:
     page.paragraph(printable(marked_message(*f)), 6);
     page.line(6, Style::dim, where(*f, found));
   }
-  if (!notices.empty()) page.paragraph(fmt::format("These rules have notices, which are no faults: {}", fmt::join(notices, ", ")), 2);
   if (found.all.findings.size() > shown)
-    page.line(2, "{}; for all findings and advice, run kparse lint", plural(found.all.findings.size() - shown, shown > 0 ? "more finding" : "finding"));
+    page.line(2, "`kparse lint` lists {}, and gives advice.", plural(found.all.findings.size() - shown, "more finding"));
 }
 
 }  // namespace kparse::analysis

@@ -75,7 +75,7 @@ std::string card(const Incident& incident, std::size_t number, const Summary& su
     html += omitted(max_names, incident.symptoms.size(), "symptoms") + "</dd>";
   }
   html += "<dt>Evidence</dt><dd>";
-  for (const Evidence& e : incident.evidence)
+  for (const Evidence& e : incidents::evidence_by_packet(incident))
     html += fmt::format("<p><span class=\"dim\">{}:</span> {}</p>", html_text(incidents::packet_text(report, e.packet)),
                         html_text(e.sentence));
   std::vector<Stamp> packets;
@@ -131,12 +131,27 @@ std::string finding_row(const Finding& f, const Found& found, const RunStats& ru
 
 }  // namespace
 
+std::string incident_list(const Incidents& found, const RunStats& run) {
+  std::string html = "<ol class=\"card overview\">\n";
+  for (std::size_t i = 0; i < std::min(found.list.size(), max_cards); ++i) {
+    const Incident& incident = found.list[i];
+    const std::string who = report::shown(incidents::culprit_label(incident.culprit), 80);
+    html +=
+        fmt::format("<li><time>{}</time> <a href=\"#incident-{}\">{}</a>{}{}</li>\n",
+                    incidents::period_text(incident, run), i + 1, html_text(incident.cause),
+                    incident.high_confidence() ? "" : " (low confidence)", who.empty() ? "" : ": " + html_text(who));
+  }
+  return html + "</ol>\n" + omitted(max_cards, found.list.size(), "incidents");
+}
+
 std::string incident_cards(const analysis::incidents::Verdict& incidents, const Summary& summary,
                            const report::Report& report, const RenderOptions& options) {
   if (incidents.list.empty()) {
-    const bool looked = incidents::blind_spot(summary).empty();
-    return fmt::format("<p class=\"card summary {}\">{}</p>\n", looked ? "fine" : "low",
-                       incidents::no_incident_text(summary) + (looked ? " " + incidents::coverage_text(summary) : ""));
+    const incidents::NoIncident text = incidents::no_incident(incidents, summary);
+    std::string sentences = text.verdict;
+    for (const std::string* more : {&text.worst_served, &text.coverage})
+      if (!more->empty()) sentences += " " + *more;
+    return fmt::format("<p class=\"card summary {}\">{}</p>\n", text.calm ? "fine" : "low", html_text(sentences));
   }
   std::string html;
   for (std::size_t i = 0; i < std::min(incidents.list.size(), max_cards); ++i) {

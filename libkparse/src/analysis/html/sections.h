@@ -24,5 +24,7 @@ inline constexpr std::size_t max_rows = 100;
 [[nodiscard]] std::string header_table(const report::Report& report);
 [[nodiscard]] std::string findings_table(const Summary& summary, const analysis::incidents::Verdict* verdict,
                                          const RenderOptions& options);
+/// One line for each incident, with a link to its card.
+[[nodiscard]] std::string incident_list(const Incidents& found, const RunStats& run);
 
 }  // namespace kparse::analysis::html

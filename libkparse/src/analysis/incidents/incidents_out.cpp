@@ -2,11 +2,13 @@
 #include "analysis/incidents/incidents_out.h"
 
 #include <algorithm>
+#include <span>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "analysis/common/phrases.h"
+#include "analysis/incidents/applications_out.h"
 #include "analysis/incidents/signals.h"
 #include "analysis/report/text_parts.h"
 #include "capture/file/damage.h"
@@ -65,6 +67,36 @@ std::vector<std::pair<const Finding*, std::uint64_t>> by_rule(const std::vector<
   return rules;
 }
 
+/// A finding about an error code ends with the same advice as the incident that explains it.
+std::string without_advice(const std::string& message, const std::string& advice) {
+  for (std::size_t end = 0; end + 2 < message.size(); ++end) {
+    const std::string_view rest = std::string_view(message).substr(end);
+    if ((rest.starts_with(": ") || rest.starts_with(". ")) && advice.find(rest.substr(2)) != std::string::npos)
+      return message.substr(0, end) + ".";
+  }
+  return message;
+}
+
+std::string styled_cause(const Incident& incident) {
+  return incident.high_confidence() ? styled(Style::red, incident.cause)
+                                    : styled(Style::yellow, incident.cause) + " (low confidence)";
+}
+
+/// One line for each incident. Names are cut so that the lines fit a usual terminal, since the details follow.
+void compose_overview(Page& page, std::span<const Incident> list, const RunStats& run) {
+  constexpr std::size_t line_width = 80, least_name_width = 8;
+  std::size_t period_width = 0;
+  for (const Incident& incident : list) period_width = std::max(period_width, width_of(period_text(incident, run)));
+  for (const Incident& incident : list) {
+    std::string line = fmt::format("{:{}}  {}", period_text(incident, run), period_width, styled_cause(incident));
+    const std::size_t used = width_of(line) + 2;
+    if (const std::string who = culprit_label(incident.culprit); !who.empty() && used + least_name_width <= line_width)
+      line += ": " + report::shown(who, line_width - used);
+    page.line(0, Style::plain, line);
+  }
+  page.blank();
+}
+
 void compose_details(Page& page, const Verdict& verdict, std::size_t index, const report::Report& report) {
   const Incident& incident = verdict.list[index];
   const auto entry = [&page](std::string_view label, const std::string& text) {
@@ -79,14 +111,15 @@ void compose_details(Page& page, const Verdict& verdict, std::size_t index, cons
   if (incident.symptoms.size() > shown_symptoms)
     entry("", fmt::format("{} more (see --format json).", incident.symptoms.size() - shown_symptoms));
   std::string_view label = "Evidence";
-  for (const Evidence& e : incident.evidence)
+  for (const Evidence& e : evidence_by_packet(incident))
     entry(std::exchange(label, ""), fmt::format("{}: {}", packet_text(report, e.packet), e.sentence));
   entry("Next step", incident.next);
   label = "Findings";
   for (const auto& [finding, count] : by_rule(verdict.findings[index]))
     entry(std::exchange(label, ""),
           fmt::format("{}{}{}{}: {}", finding->rule->id, count > 1 ? " ×" + human_count(count) : "",
-                      finding->injected ? " (injected fault)" : "", count > 1 ? ", such as" : "", finding->message));
+                      finding->injected ? " (injected fault)" : "", count > 1 ? ", such as" : "",
+                      without_advice(finding->message, incident.next)));
 }
 
 }  // namespace
@@ -95,6 +128,30 @@ std::string period_text(const Incident& incident, const RunStats& run) {
   const std::string start = time_of_day(incident.start_ns, run), end = time_of_day(incident.end_ns, run);
   if (incident.ongoing) return start + " until the end";
   return start == end ? start : fmt::format("{}–{}", start, end);
+}
+
+std::string culprit_label(const Culprit& culprit) {
+  std::vector<std::string> names;
+  if (!culprit.group.empty()) names.push_back("group " + culprit.group);
+  if (!culprit.client_id.empty()) names.push_back(culprit.client_id);
+  if (names.empty() && !culprit.transactional_id.empty()) names.push_back(culprit.transactional_id);
+  if (culprit.broker) names.push_back(fmt::format("broker {}", *culprit.broker));
+  if (names.empty() && !culprit.address.empty()) names.push_back(culprit.address);
+  if (!culprit.topic.empty())
+    names.push_back(culprit.partition ? fmt::format("{}-{}", culprit.topic, *culprit.partition)
+                                      : "topic " + culprit.topic);
+  return fmt::format("{}", fmt::join(names, ", "));
+}
+
+std::vector<Evidence> evidence_by_packet(const Incident& incident) {
+  std::vector<Evidence> joined;
+  for (const Evidence& e : incident.evidence) {
+    if (joined.empty() || joined.back().packet.file != e.packet.file || joined.back().packet.packet != e.packet.packet)
+      joined.push_back(e);
+    else if (e.sentence != "The last one.")
+      joined.back().sentence += " " + e.sentence;
+  }
+  return joined;
 }
 
 std::string unfinished_file(const RunStats& run) {
@@ -137,29 +194,49 @@ static bool has_serious_findings(const Summary& summary) {
   });
 }
 
-std::string no_incident_text(const Summary& summary) {
-  const std::string reason = blind_spot(summary);
-  if (!reason.empty()) return fmt::format("No incident was found, but the result is inconclusive: {}.", reason);
-  return has_serious_findings(summary) ? "No incident was found, but see the findings below."
-                                       : "Nothing stood out: no incident was found.";
+static bool knows_consumer_lag(const Verdict& found) {
+  return found.readers && std::ranges::any_of(*found.readers, [](const ReaderState& reader) {
+           const bool follower = reader.who.broker && reader.who.group.empty();
+           return !follower && (reader.lag || reader.behind_ns);
+         });
 }
 
-std::string coverage_text(const Summary& summary) {
-  std::vector<std::string_view> measured = {"errors", "response times", "connections", "load"}, unseen;
-  const bool lag =
-      coverage_count(summary, "consumer positions") > 0 || (summary.timeline && !summary.timeline->groups.empty());
-  (signal_of(summary, signals::quick_acks.name) != nullptr || signal_of(summary, signals::slow_acks.name) != nullptr
-       ? measured
-       : unseen)
-      .emplace_back("network delay");
-  if (!lag || length_of(summary) >= least_length_for_trends_s) (lag ? measured : unseen).emplace_back("lag");
-  (signal_of(summary, signals::following.name) != nullptr ? measured : unseen)
-      .emplace_back("the progress of followers");
-  if (!summary.run.connections.encrypted.empty()) unseen.emplace_back("encrypted requests");
-  if (lag) unseen.emplace_back("consumers that stopped earlier or commit elsewhere");
-  unseen.emplace_back("the traffic of other hosts");
-  return fmt::format("These were measured: {}. The capture cannot show: {}.", fmt::join(measured, ", "),
-                     fmt::join(unseen, ", "));
+static std::string unjudged_sentence(const std::vector<std::string>& unjudged) {
+  return unjudged.empty() ? "" : printable(fmt::format("Could not be judged: {}.", fmt::join(unjudged, "; ")));
+}
+
+static std::string coverage_text(const Verdict& found, const Summary& summary, std::vector<std::string> unjudged) {
+  std::vector<std::string> checked = {"errors", "response times", "connections", "load"};
+  const auto add = [&](const char* what, bool known) { (known ? checked : unjudged).emplace_back(what); };
+  const auto has = [&summary](const auto& signal) { return signal_of(summary, signal.name) != nullptr; };
+  const bool lag = knows_consumer_lag(found);
+  add("network delay", has(signals::quick_acks) || has(signals::slow_acks));
+  // For a capture that is too short, shortcomings_text() says what cannot be judged.
+  if (!lag || length_of(summary) >= least_length_for_trends_s) add("lag", lag);
+  add("the progress of followers", has(signals::following));
+  if (!summary.run.connections.encrypted.empty()) unjudged.emplace_back("encrypted requests");
+  if (lag) unjudged.emplace_back("consumers that stopped earlier or commit elsewhere");
+  unjudged.emplace_back("the traffic of other hosts");
+  return fmt::format("Checked: {}. {}", fmt::join(checked, ", "), unjudged_sentence(unjudged));
+}
+
+NoIncident no_incident(const Verdict& found, const Summary& summary) {
+  NoIncident text;
+  std::vector<std::string> unjudged;
+  if (found.applications) {
+    text.worst_served = printable(worst_served_text(*found.applications));
+    unjudged = unjudged_work(*found.applications);
+  }
+  if (const std::string reason = blind_spot(summary); !reason.empty()) {
+    text.verdict = fmt::format("No incident was found, but the result is inconclusive: {}.", reason);
+    text.coverage = unjudged_sentence(unjudged);
+    return text;
+  }
+  const bool findings = has_serious_findings(summary);
+  text.verdict = findings ? "No incident was found, but see the findings below." : "No incident was found.";
+  text.coverage = coverage_text(found, summary, std::move(unjudged));
+  text.calm = !findings && text.worst_served.empty();
+  return text;
 }
 
 std::string shortcomings_text(const Summary& summary) {
@@ -240,6 +317,8 @@ void describe(Fields& f, const Verdict& verdict) {
     f.time("end", o.end_ns);
     f.text("summary", o.summary);
   });
+  if (verdict.applications)
+    f.rows("applications", *verdict.applications, [&](const Application& application) { describe(f, application); });
   if (!verdict.readers) return;
   f.rows("readers", *verdict.readers, [&](const ReaderState& reader) {
     describe_culprit(f, reader.who);
@@ -258,25 +337,23 @@ void describe(Fields& f, const Verdict& verdict) {
 void compose(Page& page, const Verdict& found, const Summary& summary, const report::Report& report) {
   page.section("incidents");
   if (found.list.empty()) {
-    if (summary.run.analysed_nothing() && summary.run.connections.encrypted.empty())
-      return;  // the line before it says so
-    page.blank();
-    page.line(0, blind_spot(summary).empty() && !has_serious_findings(summary) ? Style::green : Style::yellow,
-              no_incident_text(summary));
-    if (blind_spot(summary).empty()) page.line(0, Style::plain, coverage_text(summary));
+    const NoIncident text = no_incident(found, summary);
+    page.line(0, text.calm ? Style::green : Style::yellow, text.verdict);
+    if (!text.worst_served.empty()) page.paragraph(text.worst_served, 0);
+    if (!text.coverage.empty()) page.paragraph(text.coverage, 0);
     return compose_operations(page, found.operations, summary.run);
   }
-  for (std::size_t i = 0; i < std::min(found.list.size(), shown_at_all); ++i) {
-    const Incident& incident = found.list[i];
-    const bool high = incident.high_confidence();
-    page.blank();
-    page.heading(fmt::format("{}  {}{}{}", styled(Style::bold, period_text(incident, summary.run)),
-                             styled(high ? Style::red : Style::yellow, incident.cause), high ? "" : " (low confidence)",
+  const auto list = std::span(found.list).first(std::min(found.list.size(), shown_at_all));
+  if (list.size() > 1) compose_overview(page, list, summary.run);
+  for (std::size_t i = 0; i < list.size(); ++i) {
+    const Incident& incident = list[i];
+    page.heading(fmt::format("{}  {}{}", styled(Style::bold, period_text(incident, summary.run)),
+                             styled_cause(incident),
                              incident.caused_by.empty() ? "" : ", caused by " + incident.caused_by));
     page.paragraph(printable(incident.summary), 2);
     if (i < shown_in_full) compose_details(page, found, i, report);
+    page.blank();
   }
-  page.blank();
   if (found.list.size() > shown_at_all)
     page.line(0, "{} (see --format json)", plural(found.list.size() - shown_at_all, "more incident"));
   compose_operations(page, found.operations, summary.run);

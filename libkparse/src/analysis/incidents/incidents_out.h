@@ -17,8 +17,9 @@ inline constexpr std::size_t shown_in_full = 5;
 
 /// The member "incidents".
 void describe(Fields& f, const Incidents& found);
-/// The same with each incident's "findings", and the member "operations".
+/// The same with each incident's "findings", and the members "operations", "readers" and "applications".
 void describe(Fields& f, const Verdict& verdict);
+/// Its first line has the time and cause of the first incident, or says that there is none.
 void compose(Page& page, const Verdict& found, const Summary& summary, const report::Report& report);
 
 /// "08:02:17.2–08:02:23.3", in UTC. It has dates if the capture spans more than a day.
@@ -27,10 +28,19 @@ void compose(Page& page, const Verdict& found, const Summary& summary, const rep
 [[nodiscard]] std::string blind_spot(const Summary& summary);
 /// Names the first input that damage or a limit kept from being read to its end, or returns "".
 [[nodiscard]] std::string unfinished_file(const RunStats& run);
-/// What to say if the list is empty.
-[[nodiscard]] std::string no_incident_text(const Summary& summary);
-/// What was measured, and what this capture cannot show.
-[[nodiscard]] std::string coverage_text(const Summary& summary);
+
+/// What to say if the list is empty, as printable text.
+struct NoIncident {
+  std::string verdict;
+  std::string worst_served;  ///< Empty unless an application waits noticeably or fails.
+  std::string coverage;      ///< What was checked, and what could not be judged. May be empty.
+  bool calm = false;         ///< Neither `verdict` nor `worst_served` calls for attention.
+};
+[[nodiscard]] NoIncident no_incident(const Verdict& found, const Summary& summary);
+/// "group billing, orders-2". It is not printable yet.
+[[nodiscard]] std::string culprit_label(const Culprit& culprit);
+/// The evidence, with successive sentences about one packet joined.
+[[nodiscard]] std::vector<Evidence> evidence_by_packet(const Incident& incident);
 /// What a capture of this length and loss cannot judge, and how to take a better one. Empty for a good one.
 [[nodiscard]] std::string shortcomings_text(const Summary& summary);
 /// "packet 18975", as Wireshark takes it, with the file if there are several.

@@ -188,6 +188,7 @@ RequiredHeader check_required(const Report& report, const std::string& name) {
   for (const auto& [shown_name, topic] : use.topics) {
     if (is_internal_topic(topic.label.name)) continue;
     bool has_culprit = false;
+    std::optional<Copy> first_copy;
     for (const ClientUse& client : topic.clients) {
       const TopicClientRow& row = client.row;
       // Followers also copy Kafka's own topics, which an id without a name may stand for.
@@ -198,6 +199,9 @@ RequiredHeader check_required(const Report& report, const std::string& name) {
       unknown = unknown || !lacking;
       if (!lacking) continue;
       required.checked += row.records - stripped;
+      if (!first_copy && row.records > stripped) first_copy = row.copy;
+      if (first_copy == row.copy)
+        required.first_copies.at(static_cast<std::size_t>(row.copy)) += row.records - stripped;
       if (*lacking <= stripped || (has_culprit && row.copy != Copy::produced)) continue;
       required.lacks.push_back({&topic, &client, *lacking - stripped});
       has_culprit = row.copy == Copy::produced;

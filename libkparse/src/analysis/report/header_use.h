@@ -72,6 +72,8 @@ struct RequiredHeader {
   };
   std::string name;
   std::uint64_t checked = 0;  ///< Records, counting each copy.
+  /// By Copy. Each topic adds only its first kind of copy, so that a record does not count on every hop.
+  std::array<std::uint64_t, 3> first_copies = {};
   std::vector<Lack> lacks = {};
   std::string doubt = {};  ///< Why no lack would prove nothing, or "".
 };

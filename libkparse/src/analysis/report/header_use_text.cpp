@@ -124,13 +124,24 @@ void compose_topic_use(Page& page, const Report& report, const TopicUse& topic) 
   if (report.least_rows > 0 || main.copy == Copy::replicated) compose_copies(page, report, topic, Copy::replicated);
 }
 
+/// "all 768 produced and 20 fetched records"
+std::string checked_records(const RequiredHeader& required) {
+  std::vector<std::string> counts;
+  std::uint64_t total = 0;
+  for (const Copy copy : {Copy::produced, Copy::fetched, Copy::replicated}) {
+    const std::uint64_t records = required.first_copies.at(static_cast<std::size_t>(copy));
+    if (records > 0) counts.push_back(fmt::format("{} {}", human_count(records), name_of(copy)));
+    total += records;
+  }
+  return total == 1 ? fmt::format("the {} record", counts.front())
+                    : fmt::format("all {} records", fmt::join(counts, " and "));
+}
+
 void compose_required(Page& page, const Report& report, const RequiredHeader& required) {
   page.blank();
   const std::string name = header_name_shown(required.name);
   if (required.lacks.empty() && required.doubt.empty())
-    return page.line(0, Style::green,
-                     fmt::format("Required header {}: in every application's record ({} checked).", name,
-                                 human_count(required.checked)));
+    return page.line(0, Style::green, fmt::format("Required header {}: in {}.", name, checked_records(required)));
   if (required.lacks.empty())
     return page.line(0, Style::yellow, fmt::format("Required header {}: inconclusive: {}.", name, required.doubt));
   page.line(0, Style::red, fmt::format("Required header {}: missing", name));

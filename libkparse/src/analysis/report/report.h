@@ -85,6 +85,7 @@ struct Report {
   std::vector<TableLimit> full;  ///< The tables that left something out.
   std::size_t least_rows = 0;    ///< A table for people shows at least this many rows, if it has them.
   bool sparklines = true;
+  bool has_applications = false;  ///< The page has the table of applications.
   /// What the start and the end of the capture have cut. Only the incident analysis can tell.
   struct Edges {
     std::uint64_t requests = 0, responses = 0;  ///< Their other half lies outside the capture.
@@ -95,6 +96,8 @@ struct Report {
   [[nodiscard]] std::size_t rows_shown(std::size_t usual) const noexcept { return std::max(usual, least_rows); }
   /// False for the default text, which leaves out tables that repeat others.
   [[nodiscard]] bool shows_all() const noexcept { return least_rows > 0 || timeline == nullptr; }
+  /// False if the table of applications stands for those of readers, clients, slowest requests and Produce latency.
+  [[nodiscard]] bool shows_client_tables() const noexcept { return shows_all() || !has_applications; }
   /// False if there is traffic between brokers, and it makes way for that of applications.
   [[nodiscard]] bool shows_brokers_traffic() const;
   /// Whether this is a broker's or a controller's own client id. False if the summary has no timeline.
@@ -134,7 +137,9 @@ void describe_paths(Fields&, const Report&);
 /// A list of client ids, each with its addresses.
 void describe_hosts(Fields&, std::string_view name, const ClientSet&);
 
-void text_inputs(Page&, const Report&);
+/// The files, their size and their time, with the marks of styled().
+[[nodiscard]] std::string inputs_line(const Report&);
+void text_totals(Page&, const Report&);
 void text_seen(Page&, const Report&);
 void text_apis(Page&, const Report&);
 void text_errors(Page&, const Report&);

@@ -142,6 +142,7 @@ void describe_hosts(Fields& f, std::string_view name, const ClientSet& clients) 
 }
 
 void text_clients(Page& page, const Report& r) {
+  if (!r.shows_client_tables()) return;
   std::vector<ClientRow> rows = folded(r.data.clients);
   const auto internal = std::stable_partition(rows.begin(), rows.end(), [&](const ClientRow& c) { return !is_internal(r, c); });
   text_client_table(page, r, "Client", {rows.begin(), internal});

@@ -83,7 +83,8 @@ void describe_errors(Fields& f, const Report& r) {
 void text_errors(Page& page, const Report& r) {
   const std::vector<Kind> rows = kinds(r);
   if (rows.empty()) return;
-  title(page, "Error responses", "each partition in a response counts");
+  page.blank();
+  page.heading(styled(Style::bold, "Error responses") + " " + styled(Style::dim, "(counted for each partition)"));
   const std::size_t most = r.rows_shown(12);
   const std::size_t n = std::min(most, rows.size());
   std::size_t name_width = 0, count_width = 0, api_width = 0;

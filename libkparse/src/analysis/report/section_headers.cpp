@@ -146,7 +146,7 @@ void text_headers(Page& page, const Report& r) {
   }
   sort_rows(rows, [](const auto& a, const auto& b) { return a.first->row.with_headers > b.first->row.with_headers; });
   title(page, "Headers",
-        copies_are_known(r) ? "share of each topic's produced records, or else of its fetched ones; kparse headers has each client's"
+        copies_are_known(r) ? "share of produced records, or else of fetched ones; see kparse headers"
                             : "share of each topic's records that have the header, counting each copy");
   const std::size_t n = std::min(most_topics, rows.size());
   std::vector<std::pair<std::string, std::vector<std::string>>> lines;

@@ -119,7 +119,7 @@ void text_brokers(Page& page, const Report& r) {
   if (nodes.empty() || (!r.details && !r.shows_brokers_traffic() && std::ranges::all_of(nodes, is_plain))) return;
   std::vector<Column> columns{list_column("Broker"),       {"id", Align::right},       {"conns", Align::right},
                               {"requests", Align::right},  {"bytes in", Align::right}, related_column("bytes out"),
-                              list_column("advertised as")};
+                              text_column("advertised as")};
   const bool racks = r.details && std::ranges::any_of(nodes, [](const Node* node) { return !node->rack.empty(); });
   std::set<std::string_view> clusters;
   for (const Node* node : nodes)

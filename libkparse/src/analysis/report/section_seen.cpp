@@ -164,7 +164,7 @@ void describe_seen(Fields& f, const Report& r) {
   });
 }
 
-void text_inputs(Page& page, const Report& r) {
+std::string inputs_line(const Report& r) {
   const auto& inputs = r.summary.inputs;
   std::uint64_t bytes = 0;
   for (const capture::FileInfo& f : inputs) bytes += f.bytes;
@@ -172,14 +172,16 @@ void text_inputs(Page& page, const Report& r) {
   if (inputs.size() > 1) line += fmt::format("{} files, ", inputs.size());
   line += fmt::format("{}, {}", human_bytes(bytes), plural(r.summary.packets, "packet"));
   if (const std::string span = span_of(inputs); !span.empty()) line += ", " + span;
-  page.line(0, "{}", line);
+  return line;
+}
 
+void text_totals(Page& page, const Report& r) {
   for (const std::string& sentence : r.summary.unmatched) page.line(0, Style::yellow, sentence);
   if (!r.summary.unmatched.empty()) return;
 
   const Seen& s = r.data.seen;
   const std::uint64_t clients = distinct_clients(r);
-  line = fmt::format("{}", plural(s.kafka_conversations, "Kafka connection"));
+  std::string line = plural(s.kafka_conversations, "Kafka connection");
   if (s.kafka_conversations == 0) {
     line = without_kafka(r);
   } else {
@@ -193,22 +195,6 @@ void text_inputs(Page& page, const Report& r) {
     page.line(0, Style::yellow,
               fmt::format("Still encrypted: {} of the traffic ({} on {})", human_share(hidden.bytes, hidden.bytes + hidden.read_bytes),
                           human_bytes(hidden.bytes), plural(hidden.connections, "TLS connection")));
-  if (s.records_produced + s.records_fetched > 0) {
-    std::uint64_t replicated = 0;
-    if (r.timeline != nullptr)
-      for (const timeline::Counts& bucket : r.timeline->total.buckets.values) replicated += bucket.replicated;
-    line = fmt::format("Records: {} produced, {} fetched{} in {}", human_count(s.records_produced), human_count(s.records_fetched - replicated),
-                       replicated > 0 ? fmt::format(", {} replicated,", human_count(replicated)) : "",
-                       plural(s.batches, "batch", "batches"));
-    if (s.control_records > 0) line += fmt::format(" ({})", plural(s.control_records, "control record"));
-    line += fmt::format(", {} of keys, {} of values", human_bytes(s.key_bytes), human_bytes(s.value_bytes));
-    if (s.headers > 0) line += fmt::format(", {} in {}", human_bytes(s.header_bytes), plural(s.headers, "header"));
-    page.line(0, "{}", line);
-    if (s.compressed_bytes > 0) {
-      page.line(0, "Compression: {} compressed to {} ({:.1f}:1)", human_bytes(s.uncompressed_bytes), human_bytes(s.compressed_bytes),
-                static_cast<double>(s.uncompressed_bytes) / static_cast<double>(s.compressed_bytes));
-    }
-  }
 }
 
 }  // namespace kparse::analysis::report

@@ -77,6 +77,7 @@ void describe_slowest(Fields& f, const Report& r) {
 }
 
 void text_slowest(Page& page, const Report& r) {
+  if (!r.shows_client_tables()) return;
   const std::vector<SlowExchange> rows = with_unanswered(r);
   if (rows.empty()) return;
   Table table({{"Slowest"}, key_column("", Align::right), key_column("latency", Align::right), {"client"}, {"broker"}, {"sent at"}, text_column("packets"), text_column("")});

@@ -111,6 +111,27 @@ std::map<std::string, std::uint64_t> replicated_records(const Report& r) {
   return records;
 }
 
+void text_record_totals(Page& page, const Report& r) {
+  const Seen& s = r.data.seen;
+  if (s.records_produced + s.records_fetched == 0) return;
+  std::uint64_t replicated = 0;
+  if (r.timeline != nullptr)
+    for (const timeline::Counts& bucket : r.timeline->total.buckets.values) replicated += bucket.replicated;
+  std::string text = fmt::format("{} produced, {} fetched{} in {}", human_count(s.records_produced),
+                                 human_count(s.records_fetched - replicated),
+                                 replicated > 0 ? fmt::format(", {} replicated,", human_count(replicated)) : "",
+                                 plural(s.batches, "batch", "batches"));
+  if (s.control_records > 0) text += fmt::format(" ({})", plural(s.control_records, "control record"));
+  text += fmt::format(", {} of keys, {} of values", human_bytes(s.key_bytes), human_bytes(s.value_bytes));
+  if (s.headers > 0) text += fmt::format(", {} in {}", human_bytes(s.header_bytes), plural(s.headers, "header"));
+  if (s.compressed_bytes > 0) {
+    text += fmt::format("; {} compressed to {} ({:.1f}:1)", human_bytes(s.uncompressed_bytes),
+                        human_bytes(s.compressed_bytes),
+                        static_cast<double>(s.uncompressed_bytes) / static_cast<double>(s.compressed_bytes));
+  }
+  page.paragraph(text, 2, "Records: ");
+}
+
 }  // namespace
 
 void describe_topics(Fields& f, const Report& r) {
@@ -165,7 +186,6 @@ void text_inferred(Page& page, const TopicNames& inferred) {
 }
 
 void text_topics(Page& page, const Report& r) {
-  if (r.topics.empty()) return;
   std::vector<const NamedTopic*> rows;
   std::vector<std::string> silent;
   std::map<std::string, std::uint64_t> replicated = replicated_records(r);
@@ -179,10 +199,11 @@ void text_topics(Page& page, const Report& r) {
     }
   }
   if (rows.empty()) {
-    if (silent.empty()) return;
+    if (silent.empty() && r.data.seen.records_produced + r.data.seen.records_fetched == 0) return;
     page.blank();
-    page.items(0, "Topics with no records in the capture: ", first_of(std::move(silent), r.rows_shown(12)));
-    return;
+    if (!silent.empty())
+      page.items(0, "Topics with no records in the capture: ", first_of(std::move(silent), r.rows_shown(12)));
+    return text_record_totals(page, r);
   }
   sort_rows(rows, [](const NamedTopic* a, const NamedTopic* b) { return a->row.records() > b->row.records(); });
   const std::size_t most = r.rows_shown(15);
@@ -230,6 +251,7 @@ void text_topics(Page& page, const Report& r) {
     page.items(2, label, words);
   }
   if (!silent.empty()) page.items(2, "no records: ", first_of(std::move(silent), r.rows_shown(12)));
+  text_record_totals(page, r);
   compose_producers(page, r);
 }
 

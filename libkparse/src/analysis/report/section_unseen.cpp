@@ -109,7 +109,7 @@ void text_seen(Page& page, const Report& r) {
   } else if (missing.empty() && incomplete.empty() && full.empty() && r.data.seen.kafka_conversations > 0) {
     page.line(0, Style::green,
               !partial.empty() || r.data.seen.resyncs > 0
-                  ? "Nothing is missing, apart from requests in flight at the start or the end of the capture."
+                  ? "Nothing is missing, apart from requests in flight at the start or the end."
                   : "Nothing is missing: no lost bytes, undecoded messages or missing responses.");
   }
 }

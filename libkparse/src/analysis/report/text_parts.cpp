@@ -51,7 +51,9 @@ void title(Page& page, std::string_view name, std::string_view remark) {
 
 void and_more(Page& page, std::size_t shown, std::size_t all, std::string_view what, bool at_least) {
   if (shown >= all) return;
-  page.line(2, Style::dim, fmt::format("… {}{} more {} (see --all)", at_least ? "at least " : "", human_count(all - shown), what));
+  std::string noun(what);
+  if (const std::size_t s = (noun + " ").find("s "); all - shown == 1 && s != std::string::npos) noun.erase(s, 1);
+  page.line(2, Style::dim, fmt::format("… {}{} more {} (see --all)", at_least ? "at least " : "", human_count(all - shown), noun));
 }
 
 std::string brief_duration(std::int64_t ns) {

@@ -42,7 +42,7 @@ template <class Row>
 /// An empty line and the section's title, with what is worth saying of all of it.
 void title(Page&, std::string_view name, std::string_view remark = {});
 
-/// "… 12 more topics (see --all)" when some rows aren't shown.
+/// "… 12 more topics (see --all)" when some rows aren't shown. For one row, the first plural in `what` loses its s.
 void and_more(Page&, std::size_t shown, std::size_t all, std::string_view what, bool at_least = false);
 
 /// "98.2 %" of so many records; a count where that is more than there are: names that only look the same.

@@ -110,9 +110,9 @@ void compose(Page& page, const TlsEstimates& estimates, std::size_t most) {
                {"role"},
                {"conns", Align::right},
                {"requests", Align::right},
-               {"p50", Align::right},
+               key_column("p50", Align::right),
                {"p90", Align::right},
-               {"p99", Align::right}});
+               key_column("p99", Align::right)});
   bool withheld = false;
   for (const auto* entry : std::span(rows).first(std::min(most, rows.size()))) {
     const TlsEstimate& row = entry->second;

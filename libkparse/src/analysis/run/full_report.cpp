@@ -3,10 +3,12 @@
 
 #include "analysis/common/merge_limits.h"
 #include "analysis/details/everything.h"
+#include "analysis/incidents/applications_out.h"
 #include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/facts.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/report/tls_estimates.h"
+#include "render/reflow.h"
 #include "render/shell.h"
 
 namespace kparse::analysis {
@@ -15,6 +17,7 @@ FullReport::FullReport(const Summary& of) : summary(of), report(of, incidents::i
   report.consumer_racks = incidents::identities::consumer_racks(summary);
   if (summary.observations) {
     incidents = incidents::judge(summary);
+    report.has_applications = incidents->applications && !incidents->applications->empty();
     report.edges = {.requests = incidents::coverage_count(summary, "requests at the end"),
                     .responses = incidents::coverage_count(summary, "responses at the start"),
                     .truncated = incidents::coverage_count(summary, "messages cut by the end")};
@@ -38,27 +41,56 @@ void describe(Fields& f, const FullReport& all) {
   if (all.timeline) report::describe(f, all.summary.tls_estimates);
 }
 
-void compose_verdict(Page& page, const FullReport& all, const std::vector<std::string>& selection) {
+/// The rows that a Line takes on a terminal, which itself breaks a word that is too long.
+static std::size_t terminal_rows(std::string_view text, std::size_t width) {
+  if (width == 0) return 1;
+  std::size_t rows = 0;
+  for (const std::string& line : reflow(text, width, width - std::min<std::size_t>(width, 2)))
+    rows += (width_of(line) + width - 1) / width;
+  return rows;
+}
+
+void compose_verdict(Page& page, const FullReport& all, const std::vector<std::string>& selection, std::size_t width) {
+  const RunStats& run = all.summary.run;
+  // If there was nothing to judge, the totals say so.
+  const bool has_verdict =
+      all.incidents && (!all.incidents->list.empty() || !run.analysed_nothing() || !run.connections.encrypted.empty());
+  // The verdict must begin by the third row, so inputs that need more room follow it.
+  const std::string inputs = report::inputs_line(all.report);
+  const std::size_t rows = terminal_rows(inputs, width);
+  const bool inputs_first = !has_verdict || rows <= 2;
   page.section("inputs");
-  report::text_inputs(page, all.report);
-  if (!selection.empty()) page.line(0, "Only the traffic selected by{}", printable(shell_words(selection)));
-  if (all.incidents) incidents::compose(page, *all.incidents, all.summary, all.report);
+  if (inputs_first) page.line(0, Style::plain, inputs);
+  if (has_verdict && rows == 1) page.blank();
+  if (has_verdict) incidents::compose(page, *all.incidents, all.summary, all.report);
   page.section("seen");
   if (const std::string text = all.incidents ? incidents::shortcomings_text(all.summary) : ""; !text.empty())
     page.paragraph(text, 0);
+  page.section("inputs");
+  if (has_verdict && all.incidents->list.empty()) page.blank();
+  if (!inputs_first) page.line(0, Style::plain, inputs);
+  report::text_totals(page, all.report);
+  if (!selection.empty()) page.line(0, "Only the traffic selected by{}", printable(shell_words(selection)));
+  page.section("seen");
   report::text_seen(page, all.report);
   report::text_inferred(page, all.summary.inferred_names);
 }
 
 void compose_tables(Page& page, const FullReport& all) {
-  if (all.timeline) compose_readers(page, all, *all.timeline);
+  if (all.incidents && all.incidents->applications)
+    incidents::compose_applications(page, *all.incidents->applications, all.report.rows_shown(8),
+                                    all.report.shows_brokers_traffic());
+  if (all.timeline && all.report.shows_client_tables()) compose_readers(page, all, *all.timeline);
   if (all.timeline) compose(page, *all.timeline);
   report::compose(page, all.summary.tls_estimates, all.report.rows_shown(12));
   if (all.summary.network) details::compose_client_hosts(page, *all.summary.network, all.report.rows_shown(6));
   report::compose_tables(page, all.report);
-  if (all.report.shows_brokers_traffic()) return;
+  if (all.report.shows_all() || (all.summary.run.analysed_nothing() && all.report.data.tls.by_key.empty())) return;
   page.blank();
-  page.line(0, Style::dim, "--all adds the traffic between brokers, and every row and table.");
+  page.line(0, Style::dim,
+            all.report.shows_brokers_traffic()
+                ? "--all adds every row, column and table."
+                : "--all adds the traffic between brokers, and every row, column and table.");
 }
 
 }  // namespace kparse::analysis

@@ -24,8 +24,8 @@ struct FullReport {
 };
 
 void describe(Fields& f, const FullReport& all);
-/// The inputs, the incidents, and what was not seen.
-void compose_verdict(Page& page, const FullReport& all, const std::vector<std::string>& selection);
+/// The inputs, the incidents, and what was not seen. For `width`, see RenderOptions::width.
+void compose_verdict(Page& page, const FullReport& all, const std::vector<std::string>& selection, std::size_t width);
 void compose_readers(Page& page, const FullReport& all, const timeline::View& timeline);
 void compose_tables(Page& page, const FullReport& all);
 

@@ -86,18 +86,17 @@ void compose_readers(Page& page, const FullReport& all, const timeline::View& ti
   page.section("lag");
   page.blank();
   page.table(table, 0);
-  report::and_more(page, most, rows.size(), "groups and readers", all.report.data.groups.left_out > 0);
+  report::and_more(page, most, rows.size(), rows.size() == most + 1 ? "group or reader" : "groups and readers",
+                   all.report.data.groups.left_out > 0);
 
   std::vector<const ReaderRow*> repeating;
   for (const ReaderRow& row : rows)
     if (row.state.sent_again > 0) repeating.push_back(&row);
   sort_rows(repeating, std::greater(), [](const ReaderRow* row) { return row->state.sent_again; });
-  std::vector<std::string> items;
-  items.reserve(repeating.size());
-  for (const ReaderRow* row : repeating)
-    items.push_back(fmt::format("{} to {}", human_count(row->state.sent_again), row->name));
-  if (!items.empty())
-    page.line(2, "Records that were sent again: {}", report::listed(items, all.report.rows_shown(3), false));
+  const std::size_t most_repeating = std::min(repeating.size(), all.report.rows_shown(3));
+  for (std::size_t i = 0; i < most_repeating; ++i)
+    page.line(2, "{} fetched {} more than once.", repeating[i]->name, plural(repeating[i]->state.sent_again, "record"));
+  report::and_more(page, most_repeating, repeating.size(), "readers that did so");
 }
 
 }  // namespace kparse::analysis

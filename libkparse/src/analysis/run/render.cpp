@@ -210,7 +210,7 @@ void compose_audit(Page& page, const Summary& summary, const audit::Audit& audit
 }
 
 void compose_report(Page& page, const FullReport& all, const RenderOptions& options) {
-  compose_verdict(page, all, options.selection);
+  compose_verdict(page, all, options.selection, options.width);
   const std::vector<Shard>& shards = all.summary.shards;
   if (shards.size() == 1 && shards.front().findings) {
     compose_top(page, Found{*shards.front().findings, shards.front().captures}, all.summary.run,
@@ -317,10 +317,17 @@ void write_html(const Summary& summary, const RenderOptions& options, Output& ou
                      out);
 }
 
+/// The default report is meant to be read at a glance, and ends by saying what --all adds.
+Overflow overflow_of(const Summary& summary, const RenderOptions& options) {
+  const bool default_report = options.view == View::report && !options.all && summary.traffic && summary.timeline &&
+                              std::ranges::none_of(summary.shards, has_details);
+  return default_report ? Overflow::drop : Overflow::split;
+}
+
 Status write_view(const Summary& summary, const RenderOptions& options, Output& out) {
   const bool findings = options.view == View::findings;
   if (options.format == Format::text) {
-    TextRenderer text(out, options.color, options.width);
+    TextRenderer text(out, options.color, options.width, overflow_of(summary, options));
     compose_view(summary, options, text);
   } else if (options.format == Format::json) {
     JsonRenderer json(out);

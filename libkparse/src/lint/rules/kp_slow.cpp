@@ -6,6 +6,29 @@ namespace {
 
 constexpr RuleOption options[] = {{"slow-ms", 5000, "ms", "highest acceptable latency"}};
 
+void write_duration(Text& t, double ms) {
+  if (ms < 1000)
+    t << Decimal{ms, 0} << " ms";
+  else
+    t << Decimal{ms / 1000, 1} << " s";
+}
+
+void write_times(Text& t, const Latency& l) {
+  write_duration(t, l.ms);
+  bool in_brackets = false;
+  const auto remark = [&](const char* before, double ms, const char* after) {
+    t << (in_brackets ? "; " : " (") << before;
+    write_duration(t, ms);
+    t << after;
+    in_brackets = true;
+  };
+  // A smaller difference could be lost in rounding.
+  if (l.ms - l.first_ms >= (l.ms < 1000 ? 1 : 100)) remark("the response started after ", l.first_ms, "");
+  if (l.wait_ms > 0) remark("the request allows a wait of ", l.wait_ms, "");
+  if (l.behind_ms >= 1) remark("", l.behind_ms, " queued behind the previous request");
+  t << (in_brackets ? ")." : ".");
+}
+
 class Slow final : public LatencyRule {
  public:
   using LatencyRule::LatencyRule;
@@ -15,11 +38,8 @@ class Slow final : public LatencyRule {
     if (l.net() + (l.ahead_ms > option(0) ? 0 : l.queued_ms) <= option(0)) return;
     const std::string what = api_text(r.api, r.api_key);
     hit({.cause = what}, [&](Text& t) {
-      t << what << " v" << r.request_version << " took " << Decimal{l.ms, 0} << " ms (the response started after "
-        << Decimal{l.first_ms, 0} << " ms";
-      if (l.wait_ms > 0) t << "; the request allows a wait of " << Decimal{l.wait_ms, 0} << " ms";
-      if (l.behind_ms > 0) t << "; " << Decimal{l.behind_ms, 0} << " ms queued behind the previous request";
-      t << ").";
+      t << what << " v" << r.request_version << " took ";
+      write_times(t, l);
     });
   }
 };
@@ -33,7 +53,7 @@ KPARSE_RULE(Slow, Needs::traffic, .id = "KP-SLOW", .severity = Severity::warning
                          "connection counts, unless one of them had an expected wait or was slow itself.",
             .why = "Requests this slow risk exceeding the client's timeout.",
             .fix = "Find out whether the time is spent in the broker or on the network: kparse report shows both.",
-            .example = "Metadata v4 took 6000 ms (the response started after 6000 ms).",
+            .example = "Metadata v4 took 6 s.",
             .sources = "Allegro's post on tail latencies", .options = options);
 
 }  // namespace kparse::lint::kp_slow
