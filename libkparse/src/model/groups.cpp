@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "model/error_code.h"
+#include "model/group_description.h"
 
 namespace kparse::model {
 namespace {
@@ -30,14 +31,15 @@ bool is_fencing(std::int16_t error) noexcept {
 
 bool Member::is_member(std::int64_t now_ns) const noexcept {
   if (state != State::admitted) return false;
-  // Of a member on another host, the capture may only have the leader's list.
+  // Of a member on another host, the capture may only have a description or the leader's list.
+  if (!connection && described_ns != never_ns && described_after == group->rebalances) return true;
   if (!connection && generation >= 0) return generation == group->generation;
-  return (now_ns - seen_ns) / 1'000'000 <=
+  return (now_ns - std::max(seen_ns, described_ns)) / 1'000'000 <=
          (waiting ? std::max(rebalance_timeout_ms, session_timeout_ms) : session_timeout_ms);
 }
 
 std::optional<std::int64_t> Group::count_members(std::int64_t now_ns) const noexcept {
-  if (!has_had_members) return std::nullopt;
+  if (!members_known) return std::nullopt;
   return std::ranges::count_if(members, [now_ns](const auto& entry) { return entry.second->is_member(now_ns); });
 }
 
@@ -82,7 +84,7 @@ Member* Groups::sender(Group& group, const GroupCall& call, std::string_view id)
 
 void Groups::admit(Group& group, Member& member) {
   if (std::exchange(member.state, Member::State::admitted) == Member::State::admitted) return;
-  group.has_had_members = true;
+  group.members_known = true;
   group.members.emplace(member.index, &member);
   if (!member.instance.empty()) group.instances.emplace(member.instance, &member);
 }
@@ -95,11 +97,12 @@ void Groups::assume_member(Group* group, std::string_view id, std::string_view i
 
 void Groups::depart(Group& group, Member* member, Departed::Why why, const GroupMember& entry) {
   if (member != nullptr) {
-    group.has_had_members = true;
+    group.members_known = true;
     unlink(group, *member);
     member->state = why == Departed::Why::fenced ? Member::State::fenced : Member::State::departed;
     member->departed_ns = traffic_.at.time_ns;
   }
+  group.changed_ns = traffic_.now.time_ns;
   emit(Departed{traffic_.origin(), group, member, why, entry});
 }
 
@@ -134,6 +137,7 @@ void Groups::follow_generation(Group& group, const GroupCall& call, const GroupA
   const bool had_it = call.kind == GroupCall::Kind::heartbeat && (generation == call.generation || !call.whole);
   if (had_it && (!classic || previous < 0)) return;
   ++group.rebalances;
+  group.changed_ns = traffic_.now.time_ns;
   const bool cooperative = classic && answer.protocol.find("cooperative") != std::string_view::npos;
   emit(Rebalanced{traffic_.origin(), group, previous, generation, cooperative});
 }
@@ -156,6 +160,38 @@ void Groups::apply_list(Group& group, const GroupAnswer& answer) {
     Member* const member = (next++)->second;
     if (member->generation != answer.generation) depart(group, member, Departed::Why::not_listed);
   }
+}
+
+bool Groups::apply_description(const Group& described, const GroupDescription& description, std::int64_t asked_ns) {
+  Group& group = groups_.edit(described);
+  const std::int64_t now_ns = traffic_.now.time_ns;
+  // A change that seems to be in the future is from before the clock was set back.
+  if (asked_ns < group.changed_ns && group.changed_ns <= now_ns) return false;
+  group.changed_ns = now_ns;
+  for (const MemberDescription& entry : description.members) {
+    Member* member = members_.find(key(group.index, entry.id));
+    if (member == nullptr) member = get(group, entry.id, entry.instance);
+    if (member == nullptr) continue;
+    if (member->instance.empty()) member->instance = kept_name(entry.instance);
+    member->described_ns = now_ns;
+    member->described_after = group.rebalances;
+    if (member->state == Member::State::leaving) continue;
+    if (entry.epoch != temporary_leave_epoch) {
+      admit(group, *member);
+      replace_instance(group, *member);
+    } else if (member->state < Member::State::departed) {
+      depart(group, member, Departed::Why::described_as_away);
+    }
+  }
+  if (!description.complete) return true;
+  group.described_ns = now_ns;
+  group.members_known = group.members_known || description.members.empty();
+  for (auto next = group.members.begin(); next != group.members.end();) {
+    Member* const member = (next++)->second;
+    if (member->state == Member::State::admitted && member->described_ns != now_ns && member->seen_ns <= asked_ns)
+      depart(group, member, Departed::Why::not_described);
+  }
+  return true;
 }
 
 Member* Groups::leaver(Group& group, const GroupMember& entry) {
@@ -198,6 +234,7 @@ void Groups::on_group_answer(const GroupCall& call, const GroupAnswer& answer) {
     admit(*group, *member);
     member->generation = std::max(answer.generation, call.generation);
   }
+  if (stays && (joins(call) || answer.assignment_told)) group->changed_ns = traffic_.now.time_ns;
   if (stays) follow_generation(*group, call, answer);
   emit(GroupResponse{traffic_.origin(), *group, member, call, answer});
 
@@ -228,6 +265,7 @@ void Groups::on_offset_commit(const OffsetCommit& commit) {
 void Groups::expire(std::int64_t before_ns) {
   members_.each([&](const Member& member) {
     if (member.seen_ns >= before_ns) return;
+    if (member.described_ns >= before_ns) member.seen_ns = before_ns;
     if (!member.connection && member.is_member(traffic_.now.time_ns)) member.seen_ns = member.group->seen_ns;
     if (member.seen_ns < before_ns && member.holders == 0) unlink(groups_.edit(*member.group), member);
   });

@@ -11,6 +11,7 @@
 namespace kparse::model {
 
 class Groups;
+struct GroupDescription;
 struct Member;
 
 struct Group : Entity {
@@ -23,11 +24,14 @@ struct Group : Entity {
   std::int32_t generation = -1;         ///< The newest generation, or the highest member epoch.
   std::int32_t listed_generation = -1;  ///< The newest one whose list of members was seen.
   std::uint64_t rebalances = 0;
-  bool has_had_members = false;
+  bool members_known = false;                             ///< It has had a member, or was described as empty.
+  std::int64_t changed_ns = never_ns;                     ///< Of the newest join, assignment, departure or description.
+  std::int64_t described_ns = never_ns;                   ///< Of the newest description with all members.
   std::map<std::uint32_t, Member*> members;               ///< By index: those that are admitted or leaving.
   std::map<std::string, Member*, std::less<>> instances;  ///< The static ones among them.
 
-  /// Nothing if no member was ever seen, as for consumers that assign partitions to themselves.
+  /// Nothing if no member was ever seen, as for consumers that assign partitions to themselves. If such a group is
+  /// described, it has 0.
   [[nodiscard]] std::optional<std::int64_t> count_members(std::int64_t now_ns) const noexcept;
 };
 
@@ -46,6 +50,8 @@ struct Member : Entity {
   std::int32_t generation = -1;
   std::int32_t session_timeout_ms = 45'000, rebalance_timeout_ms = 300'000;  ///< Kafka's defaults until it joins.
   std::int64_t departed_ns = never_ns;
+  std::int64_t described_ns = never_ns;  ///< Of the newest describe response with it. That does not change `seen_ns`.
+  std::uint64_t described_after = 0;     ///< Group::rebalances at that time.
 
   [[nodiscard]] bool is_member(std::int64_t now_ns) const noexcept;
 };
@@ -84,8 +90,10 @@ struct Departed : Origin {
     left_temporarily,  ///< A static member keeps its place.
     removed,           ///< By another client.
     fenced,
-    not_listed,  ///< The next generation is without it.
-    replaced,    ///< Its instance has a new member id.
+    not_listed,         ///< The next generation is without it.
+    replaced,           ///< Its instance has a new member id.
+    not_described,      ///< A describe response is without it.
+    described_as_away,  ///< A describe response shows that it has left temporarily.
   };
   const Group& group;
   const Member* member;  ///< Null if the capture does not show which one has left.
@@ -115,6 +123,8 @@ class Groups final : public Part, public Channels<GroupRequest, GroupResponse, D
     return members_.find(key(group.index, id));
   }
   [[nodiscard]] const Pool<Group>& all() const noexcept { return groups_; }
+  /// For Assignments. Does nothing and returns false if the group has changed since the request.
+  bool apply_description(const Group& described, const GroupDescription& description, std::int64_t asked_ns);
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::groups | Wants::offsets; }
   void expire(std::int64_t before_ns) override;

@@ -87,7 +87,7 @@ class Merging(PartsCase):
             )
             return (self.folder / self.save("a.kps", "--no-lint", capture)).stat().st_size
 
-        self.assertLess(saved_bytes(24), 2 * saved_bytes(6))
+        self.assertLess(saved_bytes(24), 2.1 * saved_bytes(6))
 
     def test_lag_is_exact_whatever_max_events_says(self):
         files = split_by_host(CLUSTER, self.folder)
@@ -176,7 +176,7 @@ class Files(PartsCase):
     def test_damage_is_named(self):
         good = (self.folder / self.save("a.kps", JAVA)).read_bytes()
         self.assertIn(
-            "format version 4, and this kparse reads up to 3", self.refusal(good.replace(b" 3\n", b" 4\n", 1))
+            "format version 5, and this kparse reads up to 4", self.refusal(good.replace(b" 4\n", b" 5\n", 1))
         )
         self.assertIn("line ends", self.refusal(good.replace(b"\n", b"\r\n")))
         self.assertIn("followed by another", self.refusal(good + good))

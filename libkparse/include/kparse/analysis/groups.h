@@ -102,6 +102,7 @@ struct Member {
   std::set<Task> tasks;
   std::map<std::int8_t, std::uint64_t> acknowledged;  ///< share: records by type
   std::uint64_t acquired = 0;
+  Partitions inferred = {};  ///< Unless `assigned_known`: the partitions that it was the last to commit.
 };
 
 struct Commit {
@@ -155,6 +156,7 @@ struct Group {
   std::string cluster_id = {};  ///< Empty if it is not known.
   /// For people, as in "billing (cluster 2)", if another cluster has a group of this name. Otherwise empty.
   std::string label = {};
+  bool described_empty = false;  ///< The newest describe response had no members.
 };
 
 /// Where a partition ends, as the newest Fetch or ListOffsets told.

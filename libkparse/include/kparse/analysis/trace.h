@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -74,6 +75,11 @@ struct Read {
   std::uint32_t broker = 0;         ///< as in Sighting
   Stamp first, at;    ///< the answer
   bool whole = true;  ///< as above
+  bool shared = false;  ///< From a ShareFetch response.
+  std::optional<bool> acquired = {};  ///< With `shared`: whether the consumer acquired them, if the capture shows it.
+
+  /// False for records that a share consumer is not known to have acquired.
+  [[nodiscard]] bool delivered() const noexcept { return acquired.value_or(!shared); }
 };
 
 struct TopicShare {

@@ -119,6 +119,7 @@ struct GroupFields {
     } else {
       f.text_or_null("assignment", {});
     }
+    if (!m.inferred.empty()) f.partitions("assignmentFromCommits", {m.inferred.begin(), m.inferred.end()}, seen.topics);
     if (m.acquired == 0 && m.acknowledged.empty()) return;
     f.count("acquired", m.acquired);
     acknowledgements(m.acknowledged);

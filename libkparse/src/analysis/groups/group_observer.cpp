@@ -33,7 +33,7 @@ GroupObserver::GroupObserver(Model& model, std::vector<std::string> only, const 
                        &budget_.rows, &budget_.bytes, &budget_.texts})
     *quota = Quota(model.budget().rows(quota->limit()));
   model.listen(this, &GroupObserver::on_request, &GroupObserver::on_response, &GroupObserver::on_departed,
-               &GroupObserver::on_committed);
+               &GroupObserver::on_committed, &GroupObserver::on_described, &GroupObserver::on_listed);
 }
 
 GroupState* GroupObserver::group(const model::Group* of) {
@@ -71,6 +71,19 @@ void GroupObserver::on_committed(const model::Committed& c) {
   if (GroupState* g = group(c.progress.group)) g->commit(c.commit, key_of(*c.progress.partition), speaker());
 }
 
+void GroupObserver::on_described(const model::GroupDescribed& d) {
+  GroupState* g = group(&d.group);
+  if (!g || d.outdated) return;
+  const Speaker asker = speaker();
+  g->described(d.description, asker);
+  for (const model::MemberDescription& entry : d.description.members)
+    if (const model::Member* m = known_.find(d.group, entry.id)) g->described_member(*m, assignments_.identify(*m), asker);
+}
+
+void GroupObserver::on_listed(const model::AssignmentListed& l) {
+  if (GroupState* g = group(l.member.group)) g->listed(l, context_.at);
+}
+
 void GroupObserver::on_share_acquired(const ShareAcquired& a) {
   if (GroupState* g = group(known_.find(a.group))) g->acquired(a, speaker());
 }
@@ -94,11 +107,18 @@ void GroupObserver::finish(Summary& summary) {
   known_.all().each([this](const model::Group& of) { group(&of); });
   const model::Offsets& offsets = model_.part<model::Offsets>();
   offsets.all().each([&](const model::Progress& p) {
-    if (GroupState* g = group(p.group)) g->add_progress(p, offsets.is_current(p));
+    GroupState* g = group(p.group);
+    if (!g) return;
+    g->add_progress(p, offsets.is_current(p));
+    if (const model::Member* m = assignments_.member_with(*p.group, *p.partition)) g->add_owned(*m, key_of(*p.partition));
   });
   auto totals = count_group_partitions(offsets, model_.part<model::Partitions>());
   groups_.each([&](const model::Group& of, std::optional<GroupState>& state) {
-    Group& done = out.groups.emplace_back(state->finish(budget_));
+    const auto still_holds = [&](const Member& row) {
+      const model::Member* m = known_.find(of, row.member);
+      return m && assignments_.is_assigned(*m);
+    };
+    Group& done = out.groups.emplace_back(state->finish(budget_, still_holds));
     done.generations = of.rebalances;
     done.cluster_id = context_.brokers().id_of(of.cluster);
     if (std::string label = offsets.label_of(of); label != of.name) done.label = std::move(label);

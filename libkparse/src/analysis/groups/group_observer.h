@@ -33,6 +33,8 @@ class GroupObserver final : public Analyzer {
   void on_response(const model::GroupResponse&);
   void on_departed(const model::Departed&);
   void on_committed(const model::Committed&);
+  void on_described(const model::GroupDescribed&);
+  void on_listed(const model::AssignmentListed&);
   GroupState* group(const model::Group*);
   [[nodiscard]] Speaker speaker(const Stamp& first, const Stamp& at) const;
   [[nodiscard]] Speaker speaker() const { return speaker(context_.first, context_.at); }
@@ -49,6 +51,7 @@ class GroupObserver final : public Analyzer {
   Model& model_;
   const model::Connections& context_ = model_.part<model::Connections>();
   model::Groups& known_ = model_.part<model::Groups>();
+  const model::Assignments& assignments_ = model_.part<model::Assignments>();
   model::Slot<model::Group, std::optional<GroupState>> groups_{model_};
   model::PerRequest<Open> open_{model_};
 };

@@ -142,22 +142,29 @@ void GroupState::departed(const model::Departed& d, const Speaker& s) {
   using Why = model::Departed::Why;
   static constexpr std::pair<What, std::string_view> by_why[] = {
       {What::leave, "left"},    {What::static_leave, "left for a while"}, {What::removed, "removed"},
-      {What::fenced, "fenced"}, {What::not_listed, "not listed"},         {What::not_listed, "not listed"}};
+      {What::fenced, "fenced"}, {What::not_listed, "not listed"},         {What::not_listed, "not listed"},
+      {What::not_listed, "not listed"}, {What::static_leave, "left for a while"}};
   const auto [what, how] = by_why[static_cast<std::size_t>(d.why)];
   const std::string reason = d.why == Why::fenced     ? std::string(error_text(d.entry.error))
                              : d.why == Why::replaced ? "its instance has another member id"
+                             : d.why == Why::not_described ? "missing from a describe response"
                                                       : kept_text(d.entry.reason);
   const std::uint32_t number = d.member ? member(d.member->id, d.member->instance, nullptr, s.at) : 0;
   Member* m = row(number);
   const bool named = m && (d.entry.instance.empty() || !d.entry.member.empty());
-  const std::int32_t generation = what == What::not_listed ? d.group.generation : named ? m->generation : -1;
-  // The response that fences a member already has its event.
-  if (Event* e = what == What::fenced ? nullptr : add(what, s, named ? number : 0, generation)) {
+  const std::int32_t generation = d.why == Why::not_described ? -1
+                                  : what == What::not_listed  ? d.group.generation
+                                  : named                     ? m->generation
+                                                              : -1;
+  // The response that fences a member already has its event, and a description does not say when one has left.
+  const bool silent = what == What::fenced || d.why == Why::described_as_away;
+  if (Event* e = silent ? nullptr : add(what, s, named ? number : 0, generation)) {
     e->reason = reason;
     e->instance = kept_text(d.entry.instance);
     if (what != What::not_listed && group_.kind == GroupKind::classic) e->call = "leave";
   }
   if (!m) return;
+  forget_listed(number);
   m->gone = how;
   m->gone_reason = reason;
   m->gone_at = s.at;
@@ -188,6 +195,7 @@ Assignment GroupState::assignment_of(const GroupAnswer& a, bool raw) {
 void GroupState::assign(std::uint32_t number, const Assignment& a, Event* event, const Stamp& at) {
   Member* m = row(number);
   if (!m || a.cut) return;
+  forget_listed(number);
   const Partitions to(a.partitions.begin(), a.partitions.end());
   if (event) {
     std::set_difference(to.begin(), to.end(), m->assigned.begin(), m->assigned.end(), std::back_inserter(event->added));
@@ -323,7 +331,7 @@ void GroupState::acknowledged(const ShareAcknowledged& a, const Speaker& s) {
   }
 }
 
-Group GroupState::finish(Budget& budget) {
+Group GroupState::finish(Budget& budget, const std::function<bool(const Member&)>& still_holds) {
   budget_ = &budget;
   close_generation();
   const bool assigned =
@@ -340,6 +348,7 @@ Group GroupState::finish(Budget& budget) {
         group_.members, [](const Member& m) { return m.assigned_known || m.joined.packet != 0 || m.heartbeats == 0; });
     if (sum > 0 || owners_known) group_.standstill_ns = std::max<std::int64_t>(group_.standstill_ns, 0) + sum;
   }
+  apply_listed(still_holds);
   sort_rows(group_.events, [](const Event& a, const Event& b) { return earlier(a.at, b.at); });
   sort_rows(group_.commits, [](const Commit& a, const Commit& b) { return earlier(a.at, b.at); });
   return std::move(group_);

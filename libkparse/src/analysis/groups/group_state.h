@@ -2,6 +2,7 @@
 // One group while its calls are read.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -10,7 +11,7 @@
 #include "analysis/common/topic_labels.h"
 #include "kparse/analysis/groups.h"
 #include "kparse/quota.h"
-#include "model/offsets.h"
+#include "model/assignments.h"
 
 namespace kparse::analysis::groups {
 
@@ -35,6 +36,10 @@ class GroupState {
   void unanswered(const std::string& call, const std::string& member, const Speaker&);
   void departed(const model::Departed&, const Speaker&);
   void commit(const OffsetCommit&, const PartitionKey&, const Speaker&);
+  void described(const model::GroupDescription&, const Speaker&);
+  void described_member(const model::Member&, const model::Owner&, const Speaker&);
+  void listed(const model::AssignmentListed&, const Stamp& at);
+  void add_owned(const model::Member&, const PartitionKey&);
   void add_progress(const model::Progress&, bool current);
   void acquired(const ShareAcquired&, const Speaker&);
   void acknowledged(const ShareAcknowledged&, const Speaker&);
@@ -43,7 +48,8 @@ class GroupState {
   }
 
   /// After the last event. A copy that is finished for a snapshot must not spend the budget of the original.
-  Group finish(Budget& budget);
+  /// `still_holds` says whether a member's newest assignment does.
+  Group finish(Budget& budget, const std::function<bool(const Member&)>& still_holds);
 
  private:
   /// A generation of the classic protocol.
@@ -77,6 +83,8 @@ class GroupState {
   void kind(GroupKind);
   /// Gives a member what it is to do; fills what is new and what it lost.
   void assign(std::uint32_t member, const Assignment&, Event*, const Stamp& at);
+  void forget_listed(std::uint32_t member);
+  void apply_listed(const std::function<bool(const Member&)>& still_holds);
 
   void classic_answer(const GroupCall&, const GroupAnswer&, const Speaker&);
   void joined(const GroupCall&, const GroupAnswer&, const Speaker&);
@@ -101,6 +109,8 @@ class GroupState {
   model::Topics& topics_;
   std::map<std::string, std::uint32_t, std::less<>> by_id_;
   std::map<std::string, std::uint32_t> by_person_;
+  /// By member, if newer than its own responses. Kept apart, since events compare what the member itself received.
+  std::map<std::uint32_t, Assignment> listed_;
   Generation now_;
   std::map<PartitionKey, std::uint32_t> before_;  ///< owners in the generation before
   std::set<std::uint32_t> before_members_;

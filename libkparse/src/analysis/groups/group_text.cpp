@@ -55,6 +55,12 @@ struct Printer {
     return printable(id);
   }
 
+  /// A consumer has no member id in its first JoinGroup.
+  std::string subject(const Event& e) const {
+    if (e.member) return short_member(e.member);
+    return printable(e.instance.empty() && e.what == What::join && e.by ? g.people[e.by - 1].client_id : e.instance);
+  }
+
   std::string work(const Assignment& a) const {
     if (!a.told) return "";
     if (a.cut) return "too many partitions to list";
@@ -86,7 +92,7 @@ struct Printer {
     const std::string times = e.count > 1 ? fmt::format(" ({} times)", human_count(e.count)) : "";
     switch (e.what) {
       case What::join:
-        return e.reason.empty() ? "requested to join" : "requested to join: " + printable(e.reason);
+        return e.reason.empty() ? "requested to join" : fmt::format("requested to join, saying \"{}\"", printable(e.reason));
       case What::member_id:
         return "received a member id";
       case What::joined: {
@@ -119,6 +125,7 @@ struct Printer {
         return fmt::format("removed by {}{}", by, e.reason.empty() ? "" : ": " + printable(e.reason));
       }
       case What::not_listed:
+        if (e.generation < 0) return "no longer a member: " + printable(e.reason);
         return fmt::format("no longer a member: missing from generation {}{}", e.generation,
                            e.reason.empty() ? "" : " (" + printable(e.reason) + ")");
       case What::fenced:
@@ -194,7 +201,7 @@ struct Printer {
       const Event& e = g.events[i];
       table.row({human_time(e.at.time_ns).substr(11), fmt::format("{}", e.first.packet),
                  e.generation < 0 ? std::string() : fmt::format("{}", e.generation),
-                 e.member ? short_member(e.member) : printable(e.instance), styled(style(e), what(e))});
+                 subject(e), styled(style(e), what(e))});
     }
     page.table(table, 4);
     if (most < g.events.size())
@@ -220,13 +227,15 @@ struct Printer {
       a.told = m.assigned_known;
       a.partitions.assign(m.assigned.begin(), m.assigned.end());
       a.tasks.assign(m.tasks.begin(), m.tasks.end());
+      const std::string assignment =
+          m.inferred.empty() ? work(a) : "at least " + partitions_text({m.inferred.begin(), m.inferred.end()}, seen.topics);
       std::string state = m.gone == "left for a while" ? "left temporarily" : m.gone;
       if (m.acquired > 0)
         state += fmt::format("{}{} records acquired", state.empty() ? "" : ", ", human_count(m.acquired));
       table.row({short_member(static_cast<std::uint32_t>(&m - g.members.data()) + 1), p ? printable(p->client_id) : "",
                  p ? printable(p->address) : "",
                  p && !p->software.empty() ? printable(p->software + " " + p->software_version) : "",
-                 m.gone.empty() ? work(a) : "", state});
+                 m.gone.empty() ? assignment : "", state});
     }
     page.table(table, 4);
     if (!all && admitted > rows_shown)
@@ -376,7 +385,7 @@ void compose_overview(Page& page, const std::vector<OverviewRow>& rows, const Gr
     if (partial) partitions += " of " + human_count(row.partitions);
     table.row({printable(name_shown(g)),
                g.kind_known ? std::string(kparse::name_of(g.kind)) : "–",
-               g.members.empty() ? "–" : human_count(count_current_members(g)),
+               g.members.empty() && !g.described_empty ? "–" : human_count(count_current_members(g)),
                row.lag < 0 ? "–" : (partial ? "≥ " : "") + human_count(static_cast<std::uint64_t>(row.lag)), partitions,
                row.errors == 0 ? "–" : human_count(row.errors), row.rebalances == 0 ? "–" : human_count(row.rebalances),
                g.standstill_ns < 0 ? "–" : g.standstill_ns == 0 ? "none" : human_duration(g.standstill_ns)});
@@ -386,7 +395,7 @@ void compose_overview(Page& page, const std::vector<OverviewRow>& rows, const Gr
     page.line(2, Style::dim,
               fmt::format("… {} more. Details follow for the first {} (--group NAME shows one group, --all every group)",
                           human_count(total - rows.size()), groups_detailed));
-  if (std::ranges::any_of(rows, [](const OverviewRow& row) { return row.lag >= 0; }))
+  if (std::ranges::any_of(rows, [](const OverviewRow& row) { return row.lag >= 0 && row.with_lag < row.partitions; }))
     page.line(2, Style::dim, "Only partitions whose offsets were captured are counted. A group may have more, and more lag.");
 }
 

@@ -211,9 +211,13 @@ void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int6
     b.control ? pen << R"(,"control":")" << control << "\"" : pen << R"(,"control":null)";
     pen << R"(,"keySize":)" << size_of(r.key) << R"(,"valueSize":)" << size_of(r.value);
   }
-  if (aborted_ || unverified_) [[unlikely]] {
+  if (aborted_ || unverified_ || share_fetched_) [[unlikely]] {
     if (aborted_) w.append(R"(,"aborted":true)");
     if (unverified_) w.append(R"(,"unverified":true)");
+    if (share_fetched_) {
+      w.append(R"(,"acquired":)");
+      w.append(!acquired_.has_value() ? "null" : *acquired_ ? "true" : "false");
+    }
   }
   if (bytes_ != BytesAs::nothing) {
     w.append(R"(,"key":)");

@@ -44,6 +44,7 @@ struct RecordObserver::Sink : RecordSink {
     }
     ++index;
     ++self.records_;
+    if (place.via == Via::share_fetch) [[unlikely]] return self.give_shared(b, r, records);
     self.out_.record(b, r, offset);
   }
   [[gnu::always_inline]] void end_batch(const Batch& b, const Error& e) {
@@ -92,6 +93,7 @@ struct RecordObserver::CutSink : RecordSink {
   void record(const Batch& b, const Record& r) {
     ++count;
     if (!self.unverified_) return;
+    if (place.via == Via::share_fetch) return self.give_shared(b, r, records);
     std::optional<std::int64_t> offset;
     if (place.via != Via::produce) {
       offset = r.offset;
@@ -166,6 +168,7 @@ void RecordObserver::begin_response(const ConversationInfo& c, const Response& r
   first_field_ = nullptr;
   fits_ = false;
   aborted_.begin_message(r.api ? r.api->response : nullptr, r.version, r.body);
+  acquired_.begin_response(r);
   sole_ = r.matched ? conversation_->waiting.sole(r.serial) : nullptr;
 }
 
@@ -312,6 +315,13 @@ void RecordObserver::give(const RecordsPlace& place, Bytes records, std::int64_t
   out_.begin_field(place);
   Sink sink(*this, place, base_offset, records);
   read_records(records, options_, scratch_, sink);
+}
+
+void RecordObserver::give_shared(const Batch& b, const Record& r, Bytes records) {
+  acquired_.select(records);
+  out_.set_acquired(true, acquired_.contains(r.offset));
+  out_.record(b, r, r.offset);
+  out_.set_acquired(false, std::nullopt);
 }
 
 void RecordObserver::give_cut(const RecordsPlace& place, Bytes records, std::int64_t base_offset) {

@@ -20,6 +20,7 @@
 #include "decode/cut_records.h"
 #include "decode/read_fields.h"
 #include "model/aborted_batches.h"
+#include "model/acquired_records.h"
 
 namespace kparse::analysis {
 
@@ -112,6 +113,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   [[gnu::noinline]] void give(const RecordsPlace&, Bytes records, std::int64_t base_offset);
   /// The same for records that end in a CutBatch.
   [[gnu::cold, gnu::noinline]] void give_cut(const RecordsPlace&, Bytes records, std::int64_t base_offset);
+  [[gnu::noinline]] void give_shared(const Batch&, const Record&, Bytes records);
   /// Gives a held request with the offsets in `answers_`, and lets go of it.
   void give_held(ProduceHold::Queue&, std::uint64_t serial);
   [[gnu::noinline]] void sort_answers();
@@ -125,6 +127,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   MessageTest selects_undecoded_;
   Scratch scratch_;
   AbortedBatches aborted_;
+  AcquiredRecords acquired_;
   ProduceHold hold_;
   ConnectionMap<Conversation> conversations_;
   std::vector<Answer> answers_;          ///< of the response at hand

@@ -49,9 +49,15 @@ class RecordOut {
   virtual void set_aborted(bool aborted) { aborted_ = aborted; }
   /// Whether the following records are from a batch that the capture has cut.
   virtual void set_unverified(bool unverified) { unverified_ = unverified; }
+  /// Whether the following records are from a ShareFetch response, and if it is known, whether they were acquired.
+  virtual void set_acquired(bool share_fetched, std::optional<bool> acquired) {
+    share_fetched_ = share_fetched;
+    acquired_ = acquired;
+  }
 
  protected:
-  bool aborted_ = false, unverified_ = false;
+  bool aborted_ = false, unverified_ = false, share_fetched_ = false;
+  std::optional<bool> acquired_;
 };
 
 }  // namespace kparse::analysis

@@ -158,6 +158,7 @@ void RecordRows::record(const Batch& batch, const Record& record, std::optional<
     // Last, so that the released columns keep their positions.
     f_.add("aborted", FieldType::boolean, true, aborted_);
     if (extras_.unverified || form_ == Form::typed) f_.add("unverified", FieldType::boolean, true, unverified_);
+    f_.add("acquired", FieldType::boolean, acquired_.value_or(false), acquired_.has_value());
   });
 }
 

@@ -29,6 +29,9 @@ class RecordSelection final : public RecordOut {
   void begin_batch(const Batch& batch) override { next_.begin_batch(batch); }
   void set_aborted(bool aborted) override { next_.set_aborted(aborted); }
   void set_unverified(bool unverified) override { next_.set_unverified(unverified); }
+  void set_acquired(bool share_fetched, std::optional<bool> acquired) override {
+    next_.set_acquired(share_fetched, acquired);
+  }
   void record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) override;
   void flush() override { next_.flush(); }
 

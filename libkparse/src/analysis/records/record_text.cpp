@@ -132,6 +132,8 @@ void RecordText::record(const Batch& b, const Record& r, std::optional<std::int6
     return line_.end();
   }
   if (aborted_) line_.add(paint_(Style::yellow, "[aborted]"));
+  if (share_fetched_ && !acquired_.value_or(false))
+    line_.add(paint_(Style::yellow, acquired_.has_value() ? "[not acquired]" : "[unknown if acquired]"));
   const DecodedValue decoded_key = decode_part(extras_.values, topic_name_, b, r, RecordPart::key);
   const DecodedValue decoded_value = decode_part(extras_.values, topic_name_, b, r, RecordPart::value);
   const auto append_part = [&](RecordPart which, const DecodedValue& decoded, Bytes bytes, std::size_t width) {

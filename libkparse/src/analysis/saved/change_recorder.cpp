@@ -42,12 +42,13 @@ ChangeRecorder::ChangeRecorder(model::Model& model, std::uint64_t max_bytes, std
       progress_(model),
       transactions_(model),
       writers_(model),
-      resendable_(model) {
+      resendable_(model),
+      described_ns_(model) {
   using Self = ChangeRecorder;
   model.listen(this, &Self::on_closed, &Self::on_inferred, &Self::on_clue, &Self::on_failed, &Self::on_leader_seen,
-               &Self::on_group_request, &Self::on_group_response, &Self::on_sent, &Self::on_appended, &Self::on_fetched,
-               &Self::on_end_moved, &Self::on_committed, &Self::on_settled, &Self::on_txn_writing,
-               &Self::on_txn_request, &Self::on_txn_response);
+               &Self::on_group_request, &Self::on_group_response, &Self::on_described, &Self::on_sent, &Self::on_stored,
+               &Self::on_appended, &Self::on_fetched, &Self::on_end_moved, &Self::on_committed, &Self::on_settled,
+               &Self::on_txn_writing, &Self::on_txn_request, &Self::on_txn_response);
   model.events().add(*this);
 }
 
@@ -144,6 +145,19 @@ void ChangeRecorder::on_group_response(const model::GroupResponse& response) {
   add_event(GroupExchange{response.call, answer});
 }
 
+// An unchanged description only shows that the members are still there, and is thinned out like heartbeats.
+void ChangeRecorder::on_described(const model::GroupDescribed& described) {
+  constexpr std::int64_t half_session_ns = 22'500'000'000;
+  series_.count_point();
+  const Described event = descriptions_.event_for(described);
+  std::int64_t& saved_ns = described_ns_[described.group];
+  if (event.block.empty() &&
+      std::abs(described.at.time_ns - saved_ns) < std::min(series_.interval_ns(), half_session_ns))
+    return;
+  saved_ns = described.outdated ? 0 : described.at.time_ns;
+  add_event(event);
+}
+
 // Series
 
 bool ChangeRecorder::follow(Offsets& series, std::int64_t from, std::int64_t to) {
@@ -173,10 +187,12 @@ void ChangeRecorder::on_sent(const model::BatchSent& sent) {
     if (sent.write != nullptr) resendable_[*sent.write] = true;
     if (--left->second == 0) known.resendable.erase(left);
   }
-  if (sent.sequence == Sequence::repeated) return;
-  Point point = point_of(Kind::sent, sent.partition, 0);
-  point.count = sent.records;
-  series_.add(known.sent, point);
+}
+
+void ChangeRecorder::on_stored(const model::Stored& stored) {
+  Point point = point_of(Kind::sent, stored.partition, 0);
+  point.count = stored.records;
+  series_.add(partitions_[stored.partition].sent, point);
 }
 
 void ChangeRecorder::on_appended(const model::Appended& appended) {

@@ -10,9 +10,11 @@
 #include <tuple>
 #include <vector>
 
+#include "analysis/saved/descriptions.h"
 #include "analysis/saved/series_log.h"
 #include "model/offsets.h"
 #include "model/producers.h"
+#include "model/sequences.h"
 
 namespace kparse::analysis::parts {
 
@@ -74,7 +76,9 @@ class ChangeRecorder final : public Observer {
   void on_leader_seen(const model::LeaderSeen& seen);
   void on_group_request(const model::GroupRequest& request);
   void on_group_response(const model::GroupResponse& response);
+  void on_described(const model::GroupDescribed& described);
   void on_sent(const model::BatchSent& sent);
+  void on_stored(const model::Stored& stored);
   void on_appended(const model::Appended& appended);
   void on_fetched(const model::Fetched& fetched);
   void on_end_moved(const model::EndMoved& moved);
@@ -98,6 +102,8 @@ class ChangeRecorder final : public Observer {
   model::Slot<model::TransactionalId, OfTransaction> transactions_;
   model::PerRequest<const model::TransactionalId*> writers_;
   model::PerWrite<bool> resendable_;
+  Descriptions descriptions_;
+  model::Slot<model::Group, std::int64_t> described_ns_;  ///< When its description was last saved.
   std::uint64_t clues_ = 0;
 };
 

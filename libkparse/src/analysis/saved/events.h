@@ -14,6 +14,7 @@
 
 #include "analysis/trace/offset_sink.h"
 #include "kparse/events.h"
+#include "model/group_description.h"
 #include "model/topic_inference.h"
 
 namespace kparse::analysis::parts {
@@ -133,7 +134,7 @@ struct Peer {
 /// What one request or response adds to a series.
 struct Point {
   enum class Kind : std::uint8_t {
-    sent,          ///< `count` records were sent to the partition.
+    sent,          ///< `count` records were stored in the partition. Before version 4: were sent to it.
     written,       ///< `count` records have got offsets from `value` on. `name`: their transactional id.
     watermark,     ///< A Fetch response has the high watermark `value`.
     listed,        ///< A ListOffsets response has it.
@@ -157,17 +158,25 @@ struct Sampled {
   std::int64_t interval_ns = least_ns;
 };
 
+// Since version 4.
+/// A group in a describe response.
+struct Described {
+  Stamp asked;
+  std::string_view group;
+  std::string_view block;  ///< A model::GroupDescription. Empty if it is the same as before: see Descriptions.
+};
+
 /// The blocks of the log of series begin with this, and those of the other log do not.
 inline constexpr char series_mark = 's';
 
 /// An event is saved as its index here, followed by its members. NameClue is there since version 3.
-using Event =
-    std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, RequestBegan, ResponseBegan, NoResponse, BytesMissing,
-                 BytesSkipped, Closed, TopicNamed, TransactionalId, Acks, LongPoll, Throttle, ErrorCode,
-                 ClientSoftwareSeen, LimitReached, ProduceAnswered, GroupCall, GroupExchange, OffsetCommit,
-                 OffsetFetched, OffsetListed, FetchRequest, FetchResponse, PartitionFetched, ShareAcquired,
-                 ShareAcknowledged, TxnCall, TxnExchange, BatchHeader, LeaderTold, trace::OffsetsSeen, ClusterId,
-                 ServerName, Rack, BrokerSeen, CoordinatorTold, TlsRecordSeen, Peer, Point, Sampled, model::NameClue>;
+using Event = std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, RequestBegan, ResponseBegan, NoResponse,
+                           BytesMissing, BytesSkipped, Closed, TopicNamed, TransactionalId, Acks, LongPoll, Throttle,
+                           ErrorCode, ClientSoftwareSeen, LimitReached, ProduceAnswered, GroupCall, GroupExchange,
+                           OffsetCommit, OffsetFetched, OffsetListed, FetchRequest, FetchResponse, PartitionFetched,
+                           ShareAcquired, ShareAcknowledged, TxnCall, TxnExchange, BatchHeader, LeaderTold,
+                           trace::OffsetsSeen, ClusterId, ServerName, Rack, BrokerSeen, CoordinatorTold, TlsRecordSeen,
+                           Peer, Point, Sampled, model::NameClue, Described>;
 
 template <class T>
 struct Members;
@@ -245,6 +254,9 @@ KPARSE_MEMBERS(trace::OffsetRange, from, to);
 KPARSE_MEMBERS(trace::OffsetsSeen, produced, topic, partition, count, ranges);
 
 KPARSE_MEMBERS(model::NameClue, kind, topic, partition, crc, offset, last_offset_delta);
+KPARSE_MEMBERS(Described, asked, group, block);
+KPARSE_MEMBERS(model::MemberDescription, id, instance, client_id, host, epoch, assignment_known, partitions, tasks);
+KPARSE_MEMBERS(model::GroupDescription, group, kind, protocol_type, protocol, complete, members);
 #undef KPARSE_MEMBERS
 
 template <class T>

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "analysis/saved/block_reader.h"
+#include "analysis/saved/descriptions.h"
 #include "analysis/saved/packing.h"
 #include "analysis/saved/point_player.h"
 #include "model/offsets.h"
@@ -26,6 +27,7 @@ struct Stage {
   trace::TraceObserver* delays;
   PointPlayer points;
   model::TopicInference& names;
+  model::Assignments& assignments;
   Producers producers = {};
   std::uint64_t peers = 0;
   std::uint32_t slots = 0;
@@ -196,6 +198,12 @@ class Player {
     if (e.topic.id != nullptr) to_.on_topic_id({e.topic.name, e.topic.id});
   }
   void emit(const model::NameClue& e) { stage_.names.add(e); }
+  void emit(const Described& e) {
+    BlockReader reader(descriptions_.block_of(e), 0, &stage_.cluster);
+    model::GroupDescription description;
+    reader.get(description);
+    if (expect(reader.ok() && reader.at_end())) stage_.assignments.apply(description, e.asked);
+  }
   void emit(const TransactionalId& e) { to_.on_transactional_id(e.id); }
   void emit(const Acks& e) { to_.on_acks(e.acks); }
   void emit(const LongPoll& e) { to_.on_long_poll(e.max_wait_ms, false); }
@@ -275,14 +283,20 @@ class Player {
   Request request_;
   Response response_;
   std::string rack_;
+  Descriptions descriptions_;
 };
 
 }  // namespace
 
 Status play(const std::vector<EventLog>& logs, Cluster& cluster, Model& model, trace::TraceObserver* delays,
             const std::atomic<bool>* stop, const std::function<void()>& at_end) {
-  Stage stage{cluster, model.events(),     model.part<model::Connections>(),
-              delays,  PointPlayer(model), model.part<model::TopicInference>()};
+  Stage stage{cluster,
+              model.events(),
+              model.part<model::Connections>(),
+              delays,
+              PointPlayer(model),
+              model.part<model::TopicInference>(),
+              model.part<model::Assignments>()};
   model::Offsets& offsets = model.part<model::Offsets>();
   stage.producers.entry_limit = model.budget().rows(Producers::limit);
   std::deque<Player> players;

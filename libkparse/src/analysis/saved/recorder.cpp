@@ -27,7 +27,7 @@ Recorder::Recorder(const AnalyzerOptions& analyzers, const Split& split, std::ui
 
 Wants Recorder::wants() const noexcept {
   return Wants::groups | Wants::offsets | Wants::fetches | Wants::transactions | Wants::batches | Wants::cluster |
-         Wants::segments | (details_ ? Wants::share : Wants::basics);
+         Wants::segments | Wants::share;
 }
 
 void Recorder::begin_step(const ConversationInfo& c) {
@@ -82,6 +82,7 @@ void Recorder::begin_request(const ConversationInfo& c, const Request& request) 
 
 void Recorder::begin_response(const ConversationInfo& c, const Response& response) {
   now_ = response.frame.completed;
+  acquired_.begin_response(response);
   step(c, ResponseBegan{framed(response.api_key, response.serial, response.frame), response.matched, response.timed()});
   if (const std::string_view id = cluster_ids_.read(response); !id.empty()) add(ClusterId{id});
 }
@@ -108,6 +109,13 @@ void Recorder::on_records(const RecordsSeen& records) {
     return;
   trace::OffsetSink sink(produced, ranges_);
   read_records(records.records, limits_, scratch_, sink);
+  if (records.via == Via::share_fetch) {
+    acquired_.select(records.records);
+    acquired_.split(std::exchange(ranges_, {}),
+                    [&sink](std::int64_t from, std::int64_t to, std::optional<bool> acquired) {
+                      if (acquired.value_or(false)) sink.add(from, to);
+                    });
+  }
   add(trace::OffsetsSeen{produced, records.topic, records.partition, static_cast<std::uint32_t>(sink.index), ranges_});
 }
 

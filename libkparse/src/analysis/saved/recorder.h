@@ -8,9 +8,11 @@
 #include <string>
 #include <vector>
 
+#include "analysis/saved/descriptions.h"
 #include "analysis/saved/log_writer.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/connection_map.h"
+#include "model/acquired_records.h"
 #include "model/cluster_id.h"
 
 namespace kparse::analysis::parts {
@@ -27,6 +29,7 @@ class Recorder final : public Observer {
   bool move_to(std::vector<std::string>& blocks) { return log_.move_to(blocks); }
 
   void on_clue(const model::NameClue& clue) { add(clue); }
+  void on_described(const model::GroupDescribed& described) { add(descriptions_.event_for(described)); }
 
   [[nodiscard]] Wants wants() const noexcept override;
   void on_segment(const ConversationInfo& c, const SegmentSeen& segment) override;
@@ -98,6 +101,8 @@ class Recorder final : public Observer {
   std::set<std::array<std::uint8_t, 16>> named_;
   std::vector<trace::OffsetRange> ranges_;
   Scratch scratch_;
+  AcquiredRecords acquired_;
+  Descriptions descriptions_;
   model::ClusterIdReader cluster_ids_;
 };
 

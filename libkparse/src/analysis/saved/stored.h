@@ -136,10 +136,11 @@ KPARSE_STORED(audit::Unseen, tls, answers_only, requests_only, begun_before, los
 
 KPARSE_STORED(groups::GroupsSeen, groups, topics, ends, limits);
 KPARSE_STORED(groups::Group, name, kind_known, kind, kinds, protocol_type, protocol, people, members, events, commits,
-              progress, deliveries, coordinators, standstill_ns, generations, partition_count, cluster_id, label);
+              progress, deliveries, coordinators, standstill_ns, generations, partition_count, cluster_id, label,
+              described_empty);
 KPARSE_STORED(groups::Member, member, instance, person, rack, topic_regex, topics, topics_known, first, last, joined,
               gone, gone_reason, gone_at, generation, heartbeats, status, assigned_known, assigned, held, tasks,
-              acknowledged, acquired);
+              acknowledged, acquired, inferred);
 KPARSE_STORED(groups::Event, first, at, what, generation, member, by, reason, instance, error, count, call, assignment,
               added, removed, leader, protocol, plan, moved, moved_known, standstill_ns, members, synced);
 KPARSE_STORED(groups::Assignment, told, cut, partitions, tasks, raw);
@@ -169,7 +170,7 @@ KPARSE_STORED(trace::TraceSeen, actors, written, read, grouped, marks, marked, t
               names, limits, redacted);
 KPARSE_STORED(trace::Actor, who, group, several_groups);
 KPARSE_STORED(trace::Written, partition, base, count, actor, broker, first, at, answered_ns, timestamp, whole);
-KPARSE_STORED(trace::Read, partition, from, to, actor, broker, first, at, whole);
+KPARSE_STORED(trace::Read, partition, from, to, actor, broker, first, at, whole, shared, acquired);
 KPARSE_STORED(trace::TopicShare, written, read);
 KPARSE_STORED(trace::TopicShare::Side, records, with_context, valid);
 KPARSE_STORED(trace::Delay, topic, actor, records, matched, ns);

@@ -36,8 +36,9 @@ void describe_way(Fields& f, const TraceSeen& seen, const Way& way, std::int64_t
   f.rows("fetched", way.read, [&](const Read* read) {
     describe_reader(f, seen.actors[read->actor]);
     f.place(read->first, read->at);
-    const bool timed = written != nullptr && written->whole && read->whole;
+    const bool timed = written != nullptr && written->whole && read->whole && read->delivered();
     f.duration("delayMs", timed ? read->at.time_ns - written->at.time_ns : 0, timed);
+    if (read->shared) f.add("acquired", FieldType::boolean, read->delivered(), read->acquired.has_value());
   });
 }
 

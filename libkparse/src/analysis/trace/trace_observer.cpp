@@ -48,8 +48,9 @@ void TraceObserver::begin_request(const ConversationInfo&, const Request&) {
   if (context_.new_client) connection_->actor = connection_->reader = none;
 }
 
-void TraceObserver::begin_response(const ConversationInfo&, const Response&) {
+void TraceObserver::begin_response(const ConversationInfo&, const Response& response) {
   begin_frame();
+  acquired_->begin_response(response);
   fetched_.clear();
   trimmed_ = 0;
   share_group_.clear();
@@ -128,6 +129,7 @@ void TraceObserver::on_records(const RecordsSeen& r) {
   RecordTaker taker(*this, key, r.topic.name, produced, options_.delays_only ? nullptr : &seen_.topics[key.topic]);
   if (choice_) choice_->add_topic(key.topic);
   read_records(r.records, options_.records, *scratch_, taker);
+  if (r.via == Via::share_fetch) return add_shared(key, r.records);
   produced ? add_produced(r.topic, key, static_cast<std::uint32_t>(taker.index), taker.timestamp)
            : add_ranges(key, ranges_);
 }
@@ -145,6 +147,13 @@ void TraceObserver::add_ranges(const PartitionKey& key, std::span<const OffsetRa
       fetched_.push_back({.partition = key, .from = range.from, .to = range.to});
     }
   }
+}
+
+void TraceObserver::add_shared(const PartitionKey& key, Bytes records) {
+  acquired_->select(records);
+  acquired_->split(ranges_, [&](std::int64_t from, std::int64_t to, std::optional<bool> acquired) {
+    fetched_.push_back({key, from, to, true, acquired});
+  });
 }
 
 void TraceObserver::add_produced(const TopicRef& topic, const PartitionKey& key, std::uint32_t count,
@@ -221,7 +230,7 @@ void TraceObserver::add_fetched() {
   const std::uint32_t reader = connection_->reader;
   for (const Fetched& f : fetched_) {
     if (f.from > f.to) continue;
-    if (!choice_ || choice_->has_current()) join_.add_fetched(
+    if (f.acquired.value_or(!f.shared) && (!choice_ || choice_->has_current())) join_.add_fetched(
         f.partition,
         {.from = f.from, .to = f.to, .time_ns = context_.at.time_ns, .broker = connection_->broker, .timed = context_.whole}, reader);
     if (options_.delays_only) continue;
@@ -236,7 +245,9 @@ void TraceObserver::add_fetched() {
                           .broker = connection_->broker,
                           .first = context_.first,
                           .at = context_.at,
-                          .whole = context_.whole});
+                          .whole = context_.whole,
+                          .shared = f.shared,
+                          .acquired = f.acquired});
     if (choice_) choice_->add(seen_.read.back());
   }
 }

@@ -20,6 +20,7 @@
 #include "kparse/analysis/trace.h"
 #include "kparse/saturate.h"
 #include "kparse/value_decoder.h"
+#include "model/acquired_records.h"
 #include "model/sequences.h"
 
 namespace kparse::analysis::trace {
@@ -67,6 +68,8 @@ class TraceObserver final : public Analyzer {
   struct Fetched {
     PartitionKey partition;
     std::int64_t from = -1, to = -1;
+    bool shared = false;  ///< As in Read.
+    std::optional<bool> acquired = {};
   };
 
   void begin_frame();
@@ -76,6 +79,7 @@ class TraceObserver final : public Analyzer {
   }
   std::uint32_t actor();
   void add_ranges(const PartitionKey&, std::span<const OffsetRange>);
+  void add_shared(const PartitionKey&, Bytes records);
   void add_produced(const TopicRef&, const PartitionKey&, std::uint32_t count, std::int64_t timestamp);
   void on_appended(const model::Appended&);
   void add_fetched();
@@ -91,6 +95,7 @@ class TraceObserver final : public Analyzer {
   const RecordMatcher wanted_keys_{options_.keys, {}, {}};  ///< a copy for a snapshot does not use it
   std::optional<RecordChoice> choice_;
   std::shared_ptr<Scratch> scratch_ = std::make_shared<Scratch>();  ///< a copy for a snapshot does not use it
+  std::shared_ptr<AcquiredRecords> acquired_ = std::make_shared<AcquiredRecords>();  ///< likewise
   model::Topics& topics_ = model_.part<model::Topics>();
   model::Partitions& partitions_ = model_.part<model::Partitions>();
   const model::Sequences& sequences_ = model_.part<model::Sequences>();

@@ -79,7 +79,7 @@ void print_topics(Page& page, const TraceSeen& seen, bool all) {
 
 /// Negative if it cannot be measured.
 std::int64_t delay_of_read(const Way& w, const Read& r) {
-  return w.written && w.written->whole && r.whole ? r.at.time_ns - w.written->at.time_ns : -1;
+  return w.written && w.written->whole && r.whole && r.delivered() ? r.at.time_ns - w.written->at.time_ns : -1;
 }
 
 std::int64_t longest_delay(const Way& w) {
@@ -100,9 +100,10 @@ void print_record(Page& page, const TraceSeen& seen, const Way& w, std::size_t i
   for (const Read* r : w.read) {
     const Actor& a = seen.actors[r->actor];
     const std::int64_t ns = delay_of_read(w, *r);
+    const char* const remark = r->delivered() ? "" : r->acquired.has_value() ? ", not acquired" : ", unknown if acquired";
     page.line(indent + 2, "fetched  {} by {}{}, packet {}{}", human_time(r->at.time_ns), name(a),
               a.group.empty() ? "" : ", group " + printable(a.group), r->first.packet,
-              ns >= 0 ? ", delay " + human_interval(ns) : "");
+              ns >= 0 ? ", delay " + human_interval(ns) : remark);
   }
 }
 
@@ -140,7 +141,7 @@ std::vector<MarkedRecords> ranked_marks(const TraceSeen& seen, Selection show) {
     if (marks.empty() || marks.back().mark != number) marks.emplace_back().mark = number;
     MarkedRecords& m = marks.back();
     m.records.push_back(w);
-    m.fetched += w.read.empty() ? 0 : 1;
+    m.fetched += std::ranges::any_of(w.read, &Read::delivered) ? 1 : 0;
     m.longest_ns = std::max(m.longest_ns, longest_delay(w));
   });
   sort_rows(marks, std::greater(), &MarkedRecords::longest_ns);
