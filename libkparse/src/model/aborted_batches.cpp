@@ -2,7 +2,6 @@
 #include "model/aborted_batches.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "decode/cut_records.h"
@@ -11,27 +10,23 @@
 #include "kparse/node.h"
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
+#include "model/aborted_transactions.h"
 
 namespace kparse {
 namespace {
 
 namespace fetched = node::fetch_response::responses::partitions;
 
-/// A listed transaction lasts from its first offset to its producer's next marker (KIP-98).
 struct AbortedSearch : RecordSink {
   std::vector<const std::uint8_t*>& aborted;
-  std::set<std::pair<std::int64_t, std::int64_t>> listed{};  ///< First offset and producer id.
-  std::set<std::int64_t> open{};                             ///< Producer ids.
+  AbortedTransactions listed{};
   Bytes set{};
   std::uint64_t partial_bytes = 0;
 
   bool begin_batch(const Batch& batch) {
     if (!batch.transactional) return false;
     const std::int64_t last = saturated_sum(batch.base_offset, std::int64_t{batch.last_offset_delta});
-    for (; !listed.empty() && listed.begin()->first <= last; listed.erase(listed.begin()))
-      open.insert(listed.begin()->second);
-    if (batch.control) open.erase(batch.producer_id);
-    if (open.contains(batch.producer_id)) aborted.push_back(set.data() + batch.position);
+    if (listed.covers(last, batch.producer_id, batch.control)) aborted.push_back(set.data() + batch.position);
     return false;
   }
   void partial(std::uint64_t bytes, std::uint64_t /*need*/) noexcept { partial_bytes = bytes; }
@@ -42,8 +37,7 @@ struct AbortedSearch : RecordSink {
     set = records;
     if (!listed.empty()) read_records(records, options, scratch, *this);
     if (partial_bytes > 0) CutBatch(records, std::exchange(partial_bytes, 0)).read(options, scratch, *this);
-    listed.clear();
-    open.clear();
+    listed = {};
   }
 };
 
@@ -66,7 +60,7 @@ void AbortedBatches::search() {
   const Program& program = programs_.require(layout_for(*message_, version_, body_));
   const Error error = read_fields(program, body_, [&](const FieldValue& value) {
     if (value.node == fetched::aborted_transactions::producer_id) producer = value.number;
-    if (value.node == fetched::aborted_transactions::first_offset) partition.listed.emplace(value.number, producer);
+    if (value.node == fetched::aborted_transactions::first_offset) partition.listed.add(value.number, producer);
     if (value.node == fetched::records) partition.read_partition(value.bytes, scratch_);
   });
   throw_if_no_memory(error);

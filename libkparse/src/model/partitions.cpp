@@ -152,6 +152,8 @@ void Partitions::on_batch(const BatchSeen& seen) {
   if (sent != nullptr && sent->records == 0) {
     in_flight_.edit(*sent).timestamp = seen.batch.base_timestamp;
     in_flight_.edit(*sent).crc = seen.batch.crc;
+    in_flight_.edit(*sent).batches_seen = true;
+    in_flight_.edit(*sent).undercounted = seen.batch.magic < 2 && seen.batch.codec != Codec::none;
   }
   if (sent != nullptr) add_batch(*sent, records, may_be_resent);
   emit(BatchSent{traffic_.origin(), *request, *partition, seen.batch, records, seen.sequence, sent});

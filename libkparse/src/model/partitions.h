@@ -44,6 +44,8 @@ struct Write : Entity {
   std::int64_t timestamp = -1;  ///< Of its first record. A retry keeps it, and so does the first part of a split.
   std::uint32_t crc = 0;
   bool may_be_resent = false;  ///< The broker may know it, and then responds with its old offset.
+  bool batches_seen = false;   ///< False in saved series. See Partitions::add_batch().
+  bool undercounted = false;   ///< See BatchSent::records.
 };
 
 template <class T>

@@ -168,7 +168,9 @@ void Readers::begin_response(const ConversationInfo& /*c*/, const Response& resp
   serial_ = response.serial;
   answered_ = response.frame.last;
   batches_.clear();
+  headers_.clear();
   next_batches_ = 0;
+  read_committed_ = traffic_.exchange != nullptr && traffic_.exchange->read_committed;
   empty_ = false;
 }
 
@@ -181,9 +183,17 @@ void Readers::on_batch(const BatchSeen& seen) {
       batches_.back().topic == topics_.of(seen.topic)) {
     batches_.back().last = std::max(batches_.back().last, last);
   } else if (const Partition* const partition = partitions_.of(seen.topic, seen.partition)) {
-    batches_.push_back(
-        {partition->topic, seen.partition, last, last, seen.batch.base_offset, seen.batch.max_timestamp});
+    batches_.push_back({partition->topic, seen.partition, last, last, seen.batch.base_offset, seen.batch.max_timestamp,
+                        headers_.size(), headers_.size()});
+  } else {
+    return;
   }
+  if (traffic_.purpose != Purpose::application) return;
+  const Batch& batch = seen.batch;
+  const bool wrapper = batch.magic < 2 && batch.codec != Codec::none;
+  headers_.push_back({wrapper ? -1 : batch.base_offset, last, batch.transactional ? batch.producer_id : -1,
+                      batch.magic < 2 ? 1 : batch.count, batch.control});
+  ++batches_.back().end;
 }
 
 // All batches of a response come before its partitions, and in the same order.
@@ -195,7 +205,6 @@ const Readers::Batches* Readers::batches_of(const Partition& partition) noexcept
 
 void Readers::on_fetch_answered(const FetchAnswered& fetch) {
   to_consumer_ = fetch.asked_known && fetch.replica_id < 0;
-  read_committed_ = fetch.isolation == 1;
   empty_ = to_consumer_ && fetch.error == 0;
   Fetcher& from = fetcher();
   const bool opens = fetch.asked_known && fetch.asked_session_epoch == 0 && fetch.error == 0 && fetch.session_id != 0;
@@ -250,6 +259,7 @@ void Readers::serve(Progress& progress, const Fetched& fetched, const Batches* b
   const bool stable = read_committed_ && result.last_stable_offset >= 0;
   const std::int64_t previous_end =
       std::exchange(reader.end, stable ? result.last_stable_offset : result.high_watermark);
+  reader.held = reader.end < result.high_watermark;
   const bool named = reader.connection == fetched.connection.number && reader.serial >= serial_ && reader.position >= 0;
   // A session that began before the capture has positions that no captured request names.
   std::int64_t position = result.asked_offset;
@@ -263,6 +273,10 @@ void Readers::serve(Progress& progress, const Fetched& fetched, const Batches* b
       (result.high_watermark < progress.high_watermark || !continues(progress, fetched, from)))
     progress.furthest = -1;
   const std::int64_t repeated = position < progress.furthest ? std::min(next, progress.furthest) - position : 0;
+  Delivery delivery{next - position, next - position - repeated};
+  if (batches != nullptr && batches->end > batches->begin)
+    delivery = count_delivery(std::span(headers_).subspan(batches->begin, batches->end - batches->begin),
+                              result.aborted, position, progress.furthest);
   if (next > position && traffic_.whole) progress.furthest = std::max(progress.furthest, next);
 
   std::int64_t pause_ns = -1;
@@ -276,7 +290,7 @@ void Readers::serve(Progress& progress, const Fetched& fetched, const Batches* b
   reader.session = from.session;
   if (reader.position < 0) reader.connection = fetched.connection.number;
   emit(ReaderServed{fetched, reader, result, position, next, previous_end, batches != nullptr ? batches->timestamp : -1,
-                    pause_ns, repeated, rewound, named});
+                    pause_ns, repeated, rewound, named, delivery});
 }
 
 std::optional<Readers::Confirmation> Readers::confirmation_of(const Reader& reader) const noexcept {

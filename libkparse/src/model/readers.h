@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "model/deliveries.h"
 #include "model/instances.h"
 #include "model/partition_map.h"
 
@@ -22,6 +23,7 @@ struct Reader : Entity {
   Ref<Client> client;  ///< Null beyond the limit.
   Ref<Server> server;  ///< Likewise.
   bool follower = false;
+  bool held = false;  ///< In the newest response, an open transaction kept `end` below the high watermark.
 
   // From its requests.
   std::int32_t max_bytes = -1;
@@ -51,6 +53,7 @@ struct ReaderServed : Origin {
   std::int64_t repeated;      ///< How many of these offsets it was sent before.
   bool rewound;               ///< It has just gone back to them.
   bool named;                 ///< The request named the partition, and did not leave that to its session.
+  Delivery delivery;          ///< For a follower, it counts offsets.
 };
 
 /// A reader was sent records, and has then fetched the same offset and was sent records again.
@@ -186,6 +189,7 @@ class Readers final : public Part,
     std::int32_t partition;
     std::int64_t first, last;
     std::int64_t base, timestamp;  ///< Of the first.
+    std::size_t begin, end;        ///< In `headers_`.
   };
 
   Fetcher& fetcher();
@@ -222,6 +226,7 @@ class Readers final : public Part,
   std::uint64_t serial_ = 0;
   Stamp answered_;
   std::vector<Batches> batches_;
+  std::vector<FetchedBatch> headers_;  ///< Empty for a follower.
   std::size_t next_batches_ = 0;
   bool to_consumer_ = false, read_committed_ = false, empty_ = false;
 };

@@ -101,6 +101,7 @@ Sequences::Stream* Sequences::stream_of(const Producer& producer, const BatchSen
 }
 
 void Sequences::on_sent(const BatchSent& sent) {
+  if (!sent.exchange.answer_expected) emit(Stored{sent, sent.partition, sent.records, false});
   const Producer* const producer = sent.batch.magic == 2 ? producers_.of(sent) : nullptr;
   if (producer == nullptr) return;
   InFlight flight{.producer = producer,
@@ -118,7 +119,9 @@ void Sequences::add_attempt(InFlight& flight, const BatchSent& sent) {
   const bool is_new = batch == batches.end();
   if (is_new) {
     if (batches.size() == remembered) batches.erase(batches.begin());
-    batch = batches.insert(batches.end(), Unacknowledged{.key = flight.key, .copies = flight.duplicate ? 1U : 0U});
+    batch = batches.insert(
+        batches.end(),
+        Unacknowledged{.key = flight.key, .copies = flight.duplicate ? 1U : 0U, .acknowledged = flight.duplicate});
   }
   check(flight, sent, *batch, is_new);
   flight.duplicate = batch->copies++ > 0;
@@ -199,7 +202,15 @@ std::int32_t Sequences::advance(Stream& stream, const Range& range, bool known, 
 }
 
 void Sequences::on_appended(const Appended& appended) {
-  const InFlight* const flight = appended.write != nullptr ? in_flight_.find(*appended.write) : nullptr;
+  acknowledged_before_ = false;
+  if (appended.write == nullptr) return;
+  settle(appended);
+  if (appended.error == 0 && appended.write->batches_seen && !acknowledged_before_)
+    emit(Stored{appended, appended.partition, appended.records, true});
+}
+
+void Sequences::settle(const Appended& appended) {
+  const InFlight* const flight = in_flight_.find(*appended.write);
   if (flight == nullptr) return;
   if (const Doubt* const doubt = doubts_.find(*appended.write); doubt != nullptr && is_final_rejection(appended.error))
     emit(doubt->wrong);
@@ -208,6 +219,8 @@ void Sequences::on_appended(const Appended& appended) {
   if (Stream* const s = flight->stream) {
     const auto batch = std::ranges::find(s->unacknowledged, flight->key, &Unacknowledged::key);
     const bool found = batch != s->unacknowledged.end();
+    // A batch leaves the list when it is acknowledged, or when the list is full.
+    acknowledged_before_ = found ? batch->acknowledged : s->unacknowledged.size() < remembered;
     if (appended.error != 0) s->unsettled = s->batches;
     if (flight->order > s->unsettled) s->unsettled = 0;
     if (found && appended.error == 0) {

@@ -26,6 +26,14 @@ struct ProducerSent : BatchSent {
   bool duplicate;  ///< The broker may already have a batch with these sequence numbers.
 };
 
+/// Records that a broker has acknowledged for the first time, or that were sent with acks=0 and so are never retried.
+struct Stored : Origin {
+  using Source = Sequences;
+  const Partition& partition;
+  std::int64_t records;
+  bool acknowledged;
+};
+
 /// Every attempt to send the batch has been rejected, so it is not in the log.
 struct BatchRejected : Appended {
   using Source = Sequences;
@@ -47,12 +55,15 @@ struct OutOfSequence {
   Stamp at;
 };
 
-class Sequences final : public Part, public Channels<ProducerSent, BatchRejected, BatchResent, OutOfSequence> {
+class Sequences final : public Part, public Channels<ProducerSent, Stored, BatchRejected, BatchResent, OutOfSequence> {
  public:
   explicit Sequences(Model& model);
 
   /// For a resent batch that has not been acknowledged, the first attempt that the broker did not reject. Else null.
   [[nodiscard]] const Attempt* first_attempt(const Write& write) const noexcept { return first_attempts_.find(write); }
+
+  /// Whether the current Appended record is for a batch that the broker has acknowledged before.
+  [[nodiscard]] bool acknowledged_before() const noexcept { return acknowledged_before_; }
 
   void expire(std::int64_t before_ns) override;
   void end_request(const ConversationInfo& c, const Request& request, const Error& error) override;
@@ -84,6 +95,7 @@ class Sequences final : public Part, public Channels<ProducerSent, BatchRejected
     std::int16_t error = 0;      ///< Of the newest attempt.
     std::uint64_t order = 0;     ///< Likewise.
     bool written = false;        ///< A rejection was injected after the broker had handled the request.
+    bool acknowledged = false;   ///< It was sent again although an earlier attempt had succeeded.
   };
   /// What one client sends to one partition with one producer id. A proxy that forwards it is another client.
   struct Stream {
@@ -124,6 +136,7 @@ class Sequences final : public Part, public Channels<ProducerSent, BatchRejected
   void on_granted(const TxnResponded& response);
   void on_sent(const BatchSent& sent);
   void on_appended(const Appended& appended);
+  void settle(const Appended& appended);
   Stream* stream_of(const Producer& producer, const BatchSent& sent);
   void add_attempt(InFlight& flight, const BatchSent& sent);
   void check(const InFlight& flight, const BatchSent& sent, Unacknowledged& batch, bool acknowledged);
@@ -145,6 +158,7 @@ class Sequences final : public Part, public Channels<ProducerSent, BatchRejected
   PerConnection<std::vector<Doubt>> unanswered_;
   Quota stream_quota_, doubt_quota_{2'000};
   std::vector<std::uint64_t> losses_;  ///< How often the capture has lacked bytes, by a hash of the client's host.
+  bool acknowledged_before_ = false;
 };
 
 }  // namespace kparse::model

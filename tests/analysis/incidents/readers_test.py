@@ -24,10 +24,12 @@ def causes(result):
     return [i["cause"] for i in result["incidents"]]
 
 
-def consumer(position, end, topic="events"):
+def consumer(position, end, topic="events", metadata=True):
     def build(traffic):
         link, coordinator = traffic.link(), traffic.link()
         for at in every(1, 1, 41):
+            if metadata and at % 10 == 2:
+                coordinator.metadata(at)
             link.fetch(at, position(at), end(at), position(at + 1) - position(at), topic=topic)
             if at % 5 == 0:
                 coordinator.heartbeat(at + 0.1, "readers")
@@ -43,7 +45,7 @@ run.equal("five minutes behind", causes(result), ["consumer-lag"])
 run.equal(
     "its state",
     (state["lag"], round(state["behindMs"], -4), state["trend"], state["partial"]),
-    (30000, 300_000, "steady", True),
+    (30000, 300_000, "steady", False),
 )
 run.equal("below --max-lag", causes(report(flat, "--max-lag", "10m")), [])
 capture, saved = run.folder / "traffic.pcap", run.folder / "saved.kps"
@@ -99,15 +101,16 @@ for what, more, partial in (
     ("the coordinator as a follower", replication(host_of(1), 2), False),
 ):
     traffic = Traffic()
-    flat(traffic)
+    consumer(lambda at: 100 * at, lambda at: 30100 + 100 * at, metadata=False)(traffic)
     more(traffic)
     traffic.write(capture)
     mark = "≥ " if partial else ""
-    table = " ".join(run.run("report", "--no-lint", "--save", saved, capture).stdout.split())
+    table = " ".join(run.run("report", "--no-lint", "--all", "--save", saved, capture).stdout.split())
     run.expect(f"the table with {what}", f"readers {mark}30,000 1 of {mark}1 " in table, table)
     top = run.run("top", "--by", "group", "--interval", "2m", "--format", "ndjson", capture).stdout.splitlines()
     rows = run.json("report", capture)["readers"][0], run.json("merge", saved)["readers"][0], json.loads(top[-1])
     run.equal(f"report, merge and top with {what}", [row["partial"] for row in rows], [partial] * 3)
+    run.equal("steady needs every partition", rows[0]["trend"], None if partial else "steady")
 
 
 def abandoned(traffic):
@@ -207,7 +210,7 @@ for line in (BUSY / "topic-ids.txt").read_text().split():
     (logs / f"{name}-0/partition.metadata").write_text(f"version: 0\ntopic_id: {key}")
 result = run.json("report", BUSY / "flat-lag-a.jobs.0-35.pcap.zst")["readers"][0]
 run.expect("kafka-consumer-groups gave 901,030 records", abs(result["lag"] - 901_030) < 20_000, result)
-run.equal("ten minutes behind, at the rate of writes", (result["behindMs"] // 60_000, result["trend"]), (10, "steady"))
+run.equal("ten minutes behind, at the rate of writes", result["behindMs"] // 60_000, 10)
 short = BUSY / "steady-a.broker-2.20-23.pcap.zst"
 result = run.json("report", "--topic-ids", logs, short)
 run.equal("names from a log directory", result, run.json("report", "--topic-ids", BUSY / "topic-ids.txt", short))

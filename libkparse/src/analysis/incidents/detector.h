@@ -61,7 +61,7 @@ struct Detector {
   void (*judge)(Facts&, std::vector<Candidate>&);  ///< Null if only other judges read its signals.
   Fault fault = Fault::none;  ///< What its incidents are, unless the judge says otherwise. See causes.cpp.
   Scope scope = Scope::connection;
-  std::array<std::string_view, 5> signals = {};  ///< For the wider scopes: the names of all that it records.
+  std::array<std::string_view, 9> signals = {};  ///< For the wider scopes: the names of all that it records.
 };
 
 template <class T>

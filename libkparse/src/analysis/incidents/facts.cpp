@@ -116,6 +116,7 @@ void Facts::select(std::string_view cluster) {
   loaded_.clear();
   groups_.clear();
   labels_.clear();
+  waits.clear();
 }
 
 const Subject& Facts::without_label(const Subject& subject) {
@@ -200,6 +201,20 @@ Period Facts::captured_around(std::int64_t time_ns) const {
   return after == captured_.begin() ? *after : *(after - 1);
 }
 
+double Facts::captured_length() const {
+  // Live traffic has no file that tells when it began.
+  std::int64_t start = captured_.front().from;
+  if (start == -capture::max_time_ns) {
+    start = end_ns();
+    for (const auto& [name, signal] : observations_.signals)
+      for (const auto& [subject, track] : signal.tracks)
+        if (!track.episodes.empty()) start = std::min(start, track.episodes.front().first.time_ns);
+  }
+  double sum = 0;
+  for (const Period& period : captured_) sum += period.overlap({start, end_ns()});
+  return sum;
+}
+
 bool Facts::near_end(std::int64_t time_ns, std::int64_t slack_ns) const {
   return captured_around(time_ns).to - time_ns <= slack_ns;
 }
@@ -273,7 +288,9 @@ std::string Facts::partition_of(const timeline::PartitionLag& lag) const {
 
 std::string Facts::group_of(const Subject& client) {
   if (groups_.empty()) {
-    for (const auto* row : rows(signals::heartbeats)) {
+    AnyRows all = rows(signals::heartbeats);
+    std::ranges::copy(rows(signals::members), std::back_inserter(all));
+    for (const AnyRow* row : all) {
       const Subject& member = *row->subject;
       std::string_view& group = groups_.try_emplace({member.client_id, member.host}, member.name).first->second;
       if (group != member.name) group = {};

@@ -7,6 +7,7 @@
 #include "analysis/incidents/clusters.h"
 #include "analysis/incidents/fault.h"
 #include "analysis/incidents/log.h"
+#include "analysis/incidents/waits.h"
 #include "analysis/report/report.h"
 #include "kparse/analysis/summary.h"
 #include "model/ports.h"
@@ -51,6 +52,9 @@ struct ReaderState {
   std::uint64_t measured = 0, partitions = 0;  ///< Of a group: those with a known lag, and all with an offset.
   std::optional<std::int64_t> behind_ns;
   bool behind_at_least = false;  ///< Only the wait during the capture is known.
+  bool lag_uncertain = false;    ///< The capture may lack commits, so the lag may be too high.
+  bool has_backlog = false;      ///< Records wait or are old, whether or not it is known for how long.
+  bool reaches_end = false;      ///< It keeps up with the partitions that were measured, which may not be all.
   std::string_view trend;        ///< "losing", "steady" or "gaining".
   std::uint64_t sent_again = 0;
   std::string cluster_id;
@@ -120,6 +124,8 @@ class Facts {
 
   /// The stretch of capture without gaps that includes this time.
   [[nodiscard]] Period captured_around(std::int64_t time_ns) const;
+  /// The seconds of all such stretches.
+  [[nodiscard]] double captured_length() const;
   /// Whether the capture ends, or has a gap, within `slack_ns` after this time.
   [[nodiscard]] bool near_end(std::int64_t time_ns, std::int64_t slack_ns) const;
 
@@ -179,6 +185,7 @@ class Facts {
 
   std::vector<Operation> operations;  ///< Judges add what they find to be normal.
   std::vector<ReaderState> readers;
+  std::vector<KnownWait> waits;
 
  private:
   struct OfClient {

@@ -6,6 +6,7 @@
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/incidents/network/addresses.h"
+#include "analysis/incidents/work/work.h"
 #include "model/error_code.h"
 #include "model/offsets.h"
 #include "render/guard.h"
@@ -86,7 +87,7 @@ void add_lag(Facts& facts, Candidate& c) {
   if (!c.ongoing || !(faults::network | faults::rebalances | Fault::throttled).has(c.fault)) return;
   const std::string group = facts.group_of({.client_id = c.culprit.client_id, .host = c.culprit.address});
   const auto state = std::ranges::find(facts.readers, group, [](const ReaderState& s) { return s.who.group; });
-  if (group.empty() || state == facts.readers.end() || state->lag.value_or(0) == 0 || state->behind_ns == 0) return;
+  if (group.empty() || state == facts.readers.end() || state->lag.value_or(0) == 0 || state->reaches_end) return;
   c.summary += fmt::format(" At the end, group {} was {}{} behind.", group, state->partial ? "at least " : "",
                            plural(static_cast<std::uint64_t>(state->lag.value_or(0)), "record"));
 }
@@ -141,6 +142,10 @@ void tidy(Incident& incident, const ClientsByHost& clients) {
   list_once(incident.affected, clients);
   std::ranges::sort(incident.symptoms);
   sort_rows(incident.evidence, earlier, &Evidence::packet);
+  // The first occurrence may also be the last.
+  if (auto& e = incident.evidence; e.size() > 1 && e[1].sentence.starts_with("The last ") &&
+                                   e[0].packet.packet == e[1].packet.packet && e[0].packet.file == e[1].packet.file)
+    e.erase(e.begin() + 1);
 }
 
 /// The incidents of the cluster that `facts` has selected.
@@ -156,6 +161,7 @@ std::vector<Candidate> judge_cluster(Facts& facts, const Summary& summary, const
   }
   wrong_addresses::explain(facts, all);
   misrouting::explain(facts, all);
+  work::add_wasted_work(facts, all);
   for (Candidate& c : all) {
     mark_if_estimated(facts, summary, c);
     // The other causes follow from error codes, and not from the absence of something.
@@ -183,6 +189,14 @@ std::vector<Candidate> judge_cluster(Facts& facts, const Summary& summary, const
   return all;
 }
 
+void add_applications(Facts& facts, std::string_view cluster, std::vector<Application>& all) {
+  std::vector<Application> added = work::applications(facts);
+  for (Application& application : added) application.cluster_id = cluster;
+  added.insert(added.begin(), std::move_iterator(all.begin()), std::move_iterator(all.end()));
+  all = std::move(added);
+  sort_rows(all, {}, [](const Application& a) { return std::pair(a.rank, -a.delay_ns.value_or(0)); });
+}
+
 }  // namespace
 
 Verdict judge(const Summary& summary, const Detector* disabled) {
@@ -191,6 +205,11 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
   incidents.several_clusters = facts.clusters().size() > 1;
   std::vector<Candidate> all;
   std::vector<ReaderState> readers;
+  const auto all_have = [&](const char* count) {
+    return !extract_mark::of_inputs(summary.run).selected &&
+           coverage_count(summary, count) >= std::max<std::uint64_t>(summary.run.merged.parts, 1);
+  };
+  if (all_have("summaries with work")) incidents.applications.emplace();
   std::map<std::pair<std::int64_t, std::string>, std::size_t> known;
   for (const std::string_view cluster : facts.clusters()) {
     facts.select(cluster);
@@ -207,6 +226,7 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
       c.cluster_id = cluster;
       all.push_back(std::move(c));
     }
+    if (incidents.applications) add_applications(facts, cluster, *incidents.applications);
     std::ranges::move(std::exchange(facts.operations, {}), std::back_inserter(incidents.operations));
     for (ReaderState& reader : std::exchange(facts.readers, {})) {
       reader.who.group = facts.label_of_group(reader.who.group);
@@ -221,9 +241,7 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
         (faults::outage | Fault::broker_errors | Fault::slow_follower | Fault::slow_broker).has(c.fault);
     return std::tuple(c.high_confidence(), c.caused_by.empty(), of_broker);
   });
-  if (!extract_mark::of_inputs(summary.run).selected &&
-      coverage_count(summary, "summaries with readers") >= std::max<std::uint64_t>(summary.run.merged.parts, 1))
-    incidents.readers = std::move(readers);
+  if (all_have("summaries with readers")) incidents.readers = std::move(readers);
   sort_rows(incidents.operations, earlier, &Operation::first);
   incidents.findings.resize(all.size());
   if (summary.shards.size() == 1)

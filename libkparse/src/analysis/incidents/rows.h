@@ -23,6 +23,7 @@ struct Period {
   }
   [[nodiscard]] bool touches(const Period& other) const noexcept { return from <= other.to && other.from <= to; }
   [[nodiscard]] bool contains(std::int64_t time) const noexcept { return from <= time && time <= to; }
+  [[nodiscard]] Period later_half() const noexcept { return {from + (to - from) / 2, to}; }
   [[nodiscard]] Period widened(std::int64_t before, std::int64_t after) const noexcept;
 };
 [[nodiscard]] inline Period instant(std::int64_t time_ns) noexcept { return {time_ns, time_ns}; }

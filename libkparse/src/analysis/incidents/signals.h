@@ -150,6 +150,9 @@ enum Ending : std::int32_t {
 inline constexpr SignalType<Occurrences> heartbeats{"heartbeats", 6 * second}, leaving{"leaving", second},
     committing{"committing", 6 * second};
 
+/// A describe response or a share request shows a member. Subject: as `heartbeats`.
+inline constexpr SignalType<Presence> members{"members", INT64_MAX};
+
 /// Members of a group join, leave or get partitions. Subject: the group as name.
 struct Rebalance {
   std::uint64_t joins = 0;

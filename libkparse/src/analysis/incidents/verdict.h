@@ -5,6 +5,7 @@
 #include <set>
 #include <vector>
 
+#include "analysis/incidents/application.h"
 #include "analysis/incidents/facts.h"
 
 namespace kparse::analysis::incidents {
@@ -16,6 +17,8 @@ struct Verdict : Incidents {
   std::vector<Operation> operations;                  ///< In time order.
   std::vector<std::vector<const Finding*>> findings;  ///< For each incident, the warnings and errors that it explains.
   std::optional<std::vector<ReaderState>> readers;  ///< The furthest behind first. Unknown if a summary predates 0.4.0.
+  /// The worst served first. Unknown if a summary predates 0.5.0, and for a selection by `kparse extract`.
+  std::optional<std::vector<Application>> applications;
   std::set<const Finding*> explained;
   bool several_clusters = false;
 };

@@ -166,6 +166,9 @@ struct Described {
   std::string_view block;  ///< A model::GroupDescription. Empty if it is the same as before: see Descriptions.
 };
 
+/// Comes before the FetchRequest of a consumer with that isolation level. It is there since version 4.
+struct ReadCommitted {};
+
 /// The blocks of the log of series begin with this, and those of the other log do not.
 inline constexpr char series_mark = 's';
 
@@ -176,7 +179,7 @@ using Event = std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, Requ
                            OffsetCommit, OffsetFetched, OffsetListed, FetchRequest, FetchResponse, PartitionFetched,
                            ShareAcquired, ShareAcknowledged, TxnCall, TxnExchange, BatchHeader, LeaderTold,
                            trace::OffsetsSeen, ClusterId, ServerName, Rack, BrokerSeen, CoordinatorTold, TlsRecordSeen,
-                           Peer, Point, Sampled, model::NameClue, Described>;
+                           Peer, Point, Sampled, model::NameClue, Described, ReadCommitted>;
 
 template <class T>
 struct Members;

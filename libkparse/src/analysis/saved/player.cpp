@@ -225,6 +225,7 @@ class Player {
   void emit(const BrokerSeen& e) { to_.on_broker(e); }
   void emit(const CoordinatorTold& e) { to_.on_coordinator(e); }
   void emit(const Rack& e) { rack_ = e.name; }
+  void emit(const ReadCommitted& /*e*/) { read_committed_ = true; }
   void emit(const FetchRequest& e) {
     const FetchTarget only{.topic = e.only_topic};
     FetchAsked fetch;
@@ -232,6 +233,7 @@ class Player {
     fetch.serial = request_.serial;
     fetch.replica_id = e.replica_id;
     fetch.max_wait_ms = e.max_wait_ms;
+    if (std::exchange(read_committed_, false)) fetch.isolation = 1;
     fetch.named = {&only, wire_form(only.topic).empty() ? 0U : 1U};
     fetch.rack = rack_;
     to_.on_fetch_asked(fetch);
@@ -283,6 +285,7 @@ class Player {
   Request request_;
   Response response_;
   std::string rack_;
+  bool read_committed_ = false;
   Descriptions descriptions_;
 };
 

@@ -123,6 +123,7 @@ void Recorder::on_fetch_asked(const FetchAsked& fetch) {
   if (!in_step_) return;
   current_->replica = fetch.replica_id >= 0;
   if (!fetch.rack.empty()) add(Rack{fetch.rack});
+  if (fetch.isolation == 1) add(ReadCommitted{});
   add(FetchRequest{fetch.kind, fetch.replica_id, fetch.max_wait_ms,
                    fetch.named.size() == 1 ? fetch.named.front().topic : TopicRef()});
 }

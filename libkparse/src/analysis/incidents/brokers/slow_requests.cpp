@@ -92,11 +92,10 @@ Candidate describe(Facts& facts, const RowList<LateRequests>& waits, bool only_r
   }
   const bool one = brokers.size() == 1;
   if (one && !only_replicated) incident.culprit = server;
-  incident.summary = fmt::format(
-      "{} to {} {} overdue by up to {}.{}", plural(all.requests, "request"),
-      one ? facts.name_of(server, false) : plural(brokers.size(), "server"), all.requests == 1 ? "was" : "were",
-      duration_text(seconds(all.longest_ns)),
-      only_replicated ? " Only acks=all, commits or heartbeats were late, which wait for replication." : "");
+  incident.summary = fmt::format("{} to {} {} overdue by up to {}.{}", plural(all.requests, "request"),
+                                 one ? facts.name_of(server, false) : plural(brokers.size(), "server"),
+                                 all.requests == 1 ? "was" : "were", duration_text(seconds(all.longest_ns)),
+                                 only_replicated ? " Only requests that wait for replication were late." : "");
   const auto& worst = largest(waits, &LateRequests::longest_ns);
   incident.evidence.push_back(
       {worst.longest_ns.at, fmt::format("The {} request that was most overdue.", worst.slowest_api)});

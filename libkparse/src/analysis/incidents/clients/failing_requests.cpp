@@ -3,8 +3,9 @@
 // retry usually cures must outlast the usual retry, or keep coming back. Lint's table of error codes says which is
 // which.
 #include "analysis/common/phrases.h"
+#include "analysis/incidents/clients/errors.h"
 #include "analysis/incidents/detector.h"
-#include "analysis/incidents/writers/stored_batches.h"
+#include "analysis/incidents/work/signals.h"
 #include "kparse/enums.h"
 #include "lint/common/error_severity.h"
 #include "model/error_code.h"
@@ -37,13 +38,6 @@ constexpr SignalType<Failures> retried{"retried", 35 * second, 10};   ///< Error
 /// Retries succeed, but the error comes back. The subject's name is the partition, if there is one.
 constexpr SignalType<Failures> recurring{"recurring", 35 * second, 10};
 
-/// Transactions wait for their predecessors, commits race with heartbeats, and brokers evict fetch sessions.
-bool recurs_by_design(std::int16_t code) {
-  return code == error_code::concurrent_transactions || code == error_code::unstable_offset_commit ||
-         code == error_code::stale_member_epoch || code == error_code::fetch_session_id_not_found ||
-         code == error_code::invalid_fetch_session_epoch || code == error_code::topic_already_exists;
-}
-
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
@@ -74,11 +68,8 @@ class Watcher final : public Tracker {
   void on_failed(const model::Failed& f) {
     if (f.client == nullptr || f.server == nullptr || f.exchange == nullptr) return;
     const std::string_view api = name_of_api(f.exchange->api_key);
-    const Severity severity = severity_of_error(f.code, api);
-    // Skip harmless errors. In Metadata, REPLICA_NOT_AVAILABLE only says that a follower is offline.
-    if (severity == Severity::info || (severity > Severity::notice && producers_.is_brief_wait(f.code)) ||
-        (f.code == error_code::replica_not_available && f.exchange->api_key == api_key::metadata))
-      return;
+    const Severity severity = severity_of_failure(f.code, f.exchange->api_key, producers_);
+    if (severity == Severity::info) return;
     const bool retriable = severity == Severity::notice;
     Attempts* attempts = nullptr;
     if (retriable) {
@@ -87,10 +78,7 @@ class Watcher final : public Tracker {
       if (attempts == nullptr) attempts = of_topic;
     }
     const bool outlasts_retry = attempts != nullptr;
-    // Skip the usual retries, and tools that describe a group or a user to see whether it exists.
-    if (retriable && (!outlasts_retry ||
-                      (api.find("Describe") != std::string_view::npos && severity_of_error(f.code, "") > severity)))
-      return;
+    if (retriable && !outlasts_retry) return;
     const auto [entry, added] = current_.try_emplace({f.code, f.topic});
     if (added) entry->second = log_.track(retriable ? retried : rejected, subject_of(f));
     auto e = log_.extend(entry->second, outlasts_retry ? attempts->first : f.at, f.at);
@@ -319,9 +307,9 @@ Candidate describe(Facts& facts, const RowList<Failures>& rows) {
   if (!persists(all)) {
     incident.tolerable = true;
     incident.doubt =
-        "The error was seen only briefly: the client may have recovered or given up. Its log would settle it.";
+        "The error was seen only briefly: the client may have recovered or given up. Check the client's log.";
   } else if (all.failing_ns == 0 && all.length() >= rare_interval_s * static_cast<double>(all.responses - 1)) {
-    incident.doubt = "The error is rare, so the application may expect and handle it. Its log would settle it.";
+    incident.doubt = "The error is rare, so the application may expect and handle it. Check the client's log.";
   } else if (has_kind(code, {"conflict", "position"})) {
     incident.doubt = "Tools that poll for something may expect this error. The client's log would settle it.";
   } else if (is_of_cluster(code) && severity_of_error(code, worst.apis.newest) != Severity::error) {
@@ -376,14 +364,30 @@ std::vector<RowList<Failures>> split(const Facts& facts, const RowList<Failures>
   return fewer.size() <= most_incidents ? fewer : std::vector<RowList<Failures>>{rows};
 }
 
+/// The clients and errors whose refused batches were all stored soon after, which is no harm.
+std::set<Subject> all_stored(Facts& facts) {
+  std::set<Subject> stored;
+  for (const auto* row : facts.rows(work::refused_batches))
+    if (static_cast<std::uint64_t>(row->stored) == row->refused) stored.insert(*row->subject);
+  return stored;
+}
+
+void add_wait(Facts& facts, const Row<Failures>& row) {
+  const Period wait = row.failing_ns > 0 ? instant(row.failing_ns.at.time_ns).widened(0, row.failing_ns) : row.period();
+  facts.waits.push_back({client_of(*row.subject), Waiting::refused,
+                         WaitSums::of(persists(row) ? wait : instant(wait.to)),
+                         fmt::format("{}, {}", row.apis.newest, error_text(code_of({&row}))), true});
+}
+
 void judge(Facts& facts, std::vector<Candidate>& found) {
   auto failures = facts.rows(retried);
   std::ranges::copy(facts.rows(rejected), std::back_inserter(failures));
-  std::erase_if(failures, [stored = stored_batches::all_stored(facts)](const auto* row) {
+  std::erase_if(failures, [stored = all_stored(facts)](const auto* row) {
     const Subject& who = *row->subject;
     return only(distinct<Failures>({row}, &Failures::apis)) == "Produce" &&
            stored.contains({.client_id = who.client_id, .host = who.host, .number = who.number});
   });
+  for (const auto* row : failures) add_wait(facts, *row);
   std::vector<RowList<Failures>> series;
   for (const auto& of_code : bursts_by(failures, longest_pause, [](const auto& row) { return row.subject->number; })) {
     // One such error is enough, since clients treat it as fatal and do not try again.

@@ -78,7 +78,7 @@ Candidate describe(Facts& facts, const RowList<Waits>& rows) {
   incident.culprit = {};
   incident.evidence = {{all.longest_ns.at, "The request that waited longest."}};
   incident.next = "See what these requests wait for: the controller, remote storage or a quota.";
-  incident.doubt = "The protocol allows this wait, so the application may expect it. Its log would settle it.";
+  incident.doubt = "The protocol allows this wait, so the application may expect it. Check the client's log.";
   if (waits_for_members(key)) {
     incident.culprit.group = facts.group_of(*all.subject);
     incident.summary += fmt::format(" The rebalance{} was waiting for another member.",

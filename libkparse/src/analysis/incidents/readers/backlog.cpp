@@ -15,14 +15,25 @@ constexpr double slight_share = 0.05;  ///< A change below this share of the arr
 constexpr double slight_factor = 3;    ///< and must be worth this many times least_wait,
 constexpr double clear_share = 0.5;    ///< unless it is this share of the arrivals, however large the lag is.
 constexpr int least_rises = 10;  ///< A partition whose end rises less often gets bursts, and has no rate of its own.
-/// Three automatic commits, less their jitter. Applications pause a partition for shorter times.
-constexpr std::int64_t least_standstill = 3 * least_wait - second / 2;
 
 void add_to(std::int64_t& sum, std::int64_t amount) noexcept {
   sum = std::clamp(sum + std::clamp(amount, -largest_lag, largest_lag), -largest_sum, largest_sum);
 }
 
 }  // namespace
+
+std::int64_t age_at(const Stamp& at, std::int64_t timestamp_ms) noexcept {
+  const std::int64_t now_ms = at.time_ns / millisecond;
+  return timestamp_ms > 0 && timestamp_ms < now_ms ? (now_ms - timestamp_ms) * millisecond : 0;
+}
+
+void add_late_read(Log& log, Subject reader, const Stamp& at, std::int64_t wait_ns) {
+  const auto track = log.track(late_reads, std::move(reader));
+  const bool same_round = !track.empty() && track.newest().time_ns / step_time == at.time_ns / step_time;
+  auto e = same_round ? track.newest() : log.begin(track, at, at);
+  e.time_ns = at.time_ns;
+  e.wait_ns.raise(wait_ns, at);
+}
 
 std::int64_t Place::lag() const noexcept { return std::clamp<std::int64_t>(end - position, 0, largest_lag); }
 

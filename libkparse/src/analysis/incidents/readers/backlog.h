@@ -13,6 +13,16 @@ inline constexpr std::int64_t least_wait = 5 * second;       ///< Records are ov
 inline constexpr std::uint64_t least_steps = 3;              ///< Two rises of the lag may be two bursts.
 inline constexpr std::int64_t step_time = 2 * second;        ///< Closer samples are one round of fetches or commits.
 inline constexpr std::int64_t least_trend = 8 * second;      ///< A trend must outlast an ordinary rebalance.
+inline constexpr std::int64_t late_read = least_wait / 2;    ///< Less than overdue, so that the growth of waits shows.
+/// Three automatic commits, less their jitter. Applications pause a partition for shorter times.
+inline constexpr std::int64_t least_standstill = 3 * least_wait - second / 2;
+
+/// After this time, a reader has gone. Kafka Connect commits every minute.
+inline constexpr std::int64_t longest_silence = 70 * second;
+
+/// In nanoseconds. 0 if the timestamp is missing or lies ahead.
+[[nodiscard]] std::int64_t age_at(const Stamp& at, std::int64_t timestamp_ms) noexcept;
+void add_late_read(Log& log, Subject reader, const Stamp& at, std::int64_t wait_ns);
 
 /// Where a reader is in one partition.
 struct Place {

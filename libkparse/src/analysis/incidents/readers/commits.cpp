@@ -3,7 +3,8 @@
 #include "analysis/common/group_partitions.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/readers/backlog.h"
-#include "model/offsets.h"
+#include "analysis/incidents/readers/positions.h"
+#include "analysis/incidents/work/signals.h"
 
 namespace kparse::analysis::incidents::lagging_groups {
 namespace {
@@ -28,8 +29,8 @@ class CommitWatcher final : public Tracker {
     auto totals = count_group_partitions(offsets, model_.part<model::Partitions>());
     for (const auto& [index, partitions] : by_group) {
       const model::Group& group = *partitions.front()->group;
-      auto e = copy.extend(group_lag, {.name = offsets.label_of(group), .cluster = in_cluster(group.cluster)},
-                           seen_.now, seen_.now);
+      const Subject subject{.name = offsets.label_of(group), .cluster = in_cluster(group.cluster)};
+      auto e = copy.extend(group_lag, subject, seen_.now, seen_.now);
       e.records = saturated_sum(e.records, offsets.lag_of(group).value_or(0));
       e.measured += static_cast<std::uint64_t>(
           std::ranges::count_if(partitions, [](const model::Progress* p) { return p->lag >= 0; }));
@@ -37,14 +38,22 @@ class CommitWatcher final : public Tracker {
           partitions, [](const model::Progress* p) { return p->lag >= 0 && p->partition->leader >= 0; });
       e.partitions = std::max<std::int64_t>(e.partitions, 0) + totals[&group];
       const OfGroup* const state = groups_.find(group);
-      if (state != nullptr && state->compared &&
-          (seen_.now.time_ns - state->commit_ns) / overdue_factor <= std::max(state->interval_ns, least_wait))
-        e.committing = true;
+      const std::int64_t interval_ns = std::max(state != nullptr ? state->interval_ns : 0, least_wait);
+      const std::int64_t allowed_ns = std::min(interval_ns, INT64_MAX / overdue_factor) * overdue_factor;
+      const bool regular = state != nullptr && state->compared && seen_.now.time_ns - state->commit_ns <= allowed_ns;
+      const bool committing = std::ranges::all_of(partitions, [&](const model::Progress* p) {
+        return p->lag < 0 || (positions_.is_up_to_date(*p, allowed_ns) &&
+                              (p->lag == 0 || (regular && (p->by_commit || p->lag < least_lag))));
+      });
+      if (committing) e.evidence = GroupLag::committing;
+      if (std::ranges::any_of(partitions, has_stale_end)) e.evidence = GroupLag::stale;
+      positions_.add_unread(copy, subject, partitions, allowed_ns);
+      positions_.add_work(copy, subject, partitions);
     }
     groups_.each([&](const model::Group& group, const OfGroup& state) {
       if (!state.backlog) return;
       Backlog backlog = *state.backlog;
-      const bool deserted = group.count_members(seen_.now.time_ns) == 0;
+      const bool deserted = state.has_members && group.count_members(seen_.now.time_ns) == 0;
       for (const model::Progress* progress : by_group[group.index]) {
         const Place* const place = places_.find(*progress);
         if (place == nullptr) continue;
@@ -61,6 +70,7 @@ class CommitWatcher final : public Tracker {
   struct OfGroup {
     std::int64_t commit_ns = 0, interval_ns = 0;  ///< The interval is the longest so far.
     bool compared = false;                        ///< Some partition has had two samples.
+    bool has_members = false;                     ///< False for consumers that assign partitions to themselves.
     std::optional<Backlog> backlog;
   };
 
@@ -69,11 +79,14 @@ class CommitWatcher final : public Tracker {
     OfGroup& group = groups_[*c.progress.group];
     if (c.progress.commits > 1) group.interval_ns = std::max(group.interval_ns, c.at.time_ns - group.commit_ns);
     group.commit_ns = c.at.time_ns;
+    group.has_members = group.has_members || c.member != nullptr;
+    positions_.confirm(c.progress, c.member == nullptr && c.progress.commits == 1 && !c.commit.transactional);
     if (seen_.sample_ns == 0) sample(c.progress, seen_.now, c.progress.partition->end.offset);
   }
 
   // Between two commits the lag always grows, so it counts only when a commit is overdue, and only as a standstill.
   void on_lag(const model::LagMeasured& m) {
+    positions_.measure(m.progress);
     if (seen_.sample_ns != 0 && estimate_at_commit(m.progress)) return;
     const std::int64_t age_ns = m.at.time_ns - m.progress.committed.at.time_ns;
     if (age_ns <= least_wait || !m.progress.by_commit || m.progress.commits < 2 ||
@@ -120,6 +133,7 @@ class CommitWatcher final : public Tracker {
     backlog->add(log_, place, {at, progress.committed.offset, end, *progress.partition, progress.client});
   }
 
+  Positions positions_{model_, log_};
   model::Slot<model::Group, OfGroup> groups_{model_};
   model::Slot<model::Progress, Place> places_{model_};
   model::Slot<model::Progress, std::int64_t> sampled_ends_{model_};
@@ -127,11 +141,12 @@ class CommitWatcher final : public Tracker {
 
 }  // namespace
 
-const Detector detector{start<CommitWatcher>,
-                        nullptr,
-                        Fault::none,
-                        Scope::cluster,
-                        {by_commits.behind.name, by_commits.catching_up.name, by_commits.still.name,
-                         by_commits.backlog.name, group_lag.name}};
+const Detector detector{
+    start<CommitWatcher>,
+    nullptr,
+    Fault::none,
+    Scope::cluster,
+    {by_commits.behind.name, by_commits.catching_up.name, by_commits.still.name, by_commits.backlog.name,
+     group_lag.name, unread.name, maybe_unread.name, looked_up.name, work::committed.name}};
 
 }  // namespace kparse::analysis::incidents::lagging_groups

@@ -252,7 +252,7 @@ bool is_unexplained(Facts& facts, Stop& stop, const std::string& group) {
   if (gap.length() < (alive ? least_live_stop_s : least_dead_stop_s)) return false;
   if (stop.fetches_go_on) return true;
   // A consumer that still commits is working through fetched records, or fetches from brokers outside the capture.
-  const Period later_half = gap.period().widened(-(gap.last.time_ns - gap.first.time_ns) / 2, -same_moment);
+  const Period later_half = gap.period().later_half().widened(0, -same_moment);
   if (any_touches(consumer.commits, later_half) || any_touches(consumer.acknowledgements, later_half)) return false;
   // If all its last fetches failed, as with NOT_LEADER_OR_FOLLOWER, the consumer has turned to another broker.
   return std::ranges::any_of(consumer.fetches, [&](const auto* row) {
@@ -341,7 +341,7 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
   } else if (stop.consumer->is_estimated()) {
     incident.doubt = "It may have been paused, or lost its partitions in a rebalance. A key log would settle it.";
   } else if (rejoins_soon) {
-    incident.doubt = "It may have restarted, or lost its coordinator. Its log would settle it.";
+    incident.doubt = "It may have restarted, or lost its coordinator. Check the client's log.";
   } else if (stop.repeats) {
     incident.doubt = "It pauses for much of the capture, as a batch job would. A longer capture would settle it.";
   } else if (!member || !facts.complete(fetching.name)) {
@@ -389,6 +389,10 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     };
     if (std::ranges::any_of(reported, same)) continue;
     reported.push_back(&stop);
+    facts.waits.push_back({client_of(*stop.gap.subject), Waiting::itself, WaitSums::of(period),
+                           fmt::format("{} {} nothing for {}", id_or_host(*stop.gap.subject),
+                                       stop.fetches_go_on ? "committed" : "fetched", duration_text(period.length())),
+                           !stop.repeats});
     found.push_back(describe(facts, stop, group));
   }
 }

@@ -15,7 +15,6 @@ namespace {
 
 /// Without a pause to confirm it, a greater age is more likely that of copied or replayed records.
 constexpr std::int64_t oldest_unconfirmed = 60 * second;
-constexpr std::int64_t late_read = least_wait / 2;  ///< Less than overdue, so that the growth of waits shows.
 /// A broker may send nothing for a while as it loads a segment, or as a follower falls out of sync.
 constexpr std::int64_t least_starvation = 10 * second;
 constexpr std::uint64_t least_empty_responses = 5;
@@ -164,28 +163,19 @@ class FetchWatcher final : public Tracker {
     }
     // The reader's position moved back. Restart the measurement, so that the jump does not count as new lag.
     if (r.repeated == 0 && r.position <= state.place.position - least_lag) state.place.position = -1;
-    if (r.timestamp > 0) state.age_ns = age_of(r);
+    if (r.timestamp > 0) state.age_ns = age_at(r.at, r.timestamp);
     state.fetcher->backlog.add(log_, state.place, {r.at, r.next, r.reader.end, *r.reader.partition, r.reader.client});
     // A consumer has no standstill here, since other partitions may fill its responses. See StarvationWatcher.
     if (!r.reader.follower) state.place.still_since = r.at;
   }
 
-  static std::int64_t age_of(const model::ReaderServed& r) {
-    const std::int64_t now_ms = r.at.time_ns / millisecond;
-    return r.timestamp > 0 && r.timestamp < now_ms ? (now_ms - r.timestamp) * millisecond : 0;
-  }
-
   void add_wait(const model::ReaderServed& r) {
-    const std::int64_t age_ns = age_of(r);
+    const std::int64_t age_ns = age_at(r.at, r.timestamp);
     const std::int64_t wait_ns = r.pause_ns >= 0                ? std::min(r.pause_ns, age_ns)
                                  : age_ns <= oldest_unconfirmed ? age_ns
                                                                 : 0;
     if (wait_ns < late_read || r.next - r.position < least_lag) return;
-    const auto track = log_.track(late_reads, about(*r.reader.client));
-    const bool same_round = !track.empty() && track.newest().time_ns / step_time == r.at.time_ns / step_time;
-    auto e = same_round ? track.newest() : log_.begin(track, r.at, r.at);
-    e.time_ns = r.at.time_ns;
-    e.wait_ns.raise(wait_ns, r.at);
+    add_late_read(log_, about(*r.reader.client), r.at, wait_ns);
   }
 
   void add_return(const model::ReaderServed& r) {
@@ -196,6 +186,7 @@ class FetchWatcher final : public Tracker {
     e.times = returns.count;
     e.offset = returns.offset;
     e.from_session = !r.named;
+    e.waiting_records.raise(r.reader.end - r.position, r.at);
   }
 
   void on_window(const model::WindowChanged& r) {
@@ -268,7 +259,11 @@ class StarvationWatcher final : public Tracker {
     auto e = log_.extend(starving, subject_of(reader), wait.since, until);
     ++e.checks;
     e.offset = reader.next;
-    e.reason = unreplicated ? Starvation::unreplicated : withheld ? Starvation::uncommitted : Starvation::unknown;
+    // A follower responds with its own high watermark (KIP-392).
+    e.reason = unreplicated  ? Starvation::unreplicated
+               : !withheld   ? Starvation::unknown
+               : reader.held ? Starvation::uncommitted
+                             : Starvation::stale_replica;
     e.waiting_records.raise(end - reader.next, until);
   }
 

@@ -53,15 +53,28 @@ void add_doubt_of_growth(const Facts& facts, const Reader& reader, Candidate& in
     incident.doubt = "It may be working off a burst of records. A longer capture would settle it.";
 }
 
+/// A slow consumer works through one partition after the other. It advances, and is behind there too.
+bool is_slow(Facts& facts, const Reader& reader, const RowList<LagChange>& stills) {
+  const auto& worst = largest(stills, &LagChange::records);
+  if (reader.backlogs.empty() || worst.kind == LagChange::left ||
+      !facts.client_has(signals::committing.name, *worst.subject,
+                        instant(worst.last.time_ns).widened(2 * least_wait, 0)))
+    return false;
+  double elsewhere = static_cast<double>(joined(reader.backlogs).overdue);
+  for (const auto* row : reader.still) elsewhere -= row->open ? static_cast<double>(row->final_lag) : 0;
+  return elsewhere >= little * static_cast<double>(worst.final_lag);
+}
+
 Candidate describe_setback(Facts& facts, const Reader& reader, const RowList<LagChange>& rows) {
   RowList<LagChange> stills, trends;
   for (const auto* row : rows)
     (row->kind == LagChange::still || row->kind == LagChange::left ? stills : trends).push_back(row);
   const Period period = joined(rows).period();
   const bool all_open = std::ranges::all_of(stills, &AnyRow::open);
-  const bool still = trends.empty() || (all_open && !stills.empty() &&
-                                        change_in(stills, period) >= still_share * change_in(trends, period));
-  const auto& shown = still ? stills : trends;
+  const bool mostly_still = trends.empty() || (all_open && !stills.empty() &&
+                                               change_in(stills, period) >= still_share * change_in(trends, period));
+  const bool still = mostly_still && !is_slow(facts, reader, stills);
+  const auto& shown = mostly_still ? stills : trends;
   const auto& worst = largest(shown, &LagChange::records);
   Candidate incident = begin(facts, rows, still ? "consumer-stopped" : "consumer-lag", follower_of(reader));
   incident.ongoing = std::ranges::any_of(rows, &AnyRow::open);
@@ -90,9 +103,9 @@ Candidate describe_setback(Facts& facts, const Reader& reader, const RowList<Lag
       incident.doubt =
           facts.client_has(signals::receiving.name, *worst.subject, period)
               ? "It may have been stopped on purpose, be busy with other partitions, or wait for a transaction or for "
-                "replication. Its log would settle it."
+                "replication. Check the client's log."
               : "It was not seen to get any records, but it may have been stopped on purpose, or be held back by a "
-                "broker that the capture lacks. Its log would settle it.";
+                "broker that the capture lacks. Check the client's log.";
     }
   }
   if (covered(reader.not_reading, period) >= explaining_share * period.length())
@@ -113,7 +126,9 @@ Candidate describe_waits(Facts& facts, const RowList<LateRead>& waits) {
                   duration_text(seconds(waits.front()->wait_ns)), duration_text(seconds(waits.back()->wait_ns)));
   incident.evidence = {{waits.front()->wait_ns.at, "The first late records."},
                        {waits.back()->wait_ns.at, "The latest ones."}};
-  incident.doubt = "It still fetches all there is each time. A longer capture, with its commits, would settle it.";
+  incident.doubt = waits.back()->subject->name.empty()
+                       ? "It still fetches all there is each time. A longer capture, with its commits, would settle it."
+                       : "Only the timestamps show it. kafka-share-groups.sh --describe would settle it.";
   return incident;
 }
 
@@ -134,6 +149,15 @@ std::string distance_text(const ReaderState& state) {
                      plural(records(state.lag.value_or(0)), "record"));
 }
 
+std::string lag_sentence(std::int64_t lag) {
+  return fmt::format("It is about {} behind.", plural(records(lag), "record"));
+}
+
+std::string limit_text(std::int64_t ns) {
+  const std::string text = human_duration(ns);
+  return text.substr(0, text.find(" 0 "));
+}
+
 Candidate describe_distance(Facts& facts, const Reader& reader) {
   const auto& worst = largest(reader.backlogs, &FinalBacklog::overdue);
   Candidate incident = begin(facts, reader.backlogs, "consumer-lag", follower_of(reader));
@@ -143,9 +167,9 @@ Candidate describe_distance(Facts& facts, const Reader& reader) {
   incident.summary +=
       fmt::format(" stayed {} on {}, and is {}.", distance_text(reader.state), names_text(incident.topics, "topic"),
                   reader.state.trend == "gaining" ? "catching up only slowly" : "not catching up");
-  incident.evidence = {{worst.first, "It is behind."}, {worst.last, "It is still behind."}};
-  incident.next +=
-      fmt::format(" If this delay is intended, raise --max-lag (now {}).", human_duration(facts.max_lag_ns()));
+  incident.evidence = {{worst.first, lag_sentence(saturated_difference(worst.overdue, worst.change))},
+                       {worst.last, lag_sentence(worst.overdue)}};
+  incident.next += fmt::format(" If this delay is intended, raise --max-lag (now {}).", limit_text(facts.max_lag_ns()));
   if (!reader.dated || incident.period().length() < least_length_for_trends_s)
     incident.doubt = "Timestamps do not confirm this time, or only briefly. A longer capture would settle it.";
   return incident;
@@ -194,13 +218,14 @@ Candidate describe_returns(Facts& facts, const RowList<Rereading>& rows) {
         "offset that is left over in the fetch session.",
         names_text(places, "partition"), plural(worst.times, "time"));
     incident.summary = fmt::format("{} made no progress. {}", begin(facts, rows, "", -1).summary, incident.detail);
-    incident.next =
-        "A client that no longer wants a partition must list it in forgottenTopicsData. Otherwise: " + incident.next;
+    incident.next = incident.next +
+                    " A client that seeks back looks like this, and so does one that no longer wants a partition but "
+                    "does not list it in forgottenTopicsData.";
   }
   if (!incident.ongoing && incident.period().length() < longest_retries_s)
-    incident.doubt = "It stopped going back, as after an error handler's retries. Its log would settle it.";
+    incident.doubt = "It stopped going back, as after an error handler's retries. Check the client's log.";
   if (incident.culprit.group.empty())
-    incident.doubt = "It was seen in no group, so it may read these records again on purpose. Its log would settle it.";
+    incident.doubt = "It was seen in no group, so it may read these records again on purpose. Check the client's log.";
   return incident;
 }
 
@@ -222,7 +247,15 @@ Candidate describe_starvation(Facts& facts, const RowList<Starvation>& rows) {
   incident.evidence = {{worst.first, "The first of the empty responses."}, {worst.last, "The last one."}};
   incident.next = unreplicated ? "Find the in-sync follower that does not fetch, and check min.insync.replicas."
                                : "Look in that broker's log for errors on this partition, and at remote storage.";
-  incident.doubt = "The capture does not show why the broker withholds them. Its log would settle it.";
+  incident.doubt = "The capture does not show why the broker withholds them. Check the broker's log.";
+  if (worst.reason == Starvation::stale_replica) {
+    incident.cause = "slow-replication";
+    incident.fault = Fault::held_watermark;
+    incident.summary += fmt::format(" It reads from the replica on {}, which is behind the leader.",
+                                    facts.name_of(facts.server(worst.subject->server), false));
+    incident.next =
+        "Find why that follower does not replicate. Without client.rack, the consumer reads from the leader.";
+  }
   if (worst.reason != Starvation::uncommitted) return incident;
   incident.cause = "consumer-lag";
   incident.fault = Fault::lag;
@@ -248,7 +281,7 @@ void add_backfills(Facts& facts, const Reader& reader) {
   }
 }
 
-void judge_lag(Facts& facts, const Reader& reader, std::vector<Candidate>& found) {
+void judge_lag(Facts& facts, Reader& reader, std::vector<Candidate>& found) {
   const std::size_t before = found.size();
   const bool far = stays_behind(facts, reader);
   for (const auto& rows : reader.setbacks) found.push_back(describe_setback(facts, reader, rows));
@@ -262,6 +295,9 @@ void judge_lag(Facts& facts, const Reader& reader, std::vector<Candidate>& found
     found.push_back(describe_distance(facts, reader));
   } else if (!reader.longer_waits.empty()) {
     found.push_back(describe_waits(facts, reader.longer_waits));
+  } else if (std::optional<Candidate> incident = judge_unread(facts, reader)) {
+    reader.state.trend = "losing";
+    found.push_back(std::move(*incident));
   }
   if (found.size() > before) return;
   if (reader.behind.empty() && !reader.overstated) add_backfills(facts, reader);
@@ -295,17 +331,18 @@ void drop_usual_bursts(std::vector<Candidate>& found) {
 }  // namespace
 
 void judge(Facts& facts, std::vector<Candidate>& found) {
-  const std::vector<Reader> all = measure(facts);
-  for (const Reader& reader : all) judge_lag(facts, reader, found);
+  std::vector<Reader> all = measure(facts);
+  for (Reader& reader : all) judge_lag(facts, reader, found);
   drop_usual_bursts(found);
   for (const Reader& reader : all) {
     auto returns = reader.returns;
-    std::erase_if(returns,
-                  [](const auto* row) { return row->times < least_steps || row->length() < seconds(least_wait); });
+    std::erase_if(returns, [](const auto* row) { return !is_loop(*row); });
     const auto client = [](const auto& row) { return std::pair(row.subject->client_id, row.subject->host); };
     for (const auto& rows : bursts_by(returns, longest_break, client)) found.push_back(describe_returns(facts, rows));
+    add_waits(facts, reader);
     const ReaderState& state = reader.state;
-    if (state.lag || state.behind_ns || state.partitions > 0 || state.sent_again > 0) facts.readers.push_back(state);
+    if (state.lag || state.behind_ns || state.partitions > 0 || state.sent_again > 0 || state.has_backlog)
+      facts.readers.push_back(state);
   }
   const auto starved = facts.rows(starving, [&](const auto& row) {
     return row.reason != Starvation::uncommitted || row.length() > seconds(facts.max_lag_ns());

@@ -10,8 +10,9 @@
 namespace kparse::analysis::incidents::readers {
 namespace {
 
-constexpr std::int64_t longest_silence = 70 * second;  ///< Then a reader has gone. Kafka Connect commits every minute.
 constexpr double rate_tolerance = 2;  ///< Rates vary by this factor. Timestamps that claim more are not write times.
+constexpr double burst_factor =
+    10;  ///< A reader that is this many times as fast as the writers fell behind in a burst.
 constexpr double least_wait_growth = 0.25;  ///< Waits that grow by a smaller share of the time are a job's jitter.
 constexpr std::int64_t drift_divisor = 10;  ///< One broker's share of a backlog changes by this part by chance.
 constexpr std::int64_t starvation_ends = 2 * step_time;  ///< A consumer that gets nothing is checked every step_time.
@@ -139,12 +140,16 @@ void add_backlog(Reader& reader) {
   // `by_rate` is too short for partitions that get bursts, since their rate leaves out the pauses.
   const double at_most = std::max(by_rate, reader.arrivals > 0 ? overdue / reader.arrivals : 0);
   reader.dated = by_timestamps <= rate_tolerance * at_most && by_timestamps > by_rate / rate_tolerance;
-  const double estimate = reader.dated ? by_timestamps : by_rate;
+  // After a burst, the present rate of writes says nothing about the backlog's age. A record has not waited for longer
+  // than its timestamp says, but others may be older than the fetched ones.
+  const bool after_burst =
+      !reader.dated && (by_timestamps > 0 ? by_timestamps < by_rate : -reader.change > burst_factor * reader.arrivals);
+  const double estimate = reader.dated || after_burst ? by_timestamps : by_rate;
   reader.state.behind_ns = whole(1e9 * std::max(waited, estimate));
-  reader.state.behind_at_least = waited > estimate;
+  reader.state.behind_at_least = after_burst || waited > estimate;
 }
 
-/// A consumer that the broker holds back neither advances nor commits, so only the records that wait show its state.
+/// A consumer that is held back or keeps going back does not advance, so only the records that wait show its state.
 void add_withheld(const Facts& facts, Reader& reader) {
   if (!reader.backlogs.empty()) return;
   std::map<std::pair<TopicKept, std::int32_t>, std::int64_t> waiting;
@@ -156,6 +161,9 @@ void add_withheld(const Facts& facts, Reader& reader) {
       reader.state.behind_at_least = true;
     }
   }
+  for (const auto* row : reader.returns)
+    if (is_loop(*row) && facts.end_ns() - row->last.time_ns <= starvation_ends)
+      waiting[{row->subject->topic, row->subject->number}] = row->waiting_records;
   std::int64_t sum = 0;
   for (const auto& partition : waiting) sum = saturated_sum(sum, partition.second);
   if (sum <= reader.state.lag.value_or(0)) return;
@@ -187,8 +195,9 @@ NameSet seen_at_coordinator(Facts& facts) {
     peers[row->subject->host].insert(host_of(row->subject->server));
   }
   NameSet groups;
-  for (const auto& type : {signals::heartbeats, signals::committing}) {
-    for (const auto* row : facts.rows(type)) {
+  for (const AnyRows& rows : {AnyRows(facts.rows(signals::heartbeats)), AnyRows(facts.rows(signals::committing)),
+                              AnyRows(facts.rows(looked_up))}) {
+    for (const AnyRow* row : rows) {
       const NameSet& others = peers[host_of(row->subject->server)];
       if (others.size() > others.count(row->subject->host)) groups.insert(row->subject->name);
     }
@@ -206,24 +215,39 @@ NameSet shared_names(Facts& facts) {
   return names;
 }
 
-void add_state(const Facts& facts, const NameSet& with_all_members, Reader& reader) {
+/// Whether the lag of every partition was measured for long enough, and changed little.
+bool is_steady(const Facts& facts, const Reader& reader) {
+  const ReaderState& state = reader.state;
+  if (state.partial || !state.behind_ns || reader.lags.empty() ||
+      reader.lags.back()->evidence != GroupLag::committing ||
+      facts.captured_around(facts.end_ns()).length() < least_length_for_trends_s)
+    return false;
+  return reader.backlogs.empty() || (joined(reader.backlogs).length() >= seconds(least_trend) &&
+                                     std::abs(reader.change) <= little * reader.arrivals);
+}
+
+void add_state(const Facts& facts, Reader& reader) {
   ReaderState& state = reader.state;
   if (!reader.lags.empty()) {
     const auto& lag = *reader.lags.back();
     state.measured = lag.measured;
     state.partitions = static_cast<std::uint64_t>(std::max<std::int64_t>(lag.partitions, 0));
     // Without Metadata, members on other hosts may have partitions that the capture never mentions.
-    const bool all_known =
-        std::cmp_greater_equal(lag.listed, lag.measured) || with_all_members.contains(state.who.group);
-    state.partial = state.measured < state.partitions || !all_known;
+    const bool all_known = std::cmp_greater_equal(lag.listed, lag.measured) || reader.all_commits_seen;
+    state.lag_uncertain = lag.records > 0 && (facts.drops_packets() || facts.cuts_packets());
+    state.partial = state.measured < state.partitions || !all_known || lag.evidence == GroupLag::stale ||
+                    facts.drops_packets() || facts.cuts_packets();
     if (lag.measured > 0) state.lag = std::max<std::int64_t>(lag.records, 0);
-    if (lag.measured > 0 && (lag.records == 0 || lag.committing)) state.behind_ns = 0;
+    if (lag.measured > 0 && lag.evidence == GroupLag::committing) state.behind_ns = 0;
   }
   if (!reader.delivered.empty()) state.sent_again = joined(reader.delivered).sent_again;
   std::erase_if(reader.backlogs, [&](const auto* row) { return facts.end_ns() - row->last.time_ns > longest_silence; });
   add_backlog(reader);
   for (const auto* row : reader.still)
     if (const std::int64_t length = whole(1e9 * row->length()); row->open && length > state.behind_ns)
+      std::tie(state.behind_ns, state.behind_at_least) = std::pair(length, true);
+  for (const auto* row : reader.unread)
+    if (const std::int64_t length = whole(1e9 * row->length()); length > state.behind_ns)
       std::tie(state.behind_ns, state.behind_at_least) = std::pair(length, true);
   // A late read counts until the next one is due, but not alone: that may be an error of the producer's clock.
   for (const auto* row : reader.late_reads)
@@ -238,10 +262,14 @@ void add_state(const Facts& facts, const NameSet& with_all_members, Reader& read
   } else if (!reader.backlogs.empty() && (std::ranges::any_of(reader.catching_up, is_open) ||
                                           (state.behind_ns > facts.max_lag_ns() && reader.gains()))) {
     if (!reader.overstated) state.trend = "gaining";
-  } else if (state.behind_ns && facts.captured_around(facts.end_ns()).length() >= least_length_for_trends_s) {
+  } else if (reader.starved.empty() && is_steady(facts, reader)) {
     state.trend = "steady";
   }
   add_withheld(facts, reader);
+  state.reaches_end = state.behind_ns == 0;
+  state.has_backlog =
+      !reader.backlogs.empty() || (!reader.delivered.empty() && joined(reader.delivered).age_ns >= least_wait);
+  if (state.reaches_end && state.partial) state.behind_ns.reset();
 }
 
 }  // namespace
@@ -255,6 +283,8 @@ double change_in(const RowList<LagChange>& rows, const Period& period) {
 bool all_are(const RowList<LagChange>& rows, LagChange::Kind kind) {
   return std::ranges::all_of(rows, [&](const auto* row) { return row->kind == kind; });
 }
+
+bool is_loop(const Row<Rereading>& row) { return row.times >= least_steps && row.length() >= seconds(least_wait); }
 
 std::vector<Reader> measure(Facts& facts) {
   std::map<std::tuple<std::string, std::string, std::string, std::int64_t>, Reader> by_name;
@@ -283,7 +313,7 @@ std::vector<Reader> measure(Facts& facts) {
     return !by_commit(&row) || held == holds.end() || !held->second.any_contains(row.period());
   };
   const auto rebalances = rebalances_on_one_host(facts);
-  for (const LagSignals& source : {by_commits, by_fetches}) {
+  for (const LagSignals& source : {by_commits, by_fetches, by_shares}) {
     auto still = facts.rows(source.still, is_free);
     std::map<std::pair<std::string_view, std::int64_t>, bool> moved;  // One commit has many partitions.
     std::erase_if(still, [&](const auto* row) {
@@ -305,6 +335,22 @@ std::vector<Reader> measure(Facts& facts) {
   add(facts.rows(starving), &Reader::starved, nowhere);
 
   const NameSet with_all_members = seen_at_coordinator(facts);
+  const auto is_unread = [&](const auto& row) {
+    const auto held = holds.find({facts.topic(*row.subject).shown(), static_cast<std::int32_t>(row.partition)});
+    return (held == holds.end() || !held->second.any_contains(row.period())) && !facts.cuts_packets() &&
+           (!facts.drops_packets() || row.length() >= least_length_for_trends_s);
+  };
+  add(facts.rows(unread, is_unread), &Reader::unread, nowhere);
+  add(facts.rows(maybe_unread,
+                 [&](const auto& row) { return with_all_members.contains(row.subject->name) && is_unread(row); }),
+      &Reader::unread, nowhere);
+  const auto has_unread = [&](const AnyRow& row) {
+    const auto group = by_name.find({row.subject->name, "", "", -1});
+    return group != by_name.end() && !group->second.unread.empty();
+  };
+  add(facts.rows(signals::heartbeats, has_unread), &Reader::heartbeats, nowhere);
+  add(facts.rows(signals::rebalancing, has_unread), &Reader::rebalances, nowhere);
+
   std::vector<Reader> all;
   all.reserve(by_name.size());
   for (auto& entry : by_name) {
@@ -320,7 +366,17 @@ std::vector<Reader> measure(Facts& facts) {
     reader.overstated = facts.cuts_packets() && std::ranges::none_of(reader.catching_up, by_commit);
     reader.setbacks = setbacks_of(facts, reader);
     reader.longer_waits = longer_waits_of(facts, reader.late_reads);
-    add_state(facts, with_all_members, reader);
+    // The records of one burst grow older too while a share group works through them.
+    if (!reader.longer_waits.empty() && by_commit(reader.longer_waits.back()) &&
+        reader.longer_waits.back()->wait_ns <= facts.max_lag_ns())
+      reader.longer_waits.clear();
+    // A consumer that gets the records may just commit rarely.
+    std::erase_if(reader.unread, [&](const auto* row) {
+      return row->context != Unread::others_advance && row->length() < seconds(longest_silence) &&
+             is_being_read(facts, reader, *row);
+    });
+    reader.all_commits_seen = with_all_members.contains(reader.state.who.group);
+    add_state(facts, reader);
     all.push_back(std::move(reader));
   }
   return all;

@@ -18,6 +18,10 @@ struct Reader {
   RowList<ZeroWindows> not_reading;
   RowList<Rereading> returns;
   RowList<Starvation> starved;
+  RowList<Unread> unread;
+  RowList<Occurrences> heartbeats;
+  RowList<signals::Rebalance> rebalances;
+  bool all_commits_seen = false;  ///< The capture was taken on its coordinator.
 
   std::vector<RowList<LagChange>> setbacks;  ///< The periods in which it lost ground or left a partition unread.
   RowList<LateRead> longer_waits;   ///< Late reads, each later than the one before, up to the end. Mostly empty.
@@ -33,6 +37,16 @@ struct Reader {
 /// The change of lag during `period`. Commits and fetches may show the same partitions, so the larger sum counts.
 [[nodiscard]] double change_in(const RowList<LagChange>& rows, const Period& period);
 [[nodiscard]] bool all_are(const RowList<LagChange>& rows, LagChange::Kind kind);
+
+/// Whether the reader has gone back more often, and for longer, than after a rebalance.
+[[nodiscard]] bool is_loop(const Row<Rereading>& row);
+
+/// Whether the owner, or else any member, got records in the later half of the time.
+[[nodiscard]] bool is_being_read(Facts& facts, const Reader& reader, const Row<Unread>& row);
+/// The incident, if any, of a group whose partitions stand still although it has no commits there that show it.
+[[nodiscard]] std::optional<Candidate> judge_unread(Facts& facts, const Reader& reader);
+/// Adds to Facts::waits.
+void add_waits(Facts& facts, const Reader& reader);
 
 /// Also fills in Facts::readers.
 void judge(Facts& facts, std::vector<Candidate>& found);

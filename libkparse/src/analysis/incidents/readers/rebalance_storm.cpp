@@ -40,7 +40,7 @@ class Watcher final : public Tracker {
     if (r.client == nullptr) return;
     const GroupCall& call = r.call;
     const bool leaves = model::leaves(call), joins = model::joins(call);
-    if (leaves || joins || call.kind == GroupCall::Kind::sync) mark_rebalance(call, r.at, joins);
+    if (leaves || joins || call.kind == GroupCall::Kind::sync) mark_rebalance(call, r.at, false);
     // A static member that leaves for a while (epoch -2) causes no rebalance.
     if (leaves && r.member != nullptr && call.generation != -2)
       depart(call, *r.member, call.members.empty() ? call.reason : call.members.front().reason, false);
@@ -48,7 +48,10 @@ class Watcher final : public Tracker {
 
   void on_response(const model::GroupResponse& r) {
     if (r.client == nullptr) return;
-    if (r.call.kind != GroupCall::Kind::heartbeat || r.answer.assignment_told) mark_rebalance(r.call, r.call.at, false);
+    // A refused join starts no generation.
+    const bool joined = model::joins(r.call) && r.answer.error == 0;
+    if (joined || r.call.kind != GroupCall::Kind::heartbeat || r.answer.assignment_told)
+      mark_rebalance(r.call, r.call.at, joined);
     if (r.member == nullptr || r.connection.info->proxy_leg) return;
     if (r.answer.error == error_code::unknown_member_id || r.answer.error == error_code::fenced_member_epoch)
       depart(r.call, *r.member, "the coordinator had removed it", true);
@@ -219,7 +222,7 @@ Candidate describe(Facts& facts, const RowList<Flapping>& rows) {
   } else if (worst.exceeded_poll_ns < Flapping::evicted &&
              std::ranges::includes(all.client_ids.items(), members.items())) {
     incident.doubt =
-        "No other member had to rebalance, so it may be meant to run briefly and often. Its log would settle it.";
+        "No other member had to rebalance, so this may be a job that restarts by design. Check the client's log.";
   }
   return incident;
 }

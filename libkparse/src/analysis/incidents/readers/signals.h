@@ -3,7 +3,7 @@
 // for commits.
 #pragma once
 
-#include "analysis/incidents/log.h"
+#include "analysis/incidents/signals.h"
 
 namespace kparse::analysis::incidents::readers {
 
@@ -43,14 +43,42 @@ inline constexpr LagSignals by_commits{{"commits-behind", 0, 1'000},
                                        {"commits-still", 0, 1'000},
                                        {"commit-backlog", 0, INT64_MAX}};
 
+inline constexpr LagSignals by_shares{{"shares-behind", 0, 1'000},
+                                      {"shares-catching-up", 0, INT64_MAX},
+                                      {"shares-still", 0, 1'000},
+                                      {"share-backlog", 0, INT64_MAX}};
+
+/// Records wait at committed offsets that do not move, until the end. Subject: also topic. Its client is the owner.
+struct Unread {
+  std::uint64_t partitions = 0;
+  std::int64_t growth = 0;
+  std::int64_t partition = -1;  ///< The one with the highest lag.
+  Peak lag;                     ///< Its packet has the committed offset.
+  /// `leader_seen`: the capture would have the fetches. `others_advance`: in the same topic.
+  enum Context : std::uint8_t { unknown, leader_seen, others_advance } context = unknown;
+  void map(auto as) {
+    as.counter(partitions)
+        .sum(growth)
+        .newest(partition)
+        .maximum(lag)
+        .label(context, {"", "leader-seen", "others-advance"});
+  }
+};
+/// The second one holds only if the capture has the commits of every member.
+inline constexpr SignalType<Unread> unread{"unread", 0, INT64_MAX}, maybe_unread{"maybe-unread", 0, INT64_MAX};
+
+/// A host has asked for a group's offsets. Subject: server, host, name.
+inline constexpr SignalType<Presence> looked_up{"looked-up", INT64_MAX};
+
 /// The last state of a group. Subject: only name.
 struct GroupLag {
   std::int64_t records = 0, partitions = -1;  ///< The latter counts all partitions of the group's topics.
   std::uint64_t measured = 0;                 ///< The partitions whose lag is in `records`.
   std::int64_t listed = 0;  ///< Those of them that Metadata has listed, together with the rest of their topics.
-  bool committing = false;  ///< Its commits would have shown a backlog.
+  /// `committing`: a backlog in any of those partitions would have shown. `stale`: some have grown out of sight.
+  enum Evidence : std::uint8_t { weak, committing, stale } evidence = weak;
   void map(auto as) {
-    as.sum(records).newest(partitions).counter(measured).maximum(listed).label(committing, {"", "committing"});
+    as.sum(records).newest(partitions).counter(measured).maximum(listed).label(evidence, {"", "committing", "stale"});
   }
 };
 inline constexpr SignalType<GroupLag> group_lag{"group-lag", 0, INT64_MAX};
@@ -76,13 +104,14 @@ struct Starvation {
   std::uint64_t checks = 0;
   std::int64_t offset = -1;
   Peak waiting_records;
-  /// Whether the records lie beyond the high watermark, or beyond the last stable offset.
-  enum Reason : std::uint8_t { unknown, unreplicated, uncommitted } reason = unknown;
+  /// Whether the records lie beyond the high watermark, the last stable offset, or the end of the replica that it
+  /// reads.
+  enum Reason : std::uint8_t { unknown, unreplicated, uncommitted, stale_replica } reason = unknown;
   void map(auto as) {
     as.ranked_counter(checks)
         .newest(offset)
         .maximum(waiting_records)
-        .label(reason, {"", "unreplicated", "uncommitted"});
+        .label(reason, {"", "unreplicated", "uncommitted", "stale-replica"});
   }
 };
 inline constexpr SignalType<Starvation> starving{"starving", 5 * second, 10};
@@ -92,7 +121,10 @@ struct Rereading {
   std::uint64_t times = 0;
   std::int64_t offset = -1;
   bool from_session = false;  ///< Its requests did not name the partition.
-  void map(auto as) { as.ranked_counter(times).newest(offset).label(from_session, {"", "session"}); }
+  Peak waiting_records;
+  void map(auto as) {
+    as.ranked_counter(times).newest(offset).maximum(waiting_records).label(from_session, {"", "session"});
+  }
 };
 inline constexpr SignalType<Rereading> returning{"returning", 0, 3};
 

@@ -94,6 +94,9 @@ Candidate describe(Facts& facts, const RowList<Aborts>& rows) {
   } else {
     incident.culprit.transactional_id = who.name;
   }
+  if (!incident.culprit.client_id.empty() && static_cast<std::uint64_t>(worst.aborts) == worst.transactions)
+    facts.waits.push_back({incident.culprit, Waiting::aborted, WaitSums::of(worst.period()),
+                           plural(worst.transactions, "transaction") + " in a row were aborted"});
   incident.summary = fmt::format(
       "{} of {} transactions of {} were aborted in {}. Consumers with read_committed never get their records.",
       worst.aborts, worst.transactions, producer, duration_text(worst.length()));
@@ -101,7 +104,7 @@ Candidate describe(Facts& facts, const RowList<Aborts>& rows) {
   incident.next =
       "Look in that application's log for the error before each abort, and at transaction.timeout.ms (kparse txns).";
   if (static_cast<std::uint64_t>(worst.aborts) < worst.transactions)
-    incident.doubt = "Others were committed, so it may abort on purpose. Its log would settle it.";
+    incident.doubt = "Others were committed, so it may abort on purpose. Check the client's log.";
   return incident;
 }
 
@@ -117,6 +120,6 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 }  // namespace
 
-const Detector detector{start<Watcher>, judge, Fault::aborts};
+const Detector detector{start<Watcher>, judge, Fault::aborts, Scope::server, {aborting.name}};
 
 }  // namespace kparse::analysis::incidents::aborted_transactions

@@ -3,7 +3,7 @@
 // the topic must also be busier than usual, or have been balanced, or have a consumer that lags on that partition.
 // If the capture has no other time to compare with, an extreme skew is enough.
 #include "analysis/incidents/detector.h"
-#include "model/partitions.h"
+#include "model/sequences.h"
 
 namespace kparse::analysis::incidents::hot_partition {
 namespace {
@@ -42,7 +42,7 @@ constexpr SignalType<Skew> skewed{"skewed", 3 * second, 1'000};
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_sent, &Watcher::on_fetched, &Watcher::on_joined);
+    model.listen(this, &Watcher::on_stored, &Watcher::on_fetched, &Watcher::on_joined);
   }
 
  private:
@@ -63,9 +63,8 @@ class Watcher final : public Tracker {
     TopicKept name;
   };
 
-  void on_sent(const model::BatchSent& b) {
-    if (b.sequence != Sequence::repeated)
-      add(produced_[*b.partition.topic], b.partition, "produced", b.records, b.client);
+  void on_stored(const model::Stored& b) {
+    add(produced_[*b.partition.topic], b.partition, "produced", b.records, b.client);
   }
 
   // Followers and consumers see how far partitions grow, also those that are written to elsewhere.

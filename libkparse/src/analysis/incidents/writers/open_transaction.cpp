@@ -284,8 +284,8 @@ Candidate begin(Facts& facts, const AnyRow& all, const Subject& who) {
   const auto is_own = [&](const auto& late) { return late.clients.may_contain(id_or_host(who)); };
   incident.waited = cover_half_of(facts.rows(signals::late_replicated, is_own), all.period());
   incident.next =
-      "Find what that producer was waiting for. If it is gone, kafka-transactions.sh find-hanging and abort release "
-      "the partition.";
+      "Find what that producer was waiting for. If the producer is gone, run kafka-transactions.sh find-hanging, then "
+      "abort.";
   std::set<std::string_view> affected;
   for (const auto* row : facts.rows(signals::receiving)) {
     if (row->isolation != signals::Receipt::read_committed ||
@@ -347,8 +347,8 @@ Candidate describe_holds(Facts& facts, const RowList<HeldOffset>& rows, double u
         "kafka-transactions.sh describe-producers would settle it.";
   } else if (who.name.empty()) {
     incident.doubt = fmt::format(
-        "The capture does not have the write at offset {}. One on the partition's leader would name the producer, as "
-        "does kafka-transactions.sh describe-producers.",
+        "The capture does not have the write at offset {}. To name the producer, capture on the partition's leader, or "
+        "run kafka-transactions.sh describe-producers.",
         main.offset);
   } else if (!is_confirmed(facts, main)) {
     incident.doubt =

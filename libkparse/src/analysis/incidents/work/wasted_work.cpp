@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: MIT
+// Attempts that go on without completed work are harm, whatever the protocol and however they fail.
+#include "analysis/incidents/detector.h"
+#include "analysis/incidents/work/signals.h"
+#include "analysis/incidents/work/work.h"
+
+namespace kparse::analysis::incidents::work {
+namespace {
+
+constexpr std::int64_t certain_attempts = 50;  ///< Fewer may be the deliveries of a few bad records.
+
+Failing failing_of(const AnyRow* row) { return static_cast<Failing>(row->subject->number); }
+
+Candidate describe_waste(Facts& facts, RowList<WastedWork> rows) {
+  // The earlier kinds of failure cause the later ones, as a release causes a repeated delivery.
+  const Failing how = failing_of(*std::ranges::min_element(rows, {}, failing_of));
+  std::erase_if(rows, [how](const AnyRow* row) { return failing_of(row) != how; });
+  const auto all = joined(rows);
+  const bool share = !all.subject->name.empty();
+  Candidate incident = about_clients(how == Failing::refused ? "requests-refused" : "consumer-stopped", rows);
+  incident.fault = how == Failing::refused && !share ? Fault::retries : Fault::repeats;
+  incident.ongoing = facts.near_end(incident.end_ns, short_lull);
+  incident.culprit.group = share ? all.subject->name : facts.group_of(*all.subject);
+  const std::string group =
+      incident.culprit.group.empty() ? "" : (share ? " in share group " : " in group ") + incident.culprit.group;
+  incident.summary = fmt::format(
+      "For {}, {}{} made {} progress on {}: records were {} {}, and {} {}.", duration_text(all.length()),
+      clients_text(incident), group, all.completed == 0 ? "no" : "little", servers_text(facts, incident.servers),
+      how == Failing::repeated ? "delivered again" : failing_names[index_of(how)],
+      plural(static_cast<std::uint64_t>(all.attempts), "time"),
+      all.completed == 0 ? "none was" : plural(all.completed, "was", "were"), share ? "accepted" : "completed");
+  for (const auto* row : facts.rows(failed))
+    if (*row->subject == *all.subject && !row->detail.empty())
+      incident.summary += fmt::format(" The last error: {}.", row->detail);
+  incident.evidence = {{all.first, "The first of these attempts."}, {all.last, "The last one."}};
+  incident.next = "Look in that application's log for why these records fail.";
+  if (share && (how == Failing::repeated || how == Failing::refused))
+    incident.next = "Check that the group acknowledges its records within share.record.lock.duration.ms.";
+  if (share && how != Failing::rejected)
+    incident.next += " The broker gives a record up when it reaches group.share.delivery.count.limit.";
+  if (!share || how == Failing::rejected || all.completed > 0 || all.attempts < certain_attempts)
+    incident.doubt = "The application may intend this. Check the client's log.";
+  if (facts.client_has(incomplete.name, *all.subject, {INT64_MIN + 1, INT64_MAX}))
+    incident.doubt =
+        "The capture lacks some of its traffic, which may have completed work. A complete one would settle it.";
+  return incident;
+}
+
+}  // namespace
+
+void add_wasted_work(Facts& facts, std::vector<Candidate>& all) {
+  const auto rows = facts.suspects(wasted, [&](const auto& row) {
+    // A consumer that discards what it has prefetched gets records again, but its commits advance.
+    const bool commits = failing_of(&row) == Failing::repeated &&
+                         facts.client_has(signals::committing.name, *row.subject, row.period().later_half());
+    return index_of(row.subject->number) < failing_names.size() && !commits;
+  });
+  for (const auto* row : rows) {
+    const Subject& who = *row->subject;
+    if (failing_of(row) == Failing::rejected) continue;  // A rejected record waits no longer.
+    facts.waits.push_back(
+        {{.address = who.host, .client_id = who.client_id, .group = who.name},
+         failing_of(row) == Failing::refused ? Waiting::refused : Waiting::repeated,
+         WaitSums::of(row->period()),
+         fmt::format("{} failed, and {} completed", plural(static_cast<std::uint64_t>(row->attempts), "attempt"),
+                     human_count(row->completed)),
+         true});
+  }
+  const auto party = [](const auto& row) {
+    return row.subject->name.empty() ? id_or_host(*row.subject) : row.subject->name;
+  };
+  for (const auto& burst : bursts_by(rows, short_lull, party)) {
+    Candidate incident = describe_waste(facts, burst);
+    const Faults same_kind =
+        faults::errors | Fault::too_few_replicas | Fault::repeats | Fault::failed_connections | faults::rebalances;
+    const auto covers_it = [&](const Candidate& c) {
+      return same_kind.has(c.fault) && c.period().touches(incident.period()) &&
+             (c.more_affected || std::ranges::find_first_of(c.affected, incident.affected) != c.affected.end());
+    };
+    if (std::ranges::none_of(all, covers_it)) all.push_back(std::move(incident));
+  }
+}
+
+}  // namespace kparse::analysis::incidents::work
