@@ -97,7 +97,11 @@ void add_waits(Facts& facts, const Reader& reader) {
 
   std::vector<Period> waits;
   for (const auto* row : reader.still) waits.push_back(row->period());
-  for (const auto* row : reader.late_reads) waits.push_back(instant(row->last.time_ns).widened(row->wait_ns, 0));
+  // A merge has a round's longest wait from each summary, and a single run only the longest of all.
+  std::map<std::int64_t, Peak> rounds;
+  for (const auto* row : reader.late_reads)
+    rounds[row->wait_ns.at.time_ns / step_time].raise(row->wait_ns, row->wait_ns.at);
+  for (const auto& [round, wait] : rounds) waits.push_back(instant(wait.at.time_ns).widened(wait, 0));
   const std::int64_t behind_ns = state.behind_ns.value_or(0);
   if (behind_ns > 0) waits.push_back(instant(facts.end_ns()).widened(behind_ns, 0));
   if (waits.empty()) return;
