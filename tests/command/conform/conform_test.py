@@ -118,6 +118,7 @@ class Conform(unittest.TestCase):
             (shell("kill -SEGV $$"), "died of signal 11"),
             (shell("echo a >&2; echo {} >&2; exit 4"), "exited with status 4. Its standard error ends with '{}'"),
             (shell(r"printf '<b>\033[2J\377 done\n'"), "but results are 'ok N'"),
+            (shell("true"), "Nothing connected"),
             (shell("yes"), "printed too much"),
             (shell("seq 1 8 | sed 's/^/ok /'"), "the records are 0 to 7"),
             (shell("echo ok 0; echo error 0"), "a second result"),

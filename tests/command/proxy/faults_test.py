@@ -180,6 +180,14 @@ class Faults(ProxyTest):
             wire.api_versions_response(1, [(0, 3, 5), (1, 2, 2), (12, 0, 4)]),
         )
 
+    def test_max_version_is_printed_once(self):
+        self.start_with_faults("api=Produce,max-version=5")
+        for n in (1, 2):
+            self.exchange(wire.request(wire.API_VERSIONS, 0, n), wire.api_versions_response(n, [(0, 3, 11)]))
+        self.stop()
+        self.assertEqual(self.notes().count("offered up to v5"), 1)
+        self.assertEqual("".join(self.comments()).count("offered up to v5"), 2)
+
     def test_a_fault_without_effect_says_so(self):
         self.start_with_faults("error=6")
         self.send(wire.produce(1, {"t": [0]}, acks=0))

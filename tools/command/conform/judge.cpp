@@ -63,7 +63,7 @@ class Judge {
           evidence_.fault_applied ? "no-recovery"
           : crashed               ? "crashed"
                                   : "contract",
-          "No result for {}.", missing, fmt::format(" The client {}.{}", ending(), other_line()));
+          "No result for {}.", missing, fmt::format(" The client {}.{}{}", ending(), other_line(), no_connection()));
     } else if (crashed || evidence_.ending.kind != Ending::Kind::exited || evidence_.ending.number != 0) {
       (crashed ? outcome.failures : outcome.observations)
           .push_back({crashed ? "crashed" : "exit", fmt::format("After its last result, the client {}.", ending())});
@@ -75,7 +75,7 @@ class Judge {
     const std::string said = reason.empty() ? "" : fmt::format(" The client said '{}'.", reason);
     if (!evidence_.fault_applied) {
       outcome.is_usable = false;
-      add(outcome.failures, "failed", "Failed without a fault: {}.", errors, said);
+      add(outcome.failures, "failed", "Failed without a fault: {}.", errors, said + no_connection());
     } else if (last_failed) {
       add(outcome.failures, "no-recovery", "Failed, including the last one, which came after the fault: {}.", errors,
           said);
@@ -153,11 +153,17 @@ class Judge {
     return fmt::format("was ended after {} s without a result", number);
   }
 
+  [[nodiscard]] std::string no_connection() const {
+    return evidence_.connected ? ""
+                               : " Nothing connected to the proxy; does the client use the address that it is given?";
+  }
+
   [[nodiscard]] std::string other_line() const {
     const Ending& ending = evidence_.ending;
     if (ending.kind == Ending::Kind::exited && ending.number != 0 && !evidence_.last_error_line.empty())
       return fmt::format(" Its standard error ends with '{}'.", evidence_.last_error_line);
     if (outcome.acknowledged + outcome.failed > 0) return "";
+    if (!evidence_.connected && results_.other_line.empty()) return "";
     return results_.other_line.empty()
                ? " It printed no line; is its output flushed?"
                : fmt::format(" It printed '{}', but results are 'ok N' or 'error N'.", results_.other_line);

@@ -42,6 +42,7 @@ struct Evidence {
   Ending ending = {};
   std::string last_error_line = {};
   bool fault_applied = false;
+  bool connected = false;  ///< The proxy has relayed a connection.
   Traffic traffic = {};
   std::vector<std::string> stored = {};  ///< The topic's values, in order.
 };

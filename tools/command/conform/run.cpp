@@ -33,10 +33,14 @@ void take_over_signals() noexcept {
 struct RecordingSink final : cli::PacketSink {
   cli::Recorder recorder;
   cli::Diagnostics& diagnostics;
+  bool has_packets = false;
 
   RecordingSink(const std::string& path, cli::Diagnostics& messages)
       : recorder({.path = path}, messages), diagnostics(messages) {}
-  void add(const capture::Packet& packet, std::string_view comment) override { recorder.add(packet, comment); }
+  void add(const capture::Packet& packet, std::string_view comment) override {
+    has_packets = true;
+    recorder.add(packet, comment);
+  }
   void note(std::string_view message) override {
     // The outcome tells what became of the fault.
     message.starts_with("fault:") || message.starts_with("--fault") ? diagnostics.detail("", message)
@@ -182,6 +186,7 @@ class Runner {
     producer.end();
     check_interrupt();
     if (!sink.recorder.finish()) throw Obstacle("the recording is incomplete");
+    evidence.connected = sink.has_packets;
     evidence.last_error_line = producer.last_error_line();
     evidence.ending = ending.value_or(Ending());
     if (evidence.ending.kind == Ending::Kind::exited) evidence.results.finish();

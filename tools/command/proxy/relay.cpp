@@ -140,7 +140,11 @@ std::string Relay::name_of(const Pending& pending) {
 void Relay::mark_fault(const Pending& pending, const FaultRule& rule, std::string_view effect, std::string& comment) {
   const std::string line = fmt::format("fault: {}: {}, correlation id {} from {}: {}", rule.text, name_of(pending),
                                        pending.correlation_id, recorded_.client().text(), effect);
-  context_.recording.sink.note(line);
+  // Every connection asks for the versions. The recording still has a comment for each.
+  if (rule.action == FaultRule::Action::max_version)
+    context_.note_once(fmt::format("fault: {}: {}", rule.text, effect));
+  else
+    context_.recording.sink.note(line);
   const bool overtaken = effect.starts_with("forwarded") && effect.ends_with("before the response was due");
   if (!effect.starts_with("no ") && !overtaken) context_.plan.count_effect(rule);
   comment += fmt::format("{}kparse {}", comment.empty() ? "" : "\n", line);
