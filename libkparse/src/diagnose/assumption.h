@@ -75,9 +75,11 @@ enum class Form : std::uint8_t {
   compact,  ///< parameter: the bias.
   little_endian,
   extra_field,
-  null_marker,  ///< parameter: a WrongNull.
-  swapped,      ///< A field follows its successor. Assumption::where is its id.
-  /// parameter: at one occurrence, the true count or `open_count`. In a field, the amount that is added to each count.
+  null_marker,      ///< parameter: a WrongNull.
+  negative_length,  ///< Of a header's key, whether or not its bytes follow.
+  swapped,          ///< A field follows its successor. Assumption::where is its id.
+  /// parameter: at one occurrence, the true count or `open_count`. In a field, the amount that is added to each count,
+  /// or `open_count` for as many headers as fill each record.
   wrong_count,
   missing,
   width,        ///< parameter: the width.
@@ -111,6 +113,14 @@ struct Assumption {
 
 [[nodiscard]] constexpr std::uint32_t field_key(const Site& site) noexcept {
   return site.id << 4 | static_cast<std::uint32_t>(site.role);
+}
+
+// Only records have zigzag varints, and their only array and only string are these.
+[[nodiscard]] constexpr bool is_header_count(const Site& site) noexcept {
+  return site.role == Role::count && site.encoding.format == Encoding::Format::zigzag_varint;
+}
+[[nodiscard]] constexpr bool is_header_key(const Site& site) noexcept {
+  return site.role == Role::string_length && site.encoding.format == Encoding::Format::zigzag_varint;
 }
 
 /// Whether an encoder can make this mistake here.

@@ -43,6 +43,18 @@ bool is_utf8(std::string_view text) noexcept {
   return true;
 }
 
+/// Removes a header's key or value from the start of `bytes`. Returns its length, or nothing if it is not all there.
+std::optional<std::int64_t> skip_header_part(Bytes& bytes) noexcept {
+  std::uint64_t bits = 0;
+  const std::uint8_t* const next = read_uvarlong(bytes.data(), bytes.data() + bytes.size(), bits);
+  if (next == nullptr) return std::nullopt;
+  bytes = bytes.subspan(static_cast<std::size_t>(next - bytes.data()));
+  const std::int64_t length = zigzag(bits);
+  if (length < -1 || length > std::ssize(bytes)) return std::nullopt;
+  if (length > 0) bytes = bytes.subspan(static_cast<std::size_t>(length));
+  return length;
+}
+
 }  // namespace
 
 bool can_occur(Form form, int parameter, const Site& site) noexcept {
@@ -80,6 +92,8 @@ bool can_occur(Form form, int parameter, const Site& site) noexcept {
     case Form::null_marker:
       return role == Role::null_marker ||
              (is_length(role) && site.nullable && parameter != null_as_zero && parameter != null_before_struct);
+    case Form::negative_length:
+      return is_header_key(site);
     case Form::wrong_count:
       return role == Role::count || site.counts_records;
     case Form::missing:
@@ -259,7 +273,30 @@ std::optional<std::int64_t> Probe::wrong_null(const Site& site) noexcept {
   return assumption_.parameter == null_before_struct ? 1 : site.null_value;
 }
 
+/// How many headers fill these bytes exactly. Empty keys do not count, because any run of zeros reads as such.
+std::optional<std::int64_t> Probe::headers_in(Bytes bytes) noexcept {
+  std::int64_t count = 0;
+  for (; !bytes.empty(); ++count)
+    if (!spend(1) || skip_header_part(bytes).value_or(0) == 0 || !skip_header_part(bytes)) return std::nullopt;
+  return count;
+}
+
+/// The shortest key after which a value and further headers fill the record.
+std::int64_t Probe::bytes_of_header_key() noexcept {
+  constexpr std::size_t longest_likely = 256;
+  for (std::size_t size = 0; size < std::min(rest().size(), longest_likely) && spend(1); ++size)
+    if (Bytes after = rest().subspan(size); skip_header_part(after) && headers_in(after))
+      return static_cast<std::int64_t>(size);
+  require(false);
+  return 0;
+}
+
 std::int64_t Probe::true_count(const Site& site, std::int64_t written) {
+  if (assumption_.scope == Assumption::Scope::field && assumption_.parameter == open_count) {
+    const std::int64_t count = headers_in(rest()).value_or(written);
+    require(written >= 0 || count > 0);
+    return count;
+  }
   if (assumption_.scope != Assumption::Scope::occurrence) {
     require(written < 0 || written >= assumption_.parameter);
     return written < 0 ? written : written - assumption_.parameter;
@@ -304,6 +341,7 @@ std::int64_t Probe::number(const Site& site, Form form) {
   }
   const std::int64_t written = value;
   if (form == Form::wrong_count) value = true_count(site, written);
+  if (form == Form::negative_length && written < 0) value = bytes_of_header_key();
   if ((form == Form::any_size || form == Form::missing) && site.holds_batches) value = bytes_of_batches(written);
   if (!ok()) return 0;
   const bool is_first = reading_.edits == 0;

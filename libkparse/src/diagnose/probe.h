@@ -157,6 +157,8 @@ class Probe {
   void skip_extra_bytes(const Site& site);
   std::int64_t bytes_of_characters(std::int64_t count) noexcept;
   std::int64_t bytes_of_batches(std::int64_t written) noexcept;
+  std::optional<std::int64_t> headers_in(Bytes bytes) noexcept;
+  std::int64_t bytes_of_header_key() noexcept;
   void add(Edit edit);
 
   Bytes bytes_;

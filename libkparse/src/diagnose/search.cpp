@@ -44,6 +44,7 @@ constexpr Variant variants[] = {{Form::missing_tags},
                                 {Form::null_marker, null_as_varint},
                                 {Form::null_marker, null_as_varlong},
                                 {Form::null_marker, null_before_struct, false},
+                                {Form::negative_length, 0, false},
                                 {Form::missing, 0, false},
                                 {Form::width, 4},
                                 {Form::width, 2},
@@ -78,6 +79,8 @@ bool is_exact(const Fit& fit) noexcept { return fit.assumption.form < Form::extr
 
 /// A single count that is about twice too large may be a zigzag varint, or just wrong.
 bool rules_out_count(const Fit& fit) noexcept {
+  // The same holds for half the number of headers, since the varints before it are right.
+  if (is_header_count(fit.reading.first.site) && fit.assumption.form == Form::unsigned_varint) return false;
   const bool one_count = fit.reading.edits == 1 && fit.reading.first.site.role == Role::count;
   return is_exact(fit) && !(one_count && fit.assumption.form == Form::zigzag);
 }
@@ -139,6 +142,8 @@ class Search {
     for (const Site& site : fields)
       for (const int added : {1, -1})
         if (can_occur(Form::wrong_count, 0, site)) attempt({Form::wrong_count, added, Scope::field, field_key(site)});
+    for (const Site& site : fields)
+      if (is_header_count(site)) attempt({Form::wrong_count, open_count, Scope::field, field_key(site)});
     // The count of a long array may lie far before the failure, so the last one of each field is always tried.
     std::set<std::uint32_t> keys;
     for (std::size_t n = sites_.size(); n-- > 0;)
@@ -200,6 +205,9 @@ bool restates(const Fit& fit, const Fit& other) noexcept {
   // Any particular mistake in a size, or a length within it, also makes it a wrong size.
   if (form == Form::any_size) return other.reading.first.site.role == Role::size || other_form == Form::characters;
   if (!has_same_edits(fit, other)) return false;
+  // The byte 01 is a null key much more often than a compact length of an empty one.
+  if (form == Form::unsigned_varint && other_form == Form::negative_length)
+    return fit.assumption.parameter == 1 && other.reading.first.value == 0;
   if (form == Form::extra_bytes) return other_form < Form::missing;
   if (form == Form::wrong_count) return rules_out_count(other);
   if (form == Form::null_marker) return is_exact(other) || (other_form == Form::width && !is_far_fetched(other));
@@ -319,6 +327,8 @@ std::string_view kind_of(const Fit& fit) noexcept {
       return "byte-order";
     case Form::null_marker:
       return "null-marker";
+    case Form::negative_length:
+      return "negative-length";
     case Form::swapped:
       return "swapped-fields";
     case Form::wrong_count:

@@ -96,6 +96,12 @@ std::string count_text(const Edit& edit, const Message* message) {
          (edit.site.counts_records ? " record" : " element") + (edit.value == 1 ? " follows" : "s follow");
 }
 
+std::string negative_length_text(const Edit& edit) {
+  const std::string text = "the length of " + edit.path + " is negative (" + std::to_string(edit.written) + "), but ";
+  if (edit.value == 0) return text + "a header's key must not be null";
+  return text + "a key of " + bytes_text(static_cast<std::uint64_t>(edit.value)) + " follows";
+}
+
 std::string single_clause(const Fit& fit, const Message* message, int version) {
   const Edit& edit = fit.reading.first;
   const std::string name = site_name(edit, message), right = type_name(edit.site.encoding);
@@ -135,6 +141,8 @@ std::string single_clause(const Fit& fit, const Message* message, int version) {
       return edit.path + " does not belong there in " + declared;
     case Form::null_marker:
       return null_text(edit, parameter);
+    case Form::negative_length:
+      return negative_length_text(edit);
     case Form::swapped:
       return edit.path + " and " + std::string(edit.neighbour) + " are swapped";
     case Form::wrong_count:

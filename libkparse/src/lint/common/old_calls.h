@@ -17,6 +17,9 @@ class OldCallRule : public Rule {
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
+  // The cluster learns the servers' versions only if a rule asks for them.
+  void on_versions(const VersionsTold& /*range*/) override {}
+
   void begin_request(const Conn& c, const Request& r) override {
     if (!r.api || !r.header_whole || c.inter_broker || !is_old(*r.api, r.version)) return;
     attend(c, Next::request);
@@ -26,19 +29,27 @@ class OldCallRule : public Rule {
       ++k.count;
       return;
     }
-    if (room_for_calls_.beside(calls.size())) calls.push_back({r.api, r.version, 1, witness_of(c, r.frame.first)});
+    if (!room_for_calls_.beside(calls.size())) return;
+    const Cluster::Advertised* const offered = desk_.cluster().advertised(c.server(), r.api_key);
+    // Many clients implement only some versions, so a choice among old ones does not show their newest.
+    const bool limited = offered != nullptr && offered->highest >= r.version && is_old(*r.api, offered->highest);
+    calls.push_back({r.api, r.version, limited ? offered->highest : -1, 1, witness_of(c, r.frame.first)});
   }
 
   void on_close(const Conn& c, const Stamp&) override {
     if (const std::vector<Call>* const calls = calls_.find(c); calls && !c.inter_broker) {
       for (const Call& k : *calls) {
         const std::string what = api_text(k.api, k.api->key) + " v" + std::to_string(k.version);
-        Total* const all = totals_.get(joined({c.client_host(), k.by.client_id, what}), room_);
+        Total* const all = totals_.get(joined({c.client_host(), k.by.client_id, what, k.has_no_choice() ? "forced" : ""}), room_);
         if (!all) continue;
         if (all->count == 0) all->who = k.by;
         all->count += k.count;
-        hit({.api = k.api->name, .cause = what, .witness = &k.by, .count = k.count, .renewed = true},
-            [&](Text& t) { tell(t << who(all->who) << " sends " << what, *k.api, k.version, all->count); });
+        hit({.api = k.api->name, .cause = what, .witness = &k.by, .count = k.count, .renewed = true,
+             .harmless = k.has_no_choice()},
+            [&](Text& t) {
+              tell(t << who(all->who) << " sends " << what, *k.api, k.version, all->count);
+              add_limit(t, k);
+            });
       }
     }
   }
@@ -52,9 +63,18 @@ class OldCallRule : public Rule {
   struct Call {
     const Api* api = nullptr;
     std::int16_t version = -1;
+    int limit = -1;  ///< The server's highest version, if that is old too.
     std::uint64_t count = 0;
     Witness by;
+
+    [[nodiscard]] bool has_no_choice() const noexcept { return limit == version; }
   };
+  static void add_limit(Text& t, const Call& call) {
+    if (call.has_no_choice())
+      t << " The server, or a proxy before it, offers no newer version.";
+    else if (call.limit >= 0)
+      t << " The server offers only up to v" << call.limit << ", so the client may support more.";
+  }
   struct Total {
     std::uint64_t count = 0;
     Witness who;

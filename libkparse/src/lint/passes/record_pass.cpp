@@ -35,7 +35,7 @@ bool regular(const BatchFacts& f, const Frames& frames) noexcept {
   if (!f.odd_varints.overlong.encoding.empty() || !f.odd_varints.too_big.encoding.empty()) return false;
   if (!frames.request) return true;
   // What only a producer is blamed for.
-  if (f.empty_values > 0 || f.negative_time_at >= 0 || (b.producer_id >= 0 && b.base_sequence < 0)) return false;
+  if (f.empty_values > 0 || f.min_time <= 0 || (b.producer_id >= 0 && b.base_sequence < 0)) return false;
   if (b.transactional && (b.producer_id < 0 || !frames.transactional)) return false;
   if (may_be_seconds(f.max_time)) return false;
   return f.max_time <= frames.request->frame.first.time_ns / 1'000'000 + routine_ahead_hours * 3'600'000;

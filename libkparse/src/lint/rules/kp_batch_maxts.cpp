@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "lint/common/batch_rule.h"
+#include "lint/common/batch_times.h"
 
 namespace kparse::lint::kp_batch_maxts {
 namespace {
@@ -20,17 +21,15 @@ class BatchMaxts final : public BatchRule {
     if (produced(r)) {
       Wrong* const w = pairs_.of_pair(r);
       if (!w) return;
-      if (w->batches.count == 0) {
-        w->actual = b.max_timestamp;
-        w->expected = f.max_time;
-      }
+      if (w->times.mistake.empty())
+        if (const Times times = times_of(f); w->batches.count == 0 || !times.mistake.empty()) w->times = times;
       w->batches.add(frame().first);
     } else if (fetched(r) && !b.has_delete_horizon && std::int64_t{b.count} == std::int64_t{b.last_offset_delta} + 1) {
       found(
           r,
           [&](Text& t, const Partition& at) {
-            t << "Batch at " << at << " offset " << b.base_offset << " has maxTimestamp " << b.max_timestamp
-              << ", but its largest record timestamp is " << f.max_time << ".";
+            t << "Batch at " << at << " offset " << b.base_offset << " has ";
+            describe(t, times_of(f), "its") << ".";
           },
           1, "fetched");
     }
@@ -41,7 +40,7 @@ class BatchMaxts final : public BatchRule {
       found_of_pair(
           n, w.batches.first,
           [&](Text& t, const Who& client, const Quoted& topic) {
-            t << client << " writes maxTimestamp " << w.actual << ", but the largest record timestamp is " << w.expected
+            describe(t << client << " writes ", w.times, "the")
               << " (" << topic << ", " << Counted{w.batches.count, "batch", "batches"} << ").";
           },
           w.batches.count);
@@ -49,11 +48,30 @@ class BatchMaxts final : public BatchRule {
   }
 
  private:
+  struct Times {
+    std::int64_t stated = 0, largest = 0;
+    std::string_view mistake;  ///< Empty if it is in maxTimestamp.
+    bool confirmed = false;    ///< The capture's clock agrees with `stated`.
+  };
+  [[nodiscard]] Times times_of(const BatchFacts& f) const noexcept {
+    const std::int64_t now = frame().first.time_ns / 1'000'000, stated = f.batch.max_timestamp;
+    return {stated, f.max_time, mistake_in_record_times(f, now), agrees_with_clock(stated, now)};
+  }
+  static Text& describe(Text& t, const Times& times, std::string_view article) {
+    if (times.mistake.empty())
+      t << "maxTimestamp " << times.stated;
+    else
+      t << times.mistake << ": maxTimestamp is " << times.stated
+        << (times.confirmed ? ", which agrees with the capture's clock" : "");
+    return t << ", but " << article << " largest record timestamp is " << times.largest;
+  }
+
   struct Wrong {
     Tally batches;
-    std::int64_t actual = 0, expected = 0;
+    Times times;  ///< Of the first batch that shows a mistake in its records, or else of the first.
     void merge(const Wrong& other) {
-      if (other.batches.precedes(batches)) std::tie(actual, expected) = std::tie(other.actual, other.expected);
+      const bool equally_clear = times.mistake.empty() == other.times.mistake.empty();
+      if (equally_clear ? other.batches.precedes(batches) : times.mistake.empty()) times = other.times;
       batches.merge(other.batches);
     }
   };
@@ -67,10 +85,12 @@ KPARSE_RULE(BatchMaxts, Needs::message, .id = "KP-BATCH-MAXTS", .severity = Seve
             .condition =
                 "In a produced batch with magic 2 and CreateTime, maxTimestamp differs from the largest record "
                 "timestamp. Counted by client and topic. Fetched batches are checked only if compaction has not "
-                "changed them.",
+                "changed them. The finding names baseTimestamp or the deltas instead if their values and the capture's "
+                "clock show that they are wrong.",
             .why =
                 "A server that trusts maxTimestamp uses it for lookups by time, retention and archiving.",
-            .fix = "Set maxTimestamp to the largest record timestamp in the batch.",
+            .fix = "Correct the field that the finding names first. A record's timestamp is baseTimestamp plus its "
+                   "delta, both in milliseconds, and maxTimestamp is the largest of these sums.",
             .example =
                 "10.0.0.2:50000 (\"billing\") writes maxTimestamp -1, but the largest record timestamp is "
                 "1700000000000 (orders, 1 batch).",

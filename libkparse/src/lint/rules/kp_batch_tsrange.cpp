@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "lint/common/batch_rule.h"
+#include "lint/common/batch_times.h"
 
 namespace kparse::lint::kp_batch_tsrange {
 namespace {
@@ -29,11 +30,20 @@ class BatchTsrange final : public BatchRule {
     if (ahead <= option(0) * 3'600'000 || f.batch.magic < 1 || f.batch.control || !sound(f.batch)) return;
     found(r, [&](Text& t, const Partition& at) {
       t << who(conn()) << " writes records to " << Quoted{at.topic} << " dated " << date(f.max_time) << ", "
-        << span(ahead) << " ahead of the capture's clock.";
+        << span(ahead) << " ahead of the capture's clock" << reason(f, now) << ".";
     });
   }
 
  private:
+  static std::string_view reason(const BatchFacts& f, std::int64_t now) noexcept {
+    if (agrees_with_clock(f.max_time / 1000, now)) return ": the timestamps are microseconds instead of milliseconds";
+    if (agrees_with_clock(f.max_time / 1'000'000, now))
+      return ": the timestamps are nanoseconds instead of milliseconds";
+    if (f.batch.magic == 2 && !agrees_with_clock(f.max_time, now) &&
+        agrees_with_clock(f.batch.base_timestamp, now))
+      return ": baseTimestamp agrees with that clock, so a timestamp delta is too large";
+    return {};
+  }
   static std::string date(std::int64_t ms) {
     constexpr std::int64_t last = 253'402'300'799'999;  // of the year 9999
     char s[32];
