@@ -14,6 +14,7 @@ Producers::Producers(Model& model)
       names_(model, "transactional ids", 50'000),
       producers_(model, "producer ids", 100'000),
       writers_(model),
+      leaves_(model),
       waits_(model) {
   model.add_limit("waiting transactions of a connection", wait_quota_);
   model.listen(this, &Producers::on_appended);
@@ -128,7 +129,14 @@ void Producers::follow_wait(const Entity* subject, std::int16_t error) {
     long_wait_ = {on.number, on.responses};
 }
 
+void Producers::on_group_call(const GroupCall& call) {
+  if (call.group_kind != GroupKind::classic && call.generation < 0 && traffic_.exchange != nullptr)
+    leaves_[*traffic_.exchange] = true;
+}
+
 bool Producers::is_brief_wait(std::int16_t code) const noexcept {
+  constexpr std::int16_t group_id_not_found = 69;
+  if (code == group_id_not_found) return traffic_.exchange != nullptr && leaves_.find(*traffic_.exchange) != nullptr;
   return asks_to_wait(code) && long_wait_ != std::pair(traffic_.connection->number, traffic_.connection->responses);
 }
 

@@ -69,11 +69,13 @@ class Producers final : public Part, public Channels<TxnRequested, TxnResponded,
 
   /// Whether this error code of the current response has made a transaction wait for less than a second. That is normal
   /// while the markers of the previous one are written, or its coordinator moves. Lint and incidents both excuse it.
+  /// They also excuse GROUP_ID_NOT_FOUND for a member that leaves, which is fatal for any other.
   [[nodiscard]] bool is_brief_wait(std::int16_t code) const noexcept;
 
-  [[nodiscard]] Wants wants() const noexcept override { return Wants::transactions; }
+  [[nodiscard]] Wants wants() const noexcept override { return Wants::transactions | Wants::groups; }
   void expire(std::int64_t before_ns) override;
   void on_transactional_id(std::string_view name) override;
+  void on_group_call(const GroupCall& call) override;
   void on_txn_call(const TxnCall& call) override;
   void on_txn_answer(const TxnCall& call, const TxnAnswer& answer) override;
 
@@ -94,6 +96,7 @@ class Producers final : public Part, public Channels<TxnRequested, TxnResponded,
   std::map<std::tuple<std::int64_t, std::uint32_t, const TransactionalId*>, Producer*> by_key_;
   std::map<std::pair<std::int64_t, std::uint32_t>, Producer*> newest_;  ///< By id and cluster.
   PerRequest<Ref<TransactionalId>> writers_;
+  PerRequest<bool> leaves_;
   /// Since when each partition or transactional id has got CONCURRENT_TRANSACTIONS.
   PerConnection<std::map<Ref<Entity>, std::int64_t>> waits_;
   Quota wait_quota_{10'000};

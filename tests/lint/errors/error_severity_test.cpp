@@ -43,6 +43,10 @@ TEST(ErrorSeverity, DependsOnTheApi) {
 
 TEST(ErrorSeverity, ExceptionsNameApis) {
   for (const ErrorAdvice& a : error_advice()) {
+    for (const ApiAdvice& own : a.by_api) {
+      EXPECT_NE(find_api(own.api), nullptr) << a.name << ": " << own.api;
+      EXPECT_EQ(a.advice_in(own.api), own.advice) << a.name << " has two texts for " << own.api;
+    }
     std::string_view rest = a.but;
     while (!rest.empty()) {
       const std::string_view api = rest.substr(0, rest.find('='));

@@ -19,5 +19,5 @@ hit:
 also: [KP-CRC]
 message: >-
   Produce to 10.0.0.9:9092 returned UNKNOWN_SERVER_ERROR (-1) for orders-0: The broker hit an unexpected exception;
-  see its log. Possible causes include a request that it cannot process, such as an unreadable batch, and record
+  see its log. One possible cause is an unreadable batch. Before Kafka 4.0, another is record
   headers on a topic with an old message format.

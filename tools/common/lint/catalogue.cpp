@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/findings/findings_out.h"
 #include "render/reflow.h"
 #include "render/table.h"
 
@@ -64,8 +65,8 @@ void print_rule(cli::FileOutput& out, const analysis::Painter& paint, const Rule
   out.print("{}  {}\n", paint(Style::bold, rule.id), paint(style_of(rule.severity), name_of(rule.severity)));
   part("when", rule.condition);
   part("example", rule.example);
-  part("why", rule.why);
-  part("to do", rule.fix);
+  part("why", analysis::for_any_client(rule.why));
+  part("to do", analysis::for_any_client(rule.fix));
   for (const RuleOption& option : rule.options)
     part(&option == rule.options.data() ? "options" : "",
          fmt::format("{}.{} = {}: {}", rule.id, option.name, value_text(option), option.meaning));
@@ -83,8 +84,8 @@ void describe_rules(Fields& f, Rules rules) {
     f.text("severity", name_of(r->severity));
     f.text("scope", name_of(r->scope));
     f.text("condition", r->condition);
-    f.text("why", r->why);
-    f.text("fix", r->fix);
+    f.text("why", analysis::for_any_client(r->why));
+    f.text("fix", analysis::for_any_client(r->fix));
     f.text("example", r->example);
     f.texts("sources", sources_of(*r));
     f.flag("healthy", r->healthy);

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "common/lint/catalogue.h"
+#include "analysis/findings/findings_out.h"
 #include "render/reflow.h"
 
 namespace kparse::findings {
@@ -65,8 +66,8 @@ std::string rules_page(Rules rules) {
                         r->healthy ? "; can occur in healthy traffic" : "");
     page += analysis::hanging({}, escaped(r->condition), 0, 120);
     page += fmt::format("\n> {}\n\n", escaped(r->example));
-    page += analysis::hanging("**Why:** ", escaped(r->why), 0, 120) + "\n";
-    page += analysis::hanging("**To do:** ", escaped(r->fix), 0, 120);
+    page += analysis::hanging("**Why:** ", escaped(analysis::for_any_client(r->why)), 0, 120) + "\n";
+    page += analysis::hanging("**To do:** ", escaped(analysis::for_any_client(r->fix)), 0, 120);
     if (!r->options.empty()) {
       page += "\n| option | default | meaning |\n|---|---|---|\n";
       for (const RuleOption& o : r->options)

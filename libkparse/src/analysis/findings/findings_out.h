@@ -39,6 +39,8 @@ template <class L>
 /// Whether RuleInfo::fix adds anything to a finding. It does not if there is nothing to do, or if the advice depends on
 /// the error code and is in the message.
 [[nodiscard]] bool has_own_advice(const RuleInfo&);
+/// RuleInfo::why or RuleInfo::fix as it is shown. It is for all clients, so it names the settings of each library.
+[[nodiscard]] std::string for_any_client(std::string_view text);
 /// Finding::message for people: it also says whether the finding is an injected fault.
 [[nodiscard]] std::string marked_message(const Finding&);
 /// The first packets of a finding, each once: several frames may be in one.

@@ -67,9 +67,9 @@ void message(JsonWriter& json, std::string_view name, std::string_view value) {
 void rule(JsonWriter& json, const RuleInfo& r) {
   json.begin_object();
   text(json, "id", r.id);
-  message(json, "shortDescription", r.why);
+  message(json, "shortDescription", for_any_client(r.why));
   message(json, "fullDescription", r.condition);
-  message(json, "help", r.fix);
+  message(json, "help", for_any_client(r.fix));
   json.key("defaultConfiguration");
   json.begin_object();
   text(json, "level", level(r.severity));

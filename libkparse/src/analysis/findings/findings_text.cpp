@@ -9,6 +9,7 @@
 
 #include "analysis/common/phrases.h"
 #include "analysis/findings/findings_out.h"
+#include "lint/common/settings.h"
 #include "render/human.h"
 
 namespace kparse::analysis {
@@ -88,6 +89,8 @@ Style style_of(Severity s) {
 
 std::string marked_message(const Finding& f) { return f.injected ? "Injected fault: " + f.message : f.message; }
 
+std::string for_any_client(std::string_view text) { return lint::with_settings_of(lint::Library::unknown, text); }
+
 bool has_own_advice(const RuleInfo& rule) {
   return rule.fix != "Nothing." && rule.id != "KP-ERR-REFUSED" && rule.id != "KP-ERR-DEGRADED";
 }
@@ -164,7 +167,7 @@ void compose(Page& page, const Found& found, bool all, bool list_infos) {
         page.line(9, "{} (use --all to list every finding)", plural(more, "more finding"));
       }
       if (has_own_advice(*rule) && !findings.front()->harmless && !std::ranges::all_of(findings, needs_no_advice))
-        page.paragraph(printable(rule->fix), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
+        page.paragraph(printable(for_any_client(rule->fix)), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
     }
   }
   const std::vector<std::string> more = unsaid(found.all);

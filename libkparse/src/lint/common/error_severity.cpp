@@ -25,6 +25,16 @@ Severity ErrorAdvice::in(std::string_view api) const noexcept {
   return severity;
 }
 
+std::string_view ErrorAdvice::advice_in(std::string_view api) const noexcept {
+  const auto own = std::ranges::find(by_api, api, &ApiAdvice::api);
+  return own != by_api.end() ? own->advice : advice;
+}
+
+std::string_view ErrorAdvice::without_guess_in(std::string_view api) const noexcept {
+  const auto own = std::ranges::find(by_api, api, &ApiAdvice::api);
+  return own != by_api.end() ? own->without_guess : without_guess;
+}
+
 std::span<const ErrorAdvice> error_advice() noexcept { return rows; }
 
 const ErrorAdvice* error_advice(int code) noexcept {

@@ -10,6 +10,10 @@
 
 namespace kparse::lint {
 
+struct ApiAdvice {
+  std::string_view api, advice, without_guess;
+};
+
 struct ErrorAdvice {
   std::int16_t code;
   std::string_view name;
@@ -19,9 +23,12 @@ struct ErrorAdvice {
   std::span<const std::string_view> instead;  ///< rules that say it more exactly
   std::string_view advice;
   std::string_view without_guess;             ///< The advice for a finding that quotes the broker's own message.
+  std::span<const ApiAdvice> by_api{};        ///< Replaces the two texts in these APIs.
 
   /// In an answer to this API.
   [[nodiscard]] Severity in(std::string_view api) const noexcept;
+  [[nodiscard]] std::string_view advice_in(std::string_view api) const noexcept;
+  [[nodiscard]] std::string_view without_guess_in(std::string_view api) const noexcept;
 };
 
 /// Ordered by code; without 0.

@@ -20,6 +20,7 @@ struct Guarantee {
   std::string_view text;
   std::string_view source;  ///< In Apache Kafka.
   bool needs_request = false;
+  std::string_view redpanda{};  ///< When Redpanda departs from it on purpose, if it does.
 };
 
 namespace guarantee {
@@ -31,11 +32,13 @@ inline constexpr Guarantee
     repeated_broker{"repeated-broker", "Metadata lists a broker id once", "KRaftMetadataCache.getAliveBrokerNodes"},
     endpoint{"endpoint", "a broker in Metadata, or a coordinator without an error, has an id from 0 and a port from 1 to 65535",
              "KafkaApis.handleTopicMetadataRequest, handleFindCoordinatorRequest"},
-    no_leader{"no-leader", "a partition without a leader has an error", "KRaftMetadataCache.getPartitionMetadata"},
+    no_leader{"no-leader", "a partition without a leader has an error", "KRaftMetadataCache.getPartitionMetadata",
+              false, "until the partition has elected a leader"},
     unlisted_leader{"unlisted-leader", "the leader of a partition without an error is among the brokers; one that was listed "
                     "earlier may be absent for 5 seconds, since Kafka reads the two lists separately",
-                    "KRaftMetadataCache.getPartitionMetadata"},
-    repeated_topic{"repeated-topic", "Metadata describes a topic once", "KRaftMetadataCache.getTopicMetadata"},
+                    "KRaftMetadataCache.getPartitionMetadata", false, "while that broker is down"},
+    repeated_topic{"repeated-topic", "Metadata describes a topic once", "KRaftMetadataCache.getTopicMetadata",
+                   false, "if the request repeats the topic"},
     empty_topic{"empty-topic", "a topic without an error has a partition", "KafkaApis.getTopicMetadata"},
     partition_numbers{"partition-numbers", "a topic's partition numbers are distinct and not negative, and from Metadata v13 "
                       "on, which requires KRaft, they start at 0 and have no gap", "ReplicationControlManager.createTopic"},
@@ -48,7 +51,8 @@ inline constexpr Guarantee
                           "KafkaApis.handleProduceRequest, handleFetchRequest, handleListOffsetRequest, "
                           "handleOffsetCommitRequest, handleOffsetFetchRequest", true},
     base_offset{"base-offset", "from Produce v3 on, a write without an error has a base offset", "ReplicaManager.appendRecords"},
-    no_watermark{"no-watermark", "a consumer's partition without an error has a high watermark", "Partition.readRecords"},
+    no_watermark{"no-watermark", "a consumer's partition without an error has a high watermark", "Partition.readRecords",
+                 false, "for a partition that it skips because the response is full"},
     low_watermark{"low-watermark", "a consumer's high watermark is above the records, and not below the last stable offset "
                   "or the log start; Kafka reads it first, so it may catch up in the next response", "Partition.readRecords"},
     batch_order{"batch-order", "a fetched batch with magic 2 begins after the previous one ends", "UnifiedLog.append"},

@@ -98,6 +98,17 @@ std::vector<Finding> Engine::findings_so_far() const {
   return copy->take();
 }
 
+Audience Engine::audience_of(const Finding& finding) {
+  const Conn* const c = finding.in_conversation ? conn(finding.conversation) : nullptr;
+  Audience audience{.library = library_of(c != nullptr ? c->software : std::string_view(), finding.client_id)};
+  if (const std::int16_t* const highest = c != nullptr ? produce_versions_.find(*c) : nullptr) {
+    audience.produce_version = *highest;
+  } else if (frames_.response != nullptr && frames_.response->api_key == api_key::produce) {
+    audience.produce_version = frames_.response->version;
+  }
+  return audience;
+}
+
 bool Engine::lacks_evidence(int n, const Place& p) const noexcept {
   const Conn* const c = p.conn ? p.conn : conn();
   extract_mark::Marks marks;
@@ -302,7 +313,10 @@ void Engine::on_txn_answer(const TxnCall& t, const TxnAnswer& a) {
 }
 void Engine::on_leader(const LeaderTold& l) { each(Hook::on_leader, &Rule::on_leader, l); }
 void Engine::on_coordinator(const CoordinatorTold& c) { each(Hook::on_coordinator, &Rule::on_coordinator, c); }
-void Engine::on_versions(const VersionsTold& v) { each(Hook::on_versions, &Rule::on_versions, v); }
+void Engine::on_versions(const VersionsTold& v) {
+  if (v.api_key == api_key::produce && !failed_ && conn() != nullptr) produce_versions_[*conn()] = v.highest;
+  each(Hook::on_versions, &Rule::on_versions, v);
+}
 
 void Engine::on_segment(const ConversationInfo&, const SegmentSeen& s) {
   if (s.at.time_ns >= next_check_ns_) [[unlikely]]

@@ -10,6 +10,7 @@
 
 #include "lint/common/compaction.h"
 #include "lint/common/header_tags.h"
+#include "lint/engine/audience.h"
 #include "lint/engine/finding_table.h"
 #include "lint/engine/registry.h"
 #include "lint/passes/body_pass.h"
@@ -229,15 +230,17 @@ struct Engine final : Observer, Desk {
   }
   void say(Text&& t) override {
     if (checks_overdue_) {
-      overdue_->say(std::move(t).take(), {});
+      overdue_->say(fitted(std::move(t), audience_of(*overdue_->last())), {});
       return listener_->on_overdue(*overdue_->last());
     }
-    std::string sentence = std::move(t).take();
+    std::string sentence = fitted(std::move(t), audience_of(*findings_.last()));
     std::vector<Mistake> mistakes = mistakes_.mistakes_for(found_rule_, sentence);
     if (notes_.any() || marks_.content) hide_filler(sentence, mistakes);
     findings_.say(std::move(sentence), std::move(mistakes), mistakes_.aliases());
     if (listener_) tell();
   }
+  /// Only the finding's own connection counts, so that the message is the same however the traffic is divided.
+  [[nodiscard]] Audience audience_of(const Finding& finding);
   /// Whether `kparse extract` has removed or replaced something that rule `n` needs at this place.
   [[nodiscard]] bool lacks_evidence(int n, const Place& p) const noexcept;
   /// FindingTable::add(), with Place::injected set.
@@ -274,6 +277,7 @@ struct Engine final : Observer, Desk {
   std::int64_t next_check_ns_ = listener_ != nullptr && options_.streams ? INT64_MIN : INT64_MAX;
   Compaction compaction_;
   PerRequest<std::bitset<max_rules>> said_of_{model_};
+  PerConnection<std::int16_t> produce_versions_{model_};  ///< The highest that the server has advertised.
   BodyRules body_rules_;
   Roster rules_;
   Wants wants_ = Wants::basics;  ///< stays when a failure removes the rules: another thread may be asking

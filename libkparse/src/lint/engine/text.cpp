@@ -4,6 +4,7 @@
 #include <cstdio>
 
 #include "kparse/convert.h"
+#include "lint/common/settings.h"
 
 namespace kparse::lint {
 
@@ -20,6 +21,7 @@ Text& Text::operator<<(const Quoted& q) {
     }
   }
   if (shown.size() < q.text.size()) text_ += "...";
+  if (shown.find('.') != std::string_view::npos && names_setting(shown)) verbatim_ = text_.size();
   return *this;
 }
 

@@ -48,9 +48,12 @@ class Text {
   Text& operator<<(const Counted& c) { return *this << c.count << " " << (c.count == 1 ? c.one : c.many); }
 
   [[nodiscard]] std::string take() && { return std::move(text_); }
+  /// The length of the beginning that must not be reworded, because captured text in it looks like a setting.
+  [[nodiscard]] std::size_t verbatim() const noexcept { return verbatim_; }
 
  private:
   std::string text_;
+  std::size_t verbatim_ = 0;
 };
 
 }  // namespace kparse::lint

@@ -93,7 +93,9 @@ KPARSE_RULE(ControllerListener, Needs::traffic, .id = "KP-CONTROLLER-LISTENER", 
                 "APIs.",
             .why = "A controller listener supports neither Produce nor Metadata, so the client finds no usable "
                    "version.",
-            .fix = "Use a broker listener in bootstrap.servers (bootstrap.controllers is for admin tools only).",
+            .fix =
+                "Use a broker listener in bootstrap.servers. Only admin tools connect to a controller, with "
+                "bootstrap.controllers in Java.",
             .example =
                 "10.0.0.1:50000 (\"billing\") connects to the controller listener 10.0.0.9:9092, which does not serve "
                 "clients.",

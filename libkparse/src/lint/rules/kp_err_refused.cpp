@@ -66,7 +66,7 @@ KPARSE_RULE(ErrRefused, Needs::exchange, .id = "KP-ERR-REFUSED", .severity = Sev
             .fix = "Follow the advice at the end of the finding, which depends on the error code.",
             .example =
                 "Produce to 10.0.0.2:9092 returned TOPIC_AUTHORIZATION_FAILED (29) for orders-0: Grant the principal "
-                "the required ACL on this topic.",
+                "WRITE on this topic.",
             .sources = "Kafka's Errors", .instead = error_rules_instead);
 
 }  // namespace kparse::lint::kp_err_refused

@@ -85,8 +85,9 @@ KPARSE_RULE(FetchTooSmall, Needs::exchange,
                 "limit, or stops fetching. Padding in down-converted responses does not count, nor, from version 3 "
                 "on, data that follows another partition's records.",
             .why = "With old Fetch versions, the consumer can never get past this record.",
-            .fix = "Raise max.partition.fetch.bytes (fetch.message.max.bytes) to at least the size in the finding. From "
-                   "Fetch v3 on, that only works around a fault of the broker or proxy.",
+            .fix =
+                "Raise max.partition.fetch.bytes to at least the size in the finding. From Fetch v3 on, that only "
+                "works around a fault of the broker or proxy.",
             .example = "orders-0: the record at offset 5 needs 83 bytes, but the fetch allows only 60; since Fetch v3, "
                        "the server must send it whole anyway.",
             .sources = "ruby-kafka#429; pykafka#102; KAFKA-2515; KIP-74");

@@ -24,7 +24,7 @@ KPARSE_RULE(Big, Needs::traffic, .id = "KP-FRAME-BIG-REQ", .severity = Severity:
             .condition = "A request is larger than socket-request-max, and the server closes the connection (FIN or "
                          "RST) without responding.",
             .why = "The broker rejects the request by its size before reading it, so the client gets no error code. "
-                   "The limit that was exceeded is not message.max.bytes.",
+                   "The limit that was exceeded is not the broker's message.max.bytes.",
             .fix = "Lower max.request.size or batch.size in the client, or raise socket.request.max.bytes on the broker.",
             .example = "The Metadata request of 20 bytes exceeds the broker's socket.request.max.bytes (19); the "
                        "broker closed the connection.",

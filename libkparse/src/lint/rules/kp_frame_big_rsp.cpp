@@ -7,7 +7,7 @@
 namespace kparse::lint::kp_frame_big_rsp {
 namespace {
 
-constexpr RuleOption options[] = {{"receive-max", 100000000, "bytes", "the client's receive.message.max.bytes"},
+constexpr RuleOption options[] = {{"receive-max", 100000000, "bytes", "receive.message.max.bytes in librdkafka"},
                                   {"receive-grace-ms", 1000, "ms",
                                    "how soon after the response the client must disconnect"}};
 
@@ -56,8 +56,8 @@ KPARSE_RULE(
         "response.",
     .why = "If the response exceeds the client's own limit, the client reconnects forever and never gets the data.",
     .fix =
-        "Raise the client's receive.message.max.bytes above fetch.max.bytes plus 512 bytes, or lower "
-        "fetch.max.bytes.",
+        "Lower fetch.max.bytes, or raise the client's receive limit (receive.message.max.bytes in librdkafka) to 512 "
+        "bytes above it.",
     .example =
         "Response of 22 bytes exceeds the client's receive limit (20); the client disconnected and will probably "
         "repeat the request.",

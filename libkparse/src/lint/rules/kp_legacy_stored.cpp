@@ -25,8 +25,8 @@ class LegacyStored final : public BatchRule {
     const auto records = static_cast<std::uint64_t>(facts.records);
     hit({.topic = name, .partition = field.partition, .count = records, .any_client = true}, [&](Text& text) {
       text << "Fetch v" << version() << " returns records of " << Partition{name, field.partition}
-           << " in message format " << facts.batch.magic << ", which has no record headers: the topic has a "
-           << "message.format.version older than 0.11, or had one when they were written.";
+           << " in message format " << facts.batch.magic << ", which has no record headers."
+           << " Before Kafka 4.0, check that the topic's message.format.version is 0.11 or later.";
     });
   }
 };
@@ -42,11 +42,11 @@ KPARSE_RULE(LegacyStored, Needs::message, .id = "KP-LEGACY-STORED", .severity = 
                 "These records have no headers. While the topic has the old format, the broker also refuses records "
                 "with headers, with UNKNOWN_SERVER_ERROR (-1).",
             .fix =
-                "Check the topic's message.format.version and the broker's log.message.format.version, and raise them "
-                "to 0.11 or later. Records that are already stored keep their format.",
+                "Stored records keep their format until retention removes them. Kafka 4 writes all new records in the "
+                "current format, and has no setting for it.",
             .example =
-                "Fetch v11 returns records of orders-0 in message format 1, which has no record headers: the topic has "
-                "a message.format.version older than 0.11, or had one when they were written.",
+                "Fetch v11 returns records of orders-0 in message format 1, which has no record headers. Before Kafka "
+                "4.0, check that the topic's message.format.version is 0.11 or later.",
             .sources = "KIP-82; KIP-724", .healthy = true);
 
 }  // namespace kparse::lint::kp_legacy_stored

@@ -102,8 +102,13 @@ KPARSE_RULE(
         "A partition's last stable offset is below its high watermark and stays unchanged for lso-seconds, across at "
         "least 3 Fetch responses.",
     .why = "An open transaction blocks every read_committed consumer.",
-    .fix = "Check that the producer ends every transaction with EndTxn. Find the open one (kafka-transactions.sh "
-           "find-hanging) and end it; shorten transaction.timeout.ms.",
+    .fix =
+        "Check that the producer ends every transaction; kafka-transactions.sh describe-producers --topic TOPIC "
+        "--partition N names it. If kafka-transactions.sh list shows its transaction as Ongoing, it ends after "
+        "transaction.timeout.ms, or from Kafka 4.1 on with kafka-transactions.sh forceTerminateTransaction "
+        "--transactionalId ID. Only if its coordinator has lost it, as kafka-transactions.sh find-hanging --topic "
+        "TOPIC shows after 15 minutes, use kafka-transactions.sh abort --topic TOPIC --partition N --start-offset "
+        "OFFSET.",
     .example = "orders-0: last stable offset stays at 5 while the high watermark is 9 (60 s).",
     .sources = "brod#659; redpanda#6423; KIP-664", .options = options);
 

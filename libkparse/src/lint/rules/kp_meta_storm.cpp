@@ -95,8 +95,9 @@ KPARSE_RULE(MetaStorm, Needs::traffic, .id = "KP-META-STORM", .severity = Severi
                 "no pause of more than 2 s. Clients that share an address, a client id and a broker are counted "
                 "separately.",
             .why = "These requests put load on the brokers, which grows with the number of clients.",
-            .fix = "Cache metadata in the client, and back off between refreshes (retry.backoff.ms, "
-                   "topic.metadata.refresh.interval.ms). If the topic does not exist, create it.",
+            .fix =
+                "Cache metadata in the client, and refresh it less often: raise retry.backoff.ms and "
+                "metadata.max.age.ms. If the topic does not exist, create it.",
             .example = "10.0.0.1:50000 (\"t1\") sends 9.9 Metadata requests per second (topic missing).",
             .sources = "librdkafka#4577; KAFKA-7655", .options = options);
 

@@ -15,6 +15,7 @@
 #include "lint/common/group_responses.h"
 #include "lint/common/requested_partitions.h"
 #include "lint/passes/diagnoses.h"
+#include "model/brokers.h"
 #include "model/proxy_notes.h"
 #include "schema/secrets.h"
 
@@ -193,13 +194,19 @@ class ResponseImpossible final : public RequestedPartitionsRule {
     if (!is_read_correctly() || (broken.needs_request && !has_its_request())) return;
     const std::string cause = joined({conn().server(), frames().response->api->name, broken.cause});
     const Subject response = subject(frames());
+    const bool by_design =
+        !broken.redpanda.empty() && conn().to != nullptr && brokers().cluster_id(*conn().to).starts_with("redpanda.");
     hit({.topic = about.topic,
          .partition = about.partition,
          .group = about.group,
          .cause = cause,
          .any_client = true,
-         .stable_cause = broken.cause},
-        [&](Text& t) { t << "The " << response.text() << " response from " << conn().server() << " " << what << "."; });
+         .stable_cause = broken.cause,
+         .harmless = by_design},
+        [&](Text& t) {
+          t << "The " << response.text() << " response from " << conn().server() << " " << what << ".";
+          if (by_design) t << " Redpanda does this " << broken.redpanda << ".";
+        });
   }
 
   const ReportBreach report_ = [this](const Guarantee& broken, const About& about, const std::string& what) {
@@ -221,7 +228,8 @@ template <class Append>
 constexpr void write_condition(const Append& append) {
   append(
       "A well-formed response breaks a guarantee of Apache Kafka. Responses that kparse proxy has changed do not "
-      "count. These are the guarantees, each with the finding's cause and the code that ensures it.");
+      "count, and what a Redpanda cluster does on purpose is only an info. "
+      "These are the guarantees, each with the finding's cause and the code that ensures it.");
   for (const Guarantee& row : guarantee::all)
     for (const std::string_view part :
          std::initializer_list<std::string_view>{" [", row.cause, "] ", row.text, " (", row.source, ")."})

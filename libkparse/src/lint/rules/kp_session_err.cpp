@@ -36,7 +36,8 @@ class SessionErr final : public ChangeRule<model::FetchSessionChanged> {
       } else {
         t << ": the share session";
       }
-      t << " is no longer valid (" << a->name << ")." << messages_.quote({code, no_node, {}, -1, {}});
+      t << " is no longer valid (" << a->name << ")." << messages_.quote({code, no_node, {}, -1, {}}) << " "
+        << a->advice;
     });
   }
 
@@ -53,9 +54,11 @@ KPARSE_RULE(SessionErr, Needs::exchange, .id = "KP-SESSION-ERR", .severity = Sev
                 "or that of a ShareFetch or ShareAcknowledge response is SHARE_SESSION_NOT_FOUND (122), "
                 "INVALID_SHARE_SESSION_EPOCH (123) or 103.",
             .why = "The client recovers with a full fetch, which costs one round trip.",
-            .fix = "If this happens often, raise max.incremental.fetch.session.cache.slots, or check the session ids "
-                   "and epochs that the client sends.",
-            .example = "10.0.0.1:50000 (\"t1\"): fetch session 7 is no longer valid (FETCH_SESSION_ID_NOT_FOUND).",
+            .fix = "If this persists, check that the client opens a new session after the error.",
+            .example =
+                "10.0.0.1:50000 (\"t1\"): fetch session 7 is no longer valid (FETCH_SESSION_ID_NOT_FOUND). The broker "
+                "evicted the session, or the client sent a wrong id. If this happens often, raise the broker's "
+                "max.incremental.fetch.session.cache.slots.",
             .sources = "sarama#1644; KIP-227", .healthy = true);
 
 }  // namespace kparse::lint::kp_session_err

@@ -112,8 +112,8 @@ KPARSE_RULE(Alert, Needs::packets, .id = "KP-TLS-ALERT", .severity = Severity::e
                 "See the log of the side that sent the alert, which has the exact reason (in Java, with "
                 "-Djavax.net.debug=ssl:handshake).",
             .example =
-                "The server 10.0.0.9:9093 ended the TLS handshake with the alert protocol_version: the two "
-                "sides have no TLS version in common, so compare ssl.enabled.protocols.",
+                "The server 10.0.0.9:9093 ended the TLS handshake with the alert protocol_version: the two sides have "
+                "no TLS version in common, so compare the enabled TLS versions (ssl.enabled.protocols in Java).",
             .sources = "RFC 8446, section 6; RFC 5246, section 7.2");
 
 }  // namespace kparse::lint::kp_tls_alert
