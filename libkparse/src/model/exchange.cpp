@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "frame/produce_acks.h"
 #include "kparse/api_key.h"
 #include "kparse/between_brokers.h"
 
@@ -76,6 +77,8 @@ void describe(Exchange& exchange, const Request& request) noexcept {
   // Since version 10, it may wait for remote storage (KIP-1075).
   if (request.api_key == api_key::list_offsets && request.version >= 10) exchange.needs = Needs::other;
   exchange.purpose = purpose_of(request);
+  if (request.api_key == api_key::produce && request.known)
+    exchange.timeout_ms = produce_timeout_of(request.body_version(), request.header_version >= 2, request.body);
 }
 
 const Exchange* Outstanding::take(std::uint64_t serial, bool answered) noexcept {

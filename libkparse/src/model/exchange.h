@@ -38,8 +38,9 @@ struct Exchange : Entity, SentRequest {
   static Registry& registry(Model& model);
   static constexpr bool short_lived = true;
 
-  std::int64_t sent_ns = 0;  ///< When it was complete, by the model's clock.
-  std::int64_t wait_ns = 0;  ///< How long it allows the broker to wait for data.
+  std::int64_t sent_ns = 0;      ///< When it was complete, by the model's clock.
+  std::int64_t wait_ns = 0;      ///< How long it allows the broker to wait for data.
+  std::int32_t timeout_ms = -1;  ///< Of a Produce request.
   std::int16_t acks = 1;
   bool transactional = false;  ///< It has a transactional id.
   bool read_committed = false;

@@ -141,7 +141,8 @@ enum Ending : std::int32_t {
   dropped,
   abandoned,
   cut_off,
-  handshake_abandoned
+  handshake_abandoned,
+  given_up  ///< Only in a private signal, since a client that exits does the same.
 };
 
 // Readers

@@ -13,7 +13,8 @@
 #include "lint/common/error_severity.h"
 #include "lint/engine/rule.h"
 #include "lint/common/subject.h"
-#include "model/producers.h"
+#include "model/explanation.h"
+#include "model/failures.h"
 
 namespace kparse::lint {
 
@@ -38,17 +39,6 @@ inline constexpr ErrorAdvice unknown_error{0,
                                            {},
                                            "Kafka up to 4.4 does not define this code. See the server's documentation.",
                                            "Kafka up to 4.4 does not define this code."};
-
-/// The table's advice, unless the API allows more exact advice.
-[[nodiscard]] inline std::string_view advice_for(const ErrorAdvice& a, std::string_view api, bool quoted) noexcept {
-  constexpr std::int16_t group_max_size_reached = 81;
-  if (a.code != group_max_size_reached) return quoted ? a.without_guess : a.advice;
-  if (api == "JoinGroup") return "The group is full. Raise group.max.size or use fewer members.";
-  if (api == "ConsumerGroupHeartbeat") return "The group is full. Raise group.consumer.max.size or use fewer members.";
-  if (api == "ShareGroupHeartbeat") return "The group is full. Raise group.share.max.size or use fewer members.";
-  if (api == "StreamsGroupHeartbeat") return "The group is full. Raise group.streams.max.size or use fewer members.";
-  return a.advice;
-}
 
 template <Severity severity>
 class ErrorRule : public Rule {
@@ -105,7 +95,10 @@ class ErrorRule : public Rule {
           ErrorSeen place = e;
           if (r->api_key == api_key::find_coordinator) place.group = key.key;
           const std::string quote = messages_.quote(place);
-          t << (quote.empty() ? ":" : ".") << quote << " " << advice(e, advice_for(a, api, !quote.empty()));
+          t << (quote.empty() ? ":" : ".") << quote << " ";
+          const model::Explanation why = explain(e);
+          if (!why.facts.empty()) t << why.facts << " ";
+          t << (why.next.empty() ? advice(e, quote.empty() ? a.advice_in(api) : a.without_guess_in(api)) : why.next);
         });
   }
 
@@ -119,6 +112,10 @@ class ErrorRule : public Rule {
     std::int16_t error = 0;
     std::string key;
   };
+  model::Explanation explain(const ErrorSeen& e) {
+    const bool has_topic = !e.topic.name.empty() || e.topic.id != nullptr;
+    return model::explain({failures_.of_error(e.code, has_topic ? topics_.of(e.topic) : nullptr, e.partition)});
+  }
   /// Its keys in their order: each is taken once.
   LookedFor key_of(std::int16_t error) {
     if (serial_ != frames().response->serial || conn_ != conn().number) return {};
@@ -130,6 +127,8 @@ class ErrorRule : public Rule {
   }
 
   const model::Producers& producers_ = model().template part<model::Producers>();
+  const model::Failures& failures_ = model().template part<model::Failures>();
+  model::Topics& topics_ = model().template part<model::Topics>();
   BrokerMessages messages_{desk_};
   std::vector<LookedFor> looked_for_;
   std::uint64_t serial_ = 0, conn_ = 0;   ///< of the answer that they are in

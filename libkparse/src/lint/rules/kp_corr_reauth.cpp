@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "decode/read_fields.h"
 #include "kparse/api_key.h"
-#include "kparse/node.h"
 #include "lint/engine/rule.h"
+#include "model/failures.h"
 
 namespace kparse::lint::kp_corr_reauth {
 namespace {
 
-namespace answer = node::sasl_authenticate_response;
-
 class Reauth final : public Rule {
  public:
-  Reauth(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o), lifetime_(interest_in({answer::session_lifetime_ms})) {}
+  using Rule::Rule;
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
@@ -27,7 +24,7 @@ class Reauth final : public Rule {
     s.again = true;
     hit({}, [&](Text& t) {
       t << c.client() << " re-authenticates on an open connection";
-      if (s.lifetime_ms > 0) t << " (session lifetime " << s.lifetime_ms << " ms)";
+      if (const std::int64_t ms = failures_.session_lifetime_ms(c); ms > 0) t << " (session lifetime " << ms << " ms)";
       t << ".";
     });
   }
@@ -35,10 +32,7 @@ class Reauth final : public Rule {
   void end_response(const Conn& c, const Response& r, const Error& e) override {
     if (r.api_key != api_key::sasl_authenticate || !r.matched || !r.known || e || r.body.size() < 2) return;
     if (load_be<std::int16_t>(r.body.data()) != 0) return;
-    State& s = state_[c];
-    s.authenticated = true;
-    const std::int64_t ms = read_field(lifetime_.require(*r.api->response, r.version), r.body).number;
-    if (ms > 0) s.lifetime_ms = ms;
+    state_[c].authenticated = true;
   }
   void on_sasl(const Conn& c, const SaslToken& t) override {
     if (t.frame.from == Side::server) state_[c].authenticated = true;
@@ -47,9 +41,8 @@ class Reauth final : public Rule {
  private:
   struct State {
     bool authenticated = false, busy = false, again = false;   ///< busy: other requests came since
-    std::int64_t lifetime_ms = 0;
   };
-  ProgramSet lifetime_;
+  const model::Failures& failures_ = model().part<model::Failures>();
   PerConnection<State> state_{model()};
 };
 

@@ -8,6 +8,7 @@
 #include "kparse/varint.h"
 #include "lint/common/error_severity.h"
 #include "lint/common/keys.h"
+#include "lint/common/refusal.h"
 #include "lint/engine/rule.h"
 #include "lint/common/subject.h"
 #include "lint/common/telling.h"
@@ -48,10 +49,17 @@ std::uint64_t exact_hash(const Batch& b, std::int32_t partition) noexcept {
 }
 
 /// Each batch is followed twice: as it is, and as its client's records without their timestamps.
-class DupProduce final : public Rule {
+class DupProduce final : public AdvertisedRule {
  public:
-  DupProduce(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
+  DupProduce(Desk& desk, const RuleInfo& info, const double* values) : AdvertisedRule(desk, info, values) {
     model().listen(this, &DupProduce::on_sent, &DupProduce::on_appended, &DupProduce::on_joined);
+  }
+
+  Hooks skips(Routine /*kind*/) const noexcept override { return these(Hook::end_response); }
+  void advertised(const Conn& c, const Ranges& ranges) override { refusals_.advertised(c.server(), ranges); }
+  void end_response(const Conn& c, const Response& r, const Error& e) override {
+    AdvertisedRule::end_response(c, r, e);
+    if (r.matched && r.api_key == api_key::produce) refusals_.answered(c.server(), r.api_key, r.version);
   }
 
   void on_unanswered(const Conn& c, const Asked& a) override { unanswered(c, a, a.first); }
@@ -150,6 +158,8 @@ class DupProduce final : public Rule {
   // Where the capture lacks answers, no answer proves nothing.
   void unanswered(const Conn& c, const Asked& request, const Stamp& at) {
     if (c.lost[static_cast<int>(Side::server)] || (c.responses == 0 && !c.from_syn)) return;
+    // A server that closes on a version which it does not support has written nothing.
+    if (ended_first(c, Side::server) && refusals_.complete() && refusals_.likely(c.server(), request)) return;
     for (const model::Write* write : partitions_.writes_of(request)) settle(request, *write, 0, at);
   }
 
@@ -201,6 +211,7 @@ class DupProduce final : public Rule {
     });
   }
 
+  Refusals refusals_{*this};
   model::Partitions& partitions_ = model().part<model::Partitions>();
   model::Slot<model::Topic, std::uint32_t> former_{model()};
   model::PerWrite<std::vector<Sent>> sent_{model()};
@@ -222,7 +233,7 @@ KPARSE_RULE(DupProduce, WithContent{Needs::traffic},
                 "(13), NOT_ENOUGH_REPLICAS_AFTER_APPEND (20), KAFKA_STORAGE_ERROR (56) or UNKNOWN_SERVER_ERROR (-1). "
                 "This includes a retry that is sent while the first attempt is still pending. A batch with magic 2 "
                 "from the same client also counts if only its timestamps differ, unless such records were "
-                "acknowledged before.",
+                "acknowledged before. A request whose version the server does not support is no first attempt.",
             .why = "The first attempt may have been written, so records can be duplicated and reordered.",
             .fix = "Enable idempotence (enable.idempotence=true).",
             .example = "10.0.0.1:50001 (\"t1\") produced the same 2 records to orders-0 again after getting no "

@@ -2,10 +2,12 @@
 // connections-rejected: connections keep ending without useful work. If nothing listens, the cause is unreachable.
 // Each way to end (signals::Ending) is judged apart, and must repeat on one host. Failed attempts add up over hosts.
 #include "analysis/common/phrases.h"
+#include "analysis/incidents/clients/failure_samples.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/links.h"
 #include "analysis/incidents/network/addresses.h"
 #include "model/brokers.h"
+#include "model/failures.h"
 #include "model/tcp.h"
 #include "model/tls_handshake.h"
 
@@ -21,6 +23,10 @@ constexpr std::int64_t longest_pause = 130 * second;  ///< Failures add up also 
 constexpr double longest_restart_s = 120;  ///< A planned restart does not explain failures that go on for longer.
 
 using signals::Ending, signals::FailedConnections;
+
+/// The client's side closes while a request waits. That is a failure only if the facts show a timeout.
+constexpr SignalType<FailedConnections> client_closes{"client-closes", longest_pause};
+constexpr SignalType<FailureSample> close_facts{"close-facts", signals::failed_connections.join_ns};
 
 class Watcher final : public Tracker {
  public:
@@ -61,12 +67,16 @@ class Watcher final : public Tracker {
       return add(c, Ending::handshake_abandoned, "");
     if (young && by_server && (c.kafka || c.opening.flight_count <= handshake_flights))
       return add(c, Ending::closed_in_setup, api);
-    if (request == nullptr) {
-      if (by_server && c.served && end_ns - c.last_request.time_ns < least_idle_timeout) add(c, Ending::cut_off, "");
-      return;
-    }
-    if (by_server) return add(c, Ending::dropped, api);
-    if (c.from_syn && !c.served && end_ns - request->due_ns >= one_poll) add(c, Ending::abandoned, api);
+    if (!by_server) return add_client_close(c, request);
+    if (request != nullptr) return add(c, Ending::dropped, api);
+    if (c.served && end_ns - c.last_request.time_ns < least_idle_timeout) add(c, Ending::cut_off, "");
+  }
+
+  void add_client_close(const model::Connection& c, const Unanswered* request) {
+    if (request != nullptr && c.from_syn && !c.served && c.ended[c.closer].time_ns - request->due_ns >= one_poll)
+      return add(c, Ending::abandoned, name_or_key(request->api_key));
+    if (const auto failure = failures_.of_close(c))
+      add(c, Ending::given_up, name_or_key(static_cast<std::int16_t>((*failure)[model::Fact::api])));
   }
 
   static std::string text_of(const model::HandshakeFailure& failure) {
@@ -77,16 +87,18 @@ class Watcher final : public Tracker {
 
   void add(const model::Connection& c, Ending ending, std::string_view detail) {
     const Stamp& at = c.ended[c.closer];
-    auto e = log_.extend(signals::failed_connections,
-                         {.server = std::string(c.server()),
+    const Subject subject{.server = std::string(c.server()),
                           .client_id = c.client_id,
                           .host = std::string(host_of(c.client())),
-                          .number = ending},
-                         at, at);
+                          .number = ending};
+    if (const auto failure = failures_.of_close(c))
+      log_.extend(close_facts, subject, at, at)->encoded.add(failure->encode());
+    auto e = log_.extend(ending == Ending::given_up ? client_closes : signals::failed_connections, subject, at, at);
     ++e.connections;
     if (!detail.empty()) e.details.add(detail);
   }
 
+  const model::Failures& failures_ = model_.part<model::Failures>();
   model::PerConnection<Unanswered> unanswered_{model_};
 };
 
@@ -120,11 +132,38 @@ Explanation explanation_of(std::int32_t ending) {
     case Ending::cut_off:
       return {"were closed from the server's side between two requests",
               "See the broker's log: with acks=0, this is how it refuses a write. Also look for a proxy or firewall."};
+    case Ending::given_up:
+      return {"were closed from the client's side while a request was waiting",
+              "See the client's log, and look for a timeout in the client or a proxy."};
     default:
       return {"were given up by the client, because no response came",
               "Check that this port is a Kafka listener with the client's security.protocol, and any proxy in front of "
               "it."};
   }
+}
+
+/// Adds what the closes have in common, and drops the advice that it rules out.
+void explain_closes(Facts& facts, const RowList<FailedConnections>& rows, Candidate& incident) {
+  const std::int32_t ending = rows.front()->subject->number;
+  const std::uint64_t total = joined(rows).connections;
+  // Correlation ids show a client's timeout only within the connections to one server.
+  const auto sample =
+      sample_of(facts, close_facts,
+                ending == Ending::given_up ? AnyRows{&largest(rows, &FailedConnections::connections)} : AnyRows(rows));
+  const auto all = [&sample](const auto& holds) { return !sample.empty() && std::ranges::all_of(sample, holds); };
+  const bool admitted = all([](const model::Failure& f) { return f.has(model::Fact::admitted); });
+  if (admitted && (ending == Ending::dropped || ending == Ending::closed_in_setup)) {
+    const bool usual_size =
+        all([](const model::Failure& f) { return f[model::Fact::bytes] <= f[model::Fact::accepted_bytes]; });
+    incident.next = fmt::format(
+        "See the broker's log, check the request's version{}, and look for a proxy or firewall that resets "
+        "connections.",
+        usual_size ? "" : " and size");
+  }
+  model::Explanation why = model::explain(sample, total);
+  if (ending == Ending::abandoned && !admitted) why.next = {};  // It may be no Kafka listener at all.
+  add_explanation(incident, why);
+  if (!why.next.empty() && why.count == sample.size() && ending != Ending::cut_off) incident.doubt.clear();
 }
 
 Candidate describe(Facts& facts, const RowList<FailedConnections>& rows) {
@@ -164,7 +203,9 @@ Candidate describe(Facts& facts, const RowList<FailedConnections>& rows) {
   } else {
     incident.doubt = "The broker may be down, or the address may be wrong. A capture on that broker would settle it.";
   }
-  incident.causes_others = incident.high_confidence();
+  // A client that gives up is usually the victim of a delay, and not its cause.
+  incident.causes_others = incident.high_confidence() && ending != Ending::given_up;
+  explain_closes(facts, rows, incident);
   return incident;
 }
 
@@ -215,6 +256,10 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     if (rows.front()->subject->number == Ending::dropped) add_first_requests(in_setup, rows);
     found.push_back(describe(facts, rows));
   }
+  auto timeouts = facts.suspects(client_closes, [](const auto& row) { return row.connections >= least_repeats; });
+  std::erase_if(timeouts,
+                [&](const auto* row) { return model::explain(sample_of(facts, close_facts, {row})).cause.empty(); });
+  for (const auto& rows : bursts(timeouts, longest_pause)) found.push_back(describe(facts, rows));
 }
 
 }  // namespace

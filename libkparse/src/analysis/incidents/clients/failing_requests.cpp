@@ -4,11 +4,13 @@
 // which.
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/clients/errors.h"
+#include "analysis/incidents/clients/failure_samples.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/work/signals.h"
 #include "kparse/enums.h"
 #include "lint/common/error_severity.h"
 #include "model/error_code.h"
+#include "model/failures.h"
 #include "model/offsets.h"
 #include "model/producers.h"
 
@@ -22,8 +24,9 @@ constexpr int many_failures = 10;        ///< This many rejections are harm even
 constexpr double rare_interval_s = 120;  ///< An application may expect and handle errors that are further apart.
 constexpr std::int64_t longest_pause = 330 * second;  ///< Failures add up also for a job that runs every five minutes.
 constexpr std::int64_t longest_cluster_pause = 70 * second;  ///< A cluster's fault shows within two request timeouts.
-constexpr int least_takeovers = 3;  ///< A failover hands a transactional id on once, and perhaps back again.
-constexpr int most_incidents = 5;   ///< More groups of clients with one error code likely have one cause.
+constexpr int least_takeovers = 3;             ///< A failover hands a transactional id on once, and perhaps back again.
+constexpr int most_incidents = 5;              ///< More groups of clients with one error code likely have one cause.
+constexpr std::uint64_t most_sampled = 1'000;  ///< By then the sample is full, so a storm of errors costs no more.
 
 /// Subject: server, client_id, host, topic, the group as name, and the error code as number.
 struct Failures {
@@ -37,6 +40,7 @@ constexpr SignalType<Failures> rejected{"rejected", 35 * second, 3};  ///< Error
 constexpr SignalType<Failures> retried{"retried", 35 * second, 10};   ///< Errors that outlast the usual retry.
 /// Retries succeed, but the error comes back. The subject's name is the partition, if there is one.
 constexpr SignalType<Failures> recurring{"recurring", 35 * second, 10};
+constexpr SignalType<FailureSample> error_facts{"error-facts", rejected.join_ns};
 
 class Watcher final : public Tracker {
  public:
@@ -64,6 +68,12 @@ class Watcher final : public Tracker {
     std::int64_t last_ns = 0;
     std::uint64_t count = 0;
   };
+  /// An error of the current response, whose facts are known only at its end.
+  struct Unsampled {
+    Subject subject;
+    const model::Topic* topic;
+    std::int32_t partition;
+  };
 
   void on_failed(const model::Failed& f) {
     if (f.client == nullptr || f.server == nullptr || f.exchange == nullptr) return;
@@ -85,6 +95,8 @@ class Watcher final : public Tracker {
     if (outlasts_retry && !std::exchange(attempts->recorded, true) && e.responses == 0)
       e.responses = attempts->count - 1;
     if (added) ++e.responses;
+    if (added && e.responses <= most_sampled && !model::is_producer_error(f.code))
+      unsampled_.push_back({subject_of(f), f.topic, f.partition});
     e.apis.add(api);
     if (!outlasts_retry || f.at.time_ns - attempts->first.time_ns <= e.failing_ns) return;
     e.failing_ns.raise(f.at.time_ns - attempts->first.time_ns, attempts->first);
@@ -189,8 +201,18 @@ class Watcher final : public Tracker {
       succeed(c, api_key::offset_commit, group_key(api_key::offset_commit, c.commit.group), UINT32_MAX);
   }
 
+  void end_failures(const Stamp& at) {
+    for (Unsampled& error : unsampled_) {
+      const auto code = static_cast<std::int16_t>(error.subject.number);
+      auto e = log_.extend(error_facts, std::move(error.subject), at, at);
+      if (!e.encoded.cut()) e.encoded.add(failures_.of_error(code, error.topic, error.partition).encode());
+    }
+    unsampled_.clear();
+    current_.clear();
+  }
+
   void on_response(const model::Responded& r) {
-    if (r.error != 0) return current_.clear();
+    if (r.error != 0) return end_failures(r.at);
     if (of(r) == nullptr) return;
     // These three succeed partition by partition.
     const bool partly = r.api_key == api_key::produce || r.api_key == api_key::fetch || r.api_key == api_key::metadata;
@@ -208,6 +230,8 @@ class Watcher final : public Tracker {
   }
 
   const model::Producers& producers_ = model_.part<model::Producers>();
+  const model::Failures& failures_ = model_.part<model::Failures>();
+  std::vector<Unsampled> unsampled_;
   Quota quota_{model_.budget().rows(Signal::max_tracks)};
   model::Slot<Client, Failing> failing_{model_};
   model::Slot<Client, std::uint64_t> gaps_{model_};
@@ -292,7 +316,8 @@ Candidate describe(Facts& facts, const RowList<Failures>& rows) {
   incident.evidence.push_back({all.first, "The first response with this error."});
   if (all.responses > 1) incident.evidence.push_back({all.last, "The last one."});
   const lint::ErrorAdvice* const known = lint::error_advice(code);
-  incident.next = known != nullptr ? known->advice : "Kafka does not define this error code. See the broker's log.";
+  incident.next = known != nullptr ? known->advice_in(worst.apis.newest)
+                                   : "Kafka does not define this error code. See the broker's log.";
   if (code == error_code::leader_not_available && worst.partition >= 0) {
     incident.culprit = {.topic = facts.topic(*worst.subject).shown(),
                         .partition = static_cast<std::int32_t>(worst.partition)};
@@ -303,6 +328,8 @@ Candidate describe(Facts& facts, const RowList<Failures>& rows) {
     incident.summary +=
         fmt::format(" Retries did not succeed for at least {}.", duration_text(seconds(all.failing_ns)));
   }
+  const auto& samples = model::is_producer_error(code) ? producer_error_facts : error_facts;
+  add_explanation(incident, model::explain(sample_of(facts, samples, rows), all.responses));
   if (code == error_code::invalid_producer_epoch || code == error_code::producer_fenced) add_rivals(facts, incident);
   if (!persists(all)) {
     incident.tolerable = true;
