@@ -31,8 +31,9 @@ class BlackHoles {
     const Stall* const stall = flow.stall.get();
     const bool suspect = stall != nullptr && is_suspect(flow, *stall, end_ns);
     const bool outage = stall != nullptr && !stall->hole && stall->retransmissions >= 2 && !is_size_related(*stall);
+    const bool shrunk = stall != nullptr && !suspect && may_have_shrunk(flow, *stall, end_ns);
     if (!suspect && !outage && flow.largest_delivered == 0) return true;
-    if (suspect && suspects_.size() >= max_suspects) return false;
+    if ((suspect || shrunk) && suspects_.size() >= max_suspects) return false;
     Hosts hosts(without_port(sender), without_port(receiver));
     if (!suspect && paths_.size() >= max_suspects && !paths_.contains(hosts)) {
       complete_ = false;
@@ -40,6 +41,11 @@ class BlackHoles {
     }
     Path& path = paths_[hosts];
     path.outage = path.outage || outage;
+    path.last_full_ns = std::max(path.last_full_ns, flow.full_segment_ns);
+    if (shrunk) {
+      ++path.shrunk;
+      suspects_.push_back({*stall, hosts, context(), true});
+    }
     if (!suspect) {
       path.largest_delivered = std::max(path.largest_delivered, flow.largest_delivered);
       return true;
@@ -57,6 +63,11 @@ class BlackHoles {
     for (const Suspect& suspect : suspects_) {
       const Stall& stall = suspect.stall;
       const Path& path = paths_.at(suspect.hosts);
+      if (suspect.shrunk) {
+        if (complete_ && path.shrunk > 1 && path.last_full_ns < stall.first.time_ns + second && !path.outage)
+          f(stall, suspect.context, true);
+        continue;
+      }
       // A later connection worked until its own first large segment.
       const bool repeated = path.last_progress_ns > path.first_stall_ns + second;
       const bool possible = complete_ && path.largest_delivered < segment_size(stall);
@@ -74,26 +85,28 @@ class BlackHoles {
   static constexpr std::int64_t max_quiet_ns = 60 * second;
   /// Ordinary loss is repaired sooner: as the receiver sees a hole, and as the sender retransmits.
   static constexpr std::int64_t least_hole_ns = 2 * second, least_retransmitting_ns = second / 2;
-  static constexpr std::uint64_t full_segment = 1'400;  ///< The least on Ethernet.
 
   using Hosts = std::pair<std::string, std::string>;  ///< The sender and the receiver.
   struct Path {
     std::int64_t first_stall_ns = std::numeric_limits<std::int64_t>::max() - second;
     std::int64_t last_progress_ns = std::numeric_limits<std::int64_t>::min();  ///< Of the suspects.
     std::uint32_t largest_delivered = 0;                                       ///< Of the other connections.
-    bool outage = false;  ///< Segments that should fit went unacknowledged too.
+    std::int64_t last_full_ns = 0;                                             ///< Of the newest full segment.
+    std::size_t shrunk = 0;  ///< Connections for which may_have_shrunk() holds.
+    bool outage = false;     ///< Segments that should fit went unacknowledged too.
   };
   struct Suspect {
     Stall stall;
     Hosts hosts;
     Context context;
+    bool shrunk = false;
   };
 
   static std::string_view without_port(std::string_view address) { return address.substr(0, address.rfind(':')); }
 
   /// A hole does not show the size of its segments.
   static std::uint64_t segment_size(const Stall& stall) noexcept {
-    return stall.hole ? std::min<std::uint64_t>(stall.size, full_segment) : stall.size;
+    return stall.hole ? std::min<std::uint64_t>(stall.size, Flow::full_segment) : stall.size;
   }
   static bool is_size_related(const Stall& stall) noexcept {
     const bool small_ones_fail =
@@ -105,6 +118,11 @@ class BlackHoles {
     if (stall.hole) return flow.acknowledged == stall.offset && end_ns - stall.since_ns >= least_hole_ns;
     return stall.retransmissions >= Stall::least_retransmissions &&
            stall.last.time_ns - stall.first.time_ns >= least_retransmitting_ns;
+  }
+  /// The path's MTU may have shrunk if large segments used to arrive, and now only the small rest of a message does.
+  static bool may_have_shrunk(const Flow& flow, const Stall& stall, std::int64_t end_ns) noexcept {
+    return flow.stuck_ns(end_ns) > 0 && end_ns - stall.first.time_ns >= Stall::lasting_ns &&
+           stall.size >= Flow::large && flow.full_segment_ns < stall.first.time_ns;
   }
 
   [[nodiscard]] bool has_outage(const Hosts& hosts) const {

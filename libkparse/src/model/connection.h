@@ -58,6 +58,8 @@ struct Connection : Entity {
   /// A broker handles the requests of a connection one at a time, and pauses a throttled one. This is when it was free
   /// to begin the next.
   std::int64_t free_ns = never_ns;
+  std::int64_t was_free_ns = never_ns;  ///< The same before the newest response.
+  std::uint32_t response_size = 0;      ///< Of the newest one.
   /// The newest time of at least least_pause_ns between a message and the next request.
   std::int64_t paused_ns = 0, resumed_ns = 0;
   std::int32_t rebalance_ms = 0;  ///< The longest timeout in its JoinGroup requests.
@@ -132,6 +134,17 @@ struct Connection : Entity {
   }
   [[nodiscard]] std::string_view server() const noexcept { return info->server; }
   [[nodiscard]] std::string_view client_host() const noexcept { return without_port(client()); }
+  /// Whether the receiver lacks the bytes of this gap too. Otherwise the capture has lost them, or nothing shows who
+  /// has.
+  [[nodiscard]] bool network_lost(const Gap& gap, std::int64_t now_ns) const noexcept {
+    constexpr std::int64_t in_flight_ns = 1'000'000'000;  // Until then, an acknowledgement may still be on its way.
+    const Flow& sent = flow(gap.from);
+    return !gap.cut && sent.stuck_ns(now_ns) >= in_flight_ns && gap.at.time_ns >= sent.stall->first.time_ns;
+  }
+  /// A request waits until now, or until the server closed the connection.
+  [[nodiscard]] std::int64_t waited_until_ns(std::int64_t now_ns) const noexcept {
+    return how_ended(Side::server) == End::open ? now_ns : std::min(now_ns, ended[direction_of(Side::server)].time_ns);
+  }
   /// When a working broker would have responded to the oldest request.
   [[nodiscard]] std::int64_t due_ns(const Exchange& oldest) const noexcept {
     return std::min(std::max(oldest.sent_ns, free_ns) + oldest.wait_ns, -never_ns);

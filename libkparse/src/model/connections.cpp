@@ -354,7 +354,8 @@ void Connections::begin_response(const ConversationInfo& c, const Response& resp
   on.waits = !on.outstanding.empty();
   on.server_seen = true;
   on.lossy = false;
-  on.free_ns = now.time_ns;
+  on.response_size = response.frame.size;
+  on.was_free_ns = std::exchange(on.free_ns, now.time_ns);
 }
 
 void Connections::on_error(const ErrorSeen& error) {
@@ -385,7 +386,9 @@ void Connections::on_unanswered(const ConversationInfo& c, std::uint64_t serial)
   release_exchange();
   Connection& on = enter(c);
   take(on, serial, false);
-  if (exchange != nullptr) emit(NoResponse{origin(), *exchange, overdue_ns(), is_sure(on, *exchange)});
+  if (exchange == nullptr) return;
+  const std::int64_t overdue = std::max<std::int64_t>(0, on.waited_until_ns(now.time_ns) - on.due_ns(*exchange));
+  emit(NoResponse{origin(), *exchange, overdue, is_sure(on, *exchange)});
 }
 
 void Connections::on_gap(const ConversationInfo& c, const Gap& gap) {
@@ -417,7 +420,7 @@ void Connections::on_close(const ConversationInfo& c, Stamp /*stamp*/) {
   release_exchange();
   const Connection& on = enter(c);
   for (const Exchange* request : on.outstanding.awaited()) {
-    const std::int64_t overdue = std::max<std::int64_t>(0, now.time_ns - on.due_ns(*request));
+    const std::int64_t overdue = std::max<std::int64_t>(0, on.waited_until_ns(now.time_ns) - on.due_ns(*request));
     emit(NoResponse{origin(), *request, overdue, is_sure(on, *request)});
   }
 }

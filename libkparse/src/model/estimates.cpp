@@ -122,7 +122,8 @@ void Estimates::on_close(const ConversationInfo& c, Stamp /*at*/) {
   if (state == nullptr) return;
   if (const Exchange* const request = on.estimated_request) {
     const bool timed = request->api_key == api_key::produce;
-    const std::int64_t overdue_ns = timed ? std::max<std::int64_t>(0, traffic_.now.time_ns - on.due_ns(*request)) : 0;
+    const std::int64_t overdue_ns =
+        timed ? std::max<std::int64_t>(0, on.waited_until_ns(traffic_.now.time_ns) - on.due_ns(*request)) : 0;
     emit(NoResponse{traffic_.origin(), *request, overdue_ns, traffic_.is_sure(on, *request)});
   }
   report_last(on, *state, [this](const Estimated& record) { emit(record); });

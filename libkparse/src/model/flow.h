@@ -7,12 +7,15 @@
 #include <memory>
 
 #include "kparse/transport_events.h"
+#include "model/intervals.h"
 
 namespace kparse::model {
 
 /// Bytes that the receiver has not acknowledged, although they were retransmitted or later bytes have arrived.
 struct Stall {
   static constexpr std::uint32_t least_retransmissions = 3;
+  /// By then a sender has retransmitted four times, which repairs ordinary loss.
+  static constexpr std::int64_t lasting_ns = 5'000'000'000;
 
   Stamp first, last;          ///< The first and the last retransmission, or the packet that shows the hole.
   std::uint64_t offset = 0;   ///< In the sender's stream.
@@ -46,19 +49,28 @@ struct Troubles {
   // The newest series of retransmissions between which nothing new was sent or acknowledged.
   Stamp series_first;
   std::uint64_t series = 0, series_segments = 0;
+
+  Intervals recovering;   ///< From a loss to its retransmission.
+  Intervals paused;       ///< Within a message, although all earlier bytes were acknowledged.
+  Intervals window_full;  ///< Those that have ended. See Flow::window_full.
+  std::int64_t window_full_ns = 0;
 };
 
 /// One direction of a connection.
 struct Flow {
   /// Smaller segments fit the MTU of any tunnel in practical use.
   static constexpr std::uint32_t large = 1'000;
+  static constexpr std::uint32_t full_segment = 1'400;  ///< The least on Ethernet.
 
   std::uint64_t next = 0, acknowledged = 0;      ///< Offsets in the stream.
   std::uint64_t message_end = 0;                 ///< The offset after the newest Kafka message.
   std::uint64_t probe_begin = 0, probe_end = 0;  ///< The oldest unacknowledged segment above largest_delivered.
   std::uint64_t timed_end = 0;                   ///< Of the segment whose round trip is being timed, or 0.
   std::int64_t timed_ns = 0;                     ///< When it, or the SYN, was sent.
-  std::int64_t round_trip_ns = 0;     ///< The newest one, from the capture point to the receiver. 0 if it is not known.
+  std::int64_t round_trip_ns = 0;  ///< The newest one, from the capture point to the receiver. 0 if it is not known.
+  std::int64_t least_round_trip_ns = INT64_MAX;
+  std::int64_t distance_ns = 0;       ///< The round trip, if no delayed or missing acknowledgement explains it.
+  std::int64_t full_segment_ns = 0;   ///< When the newest one was captured.
   std::uint64_t segments = 0;         ///< With data. Duplicates and keep-alives do not count.
   Stamp sent;                         ///< The packet with the newest bytes.
   std::int64_t last_ns = 0;           ///< Of its newest packet.
@@ -73,6 +85,7 @@ struct Flow {
   bool syn = false, progress = false, retransmitted = false;
   bool connecting = false;  ///< Its SYN has had no reply.
   bool window_closed = false;
+  bool window_full = false;                   ///< `window` is closed, or too small for a large segment.
   bool probed = false;                        ///< Something was retransmitted since `sent`.
   std::uint8_t attempts = 0;                  ///< SYNs without ACK, counted up to 3, with duplicates.
   std::uint8_t acknowledgements = 0;          ///< Distinct ones from the receiver, counted up to 2.
@@ -81,6 +94,11 @@ struct Flow {
   std::unique_ptr<Stall> stall;
   std::unique_ptr<Troubles> troubles;
   Stamp first_unplaced;
+
+  /// For how long the receiver's acknowledgements have stayed before bytes that the capture lacks too, or 0.
+  [[nodiscard]] std::int64_t stuck_ns(std::int64_t now_ns) const noexcept {
+    return stall && stall->hole && stall->receiver_alive ? std::max<std::int64_t>(0, now_ns - stall->since_ns) : 0;
+  }
 };
 
 /// Data to which the peer has not reacted. After a long idle time, that shows that a middlebox has dropped the

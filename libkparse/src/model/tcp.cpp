@@ -114,7 +114,7 @@ void retransmit(Flow& mine, const Flow& theirs, const SegmentSeen& s) {
   if (mine.stall && mine.stall->hole && covers(mine.stall->offset)) mine.stall.reset();
   if (s.again && theirs.seen && covers(mine.acknowledged)) {
     retransmit(mine, theirs, s);
-  } else if (!mine.stall && s.offset >= mine.next + Flow::large && mine.acknowledged <= mine.next) {
+  } else if (!mine.stall && s.offset > mine.next + 1 && mine.acknowledged <= mine.next) {
     Stall& stall = begin_stall(mine, theirs, s);
     stall.hole = true;
     stall.offset = mine.next;
@@ -154,7 +154,9 @@ void advance_flow(Flow& flow, const SegmentSeen& s) noexcept {
     flow.sent = s.at;
     flow.probed = s.again;
   }
-  if (s.length < Flow::large || s.length <= flow.largest_delivered) return;
+  if (s.length < Flow::large) return;
+  if (s.length >= Flow::full_segment) flow.full_segment_ns = s.at.time_ns;
+  if (s.length <= flow.largest_delivered) return;
   flow.largest_sent = std::max(flow.largest_sent, s.length);
   if (flow.probe_end != 0 || s.offset < flow.acknowledged) return;
   flow.probe_begin = s.offset;
@@ -166,7 +168,7 @@ void count_truncated(Troubles& troubles, const SegmentSeen& s) noexcept {
   troubles.truncated_to = std::max(troubles.truncated_to, s.stored);
 }
 
-void count_retransmission(Flow& flow, const SegmentSeen& s, const Stamp& now) {
+void count_retransmission(Flow& flow, const Flow& receiver, const SegmentSeen& s, const Stamp& now) {
   Troubles& troubles = troubles_of(flow);
   if (troubles.retransmissions++ == 0) troubles.first_retransmission = s.at;
   const std::uint64_t end = s.offset + s.length;
@@ -174,12 +176,20 @@ void count_retransmission(Flow& flow, const SegmentSeen& s, const Stamp& now) {
   if (!s.placed || end > flow.next || flow.sent.packet == 0) return;
   const std::int64_t waited_ns = s.at.time_ns - flow.timer_ns;
   if (waited_ns >= least_timeout_ns || flow.duplicate_acks >= 2) {
+    if (end > flow.acknowledged && !receiver.window_full) troubles.recovering.add(flow.timer_ns, s.at.time_ns);
     troubles.unconfirmed_loss = now;
     troubles.unconfirmed_delay_ns = std::max<std::int64_t>(waited_ns, 0);
     flow.duplicate_acks = 0;
   } else if (probe || end <= flow.acknowledged) {
     ++troubles.spurious;
   }
+}
+
+[[gnu::noinline]] void toggle_full_window(Flow& flow, const SegmentSeen& s) {
+  Troubles& troubles = troubles_of(flow);
+  if (flow.window_full) troubles.window_full.add(troubles.window_full_ns, s.at.time_ns);
+  troubles.window_full_ns = s.at.time_ns;
+  flow.window_full = !flow.window_full;
 }
 
 void follow_opening(Opening& opening, const SegmentSeen& s) noexcept {
@@ -337,6 +347,7 @@ void Tcp::follow_window(const Step& step) const {
   if (s.has(SegmentSeen::rst)) return;
   const std::uint32_t segment = std::max<std::uint32_t>(flow.mss, 1);
   if (std::exchange(flow.window, s.window) < segment && s.window >= segment) flow.window_opened_ns = s.at.time_ns;
+  if ((s.window < Flow::large && (s.window_scaled || s.window == 0)) != flow.window_full) toggle_full_window(flow, s);
   const bool closed = s.window == 0;
   if (closed == flow.window_closed) return;
   if (closed && (!s.has(SegmentSeen::ack) || s.has(SegmentSeen::syn) || s.has(SegmentSeen::fin))) return;
@@ -362,12 +373,24 @@ void Tcp::follow_window(const Step& step) const {
   if (on.followed && s.placed) emit(DataSent{step.change()});
   if (s.again || (s.placed && s.offset != mine.next)) {
     follow_disorder(step);
-  } else if (s.offset != mine.message_end && s.placed && mine.sent.packet != 0 && mine.acknowledged >= s.offset &&
-             std::max(s.at.time_ns, mine.acknowledged_ns) - mine.sent.time_ns >= least_pause_ns_) {
+  } else if (s.offset != mine.message_end && s.placed && mine.sent.packet != 0 && mine.acknowledged >= s.offset) {
+    follow_pause(step);
+  }
+  if (s.placed) advance_flow(mine, s);
+}
+
+[[gnu::always_inline]] inline void Tcp::follow_pause(const Step& step) const {
+  const auto& [on, s, now, servers, mine, theirs, side] = step;
+  if (std::max(s.at.time_ns, mine.acknowledged_ns) - mine.sent.time_ns >= least_pause_ns_) {
     emit(SenderPaused{step.change(), s.offset, s.length, mine.sent, mine.acknowledged_ns, theirs.window_opened_ns,
                       theirs.window, theirs.mss});
   }
-  if (s.placed) advance_flow(mine, s);
+  // Inside TLS, the ends of messages have no offsets in the stream.
+  if (s.at.time_ns - mine.acknowledged_ns < least_timeout_ns || on.tls || !on.kafka) return;
+  const std::int64_t free_ns = std::max({mine.sent.time_ns, mine.acknowledged_ns, theirs.window_opened_ns});
+  // A distant sender learns only after a round trip that it may go on.
+  if ((s.at.time_ns - free_ns - least_timeout_ns) / 2 >= theirs.round_trip_ns)
+    troubles_of(mine).paused.add(free_ns, s.at.time_ns);
 }
 
 void Tcp::follow_disorder(const Step& step) const {
@@ -375,7 +398,7 @@ void Tcp::follow_disorder(const Step& step) const {
   Troubles& troubles = troubles_of(mine);
   mine.timed_end = 0;  // An acknowledgement may now be for either copy (RFC 6298, section 3).
   if (s.again) {
-    count_retransmission(mine, s, now);
+    count_retransmission(mine, theirs, s, now);
     if (side == Side::client && on.followed) step.doubt_server();
     report_retransmission(step, false);
   }
@@ -384,6 +407,7 @@ void Tcp::follow_disorder(const Step& step) const {
     // It was lost before the capture point. What only the capture lost is never retransmitted.
     const std::int64_t delay_ns = now.time_ns - troubles.hole_ns;
     if (delay_ns >= least_hole_ns && on.followed) emit(SegmentLost{step.change(), delay_ns});
+    if (delay_ns >= least_hole_ns) troubles.recovering.add(troubles.hole_ns, now.time_ns);
     troubles.hole_begin = troubles.hole_end = 0;
     if (s.again) troubles.unconfirmed_delay_ns = -1;
   } else if (!s.again && mine.sent.packet != 0 && s.offset > mine.next) {
@@ -408,7 +432,15 @@ void Tcp::report_retransmission(const Step& step, bool syn) const {
   const std::int64_t time_ns = std::max<std::int64_t>(0, step.s.at.time_ns - step.theirs.timed_ns);
   // Some captures have only packets with data. The time is then the application's.
   if (time_ns >= least_distant_ns && !step.on.bare_acks) return;
-  step.theirs.round_trip_ns = time_ns;
+  Flow& flow = step.theirs;
+  // If the capture has dropped a bare acknowledgement, a slow response looks like one long round trip.
+  if (time_ns < least_distant_ns) {
+    flow.distance_ns = 0;
+  } else if (step.s.length == 0 || time_ns / 2 <= flow.round_trip_ns) {
+    flow.distance_ns = time_ns;
+  }
+  flow.round_trip_ns = time_ns;
+  flow.least_round_trip_ns = std::min(flow.least_round_trip_ns, time_ns);
   if (step.on.followed) emit(RoundTrip{step.change(), time_ns});
 }
 

@@ -104,6 +104,7 @@ class Tcp final : public Part,
   void follow_server(const Step& step) const;
   void follow_window(const Step& step) const;
   void follow_data(const Step& step) const;
+  void follow_pause(const Step& step) const;
   void follow_disorder(const Step& step) const;
   void confirm_loss(const Step& step) const;
   void report_retransmission(const Step& step, bool syn) const;

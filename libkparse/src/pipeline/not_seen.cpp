@@ -102,12 +102,19 @@ void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {
   }
   if (const std::uint64_t n = c.unplaced_bytes; n > 0)
     list.push_back({"unreadBytes", n, plural(n, "byte") + " on Kafka connections where no message boundary was found"});
-  const auto one_direction = [&list](const char* what, std::uint64_t n, std::string_view missing,
-                                     std::string_view side) {
+  // A filter affects most connections, and the acknowledgements that it keeps make the other side's bytes count as
+  // lost.
+  std::uint64_t followed = c.kafka;
+  for (const auto& [reason, n] : c.encrypted) followed += n;
+  const std::uint64_t one_way = c.client_only + c.server_only;
+  const bool filtered = one_way >= followed || (2 * one_way > followed && c.lossy > 0);
+  const std::string_view hint =
+      filtered ? "check the capture filter" : "the other side sent none, or they did not reach the capture";
+  const auto one_direction = [&](const char* what, std::uint64_t n, std::string_view missing, std::string_view side) {
     if (n > 0)
       list.push_back({what, n,
-                      fmt::format("{} on {}: only packets from {} were captured (check the capture filter)", missing,
-                                  plural(n, "connection"), side)});
+                      fmt::format("{} on {}: only packets from {} were captured ({})", missing, plural(n, "connection"),
+                                  side, hint)});
   };
   one_direction("requestsOnly", c.client_only, "responses", "the client");
   one_direction("answersOnly", c.server_only, "requests", "the server");

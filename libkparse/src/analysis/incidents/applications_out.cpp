@@ -138,7 +138,7 @@ void compose_applications(Page& page, const std::vector<Application>& all, std::
   report::and_more(page, most_rows, rows.size(), "applications");
   for (std::size_t i = 0; i < std::min(most_rows == SIZE_MAX ? most_rows : detailed_rows, rows.size()); ++i)
     if (const std::string details = details_of(*rows[i]); !details.empty())
-      page.line(2, "{}: {}", report::shown(rows[i]->name), details);
+      page.paragraph(fmt::format("{}: {}", report::shown(rows[i]->name), details), 4, "  ");
 }
 
 std::string worst_served_text(const std::vector<Application>& all) {

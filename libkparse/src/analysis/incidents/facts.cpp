@@ -51,8 +51,9 @@ std::uint64_t coverage_count(const Summary& summary, const std::string& name) {
 Losses losses_of(const Summary& summary) {
   if (!summary.traffic) return {};
   const auto cut = static_cast<double>(summary.traffic->seen.cut_bytes);
-  const double lost =
-      std::max(static_cast<double>(summary.traffic->seen.lost_bytes) - cut, 0.0);  // That count has both.
+  const auto undelivered = static_cast<double>(coverage_count(summary, "bytes lost by the network"));
+  // The count of lost bytes has all three kinds.
+  const double lost = std::max(static_cast<double>(summary.traffic->seen.lost_bytes) - cut - undelivered, 0.0);
   const report::EncryptedShare seen = report::encrypted_share(*summary.traffic);
   // A message counts with its whole size, even if it was cut.
   const double all =

@@ -260,6 +260,10 @@ std::string shortcomings_text(const Summary& summary) {
         "Use a larger buffer (tcpdump -B 65536) or a narrower filter.",
         share_text(losses.dropped)));
   }
+  if (const std::uint64_t bytes = coverage_count(summary, "bytes lost by the network"); bytes > 0) {
+    sentences.push_back(fmt::format("The network, not the capture, lost {}: the receivers never acknowledged them.",
+                                    plural(bytes, "byte")));
+  }
   if (losses.cut >= least_telling_loss) {
     sentences.push_back(fmt::format(
         "The snapshot length cut off {} of the bytes, which hides records, lag and errors in large messages. "

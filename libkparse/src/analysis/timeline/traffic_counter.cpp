@@ -169,7 +169,7 @@ void TrafficCounter::on_error(const ErrorSeen& error) {
 void TrafficCounter::on_no_response(const model::NoResponse& r) {
   if (!waited_in_vain(r)) return;
   const model::Exchange& request = r.exchange;
-  const std::int64_t waited_ns = r.at.time_ns - request.sent_ns;
+  const std::int64_t waited_ns = r.connection.waited_until_ns(r.at.time_ns) - request.sent_ns;
   add_latency(kind_of(request.api_key, request.purpose).row, waited_ns);
   add_latency(row_of(r.server), waited_ns);
   add_to_heat_map(waited_ns);

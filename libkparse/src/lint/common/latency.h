@@ -7,6 +7,7 @@
 #include "kparse/api_key.h"
 #include "lint/common/family.h"
 #include "model/error_code.h"
+#include "model/time_split.h"
 
 namespace kparse::lint {
 
@@ -55,6 +56,15 @@ class LatencyRule : public Rule {
     }
     throttle_ms_ = 0;
     timed_out_ = false;
+  }
+
+ protected:
+  /// In answered(): a sentence on where the time went, unless the broker took nearly all of it.
+  [[nodiscard]] std::string time_split_text(const Conn& c, const Response& r, double overdue_ms) const {
+    const model::Arrival arrival{r.frame.first.time_ns, r.frame.completed.time_ns,
+                                 static_cast<std::int64_t>(std::min(overdue_ms * 1e6, 1e18))};
+    const model::TimeSplit split = model::split_time(c, *frames().asked, arrival);
+    return split.broker_ns >= split.total_ns() / 10 * 9 ? "" : " It spent " + split.text() + '.';
   }
 
  private:

@@ -12,6 +12,7 @@ class Missed final : public Rule {
 
   // A side of which no packet is ever captured is left to KP-ONE-WAY.
   void on_gap(const Conn& c, const Gap& g) override {
+    if (c.network_lost(g, desk_.traffic().now.time_ns)) return report_undelivered(c, g);
     if (captured(c, g.from)) return report(c, g, 1);
     if (Early& early = early_[c]; early.count++ == 0) early.gap = g;
   }
@@ -35,6 +36,14 @@ class Missed final : public Rule {
     });
   }
 
+  void report_undelivered(const Conn& c, const Gap& g) {
+    const std::string cause = "network " + std::string(name_of_side(g.from));
+    hit({.cause = cause, .at = &g.at, .stable_cause = name_of_side(g.from)}, [&](Text& t) {
+      t << "The network lost " << g.bytes << " bytes from " << name_of_side(g.from) << " " << address_of(c, g.from)
+        << " at stream offset " << g.offset << ": the receiver's acknowledgements stay before them.";
+    });
+  }
+
   PerConnection<Early> early_{model()};
 };
 
@@ -44,8 +53,10 @@ KPARSE_RULE(Missed, Needs::traffic, .id = "KP-GAP", .severity = Severity::notice
             .condition = "Bytes of a Kafka stream are missing from the capture, although later bytes, a FIN or the "
                          "peer's ACK prove that they were sent; or the snapshot length cut them off. Decoding resumes "
                          "at the next message header. A direction that is missing altogether is KP-ONE-WAY.",
-            .why = "Counts after the gap are lower bounds. The gap is a fault of the capture, not of the sender.",
-            .fix = "Capture with a larger buffer (tcpdump -B), on a single interface, or closer to the host.",
+            .why = "Counts after the gap are lower bounds. If the receiver acknowledged the bytes, only the capture "
+                   "lost them. If its acknowledgements stay before them, the network did, and the stream is stuck.",
+            .fix = "If the network lost the bytes, check its MTU and drops. Otherwise capture with a larger buffer "
+                   "(tcpdump -B), on a single interface, or closer to the host.",
             .example = "45 bytes from client 10.0.0.1:50000 are missing from the capture at stream offset 24; "
                        "messages in the gap are not shown.",
             .sources = "RFC 9293", .healthy = true, .instead = instead);

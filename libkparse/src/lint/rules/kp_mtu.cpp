@@ -72,7 +72,8 @@ KPARSE_RULE(Mtu, Needs::packets, .id = "KP-MTU", .severity = Severity::error, .s
                 "retransmitted three times and never acknowledged at that size. In a capture at the "
                 "receiver, that many bytes stay missing for 2 s although small segments arrive. Not reported "
                 "if other connections between the two hosts deliver such segments or lose small ones too, "
-                "unless the fault repeats on a later connection.",
+                "unless the fault repeats on a later connection, or two connections stay stuck for 5 s and no "
+                "full segment arrives any more.",
             .why =
                 "A link on the path drops large packets, and no ICMP message makes the sender reduce them. "
                 "Connecting and small requests work, but large requests or responses never arrive and time out.",

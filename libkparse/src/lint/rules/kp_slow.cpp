@@ -33,13 +33,14 @@ class Slow final : public LatencyRule {
  public:
   using LatencyRule::LatencyRule;
 
-  void answered(const Conn&, const Response& r, const Latency& l) override {
+  void answered(const Conn& c, const Response& r, const Latency& l) override {
     // A queue of requests that are each just fast enough is slow too. Behind a slow one, that one is the finding.
     if (l.net() + (l.ahead_ms > option(0) ? 0 : l.queued_ms) <= option(0)) return;
     const std::string what = api_text(r.api, r.api_key);
     hit({.cause = what}, [&](Text& t) {
       t << what << " v" << r.request_version << " took ";
       write_times(t, l);
+      t << time_split_text(c, r, l.net() + l.queued_ms);
     });
   }
 };
@@ -52,7 +53,8 @@ KPARSE_RULE(Slow, Needs::traffic, .id = "KP-SLOW", .severity = Severity::warning
                          "Produce request with acks=-1 that times out. Time queued behind earlier requests on the "
                          "connection counts, unless one of them had an expected wait or was slow itself.",
             .why = "Requests this slow risk exceeding the client's timeout.",
-            .fix = "Find out whether the time is spent in the broker or on the network: kparse report shows both.",
+            .fix = "Look where the message says that the time went. If it does not say, check the broker's load and "
+                   "disks; kparse report shows whether the network was slow too.",
             .example = "Metadata v4 took 6 s.",
             .sources = "Allegro's post on tail latencies", .options = options);
 

@@ -66,7 +66,7 @@ class Outlier final : public LatencyRule {
       std::pop_heap(k->slowest.begin(), k->slowest.end(), slower);
       k->slowest.pop_back();
     }
-    k->slowest.push_back({ms, r.request_version, witness_of(c, r.frame.first)});
+    k->slowest.push_back({ms, r.request_version, witness_of(c, r.frame.first), time_split_text(c, r, ms)});
     std::push_heap(k->slowest.begin(), k->slowest.end(), slower);
   }
 
@@ -81,7 +81,7 @@ class Outlier final : public LatencyRule {
         hit({.api = what, .cause = what, .witness = &o.witness, .instead = &frame_only}, [&](Text& t) {
           t << what << " v" << o.version << " took " << Decimal{o.ms, 0} << (what.ends_with("Fetch") && what != "OffsetFetch" ? " ms, not counting its max wait" : " ms")
             << "; the p99 for this API is "
-            << Decimal{p99} << " ms.";
+            << Decimal{p99} << " ms." << o.time_split;
         });
       }
     }
@@ -93,6 +93,7 @@ class Outlier final : public LatencyRule {
     double ms;
     std::int16_t version;
     Witness witness;
+    std::string time_split;
   };
   struct Kind {
     const Api* api = nullptr;
@@ -112,7 +113,8 @@ KPARSE_RULE(Outlier, Needs::traffic, .id = "KP-SLOW-OUTLIER", .severity = Severi
                          "and outlier-factor times the p99 of its API. The capture must have at least outlier-min "
                          "requests of that API.",
             .why = "Averages hide this kind of tail latency.",
-            .fix = "Check the broker's disks and garbage collection at that time.",
+            .fix = "Unless the message shows that the time went elsewhere, check the broker's disks and garbage "
+                   "collection at that time.",
             .example = "Metadata v4 took 300 ms; the p99 for this API is 1 ms.",
             .sources = "Allegro's post on tail latencies", .healthy = true, .options = options, .instead = instead);
 

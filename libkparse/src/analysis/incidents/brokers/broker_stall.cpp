@@ -127,8 +127,13 @@ class Watcher final : public Tracker {
     listed->server = nullptr;
   }
 
+  /// The server's FIN or RST has ended the silence that the request waited in.
+  [[nodiscard]] bool is_waiting(const model::Connection& link, const Exchange& request) const {
+    return link.how_ended(Side::server) == model::End::open && seen_.is_sure(link, request);
+  }
+
   void add_request(Waiting& waiting, const model::Connection& link, const Exchange& request) const {
-    if (!seen_.is_sure(link, request)) return;
+    if (!is_waiting(link, request)) return;
     Row<Silence>& e = waiting.episode;
     if (e.requests == 0 || earlier(request.first, e.oldest_request)) e.oldest_request = request.first;
     if (e.requests == 0 || waiting.last_link != link.number) {
@@ -148,7 +153,7 @@ class Watcher final : public Tracker {
     for (const model::Connection* link : state.links) {
       const Exchange* const oldest =
           link->awaited_or_estimated().empty() ? nullptr : link->awaited_or_estimated().front();
-      if (oldest == nullptr || !seen_.is_sure(*link, *oldest)) continue;
+      if (oldest == nullptr || !is_waiting(*link, *oldest)) continue;
       add_request(waiting, *link, *oldest);
       waiting.episode.requests += link->awaited_or_estimated().size() - 1;
     }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 // slow-requests: single responses come seconds after the wait that their requests allow, or never. If all of them
-// wait for followers, the cause is slow-replication. The confidence is always low.
+// wait for followers, the cause is slow-replication. The confidence is always low. Time in the transfer of a message
+// is left to network/slow_transfers.cpp.
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
+#include "analysis/incidents/network/slow_transfers.h"
 #include "model/estimates.h"
 
 namespace kparse::analysis::incidents::slow_requests {
@@ -16,6 +18,7 @@ constexpr int recurring_requests = 5;  ///< or if they keep coming: this many re
 constexpr double recurring_s = 15;     ///< for longer than a leader election disturbs,
 constexpr int recurring_divisor = 5;   ///< with delays that fill this part of the time.
 
+using model::Bottleneck;
 using signals::LateRequests;
 
 class Watcher final : public Tracker {
@@ -31,7 +34,10 @@ class Watcher final : public Tracker {
     if (!track) track = log_.track(signals::responding, {.server = r.server->address, .number = r.server->route()});
     auto activity = log_.extend(track, r.at, r.at);
     if (r.exchange == nullptr || r.exchange->needs == Needs::other) return;
-    if (r.overdue_ns >= least_overdue) return add_late(log_, r.connection, *r.exchange, r.overdue_ns, false);
+    if (r.at.time_ns - r.exchange->first.time_ns >= least_overdue || r.overdue_ns >= least_overdue) {
+      add_slow(r);
+      if (r.overdue_ns >= least_overdue) return;
+    }
     ++activity.prompt;
     activity.delay_ns += r.overdue_ns;
   }
@@ -41,24 +47,57 @@ class Watcher final : public Tracker {
   void add_unfinished(Log& copy) const override {
     seen_.open().each([&](const model::Connection& link) {
       if (const auto awaited = link.outstanding.awaited(); !awaited.empty())
-        add_waiting(copy, link, *awaited.front(), seen_.now.time_ns - link.due_ns(*awaited.front()));
+        add_waiting(copy, link, *awaited.front(),
+                    link.waited_until_ns(seen_.now.time_ns) - link.due_ns(*awaited.front()));
     });
   }
 
  private:
-  void add_waiting(Log& log, const model::Connection& link, const Exchange& request, std::int64_t overdue) const {
-    if (link.to != nullptr && seen_.is_sure(link, request) && request.needs != Needs::other && overdue >= least_overdue)
-      add_late(log, link, request, overdue, true);
+  void add_slow(const model::Responded& r) {
+    const Exchange& request = *r.exchange;
+    if (request.estimated) return add_late(log_, r.connection, request, r.overdue_ns, r.at, false);
+    if (!r.timed) return;
+    const auto split = model::split_time(r.connection, request, {r.first.time_ns, seen_.at.time_ns, r.overdue_ns});
+    add_split(log_, r.connection, request, split, r.at);
+    add_late(log_, r.connection, request, without_transfer(r.overdue_ns, split), r.at, false);
   }
 
-  void add_late(Log& log, const model::Connection& link, const Exchange& request, std::int64_t overdue,
-                bool open) const {
-    if (link.client_stopped_reading(request.sent_ns)) return;
+  void add_waiting(Log& log, const model::Connection& link, const Exchange& request, std::int64_t overdue) const {
+    if (link.to == nullptr || !seen_.is_sure(link, request) || request.needs == Needs::other || overdue < least_overdue)
+      return;
+    Stamp until = seen_.now;
+    until.time_ns = link.waited_until_ns(until.time_ns);
+    const auto split = model::split_wait(link, request, until.time_ns - overdue, until.time_ns);
+    // Without the whole response, nothing shows what limits its transfer.
+    if (split.bottleneck() != Bottleneck::transfer) add_split(log, link, request, split, until);
+    add_late(log, link, request, without_transfer(overdue, split), until, true);
+  }
+
+  /// A pause within the response is the broker's own.
+  static std::int64_t without_transfer(std::int64_t overdue, const model::TimeSplit& split) {
+    return split.response.limit == model::Transfer::Limit::sender ? overdue : overdue - split.response.time_ns;
+  }
+
+  static void add_split(Log& log, const model::Connection& link, const Exchange& request, const model::TimeSplit& split,
+                        const Stamp& until) {
+    const std::int64_t time_ns = split.total_ns();
+    if (link.from == nullptr || time_ns < least_overdue) return;
+    const Subject subject = about(*link.from, link.to, static_cast<std::int32_t>(split.bottleneck()));
+    auto e = log.extend(slow_transfers::exchanges, subject, request.first, until);
+    ++e.requests;
+    e.total_ns = saturated_sum(e.total_ns, time_ns);
+    if (time_ns > e.longest_ns) e.split = fmt::format("{} spent {}", name_or_key(request.api_key), split.text());
+    e.longest_ns.raise(time_ns, request.first);
+  }
+
+  static void add_late(Log& log, const model::Connection& link, const Exchange& request, std::int64_t overdue,
+                       const Stamp& until, bool open) {
+    if (overdue < least_overdue || link.client_stopped_reading(request.sent_ns)) return;
     Stamp due = request.first;
-    due.time_ns = seen_.now.time_ns - overdue;
+    due.time_ns = until.time_ns - overdue;
     const bool replicated = request.needs == Needs::replicas && !request.estimated;  // Its acks are not known.
     auto e = log.extend(replicated ? signals::late_replicated : signals::late,
-                        {.server = link.to->address, .number = link.to->route()}, due, seen_.now);
+                        {.server = link.to->address, .number = link.to->route()}, due, until);
     ++e.requests;
     e.overdue_ns = saturated_sum(e.overdue_ns, overdue);
     e.open = open;
@@ -75,6 +114,25 @@ double usual_latency(Facts& facts) {
   if (all.empty()) return 0;
   const auto sum = joined(all);
   return seconds(sum.delay_ns) / static_cast<double>(std::max<std::uint64_t>(sum.prompt, 1));
+}
+
+/// Says where the time of the worst request went, and clears the broker if most of all the time went on the way.
+void add_time_split(Facts& facts, Candidate& incident) {
+  double way_s = 0, broker_s = 0;
+  for (const auto* row : facts.rows(slow_transfers::exchanges)) {
+    if (!incident.servers.contains(row->subject->server) || !row->period().touches(incident.period())) continue;
+    if (slow_transfers::has_bottleneck(*row, Bottleneck::way)) way_s += seconds(row->total_ns);
+    if (slow_transfers::has_bottleneck(*row, Bottleneck::broker)) broker_s += seconds(row->total_ns);
+    if (auto& [at, sentence] = incident.evidence.front(); at == row->longest_ns.at)
+      sentence = fmt::format("The most overdue {}.", row->split);
+  }
+  if (way_s <= 2 * broker_s) return;
+  incident.cause = "slow-requests";
+  incident.fault = Fault::late_responses;
+  incident.culprit = {};
+  incident.summary += " Most of that time went on the way, in round trips and retransmissions.";
+  incident.next = "Check the network path for delay and packet loss.";
+  incident.doubt = "A frozen host also acknowledges late. A capture on the broker would settle it.";
 }
 
 Candidate describe(Facts& facts, const RowList<LateRequests>& waits, bool only_replicated) {
@@ -115,6 +173,7 @@ Candidate describe(Facts& facts, const RowList<LateRequests>& waits, bool only_r
         "No single broker or client stands out. Captures on the brokers would show whether they or the network were "
         "slow.";
   }
+  add_time_split(facts, incident);
   return incident;
 }
 
@@ -140,6 +199,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     const bool only_replicated = std::ranges::find_first_of(waits, alone) == waits.end();
     found.push_back(describe(facts, waits, only_replicated));
   }
+  slow_transfers::judge(facts, found);
 }
 
 }  // namespace

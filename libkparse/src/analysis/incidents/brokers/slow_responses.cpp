@@ -4,7 +4,7 @@
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
 #include "model/estimates.h"
-#include "model/tcp.h"
+#include "model/time_split.h"
 
 namespace kparse::analysis::incidents::slow_responses {
 namespace {
@@ -58,11 +58,8 @@ class Watcher final : public Tracker {
     if (request == nullptr || r.server == nullptr || !r.timed || request->needs == Needs::other ||
         request->purpose != Purpose::application || r.connection.client_stopped_reading(request->sent_ns))
       return;
-    // Neither the way to the broker nor the transfer of a large response is the broker's time.
-    const std::int64_t way_ns = r.connection.flow(Side::client).round_trip_ns;
-    const std::int64_t transfer_ns = std::clamp<std::int64_t>(r.at.time_ns - r.first.time_ns, 0, r.overdue_ns);
     const std::int64_t own_ns =
-        std::max<std::int64_t>(0, r.overdue_ns - transfer_ns - (way_ns >= model::Tcp::least_distant_ns ? way_ns : 0));
+        model::broker_time_ns(r.connection, *request, {r.first.time_ns, r.at.time_ns, r.overdue_ns});
     ResponseTimes& window = gauges_[*r.server][request->api_key].add(
         log_, scale, [&] { return subject_of(*r.server, request->api_key); }, r.at, own_ns);
     if (request->api_key == api_key::produce && r.client != nullptr &&

@@ -12,7 +12,7 @@ class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_served,
-                 &Watcher::on_closed);
+                 &Watcher::on_missed, &Watcher::on_closed);
     model.part<model::Estimates>().listen(this, &Watcher::on_estimated);
   }
 
@@ -23,7 +23,8 @@ class Watcher final : public Tracker {
                                                             {"consumer positions", positions_},
                                                             {"requests at the end", in_flight_},
                                                             {"responses at the start", orphans_},
-                                                            {"messages cut by the end", cut_}};
+                                                            {"messages cut by the end", cut_},
+                                                            {"bytes lost by the network", undelivered_}};
     for (const auto& [name, count] : counts)
       copy.extend(signals::coverage, {.name = name}, seen_.now, seen_.now)->times = count;
   }
@@ -47,6 +48,10 @@ class Watcher final : public Tracker {
     if (!r.connection.is_ended() && r.sure && !waited_in_vain(r)) ++in_flight_;
   }
 
+  void on_missed(const model::BytesMissed& r) {
+    if (r.connection.kafka && r.connection.network_lost(r.gap, r.at.time_ns)) undelivered_ += r.gap.bytes;
+  }
+
   /// On such a connection, only the end of the capture can have cut a message.
   static bool is_open_and_complete(const model::Connection& c) { return !c.is_ended() && !c.lost[0] && !c.lost[1]; }
 
@@ -66,7 +71,7 @@ class Watcher final : public Tracker {
 
   void on_served(const model::ReaderServed& r) { positions_ += r.reader.follower ? 0 : 1; }
 
-  std::uint64_t positions_ = 0, in_flight_ = 0, orphans_ = 0, cut_ = 0;
+  std::uint64_t positions_ = 0, in_flight_ = 0, orphans_ = 0, cut_ = 0, undelivered_ = 0;
   model::PerConnection<TrackOf<Presence>> estimated_{model_};
 };
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Adds up the work and the waits of each application.
 #include "analysis/incidents/detector.h"
+#include "analysis/incidents/network/slow_transfers.h"
+#include "analysis/incidents/network/stuck_streams.h"
 #include "analysis/incidents/work/directory.h"
 #include "analysis/incidents/work/signals.h"
 #include "analysis/incidents/work/work.h"
@@ -19,6 +21,7 @@ class Accounting {
   std::vector<Application> run() {
     add_outcomes();
     add_failures();
+    find_slowest_exchanges();
     add_request_waits();
     for (KnownWait& wait : facts_.waits) add(std::move(wait));
     add_owed();
@@ -60,7 +63,7 @@ class Accounting {
   }
   Application::Work& work_of(const AnyRow* row, std::size_t activity) {
     std::optional<Application::Work>& work = entry(row).work[activity];
-    return work ? *work : work.emplace();
+    return work ? *work : work.emplace(Application::Work{});
   }
   /// Leaves out the numbers that only a damaged summary has.
   template <class T>
@@ -118,6 +121,27 @@ class Accounting {
     return facts_.name_of(facts_.server(row->subject->server), false);
   }
 
+  void find_slowest_exchanges() {
+    for (const auto* row : facts_.rows(slow_transfers::exchanges)) {
+      const Subject& s = *row->subject;
+      const Waiting reason = slow_transfers::waiting_for(static_cast<model::Bottleneck>(s.number));
+      if (reason == Waiting::broker) continue;
+      const auto*& known = slowest_[{s.client_id, s.host, s.server, reason}];
+      if (known == nullptr || row->longest_ns > known->longest_ns) known = row;
+    }
+  }
+
+  [[nodiscard]] std::string detail_of(const Row<SavedWaits>& row, Waiting reason, double longest_s) const {
+    if (longest_s == 0) return {};
+    if (reason == Waiting::itself && row.api.empty())
+      return "held acquired records for up to " + duration_text(longest_s);
+    const Subject& s = *row.subject;
+    if (const auto slow = slowest_.find({s.client_id, s.host, s.server, reason}); slow != slowest_.end())
+      return fmt::format("with {}, the slowest {}", server_of(&row), slow->second->split);
+    return fmt::format("{} waited up to {} {} {}", row.api.empty() ? "data" : row.api, duration_text(longest_s),
+                       reason == Waiting::network ? "on the way to or from" : "at", server_of(&row));
+  }
+
   void add_request_waits() {
     for (const auto* row : numbered(waited, waiting_names)) {
       const auto reason = static_cast<Waiting>(row->subject->number);
@@ -127,12 +151,7 @@ class Accounting {
       const auto unscaled = [](auto value) { return std::max(static_cast<double>(value), 0.0) / SavedWaits::scale; };
       const WaitSums sums{unscaled(row->age_ms2), unscaled(row->busy_us), unscaled(row->longest_us.amount),
                           row->last.time_ns};
-      add(e, {reason, sums,
-              sums.longest_s == 0 ? ""
-              : reason == Waiting::itself && row->api.empty()
-                  ? "held acquired records for up to " + duration_text(sums.longest_s)
-                  : fmt::format("{} waited up to {} at {}", row->api.empty() ? "data" : row->api,
-                                duration_text(sums.longest_s), server_of(row))});
+      add(e, {reason, sums, detail_of(*row, reason, sums.longest_s)});
     }
   }
 
@@ -192,10 +211,12 @@ class Accounting {
         offer(consumer, {Waiting::transaction, WaitSums::of(row->period()),
                          fmt::format("an open transaction on {}-{} for {}", facts_.topic(*row->subject).shown(),
                                      row->subject->number, duration_text(row->length()))});
-    for (const auto* row : facts_.rows(signals::black_hole))
-      for (const std::string& client : row->clients.items())
-        offer(client, {Waiting::network, WaitSums::of(row->period()),
-                       "large packets to or from " + server_of(row) + " are lost"});
+    for (const auto& [type, what] :
+         {std::pair(signals::black_hole, "large packets"), {stuck_streams::stuck, "packets"}})
+      for (const auto* row : facts_.rows(type))
+        for (const std::string& client : row->clients.items())
+          offer(client, {Waiting::network, WaitSums::of(row->period()),
+                         fmt::format("{} to or from {} are lost", what, server_of(row))});
     for (const auto* row : facts_.rows(signals::slow_acks))
       offer(row->subject->host,
             {Waiting::network, WaitSums::steady(row->mean_s() / 2, row->period()),
@@ -298,6 +319,10 @@ class Accounting {
   Directory directory_;
   double length_s_ = facts_.captured_length();
   std::map<Directory::Key, Entry> entries_;
+  /// By client id, host, server and reason, unless that is the broker.
+  std::map<std::tuple<std::string_view, std::string_view, std::string_view, Waiting>,
+           const slow_transfers::SlowExchanges*>
+      slowest_;
 };
 
 }  // namespace

@@ -2,6 +2,7 @@
 // Enters the waits and the errors of all requests in the ledger, and saves the ledger.
 #include "analysis/common/broker_speed.h"
 #include "analysis/incidents/clients/errors.h"
+#include "analysis/incidents/network/slow_transfers.h"
 #include "analysis/incidents/work/ledger.h"
 #include "model/assignments.h"
 #include "model/tcp.h"
@@ -55,7 +56,9 @@ class Watcher final : public Tracker {
     const Period wait = r.api_key == api_key::produce ? Period{r.exchange->first.time_ns, seen_.at.time_ns}
                                                       : Period{r.at.time_ns - r.overdue_ns, r.at.time_ns};
     if (wait.to - wait.from < Account::long_wait) return account->wait_briefly(wait.from, wait.to);
-    account->wait(reason_for(r.connection, r.api_key, wait, Waiting::broker), wait, r.api_key);
+    const std::int64_t overdue_ns = wait.to - std::max(wait.from, r.exchange->sent_ns);
+    const auto split = model::split_time(r.connection, *r.exchange, {r.first.time_ns, seen_.at.time_ns, overdue_ns});
+    account->wait(reason_for(r.connection, r.api_key, wait, split, Waiting::broker), wait, r.api_key);
   }
 
   void on_no_response(const model::NoResponse& r) {
@@ -66,7 +69,8 @@ class Watcher final : public Tracker {
   void add_unanswered(Log& log, Account& account, const model::Connection& c, const Exchange& request) const {
     const Period wait{c.due_ns(request), c.closer >= 0 ? c.ended[c.closer].time_ns : seen_.now.time_ns};
     if (wait.to - wait.from < one_poll) return;
-    account.wait(reason_for(c, request.api_key, wait, Waiting::unanswered), wait, request.api_key);
+    const auto split = model::split_wait(c, request, wait.from, wait.to);
+    account.wait(reason_for(c, request.api_key, wait, split, Waiting::unanswered), wait, request.api_key);
     if (c.is_ended()) return;
     for (const model::Write* write : partitions_.writes_of(request))
       log.extend(work::unwritten, about(*c.from, c.to), seen_.now, seen_.now)->times +=
@@ -74,23 +78,17 @@ class Watcher final : public Tracker {
   }
 
   [[nodiscard]] Waiting reason_for(const model::Connection& c, std::int16_t key, const Period& wait,
-                                   Waiting otherwise) const {
+                                   const model::TimeSplit& split, Waiting otherwise) const {
     const std::int64_t half_ns = (wait.to - wait.from) / 2;
     if (const std::int64_t* const until_ns = throttled_until_.find(c);
         until_ns != nullptr && *until_ns > wait.from + half_ns)
       return Waiting::throttle;
     if (c.client_stopped_reading(wait.from)) return Waiting::itself;
-    const model::Flow& sent = c.flow(Side::client);
-    const bool retransmitting = sent.troubles && sent.troubles->series > 1 && sent.acknowledged < sent.next &&
-                                sent.troubles->series_first.time_ns >= sent.acknowledged_ns;
-    const std::int64_t* const lost_ns = lost_at_.find(c);
-    if (retransmitting || (lost_ns != nullptr && *lost_ns > wait.from + half_ns)) return Waiting::network;
-    if (sent.round_trip_ns >= std::max(model::Tcp::least_distant_ns, half_ns)) return Waiting::network;
+    if (const Waiting party = slow_transfers::waiting_for(split.bottleneck()); party != Waiting::broker) return party;
     return waits_for_members(key) ? Waiting::rebalance : otherwise;
   }
 
   void on_lost(const model::SegmentLost& lost) {
-    lost_at_[lost.connection] = lost.at.time_ns;
     if (Account* const account = ledger_.of(lost.connection))
       account->wait(Waiting::network, instant(lost.at.time_ns).widened(lost.delay_ns, 0));
   }
@@ -122,7 +120,7 @@ class Watcher final : public Tracker {
   work::Ledger& ledger_ = model_.part<work::Ledger>();
   const model::Partitions& partitions_ = model_.part<model::Partitions>();
   const model::Producers& producers_ = model_.part<model::Producers>();
-  model::PerConnection<std::int64_t> throttled_until_{model_}, lost_at_{model_};
+  model::PerConnection<std::int64_t> throttled_until_{model_};
   model::PerConnection<bool> undecoded_{model_};
   std::int16_t error_ = 0;  ///< The first failure in the current response.
 };
