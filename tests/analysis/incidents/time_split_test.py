@@ -40,6 +40,7 @@ def transfer(side, piece, interval, pieces=30):
             link.send(sent + (0.0001 if side == 1 else 0.1999), 1 - side, ACK)
         if side == 0:
             link.send(sent + 0.21, 1, ACK, struct.pack(">ii", 12, link.requests) + bytes(8))
+            link.send(sent + 0.2101, 0, ACK)
     return traffic
 
 
