@@ -65,7 +65,7 @@ KPARSE_RULE(TinyBatch, Needs::traffic, .id = "KP-TINY-BATCH", .severity = Severi
                 "topic, and at least half of them have at most tiny-records records.",
             .why =
                 "Each batch adds 61 bytes of overhead plus its share of a request, and tiny batches do not compress.",
-            .fix = "Raise linger.ms and batch.size.",
+            .fix = "Raise linger.ms and batch.size. That helps only if the application does not wait for each record.",
             .example = "10.0.0.2:50000 (\"billing\") sends 91 batches per second to orders (average records per "
                        "batch: 1).",
             .sources = "KafkaProducer; DefaultRecordBatch", .healthy = true, .options = options);

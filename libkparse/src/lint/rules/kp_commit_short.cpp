@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: MIT
+#include <utility>
+
+#include "lint/common/subject.h"
+#include "lint/common/telling.h"
+#include "lint/engine/rule.h"
+#include "model/offsets.h"
+#include "model/readers.h"
+
+namespace kparse::lint::kp_commit_short {
+namespace {
+
+constexpr std::uint64_t min_commits = 3;
+/// If each response has one new record, a correct consumer that is still processing it commits the same offset.
+constexpr std::uint64_t min_ambiguous_commits = 10;
+constexpr std::uint64_t min_percent = 80;
+
+class CommitShort final : public Rule {
+ public:
+  CommitShort(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
+    model().listen(this, &CommitShort::on_served);
+    model().listen(this, &CommitShort::on_committed);
+  }
+
+  void on_served(const model::ReaderServed& served) {
+    if (served.next != served.result.high_watermark || served.reader.follower) return;
+    // A correct commit is also one below the end if the last offset is a transaction marker.
+    if (served.delivery.records > 0 && served.delivery.records == served.next - served.position)
+      tails_[served.reader] = {served.next, served.at.time_ns, served.delivery.records > 1};
+  }
+
+  void on_committed(const model::Committed& c) {
+    const OffsetCommit& commit = c.commit;
+    const std::int64_t end = c.progress.partition->high_watermark.offset;
+    if (commit.error != 0 || !commit.answered || end <= 0 || c.connection.info->proxy_leg) return;
+    Evidence& group = groups_[*c.progress.group];
+    group.reaches_end = group.reaches_end || commit.offset >= end;
+    if (group.reaches_end) return;
+    Position& position = positions_[c.progress];
+    const bool new_end = std::exchange(position.end, end) != end;
+    if (new_end) ++group.ends;
+    const Tail* const tail = commit.offset == end - 1 ? tail_of(c, end) : nullptr;
+    if (tail == nullptr || std::exchange(position.counted_ns, tail->served_ns) == tail->served_ns) return;
+    ++group.short_commits;
+    group.unambiguous = group.unambiguous || tail->several || (!new_end && commit.offset == c.previous);
+    samples_[c.connection] = {c.progress.group,    std::string(commit.group),
+                              topic(commit.topic), commit.partition,
+                              commit.offset,       commit.first};
+  }
+
+  // Until then, the commit of the last record may still follow.
+  void on_close(const Conn& c, const Stamp& /*at*/) override {
+    const Sample* const sample = samples_.find(c);
+    if (sample == nullptr) return;
+    const Evidence& group = groups_[*sample->group];
+    if (group.reaches_end || group.short_commits * 100 < group.ends * min_percent) return;
+    if (group.short_commits < (group.unambiguous ? min_commits : min_ambiguous_commits)) return;
+    hit({.group = sample->group_name, .api = "OffsetCommit", .conn = &c, .at = &sample->at, .renewed = true},
+        [&](Text& t) {
+          t << Quoted{sample->group_name} << ": the group committed the offset of the last fetched record "
+            << group.short_commits << " times, and never the one after it: " << who(c) << " committed "
+            << sample->offset << " for " << Partition{sample->topic, sample->partition} << ", whose high watermark was "
+            << sample->offset + 1 << ".";
+        });
+  }
+
+ private:
+  /// The newest response that took a reader to the high watermark, with a record at every offset.
+  struct Tail {
+    std::int64_t end = -1, served_ns = 0;
+    bool several = false;
+  };
+  struct Evidence {
+    std::uint64_t ends = 0;  ///< The distinct high watermarks at its commits.
+    std::uint64_t short_commits = 0;
+    bool reaches_end = false, unambiguous = false;
+  };
+  struct Position {
+    std::int64_t end = -1;
+    std::int64_t counted_ns = -1;  ///< Of a Tail, which counts once however often the commit is repeated.
+  };
+  struct Sample {
+    model::Ref<model::Group> group;
+    std::string group_name, topic;
+    std::int32_t partition = -1;
+    std::int64_t offset = -1;
+    Stamp at;
+  };
+
+  /// Null unless the committing client had been sent the last record.
+  const Tail* tail_of(const model::Committed& c, std::int64_t end) {
+    const Tail* newest = nullptr;
+    readers_.each_of(*c.progress.partition, [&](const model::Reader& reader) {
+      const Tail* const tail = c.consumer != nullptr && reader.client == c.consumer ? tails_.find(reader) : nullptr;
+      if (tail == nullptr || tail->end != end || tail->served_ns > c.commit.first.time_ns) return;
+      if (newest == nullptr || tail->served_ns > newest->served_ns) newest = tail;
+    });
+    return newest;
+  }
+
+  model::Readers& readers_ = model().part<model::Readers>();
+  model::Slot<model::Reader, Tail> tails_{model()};
+  model::Slot<model::Group, Evidence> groups_{model()};
+  model::Slot<model::Progress, Position> positions_{model()};
+  PerConnection<Sample> samples_{model()};
+};
+
+}  // namespace
+
+KPARSE_RULE(CommitShort, Needs::traffic, .id = "KP-COMMIT-SHORT", .severity = Severity::notice,
+            .scope = RuleScope::group,
+            .condition =
+                "A group never commits a high watermark, and for at least 80 % of them commits the offset of the last "
+                "record, which it was sent. This happens after three Fetch responses, or ten if each has only one new "
+                "record. Responses with transaction markers do not count. Reported when the connection or the capture "
+                "ends.",
+            .why =
+                "A committed offset names the next record to read. The last record is read again after each restart "
+                "or rebalance, and the lag never reaches 0.",
+            .fix =
+                "Commit the offset of the last processed record plus one. If the application does, check why it does "
+                "not finish that record.",
+            .example =
+                "g: the group committed the offset of the last fetched record 3 times, and never the one after it: "
+                "10.0.0.1:50000 (\"t1\") committed 5 for orders-0, whose high watermark was 6.",
+            .sources = "KafkaConsumer.commitSync; flink#2579", .healthy = true);
+
+}  // namespace kparse::lint::kp_commit_short
