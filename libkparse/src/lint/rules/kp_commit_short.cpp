@@ -12,7 +12,9 @@ namespace {
 
 constexpr std::uint64_t min_commits = 3;
 /// If each response has one new record, a correct consumer that is still processing it commits the same offset.
-constexpr std::uint64_t min_ambiguous_commits = 10;
+/// Its commits do not keep following the response at once, though.
+constexpr std::uint64_t min_prompt_commits = 10;
+constexpr std::int64_t prompt_ns = 100'000'000;
 constexpr std::uint64_t min_percent = 80;
 
 class CommitShort final : public Rule {
@@ -42,6 +44,7 @@ class CommitShort final : public Rule {
     const Tail* const tail = commit.offset == end - 1 ? tail_of(c, end) : nullptr;
     if (tail == nullptr || std::exchange(position.counted_ns, tail->served_ns) == tail->served_ns) return;
     ++group.short_commits;
+    if (commit.offset - 1 == c.previous && commit.first.time_ns - tail->served_ns <= prompt_ns) ++group.prompt_commits;
     group.unambiguous = group.unambiguous || tail->several || (!new_end && commit.offset == c.previous);
     samples_[c.connection] = {c.progress.group,    std::string(commit.group),
                               topic(commit.topic), commit.partition,
@@ -54,7 +57,7 @@ class CommitShort final : public Rule {
     if (sample == nullptr) return;
     const Evidence& group = groups_[*sample->group];
     if (group.reaches_end || group.short_commits * 100 < group.ends * min_percent) return;
-    if (group.short_commits < (group.unambiguous ? min_commits : min_ambiguous_commits)) return;
+    if (group.short_commits < min_commits || (!group.unambiguous && group.prompt_commits < min_prompt_commits)) return;
     hit({.group = sample->group_name, .api = "OffsetCommit", .conn = &c, .at = &sample->at, .renewed = true},
         [&](Text& t) {
           t << Quoted{sample->group_name} << ": the group committed the offset of the last fetched record "
@@ -72,7 +75,7 @@ class CommitShort final : public Rule {
   };
   struct Evidence {
     std::uint64_t ends = 0;  ///< The distinct high watermarks at its commits.
-    std::uint64_t short_commits = 0;
+    std::uint64_t short_commits = 0, prompt_commits = 0;
     bool reaches_end = false, unambiguous = false;
   };
   struct Position {
@@ -112,7 +115,8 @@ KPARSE_RULE(CommitShort, Needs::traffic, .id = "KP-COMMIT-SHORT", .severity = Se
             .condition =
                 "A group never commits a high watermark, and for at least 80 % of them commits the offset of the last "
                 "record, which it was sent. This happens after three Fetch responses, or ten if each has only one new "
-                "record. Responses with transaction markers do not count. Reported when the connection or the capture "
+                "record and is committed within 100 ms. Responses with transaction markers do not count. Reported when "
+                "the connection or the capture "
                 "ends.",
             .why =
                 "A committed offset names the next record to read. The last record is read again after each restart "
