@@ -13,8 +13,9 @@ namespace {
 
 using Sample = std::vector<Failure>;
 
-constexpr std::size_t least_pattern = 3;      ///< Two failures may be alike by chance.
-constexpr std::int64_t least_timer_ms = 900;  ///< A close within a shorter time is a reaction, and no timeout.
+constexpr std::int64_t usual_limit = 524'288;  ///< Few servers refuse a request of fewer bytes.
+constexpr std::size_t least_pattern = 3;       ///< Two failures may be alike by chance.
+constexpr std::int64_t least_timer_ms = 900;   ///< A close within a shorter time is a reaction, and no timeout.
 
 std::string number(std::int64_t value) { return std::to_string(value); }
 
@@ -57,11 +58,11 @@ bool is_prompt_close(const Failure& f) { return by_server(f) && f[Fact::silence_
 bool outlasts_limit(const Failure& f) { return f.has(Fact::limit_ms) && f[Fact::used_ms] >= f[Fact::limit_ms]; }
 bool may_still_wait(const Failure& f) { return f[Fact::wait_ms] > f[Fact::elapsed_ms]; }
 bool is_timeout(const Failure& f) { return f[Fact::error] == error_code::request_timed_out && f[Fact::elapsed_ms] > 0; }
-bool is_about_producer(const Failure& f) { return f.has(Fact::producer_id) && is_producer_error(f[Fact::error]); }
+bool is_about_producer(const Failure& f) { return f[Fact::producer_id] >= 0 && is_producer_error(f[Fact::error]); }
 
 /// A broker closes as soon as it has read a size above its limit. A small request fails for other reasons.
 bool is_oversize(const Failure& f) {
-  constexpr std::int64_t least_limit = 16'384, usual_limit = 524'288;
+  constexpr std::int64_t least_limit = 16'384;
   return is_prompt_close(f) && f.has(Fact::accepted_bytes) && f[Fact::bytes] > f[Fact::accepted_bytes] &&
          f[Fact::bytes] > (f.has(Fact::unfinished) || f.has(Fact::admitted) ? least_limit : usual_limit);
 }
@@ -138,7 +139,8 @@ constexpr Pattern patterns[] = {
      .fits = is_oversize,
      .holds =
          [](const Sample& s) {
-           return s.size() >= least_pattern && least(s, Fact::bytes) > most(s, Fact::accepted_bytes);
+           return s.size() >= least_pattern && least(s, Fact::bytes) > most(s, Fact::accepted_bytes) &&
+                  (recurs(s) || least(s, Fact::bytes) > usual_limit);
          },
      .text =
          [](const Sample& s) {
@@ -213,7 +215,7 @@ constexpr Pattern patterns[] = {
      .fits =
          [](const Failure& f) {
            return is_about_producer(f) && f[Fact::api] == api_key::init_producer_id && f[Fact::producer_id] >= 0 &&
-                  f[Fact::producer_id] != f[Fact::granted_id];
+                  (f.has(Fact::granted_id) ? f[Fact::producer_id] != f[Fact::granted_id] : f[Fact::producer_id] == 0);
          },
      .text = producer_text,
      .next = "A new producer must send -1 for both. Other values resume an earlier producer, which fails if the "
@@ -234,6 +236,12 @@ constexpr Pattern patterns[] = {
      .next = "Another producer, or an admin tool, has probably taken over the transactional id. Check that each "
              "instance has its own transactional.id."},
     {.fits = is_about_producer, .text = producer_text},
+    {.cause = "commit-from-outside",
+     .fits =
+         [](const Failure& f) { return f[Fact::error] == error_code::unknown_member_id && f[Fact::generation] == -1; },
+     .text = [](const Sample& /*s*/) { return std::string("the commit had no member id and generation -1"); },
+     .next = "A group that has members accepts commits only from them. Give a consumer that assigns its own partitions "
+             "another group.id, or stop the members before you reset offsets."},
     {.cause = "member-timeout",
      .fits = [](const Failure& f) { return f[Fact::error] == error_code::unknown_member_id && outlasts_limit(f); },
      .text =
@@ -274,6 +282,11 @@ constexpr Pattern patterns[] = {
      .fits = [](const Failure& f) { return is_timeout(f) && f[Fact::elapsed_ms] < f[Fact::timeout_ms] / 2; },
      .text = timeout_text,
      .next = "That timeout had not passed, so look for a shorter one in the server or a proxy. The batch may have been "
+             "stored."},
+    {.cause = "leader-timeout",
+     .fits = [](const Failure& f) { return is_timeout(f) && f[Fact::acks] == 1; },
+     .text = timeout_text,
+     .next = "With acks=1 the leader waits for no follower, so look at the leader or a proxy. The batch may have been "
              "stored."},
     {.fits = is_timeout, .text = timeout_text},
     {.fits =

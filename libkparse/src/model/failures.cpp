@@ -96,11 +96,14 @@ std::optional<Failure> Failures::of_close(const Connection& closed) const {
   failure.set(Fact::requests, static_cast<std::int64_t>(closed.requests));
   // A login may fail although earlier ones have succeeded, and is allowed after the session has expired.
   if (request != nullptr && request->purpose == Purpose::setup) return failure;
-  if (state->successes) failure.set(Fact::accepted_bytes, state->successes->largest);
+  // With acks=0, a broker closes to refuse an earlier write, and the accepted sizes are not known.
+  const bool unacknowledged = request != nullptr && request->serial > closed.responses;
+  if (state->successes && !unacknowledged) failure.set(Fact::accepted_bytes, state->successes->largest);
   if (state->successes && state->successes->admitted) failure.set(Fact::admitted, 1);
   if (state->lifetime_ms > 0) {
     failure.set(Fact::limit_ms, state->lifetime_ms);
-    failure.set(Fact::used_ms, whole_ms(end_ns - state->login_ns));
+    failure.set(Fact::used_ms,
+                whole_ms((request != nullptr ? request->first : closed.last_request).time_ns - state->login_ns));
   } else if (closed.sasl_seen && closed.served) {
     // Before SaslAuthenticate v1, a session expires although the client was given no lifetime.
     failure.set_known(Fact::used_ms, failure[Fact::age_ms]);
@@ -268,6 +271,7 @@ void Failures::on_offset_commit(const OffsetCommit& commit) {
   if (failure == nullptr) return;
   const Group* const group = groups_.find(commit.group);
   add_member(*failure, group != nullptr ? groups_.find(*group, commit.member) : nullptr, commit.generation);
+  if (commit.member.empty() && commit.generation == -1) failure->set(Fact::generation, -1);
 }
 
 void Failures::add_member(Failure& failure, const Member* member, std::int32_t generation) const {

@@ -70,7 +70,7 @@ class Producers final : public Part, public Channels<TxnRequested, TxnResponded,
   /// Whether this error code of the current response has made a transaction wait for less than a second. That is normal
   /// while the markers of the previous one are written, or its coordinator moves. Lint and incidents both excuse it.
   /// They also excuse GROUP_ID_NOT_FOUND for a member that leaves, which is fatal for any other.
-  [[nodiscard]] bool is_brief_wait(std::int16_t code) const noexcept;
+  [[nodiscard]] bool is_excused(std::int16_t code) const noexcept;
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::transactions | Wants::groups; }
   void expire(std::int64_t before_ns) override;

@@ -35,7 +35,8 @@ void follow_receiver(Flow& flow, const SegmentSeen& s) noexcept {
   } else if (s.window == 0 || stall.size == 0) {
     flow.stall.reset();  // The receiver has no room, or has replied to the SYN.
   } else if (s.acknowledges && s.acknowledged == stall.offset) {
-    stall.receiver_alive = true;
+    // The acknowledgement of the bytes before a hole may have been on its way when the hole showed.
+    if (!stall.hole || flow.acknowledged >= s.acknowledged) stall.receiver_alive = true;
   }
 }
 

@@ -32,7 +32,7 @@ Transfer transfer_of(const Connection& on, Side from, std::uint32_t bytes, std::
   const std::int64_t stopped_ns = saturated_sum(recovery_ns, time_in(sender, &Troubles::paused));
   if (time_in(receiver, &Troubles::window_full) > transfer.time_ns / 3) {
     transfer.limit = Transfer::Limit::receiver;
-  } else if (fills_window(transfer, bytes, on.from_syn)) {
+  } else if (stopped_ns <= transfer.time_ns / 4 && fills_window(transfer, bytes, on.from_syn)) {
     transfer.limit = Transfer::Limit::window;
   } else if (recovery_ns > 0 && stopped_ns > transfer.time_ns / 4) {  // A sender also stays slow after a loss.
     transfer.limit = Transfer::Limit::loss;

@@ -72,7 +72,7 @@ for options, wanted in (
 result = report(consumer(lambda at: 300 * at, lambda at: 30100 + 100 * at))
 run.equal("catching up", (causes(result), result["readers"][0]["trend"]), ([], "gaining"))
 run.expect(
-    "its gain is how much the lag fell", "by 7,800 records" in result["operations"][0]["summary"], result["operations"]
+    "its gain is how much the lag fell", "by 7,800 offsets" in result["operations"][0]["summary"], result["operations"]
 )
 result = report(consumer(lambda at: 100 * at, lambda at: 100 + 100 * at))
 run.equal("keeping up", (causes(result), result["readers"][0]["behindMs"]), ([], 0))

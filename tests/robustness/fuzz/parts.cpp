@@ -2,9 +2,11 @@
 #include "kparse/analysis/parts.h"
 
 #include <algorithm>
+#include <sstream>
 #include <string>
 
 #include "kparse/crc.h"
+#include "model/explanation.h"
 #include "summaries.h"
 #include "targets.h"
 
@@ -77,6 +79,16 @@ void saved_parts(Bytes input) {
   // As for parts that have only their changes.
   if (bytes.starts_with('s')) parts[0].events_complete = false;
   merge_and_render(std::move(parts));
+}
+
+void failure_facts(Bytes input) {
+  std::istringstream lines(std::string(input.begin(), input.end()));
+  std::vector<model::Failure> failures;
+  for (std::string line; std::getline(lines, line);) {
+    const std::string saved = failures.emplace_back(model::Failure::decode(line)).encode();
+    KPARSE_HOLDS(model::Failure::decode(saved).encode() == saved);
+  }
+  KPARSE_HOLDS(model::explain(failures).count <= failures.size());
 }
 
 }  // namespace kparse::fuzz

@@ -14,7 +14,7 @@ std::span<const Target> targets() noexcept {
                                    {"json_values", json_values}, {"value_framings", value_framings},
                                    {"broker_settings", broker_settings}, {"producer_results", producer_results}, {"registry_traffic", registry_traffic},
                                    {"frame_records", frame_records},
-                                   {"topic_list", topic_list}, {"log_segment", log_segment}, {"mistakes", mistakes},
+                                   {"topic_list", topic_list}, {"failure_facts", failure_facts}, {"log_segment", log_segment}, {"mistakes", mistakes},
                                    {"redaction", redaction}};
   return all;
 }

@@ -54,6 +54,8 @@ void craft(Bytes);
 void settings(Bytes);
 /// The text of a --topic-ids file.
 void topic_list(Bytes);
+/// The saved facts of failures, one on each line.
+void failure_facts(Bytes);
 /// A serialised Summary: rendered, merged and serialised again.
 void summary(Bytes);
 /// The file of `report --save`, or the events in one: merged and rendered.

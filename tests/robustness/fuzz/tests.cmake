@@ -3,7 +3,7 @@
 # KPARSE_FUZZ: fuzz_TARGET for libFuzzer. run.sh does all of it.
 if(KPARSE_TOOLS)
   set(targets frames dialogue lint messages payloads records frame_records codecs capture_file packets segments encode craft settings summary saved_parts plugin
-    pasted option_values containers fault_rules relay broker_settings producer_results avro_values protobuf_values json_values value_framings registry_traffic topic_list log_segment mistakes redaction)
+    pasted option_values containers fault_rules relay broker_settings producer_results avro_values protobuf_values json_values value_framings registry_traffic topic_list failure_facts log_segment mistakes redaction)
   set(folder ${CMAKE_CURRENT_LIST_DIR})
   add_library(kparse_fuzz_targets STATIC EXCLUDE_FROM_ALL
     ${folder}/captures.cpp ${folder}/codecs.cpp ${folder}/corpus.cpp ${folder}/dialogue.cpp ${folder}/frames.cpp ${folder}/lint.cpp

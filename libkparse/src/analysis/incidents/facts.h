@@ -28,6 +28,7 @@ struct Candidate : Incident {
   std::set<std::string> topics = {};        ///< Likewise, by name or id.
   Faults absorbed = {};                     ///< Those of its symptoms.
   std::string detail = {};                  ///< A sentence for the summary of the incident that absorbs it.
+  std::string shared_facts = {};            ///< The part of the summary that says what its failures have in common.
   bool tolerable = false;                   ///< It is no more than a planned restart causes.
   bool waited = false;                      ///< Its own requests were late for much of the time.
   bool causes_others = true;                ///< False if it may be no broker, or no Kafka client.

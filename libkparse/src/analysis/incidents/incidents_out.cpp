@@ -119,7 +119,8 @@ void compose_details(Page& page, const Verdict& verdict, std::size_t index, cons
     entry(std::exchange(label, ""),
           fmt::format("{}{}{}{}: {}", finding->rule->id, count > 1 ? " ×" + human_count(count) : "",
                       finding->injected ? " (injected fault)" : "", count > 1 ? ", such as" : "",
-                      without_advice(finding->message, incident.next)));
+                      incident.summary.ends_with(finding->message) ? "the one above."
+                                                                   : without_advice(finding->message, incident.next)));
 }
 
 }  // namespace

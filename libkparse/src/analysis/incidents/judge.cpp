@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 // Runs the judges of all detectors, and puts their incidents in order.
 
+#include "analysis/incidents/advice.h"
 #include "analysis/incidents/causes.h"
 #include "analysis/incidents/context/injected_faults.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/incidents/network/addresses.h"
+#include "analysis/incidents/order.h"
 #include "analysis/incidents/work/work.h"
 #include "model/error_code.h"
 #include "model/offsets.h"
@@ -16,6 +18,7 @@ namespace kparse::analysis {
 namespace incidents {
 namespace {
 
+constexpr std::size_t most_with_findings = 20;       ///< Each of these incidents is compared with every finding.
 constexpr std::int64_t shutdown_time = 30 * second;  ///< A broker hands over its partitions before it stops.
 
 /// A controlled shutdown is an operation, and an incident only if clients suffered more than the usual retry.
@@ -57,13 +60,13 @@ void excuse_restarts(Facts& facts, std::vector<Candidate>& all) {
 
 void explain_findings(const Facts& facts, const std::vector<Candidate>& all, const Findings& found, Verdict& verdict) {
   for (const Finding& finding : found.findings) {
-    if (finding.severity() < Severity::warning) continue;
-    for (std::size_t i = 0; i < std::min(all.size(), shown_in_full); ++i) {
+    if (!may_belong_to_incident(finding)) continue;
+    for (std::size_t i = 0; i < std::min(all.size(), most_with_findings); ++i) {
       const std::string_view cluster = facts.nodes().cluster_of(finding.server);
       if (!cluster.empty() && !all[i].cluster_id.empty() && cluster != all[i].cluster_id) continue;
       if (!explains(facts, all[i], finding) || (all[i].cause == injected_faults::cause && !finding.injected)) continue;
       verdict.findings[i].push_back(&finding);
-      verdict.explained.insert(&finding);
+      if (i < shown_in_full) verdict.explained.insert(&finding);
       break;
     }
   }
@@ -89,7 +92,7 @@ void add_lag(Facts& facts, Candidate& c) {
   const auto state = std::ranges::find(facts.readers, group, [](const ReaderState& s) { return s.who.group; });
   if (group.empty() || state == facts.readers.end() || state->lag.value_or(0) == 0 || state->reaches_end) return;
   c.summary += fmt::format(" At the end, group {} was {}{} behind.", group, state->partial ? "at least " : "",
-                           plural(static_cast<std::uint64_t>(state->lag.value_or(0)), "record"));
+                           plural(static_cast<std::uint64_t>(state->lag.value_or(0)), "offset"));
 }
 
 /// A selection by `kparse extract` shows neither the network, nor what was absent, nor whether a client recovered.
@@ -236,16 +239,14 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
   }
   sort_rows(readers, std::greater(),
             [](const ReaderState& s) { return std::tuple(s.behind_ns.value_or(0), s.lag, s.sent_again); });
-  sort_rows(all, std::greater(), [](const Candidate& c) {
-    const bool of_broker =
-        (faults::outage | Fault::broker_errors | Fault::slow_follower | Fault::slow_broker).has(c.fault);
-    return std::tuple(c.high_confidence(), c.caused_by.empty(), of_broker);
-  });
+  put_in_order(all);
   if (all_have("summaries with readers")) incidents.readers = std::move(readers);
   sort_rows(incidents.operations, earlier, &Operation::first);
   incidents.findings.resize(all.size());
   if (summary.shards.size() == 1)
     if (const auto& found = summary.shards.front().findings) explain_findings(facts, all, *found, incidents);
+  for (std::size_t i = 0; i < all.size(); ++i) adopt_finding(all[i], incidents.findings[i]);
+  fit_next_steps(all, summary);
   const ClientsByHost clients = all.empty() ? ClientsByHost() : clients_by_host(summary);
   for (Candidate& c : all) tidy(incidents.list.emplace_back(std::move(static_cast<Incident&>(c))), clients);
   incidents.limits = facts.limits();

@@ -80,7 +80,7 @@ class ErrorRule : public Rule {
       key = {CoordinatorTold::Of::transaction, e.code, of_transaction_};
     const bool of_group = key.of == CoordinatorTold::Of::group && !key.key.empty();
     const std::string_view group = of_group ? std::string_view(key.key) : e.group;
-    const bool harmless = severity != Severity::info && producers_.is_brief_wait(e.code);
+    const bool harmless = severity != Severity::info && producers_.is_excused(e.code);
     hit({.topic = name, .partition = e.partition, .group = group, .api = api, .cause = cause, .instead = &a.instead,
          .stable_cause = "", .error_code = e.code, .harmless = harmless},
         [&](Text& t) {

@@ -8,7 +8,7 @@ namespace kparse::lint::kp_conn_closed {
 namespace {
 
 constexpr std::string_view instead[] = {"KP-VER-DROPPED", "KP-FRAME-BIG-REQ", "KP-SASL-CLOSED", "KP-MTU"};
-constexpr std::size_t sample_size = 32;
+constexpr std::size_t sample_size = 16;
 
 class ConnClosed final : public Rule {
  public:
@@ -23,7 +23,12 @@ class ConnClosed final : public Rule {
     if (closes->sample.empty()) closes->first = witness_of(c, c.ended[c.closer]);
     closes->side = side;
     closes->sample.push_back(*failure);
-    if (closes->sample.size() == sample_size) report(*closes);
+    if (closes->sample.size() < 2 * sample_size) return;
+    // Half of them stay, so that the last few closes are not too few for a pattern.
+    std::vector<model::Failure> newer(closes->sample.begin() + sample_size, closes->sample.end());
+    closes->sample.resize(sample_size);
+    report(*closes);
+    closes->sample = std::move(newer);
   }
 
   void on_finish(const Stamp& /*end*/) override {

@@ -90,7 +90,7 @@ class ErrLoop final : public Rule {
     const Stamp& now = r.frame.first;
     s->at.push_back(now);
     while (s->at.size() > most_kept || seconds_between(s->at.front(), now) > option(1)) s->at.pop_front();
-    if (static_cast<double>(s->at.size()) < option(0) || producers_.is_brief_wait(code)) return;
+    if (static_cast<double>(s->at.size()) < option(0) || producers_.is_excused(code)) return;
     const std::uint64_t times = s->spoke ? 1 : s->at.size();
     s->spoke = true;
     if (s->told == 0) {

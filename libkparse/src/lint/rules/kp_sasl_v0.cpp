@@ -25,7 +25,7 @@ KPARSE_RULE(SaslV0, Needs::exchange, .id = "KP-SASL-V0", .severity = Severity::n
                          "without a Kafka header.",
             .why = "Decoders and proxies must read raw tokens until the next valid header. A wrong password closes "
                    "the connection without an error message.",
-            .fix = "Update the client to SaslHandshake v1 (KIP-152).",
+            .fix = "Use SaslHandshake v1 (KIP-152), if the server offers it.",
             .example = "10.0.0.1:50000 (\"billing\") uses SaslHandshake v0: raw tokens follow.",
             .sources = "KIP-43; KIP-152; shotover#1574; kop#667", .healthy = true);
 

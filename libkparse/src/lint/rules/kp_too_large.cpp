@@ -36,10 +36,9 @@ KPARSE_RULE(TooLarge, Needs::traffic, .id = "KP-TOO-LARGE", .severity = Severity
                 "client's next batch for it is no smaller, or none follows. A single record, which cannot be split, "
                 "is also reported if the next batch is rejected too, or if it was left over from a split. A client "
                 "that retries once before splitting is not reported.",
-            .why = "A retry of the same size cannot succeed, and one oversized record fails its whole batch.",
+            .why = "A retry of the same size cannot succeed, and one oversized record fails its whole batch. The Java client splits a batch only if it has more than one record.",
             .fix =
-                "Raise the topic's max.message.bytes, or lower max.request.size and batch.size. The Java client "
-                "splits a batch only if it has more than one record.",
+                "Raise the topic's max.message.bytes, or lower the producer's max.request.size and batch.size.",
             .example =
                 "10.0.0.1:50000 (\"t1\"): batch of 83 bytes (2 records, the largest 4 bytes) for orders is too large: "
                 "MESSAGE_TOO_LARGE (10), and the next batch has 83 bytes.",

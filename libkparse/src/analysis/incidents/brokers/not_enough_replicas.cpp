@@ -27,7 +27,7 @@ class Watcher final : public Tracker {
 
   void on_failed(const model::Failed& f) {
     if (f.code != error_code::not_enough_replicas && f.code != error_code::not_enough_replicas_after_append) return;
-    if (producers_.is_brief_wait(f.code)) return;
+    if (producers_.is_excused(f.code)) return;
     const bool in_transaction =
         f.code == error_code::not_enough_replicas && f.exchange != nullptr && f.exchange->transactional;
     auto e = log_.extend(rejecting,

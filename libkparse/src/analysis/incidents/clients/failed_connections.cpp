@@ -259,7 +259,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   auto timeouts = facts.suspects(client_closes, [](const auto& row) { return row.connections >= least_repeats; });
   std::erase_if(timeouts,
                 [&](const auto* row) { return model::explain(sample_of(facts, close_facts, {row})).cause.empty(); });
-  for (const auto& rows : bursts(timeouts, longest_pause)) found.push_back(describe(facts, rows));
+  for (const auto& rows : bursts_by(timeouts, longest_pause, [](const auto& row) { return id_or_host(*row.subject); }))
+    found.push_back(describe(facts, rows));
 }
 
 }  // namespace

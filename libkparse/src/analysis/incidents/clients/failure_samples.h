@@ -45,7 +45,7 @@ inline constexpr SignalType<FailureSample> producer_error_facts{"producer-error-
 }
 
 inline void add_explanation(Candidate& incident, const model::Explanation& explanation) {
-  if (!explanation.facts.empty()) incident.summary += ' ' + explanation.facts;
+  if (!explanation.facts.empty()) incident.summary += incident.shared_facts = ' ' + explanation.facts;
   if (!explanation.next.empty()) incident.next = explanation.next;
 }
 

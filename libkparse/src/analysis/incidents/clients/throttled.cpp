@@ -104,7 +104,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     incident.evidence.push_back({all.first, "The first response with a throttle time."});
     if (all.responses > 1) incident.evidence.push_back({all.longest_ns.at, "The longest throttle time."});
     incident.next =
-        "Compare the client's rate with its quota (kafka-configs.sh --describe --entity-type clients, or users).";
+        "Compare the client's rate with its quota. kafka-configs.sh --describe --entity-type users --entity-type "
+        "clients shows those for a user with a client id, and each type alone shows the others.";
     if (seconds(all.wait_ns) < noticeable_wait_s || seconds(all.wait_ns) < all.length() / negligible_divisor)
       incident.doubt =
           "It waited so little that it may not have noticed. A longer capture would show whether it gets worse.";

@@ -324,7 +324,7 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
         return model::name_in_label(l.group) == group && l.client_id == who.client_id;
       })) {
     incident.summary += fmt::format(" It fell {} behind on {}.",
-                                    plural(static_cast<std::uint64_t>(lag->peak), "record"), facts.partition_of(*lag));
+                                    plural(static_cast<std::uint64_t>(lag->peak), "offset"), facts.partition_of(*lag));
   }
   incident.evidence.push_back(
       {stop.gap.first, stop.fetches_go_on ? "Its last commit that advances an offset." : "Its last fetch ends."});

@@ -81,7 +81,7 @@ Candidate describe_setback(Facts& facts, const Reader& reader, const RowList<Lag
   incident.culprit.topic = facts.topic(*worst.subject).shown();
   const std::string partition = fmt::format("{}-{}", incident.culprit.topic, worst.subject->number);
   const std::string growth =
-      fmt::format("its lag grew by {} in {}", plural(records(change_in(shown, period)), "record"),
+      fmt::format("its lag grew by {} in {}", plural(records(change_in(shown, period)), "offset"),
                   duration_text(joined(shown).length()));
   incident.evidence = {{worst.first, "The lag begins to grow."}, {worst.last, "Its highest value."}};
   if (!still) {
@@ -128,7 +128,7 @@ Candidate describe_waits(Facts& facts, const RowList<LateRead>& waits) {
                        {waits.back()->wait_ns.at, "The latest ones."}};
   incident.doubt = waits.back()->subject->name.empty()
                        ? "It still fetches all there is each time. A longer capture, with its commits, would settle it."
-                       : "Only the timestamps show it. kafka-share-groups.sh --describe would settle it.";
+                       : "Only the timestamps show it. kafka-share-groups.sh --describe --group GROUP would settle it.";
   return incident;
 }
 
@@ -146,11 +146,11 @@ bool stays_behind(const Facts& facts, const Reader& reader) {
 std::string distance_text(const ReaderState& state) {
   return fmt::format("{} {} and {}{} behind", state.behind_at_least ? "over" : "about",
                      duration_text(seconds(state.behind_ns.value_or(0))), state.partial ? "at least " : "",
-                     plural(records(state.lag.value_or(0)), "record"));
+                     plural(records(state.lag.value_or(0)), "offset"));
 }
 
 std::string lag_sentence(std::int64_t lag) {
-  return fmt::format("It is about {} behind.", plural(records(lag), "record"));
+  return fmt::format("It is about {} behind.", plural(records(lag), "offset"));
 }
 
 std::string limit_text(std::int64_t ns) {
@@ -274,7 +274,7 @@ void add_backfills(Facts& facts, const Reader& reader) {
     facts.operations.push_back(
         {follower_of(reader) >= 0 ? "replica-catch-up" : "backfill", all.first, all.last.time_ns,
          fmt::format("{} reduced its lag by {}{}.", begin(facts, rows, "", follower_of(reader)).summary,
-                     plural(records(gain), "record"),
+                     plural(records(gain), "offset"),
                      unfinished ? fmt::format(", and has {}{} left", reader.state.partial ? "at least " : "",
                                               human_count(records(reader.state.lag.value_or(0))))
                                 : "")});

@@ -60,7 +60,7 @@ std::optional<Candidate> judge_unread(Facts& facts, const Reader& reader) {
   incident.topics = {incident.culprit.topic};
   incident.summary = fmt::format(
       "Group {} did not advance on {}: its lag there grew by {} in {}.", who.name, unread_partitions(facts, worst),
-      plural(static_cast<std::uint64_t>(worst.growth), "record"), duration_text(worst.length()));
+      plural(static_cast<std::uint64_t>(worst.growth), "offset"), duration_text(worst.length()));
   if (!who.host.empty())
     incident.summary += fmt::format(" The owner is {}{}.", client_name(who.client_id, who.host),
                                     gone ? ", which sent no heartbeat" : "");

@@ -238,7 +238,7 @@ void describe(Facts& facts, const RowList<Skew>& rows, std::vector<Candidate>& f
   if (lag != nullptr) {
     const std::string& member = lag->client_id.empty() ? lag->group : lag->client_id;
     incident.summary +=
-        fmt::format(" {} fell {} behind on it.", member, plural(static_cast<std::uint64_t>(lag->peak), "record"));
+        fmt::format(" {} fell {} behind on it.", member, plural(static_cast<std::uint64_t>(lag->peak), "offset"));
     incident.evidence.push_back({lag->at, fmt::format("The peak of group {}'s lag.", lag->group)});
     incident.affected = {member};
   }

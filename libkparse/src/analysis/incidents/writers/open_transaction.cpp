@@ -283,9 +283,11 @@ Candidate begin(Facts& facts, const AnyRow& all, const Subject& who) {
   if (!who.host.empty()) incident.hosts = {who.host};
   const auto is_own = [&](const auto& late) { return late.clients.may_contain(id_or_host(who)); };
   incident.waited = cover_half_of(facts.rows(signals::late_replicated, is_own), all.period());
-  incident.next =
-      "Find what that producer was waiting for. If the producer is gone, run kafka-transactions.sh find-hanging, then "
-      "abort.";
+  incident.next = all.open ? "Find what that producer is waiting for. If it is gone, the coordinator aborts the "
+                             "transaction after transaction.timeout.ms. Since Kafka 4.1, kafka-transactions.sh "
+                             "forceTerminateTransaction --transactionalId ID ends it at once."
+                           : "Find what that producer was waiting for. A lower transaction.timeout.ms limits how long "
+                             "it can hold up consumers.";
   std::set<std::string_view> affected;
   for (const auto* row : facts.rows(signals::receiving)) {
     if (row->isolation != signals::Receipt::read_committed ||
@@ -344,11 +346,11 @@ Candidate describe_holds(Facts& facts, const RowList<HeldOffset>& rows, double u
   if (who.name.empty() && began_earlier) {
     incident.doubt =
         "It began before the capture, which therefore shows neither its producer nor its whole length. "
-        "kafka-transactions.sh describe-producers would settle it.";
+        "kafka-transactions.sh describe-producers --topic TOPIC --partition N would settle it.";
   } else if (who.name.empty()) {
     incident.doubt = fmt::format(
         "The capture does not have the write at offset {}. To name the producer, capture on the partition's leader, or "
-        "run kafka-transactions.sh describe-producers.",
+        "run kafka-transactions.sh describe-producers --topic TOPIC --partition N.",
         main.offset);
   } else if (!is_confirmed(facts, main)) {
     incident.doubt =

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: MIT
+// Fits an incident's next step to its findings and to its clients.
+#pragma once
+
+#include "analysis/incidents/facts.h"
+#include "kparse/lint.h"
+
+namespace kparse::analysis::incidents {
+
+/// Whether it is a warning or an error, or a notice that knows the reason for a fault.
+[[nodiscard]] bool may_belong_to_incident(const Finding& finding);
+
+/// If one of the findings that the incident explains knows why the requests failed, it completes the summary and
+/// replaces general advice.
+void adopt_finding(Candidate& incident, const std::vector<const Finding*>& findings);
+
+/// Names the settings in each next step as the library of its culprit does, or else that of the affected clients.
+/// Drops the advice for releases that are older than the brokers.
+void fit_next_steps(std::vector<Candidate>& all, const Summary& summary);
+
+}  // namespace kparse::analysis::incidents
