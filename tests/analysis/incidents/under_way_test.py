@@ -60,7 +60,7 @@ def paused(throttle_ms):
 result = report(paused(9000))
 run.equal("a throttle from before the capture", causes(result), ["throttled"])
 run.expect("it starts with the first pause", ":01." in result["incidents"][0]["start"], result["incidents"])
-run.expect("and says how far the group is behind", "at least 9,800 records" in result["incidents"][0]["summary"])
+run.expect("and says how far the group is behind", "at least 9,800 offsets" in result["incidents"][0]["summary"])
 run.expect("the same pause without a throttle", "broker-stall" in causes(report(paused(0))))
 
 

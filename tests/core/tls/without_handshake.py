@@ -163,9 +163,9 @@ class WithoutHandshake(unittest.TestCase):
             output = run("report", "--format", form, ENCRYPTED / "chacha-a.pcap.zst").stdout.decode()
             self.assertIn("Estimates for encrypted clients", output)
 
-    def test_the_headline_has_the_share_that_stayed_encrypted(self):
+    def test_the_totals_have_the_share_that_stayed_encrypted(self):
         lines = run("report", "--keylog", KEYS, ENCRYPTED / "frozen-a.pcap.zst").stdout.decode().splitlines()
-        self.assertRegex(lines[2], r"^Still encrypted: [\d.]+ % of the traffic .* on 5 TLS connections")
+        self.assertRegex("\n".join(lines), r"(?m)^Still encrypted: [\d.]+ % of the traffic .* on 5 TLS connections")
 
 
 if __name__ == "__main__":

@@ -10,7 +10,8 @@
 namespace kparse::analysis::incidents::slow_requests {
 namespace {
 
-constexpr std::int64_t least_overdue = 800 * millisecond;  ///< Ordinary garbage collections are shorter.
+constexpr std::int64_t least_overdue = 800 * millisecond;     ///< Ordinary garbage collections are shorter.
+constexpr std::int64_t least_on_the_way = 500 * millisecond;  ///< A round trip between continents is shorter.
 constexpr double least_delay_s = 2.0;  ///< The worst response must be noticeably late (twice that if few are late),
 constexpr int contrast = 20;           ///< and take this many times the mean, which a healthy tail does not.
 constexpr int total_factor = 10;       ///< Shorter delays do as much harm if they add up to this many such responses,
@@ -34,7 +35,7 @@ class Watcher final : public Tracker {
     if (!track) track = log_.track(signals::responding, {.server = r.server->address, .number = r.server->route()});
     auto activity = log_.extend(track, r.at, r.at);
     if (r.exchange == nullptr || r.exchange->needs == Needs::other) return;
-    if (r.at.time_ns - r.exchange->first.time_ns >= least_overdue || r.overdue_ns >= least_overdue) {
+    if (r.at.time_ns - r.exchange->first.time_ns >= least_on_the_way || r.overdue_ns >= least_overdue) {
       add_slow(r);
       if (r.overdue_ns >= least_overdue) return;
     }
@@ -81,7 +82,8 @@ class Watcher final : public Tracker {
   static void add_split(Log& log, const model::Connection& link, const Exchange& request, const model::TimeSplit& split,
                         const Stamp& until) {
     const std::int64_t time_ns = split.total_ns();
-    if (link.from == nullptr || time_ns < least_overdue) return;
+    if (link.from == nullptr || time_ns < (split.bottleneck() == Bottleneck::way ? least_on_the_way : least_overdue))
+      return;
     const Subject subject = about(*link.from, link.to, static_cast<std::int32_t>(split.bottleneck()));
     auto e = log.extend(slow_transfers::exchanges, subject, request.first, until);
     ++e.requests;

@@ -33,6 +33,8 @@ constexpr Explanation explanations[] = {
     {Bottleneck::loss, "TCP had to recover lost segments",
      "Check the links between them for errors, drops and traffic shaping.",
      "Either end, or the path between them, may be at fault. A capture on both ends would settle it."},
+    {Bottleneck::way, "of round trips and retransmissions", "Check the network path for delay and packet loss.",
+     "A frozen host also acknowledges late. A capture on the broker would settle it."},
     {Bottleneck::transfer, "the messages were transferred slowly",
      "Check the bandwidth between them, and the socket buffers of both ends.",
      "The link, a TCP window or the sender may be the limit. A capture on the sender, from the start of the "
@@ -56,7 +58,8 @@ Candidate describe(Facts& facts, const RowList<SlowExchanges>& rows, const Expla
       fmt::format("{} of {} to {} took up to {}, because {}.", plural(all.requests, "request"), clients_text(incident),
                   servers_text(facts, incident.servers), duration_text(seconds(all.longest_ns)), why.reason);
   if (why.bottleneck == Bottleneck::broker_window) incident.culprit = facts.server(worst.subject->server);
-  if (why.bottleneck == Bottleneck::loss || why.bottleneck == Bottleneck::transfer) incident.culprit = {};
+  if (why.bottleneck == Bottleneck::loss || why.bottleneck == Bottleneck::way || why.bottleneck == Bottleneck::transfer)
+    incident.culprit = {};
   incident.evidence.push_back({worst.longest_ns.at, fmt::format("The slowest {}.", worst.split)});
   incident.next = why.next;
   // A follower takes its buffer size from the broker's configuration.
@@ -79,8 +82,12 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   for (const Explanation& why : explanations) {
     const auto suspects =
         facts.suspects(exchanges, [&](const auto& row) { return has_bottleneck(row, why.bottleneck); });
-    for (const auto& rows : bursts(suspects, short_lull))
-      if (is_harmful(joined(rows))) found.push_back(describe(facts, rows, why));
+    for (const auto& rows : bursts(suspects, short_lull)) {
+      const auto all = joined(rows);
+      // A longer time on the way makes the response overdue, which is an incident already.
+      const bool overdue = why.bottleneck == Bottleneck::way && all.longest_ns >= same_moment;
+      if (is_harmful(all) && !overdue) found.push_back(describe(facts, rows, why));
+    }
   }
 }
 
