@@ -283,8 +283,8 @@ void Connections::on_client_software(const ClientSoftwareSeen& software) {
   on.software = clipped(software.name, max_software_name);
   on.software_version = clipped(software.version, max_software_name);
   if (on.from == nullptr) return;
-  clients_.edit(*on.from).software = on.software;
-  clients_.edit(*on.from).software_version = on.software_version;
+  clients_.edit(*on.from).software =
+      std::make_unique<Client::Software>(Client::Software{on.software, on.software_version});
 }
 
 void Connections::on_principal(const PrincipalSeen& principal) {

@@ -98,8 +98,8 @@ std::optional<Failure> Failures::of_close(const Connection& closed) const {
   if (request != nullptr && request->purpose == Purpose::setup) return failure;
   // With acks=0, a broker closes to refuse an earlier write, and the accepted sizes are not known.
   const bool unacknowledged = request != nullptr && request->serial > closed.responses;
-  if (state->successes && !unacknowledged) failure.set(Fact::accepted_bytes, state->successes->largest);
-  if (state->successes && state->successes->admitted) failure.set(Fact::admitted, 1);
+  if (state->successes != nullptr && !unacknowledged) failure.set(Fact::accepted_bytes, state->successes->largest);
+  if (state->successes != nullptr && state->successes->admitted) failure.set(Fact::admitted, 1);
   if (state->lifetime_ms > 0) {
     failure.set(Fact::limit_ms, state->lifetime_ms);
     failure.set(Fact::used_ms,
@@ -116,12 +116,15 @@ std::int64_t Failures::session_lifetime_ms(const Connection& on) const noexcept 
   return state != nullptr ? state->lifetime_ms : 0;
 }
 
-[[gnu::noinline]] std::shared_ptr<Failures::Successes> Failures::successes_of(const Connection& on) {
-  auto own = std::make_shared<Successes>();
-  if (on.from == nullptr) return own;
+[[gnu::noinline]] void Failures::find_successes(const Connection& on, OfConnection& state) {
+  state.successes = &state.own;
+  if (on.from == nullptr) return;
   auto& servers = clients_[*on.from].servers;
-  if (servers.size() >= max_servers_of_client) return own;
-  return servers.try_emplace(std::string(on.server()), std::move(own)).first->second;
+  if (std::cmp_greater_equal(std::ranges::distance(servers), max_servers_of_client)) return;
+  const std::size_t server = std::hash<std::string_view>{}(on.server());
+  const auto known = std::ranges::find(servers, server, &Successes::server);
+  state.successes = known != servers.end() ? &*known : &servers.emplace_front(Successes{server});
+  state.owner = on.from;
 }
 
 void Failures::begin_response(const ConversationInfo& /*c*/, const Response& response) {
@@ -130,7 +133,7 @@ void Failures::begin_response(const ConversationInfo& /*c*/, const Response& res
   if (request == nullptr) return;
   const Connection& on = *traffic_.connection;
   OfConnection& state = connections_[on];
-  if (!state.successes) state.successes = successes_of(on);
+  if (state.successes == nullptr) find_successes(on, state);
   state.successes->largest = std::max(state.successes->largest, request->size);
   if (on.served) state.successes->admitted = true;
   if (on.sasl_seen) read_lifetime(response, state);
@@ -162,7 +165,7 @@ void Failures::on_unanswered(const ConversationInfo& /*c*/, std::uint64_t /*seri
   OfConnection& state = connections_[on];
   if (state.interrupted || request.first.time_ns > on.ended[on.closer].time_ns) return;
   state.interrupted = std::make_unique<Exchange>(request);
-  if (!state.successes) state.successes = successes_of(on);
+  if (state.successes == nullptr) find_successes(on, state);
 }
 
 void Failures::on_gap(const ConversationInfo& /*c*/, const Gap& /*gap*/) {

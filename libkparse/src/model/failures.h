@@ -3,6 +3,7 @@
 // of the client that failed. model/explanation.h puts the facts into words.
 #pragma once
 
+#include <forward_list>
 #include <map>
 #include <memory>
 
@@ -33,15 +34,18 @@ class Failures final : public Part {
  private:
   /// Of one client at one server.
   struct Successes {
+    std::size_t server = 0;  ///< A hash of its address.
     std::uint32_t largest = 0;
     bool admitted = false;
   };
   struct OfClient {
-    std::map<std::string, std::shared_ptr<Successes>> servers;
+    std::forward_list<Successes> servers;
     std::int64_t gap_ns = never_ns;
   };
   struct OfConnection {
-    std::shared_ptr<Successes> successes;
+    Successes* successes = nullptr;
+    Ref<Client> owner;                      ///< Keeps `successes` valid if the client id changes.
+    Successes own;                          ///< Used if the client is not known or has too many servers.
     std::unique_ptr<Exchange> interrupted;  ///< The oldest request that was waiting when it was closed.
     std::int64_t login_ns = 0, lifetime_ms = 0;
   };
@@ -69,7 +73,7 @@ class Failures final : public Part {
   void on_sent(const BatchSent& sent);
   void on_group_response(const GroupResponse& response);
 
-  std::shared_ptr<Successes> successes_of(const Connection& on);
+  void find_successes(const Connection& on, OfConnection& state);
   void read_lifetime(const Response& response, OfConnection& state);
   void interrupt(const Connection& on, const Exchange& request);
   void extend(Transaction& transaction) const;

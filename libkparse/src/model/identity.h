@@ -19,10 +19,14 @@ inline constexpr std::uint32_t no_cluster = UINT32_MAX;
 struct Client : Entity {
   static Registry& registry(Model& model);
 
+  struct Software {
+    std::string name, version;
+  };
+
   std::string key;
   std::string id, host;
-  std::uint64_t number = 0;                ///< Unlike `index`, it is never reused.
-  std::string software, software_version;  ///< From the newest ApiVersions request on any of its connections.
+  std::uint64_t number = 0;            ///< Unlike `index`, it is never reused.
+  std::unique_ptr<Software> software;  ///< From the newest ApiVersions request on any of its connections, or null.
 
   std::uint32_t cluster = no_cluster;  ///< That of its newest Metadata response.
   bool several_clusters = false;

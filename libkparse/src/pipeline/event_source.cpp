@@ -201,6 +201,10 @@ RunStats EventSource::finish() {
   }
   secrets_->finish();
   pass_.reset();
+  // Results take large blocks, which do not fit into the holes that connections leave.
+  constexpr std::uint64_t many_conversations = 8'192;  // Each has taken more than a kilobyte.
+  if (options_.memory_hook != nullptr && stats.tcp.conversations >= many_conversations)
+    options_.memory_hook(capture::MemoryHint::many_freed);
   return stats;
 }
 

@@ -19,13 +19,13 @@ using model::time_of;
 
 /// The client of a connection. If that has not named its software, another connection of the client may have.
 [[nodiscard]] inline Person person_of(const model::Connection& c) {
-  const bool own = !c.software.empty() || c.client_id_null || c.from == nullptr;
+  const bool own = !c.software.empty() || c.client_id_null || c.from == nullptr || !c.from->software;
   return {.client_id = clipped(c.client_id),
           .client_id_null = c.client_id_null,
           .address = std::string(c.client()),
           .server = std::string(c.server()),
-          .software = own ? c.software : c.from->software,
-          .software_version = own ? c.software_version : c.from->software_version};
+          .software = own ? c.software : c.from->software->name,
+          .software_version = own ? c.software_version : c.from->software->version};
 }
 
 /// Orders by time; where that is equal, by place.

@@ -23,14 +23,17 @@ class SoftwareMissing final : public Rule {
     k->told = r.version >= 3;
     if (k->told || k->requests++ > 0) return;
     k->version = r.version;
+    const Witness& known = usages_.of_client()->first;
+    if (known.conversation == c.number && known.at == r.frame.first) return;
     k->first = std::make_unique<Witness>(witness_of(c, r.frame.first));
   }
 
   void on_finish(const Stamp&) override {
-    clients_.each([&](const Usage&, const Client& k) {
+    clients_.each([&](const Usage& usage, const Client& k) {
       if (k.told) return;
-      hit({.api = "ApiVersions", .witness = k.first.get(), .count = k.requests}, [&](Text& t) {
-        t << who(*k.first) << " does not send its software name and version (ApiVersions v" << k.version << ").";
+      const Witness& first = k.first ? *k.first : usage.first;
+      hit({.api = "ApiVersions", .witness = &first, .count = k.requests}, [&](Text& t) {
+        t << who(first) << " does not send its software name and version (ApiVersions v" << k.version << ").";
       });
     });
   }
@@ -40,9 +43,10 @@ class SoftwareMissing final : public Rule {
     bool told = false;
     int version = -1;
     std::uint64_t requests = 0;
-    std::unique_ptr<Witness> first;
+    std::unique_ptr<Witness> first;  ///< Null if it is that of the client's Usage.
   };
   Tallies<Client> clients_{*this};
+  Usages& usages_ = model().part<Usages>();
 };
 
 }  // namespace
