@@ -42,11 +42,7 @@ bool lower_hex(std::uint8_t c) noexcept { return (c >= '0' && c <= '9') || (c >=
 
 bool is_hex(std::string_view s, std::size_t shortest, std::size_t longest) noexcept {
   if (s.size() < shortest || s.size() > longest) return false;
-  for (const char c : s) {
-    const auto b = static_cast<std::uint8_t>(c);
-    if (!lower_hex(b) && !(b >= 'A' && b <= 'F')) return false;
-  }
-  return true;
+  return std::ranges::all_of(s, [](char c) { return (c >= '0' && c <= '9') || ((c | 0x20) >= 'a' && (c | 0x20) <= 'f'); });
 }
 
 /// Up to the next separator, which is taken away.

@@ -12,8 +12,13 @@ namespace kparse::model {
 
 /// Whether a host, without brackets, is an IP address and no name.
 [[nodiscard]] inline bool is_numeric(std::string_view host) noexcept {
-  return host.find(':') != std::string_view::npos ||
-         (host.find_first_not_of("0123456789.") == std::string_view::npos && std::ranges::count(host, '.') == 3);
+  std::size_t dots = 0;
+  for (const char c : host) {
+    if (c >= '0' && c <= '9') continue;
+    if (c != '.') return host.find(':') != std::string_view::npos;
+    ++dots;
+  }
+  return dots == 3;
 }
 [[nodiscard]] inline bool is_loopback(std::string_view host) noexcept {
   return (host.starts_with("127.") && is_numeric(host)) || host == "localhost" || host == "::1" ||
@@ -27,7 +32,10 @@ namespace kparse::model {
 /// "host:port", or "[host]:port" for IPv6.
 [[nodiscard]] inline std::string endpoint(std::string_view host, std::int32_t port) {
   const bool bare_ipv6 = host.find(':') != std::string_view::npos && !host.starts_with('[');
-  return (bare_ipv6 ? '[' + std::string(host) + "]:" : std::string(host) + ':') + std::to_string(port);
+  std::string address = bare_ipv6 ? '[' + std::string(host) + ']' : std::string(host);
+  address += ':';
+  address += std::to_string(port);
+  return address;
 }
 
 /// A client sends these requests to its bootstrap server, even if it can reach no advertised address.

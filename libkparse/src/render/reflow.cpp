@@ -103,8 +103,9 @@ bool continues(const TextPhrase& phrase, std::string_view word) {
 std::vector<TextPhrase> split_phrases(std::string_view text) {
   std::vector<TextPhrase> phrases;
   for (TextWord& word : split_words(text)) {
-    if (phrases.empty() || is_program_name(word.plain) || !continues(phrases.back(), word.plain))
-      phrases.push_back({.words = {}, .command = is_program_name(word.plain)});
+    const bool command = is_program_name(word.plain);
+    if (phrases.empty() || command || !continues(phrases.back(), word.plain))
+      phrases.push_back({.words = {}, .command = command});
     phrases.back().words.push_back(std::move(word));
   }
   return phrases;

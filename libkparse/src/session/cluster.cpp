@@ -116,7 +116,7 @@ void Cluster::learn_advertised(std::string_view server, std::int16_t api_key, co
         ++left_out_;
         return;
       }
-      it = state_->advertised_.emplace(std::string(server), std::map<std::int16_t, Advertised>{}).first;
+      it = state_->advertised_.try_emplace(std::string(server)).first;
     }
     if (it->second.size() >= most_apis && !it->second.contains(api_key)) {
       ++left_out_;

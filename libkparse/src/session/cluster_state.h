@@ -7,6 +7,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 
 #include "kparse/cluster.h"
@@ -99,7 +100,7 @@ class ClusterState {
  private:
   friend class Cluster;
   Leaders by_id_, by_name_;
-  std::map<std::string, std::map<std::int16_t, Cluster::Advertised>, std::less<>> advertised_;
+  std::map<std::string, std::unordered_map<std::int16_t, Cluster::Advertised>, std::less<>> advertised_;
 };
 
 }  // namespace kparse

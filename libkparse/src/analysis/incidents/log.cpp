@@ -64,10 +64,10 @@ AnyTrack Log::find_track(std::string_view name, Subject&& subject, Track&& empty
   auto named = observations.signals.find(name);
   if (named == observations.signals.end()) named = observations.signals.emplace(name, Signal()).first;
   Signal& signal = named->second;
-  auto found = signal.tracks.find(subject);
-  if (found == signal.tracks.end()) {
+  auto found = signal.tracks.lower_bound(subject);
+  if (found == signal.tracks.end() || found->first != subject) {
     if (signal.tracks.size() >= track_limit_) return {&signal, nullptr};
-    found = signal.tracks.emplace(std::move(subject), std::move(empty)).first;
+    found = signal.tracks.emplace_hint(found, std::move(subject), std::move(empty));
   }
   if (!expires_) return {&signal, &found->second};
   std::shared_ptr<const void>& hold = holds_[&found->second];

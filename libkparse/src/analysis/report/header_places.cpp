@@ -66,7 +66,7 @@ void HeaderPlaces::forget_evicted(const HeaderTables& table) noexcept {
   evictions_ = table.evictions();
 }
 
-inline bool HeaderPlaces::Rows::is_for(std::string_view name, const HeaderMeaning& meaning) const noexcept {
+[[gnu::always_inline]] inline bool HeaderPlaces::Rows::is_for(std::string_view name, const HeaderMeaning& meaning) const noexcept {
   return row && same_text(row->name, name) && row->draft == meaning.draft && (own || !meaning.client);
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "kparse/api_key.h"
+#include "lint/common/family.h"
 #include "lint/engine/rule.h"
 
 namespace kparse::lint {
@@ -27,17 +28,21 @@ class AdvertisedRule : public Rule {
 
   void on_versions(const VersionsTold& v) override { told_.push_back(v); }
   void end_response(const Conn& c, const Response& r, const Error& e) override {
-    if (told_.empty()) return;
+    if (r.api_key != api_key::api_versions) return;
+    AdvertisedRule& head = family_.head();
+    if (&head == this) {
+      whole_.swap(told_);
+      told_.clear();
+    }
     // The error code is the first field of every version.
-    const bool fine =
-        r.api_key == api_key::api_versions && !e && r.body.size() >= 2 && load_be<std::int16_t>(r.body.data()) == 0;
-    if (fine) advertised(c, told_);
-    told_.clear();
+    if (!head.whole_.empty() && !e && r.body.size() >= 2 && load_be<std::int16_t>(r.body.data()) == 0)
+      advertised(c, head.whole_);
   }
   virtual void advertised(const Conn&, const Ranges&) = 0;
 
  private:
-  Ranges told_;
+  Family<AdvertisedRule> family_{*this, desk_, these(Hook::on_versions)};
+  Ranges told_, whole_;  ///< Only in the head: the ranges so far, and those of the response that has ended.
 };
 
 /// The newest answer of each server.

@@ -58,6 +58,24 @@ bool is_echoed(std::string_view name) noexcept {
   return !name.empty() && std::ranges::all_of(name, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
 }
 
+struct ListedVersions : Sink {
+  std::vector<VersionsTold> invalid;
+  const std::uint8_t* end = nullptr;  ///< Of the last range.
+  std::vector<std::int16_t> keys;
+  std::int16_t error = 0, lowest = 0;
+
+  void integer(NodeId node, std::int64_t value, Bytes span) {
+    const auto number = static_cast<std::int16_t>(value);
+    if (node == version_fields::error_code) error = number;
+    if (error != 0) return;
+    if (node == version_fields::api_keys::api_key) keys.push_back(number);
+    if (node == version_fields::api_keys::min_version) lowest = number;
+    if (node != version_fields::api_keys::max_version) return;
+    if (lowest < 0 || lowest > number) invalid.push_back({.api_key = keys.back(), .lowest = lowest, .highest = number});
+    end = span.data() + span.size();
+  }
+};
+
 struct RequestedTopics : Sink {
   std::vector<std::string_view> names;
   bool by_name = true;  ///< False if it asks for all topics, or for one by its id.
@@ -141,29 +159,23 @@ void ClusterResponses::check(const Response& response, Bytes request) {
 }
 
 void ClusterResponses::check_versions(const Response& response) {
-  // Each connection begins with the same long list.
-  if (response.version == valid_version_ && std::ranges::equal(response.body, valid_versions_)) return;
-  std::vector<std::int16_t> keys;
-  std::int64_t error = 0, lowest = 0;
-  bool valid = true;
+  const Program& layout = program(*response.api->response, response, response.body);
+  // Each connection begins with the same long list. The epoch of the features after it keeps changing.
+  if (&layout == valid_layout_ && text(response.body).starts_with(text(valid_versions_))) return;
+  ListedVersions listed;
+  const Error error = walk(layout, response.body, listed);
   const auto name = [](std::int16_t key) { return api_text(find_api(key), key); };
-  (void)read_fields(program(*response.api->response, response, response.body), response.body, [&](const FieldValue& v) {
-    if (v.node == version_fields::error_code) error = v.number;
-    if (error != 0) return;
-    if (v.node == version_fields::api_keys::api_key) keys.push_back(static_cast<std::int16_t>(v.number));
-    if (v.node == version_fields::api_keys::min_version) lowest = v.number;
-    if (v.node != version_fields::api_keys::max_version || (lowest >= 0 && lowest <= v.number)) return;
-    valid = false;
+  for (const VersionsTold& range : listed.invalid) {
     report_(guarantee::version_range, {},
-            clause("gives ", name(keys.back()), " minVersion ", lowest, " and maxVersion ", v.number));
-  });
-  std::ranges::sort(keys);
-  if (const auto twice = std::ranges::adjacent_find(keys); twice != keys.end())
+            clause("gives ", name(range.api_key), " minVersion ", range.lowest, " and maxVersion ", range.highest));
+  }
+  std::ranges::sort(listed.keys);
+  if (const auto twice = std::ranges::adjacent_find(listed.keys); twice != listed.keys.end())
     return report_(guarantee::repeated_api, {}, clause("lists ", name(*twice), " more than once"));
   constexpr std::size_t most_kept = 4096;
-  if (!valid || response.body.size() > most_kept) return;
-  valid_version_ = response.version;
-  valid_versions_.assign(response.body.begin(), response.body.end());
+  if (error || !listed.invalid.empty() || listed.end == nullptr || response.body.size() > most_kept) return;
+  valid_versions_.assign(response.body.data(), listed.end);
+  valid_layout_ = &layout;
 }
 
 void ClusterResponses::check_metadata(const Response& response, Bytes request) {

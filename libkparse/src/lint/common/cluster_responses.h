@@ -42,8 +42,8 @@ class ClusterResponses {
 
   ReportBreach report_;
   ProgramSet programs_;
-  std::vector<std::uint8_t> valid_versions_;  ///< The body of the last correct ApiVersions response.
-  int valid_version_ = -1;
+  std::vector<std::uint8_t> valid_versions_;  ///< The last correct ApiVersions response, up to the end of its ranges.
+  const Program* valid_layout_ = nullptr;
   Room room_;
   /// For each broker that was listed: since when it has been an unlisted leader.
   Bounded<std::int32_t, std::optional<std::int64_t>> absent_since_ns_;
