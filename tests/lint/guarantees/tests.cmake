@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: MIT
+# Kafka's guarantees across exchanges: crafted conversations, real captures, and untrue values planted in real captures.
+foreach(name log coordinator)
+  kparse_script_test(guarantees_${name} ${name}_test.py)
+endforeach()
+foreach(name planted real)
+  kparse_script_test(guarantees_${name} ${name}_test.py ${shared}/captures)
+  if(TEST guarantees_${name})
+    set_tests_properties(guarantees_${name} PROPERTIES LABELS slow TIMEOUT 3600)
+  endif()
+endforeach()
