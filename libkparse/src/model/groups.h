@@ -122,6 +122,10 @@ class Groups final : public Part, public Channels<GroupRequest, GroupResponse, D
   [[nodiscard]] const Member* find(const Group& group, std::string_view id) const {
     return members_.find(key(group.index, id));
   }
+  /// A member that the current response lists. Null beyond the limit.
+  const Member* of(const Group& group, const GroupMember& entry) {
+    return get(groups_.edit(group), entry.member, entry.instance);
+  }
   [[nodiscard]] const Pool<Group>& all() const noexcept { return groups_; }
   /// For Assignments. Does nothing and returns false if the group has changed since the request.
   bool apply_description(const Group& described, const GroupDescription& description, std::int64_t asked_ns);

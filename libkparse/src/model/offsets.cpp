@@ -91,6 +91,14 @@ Progress* Offsets::get(std::string_view group, const TopicRef& topic, std::int32
   return readers[owner->index] = added;
 }
 
+const Progress* Offsets::find(const Group& group, const TopicRef& topic, std::int32_t number) {
+  const Partition* const partition = number >= 0 ? partitions_.of(topic, number) : nullptr;
+  const OfPartition* const known = partition != nullptr ? by_partition_.find(*partition) : nullptr;
+  if (known == nullptr) return nullptr;
+  const auto found = known->readers.find(group.index);
+  return found != known->readers.end() ? found->second : nullptr;
+}
+
 void Offsets::measure(Progress& progress) {
   OfGroup& sum = by_group_[*progress.group];
   if (progress.lag >= 0) {

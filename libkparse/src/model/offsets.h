@@ -75,6 +75,8 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Lag
   [[nodiscard]] std::string label_of(const Group& group) const;
   /// False if the capture may lack later commits.
   [[nodiscard]] bool is_current(const Progress& progress) const noexcept;
+  /// Null if the group has none for this partition of the current message.
+  [[nodiscard]] const Progress* find(const Group& group, const TopicRef& topic, std::int32_t number);
   [[nodiscard]] const Pool<Progress>& all() const noexcept { return progress_; }
   /// With Connections::sample_ns, lag is only right at the end of each interval, and this must be called then.
   void sample();

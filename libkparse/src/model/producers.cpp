@@ -20,13 +20,16 @@ Producers::Producers(Model& model)
   model.listen(this, &Producers::on_appended);
 }
 
+std::string Producers::key(std::string_view name) const {
+  return std::to_string(traffic_.cluster()) + ' ' + std::string(kept_name(name));
+}
+
 const TransactionalId* Producers::named(std::string_view name) {
   if (name.empty()) return nullptr;
-  return names_.get((std::to_string(traffic_.cluster()) + ' ').append(kept_name(name)), traffic_.now.time_ns,
-                    [&](TransactionalId& added) {
-                      added.name = clipped(name);
-                      added.cluster = traffic_.cluster();
-                    });
+  return names_.get(key(name), traffic_.now.time_ns, [&](TransactionalId& added) {
+    added.name = clipped(name);
+    added.cluster = traffic_.cluster();
+  });
 }
 
 const TransactionalId* Producers::writer() const noexcept {

@@ -66,6 +66,10 @@ class Producers final : public Part, public Channels<TxnRequested, TxnResponded,
   const Producer* of(std::string_view transactional_id, std::int64_t id) { return get(named(transactional_id), id); }
   const Producer* of(const BatchSent& sent) { return get(writer(), sent.batch.producer_id); }
   const Producer* of_marker(std::int64_t id);
+  /// Null if the current cluster has had no such id.
+  [[nodiscard]] const TransactionalId* find(std::string_view name) const { return names_.find(key(name)); }
+  /// That of the current Produce request or response, or null.
+  [[nodiscard]] const TransactionalId* writer() const noexcept;
 
   /// Whether this error code of the current response has made a transaction wait for less than a second. That is normal
   /// while the markers of the previous one are written, or its coordinator moves. Lint and incidents both excuse it.
@@ -83,8 +87,8 @@ class Producers final : public Part, public Channels<TxnRequested, TxnResponded,
   friend TransactionalId;
   friend Producer;
 
+  [[nodiscard]] std::string key(std::string_view name) const;
   const TransactionalId* named(std::string_view name);
-  [[nodiscard]] const TransactionalId* writer() const noexcept;
   [[nodiscard]] bool asks_to_wait(std::int16_t code) const noexcept;
   Producer* get(const TransactionalId* name, std::int64_t id);
   void on_appended(const Appended& appended);
