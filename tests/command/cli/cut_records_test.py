@@ -60,10 +60,10 @@ def fetch(offset=0, number=1, topic="orders"):
     return sized(header + partition_zero(topic) + struct.pack(">qi", offset, 1 << 20))
 
 
-def fetched(records, number=1, topic="orders", aborted=()):
+def fetched(records, number=1, topic="orders", aborted=(), end=99):
     listed = int32(len(aborted)) + b"".join(struct.pack(">qq", PRODUCER, first) for first in aborted)
     return sized(
-        int32(number) + int32(0) + partition_zero(topic) + struct.pack(">hqq", 0, 99, 99) + listed + sized(records)
+        int32(number) + int32(0) + partition_zero(topic) + struct.pack(">hqq", 0, end, end) + listed + sized(records)
     )
 
 
@@ -189,12 +189,14 @@ class CutRecords(KparseCase):
     def test_no_conclusion_from_the_missing_rest(self):
         steps = []
         for n in range(30):
-            steps += [(CLIENT, fetch(10 * n, n)), (BROKER, fetched(batch(10 * n) + batch(10 * n + 5), n))]
+            batches = b"".join(batch(base, sequence=base) for base in (10 * n, 10 * n + 5))
+            steps += [(CLIENT, fetch(10 * n, n)), (BROKER, fetched(batches, n, end=300))]
         for n in range(30):
             count = 20 if n % 2 else 1
+            offset = 300 + n // 2 * 21 + n % 2
             steps += [
-                (CLIENT, produce(batch(0, count, sequence=n // 2 * 21 + n % 2), 50 + n)),
-                (BROKER, produced(99, 50 + n)),
+                (CLIENT, produce(batch(0, count, sequence=offset), 50 + n)),
+                (BROKER, produced(offset, 50 + n)),
             ]
         rules = []
         for missing in (0, 150):
