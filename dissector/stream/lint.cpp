@@ -7,6 +7,7 @@
 
 #include "decoded_values.h"
 #include "draft_items.h"
+#include "lint/common/guarantee_tables.h"
 #include "lint/engine/registry.h"
 #include "listeners.h"
 #include "no_memory.h"
@@ -75,6 +76,10 @@ void Lint::on_finding(const Finding& f, const Stamp& at) noexcept try {
   if (f.order >= findings_.size()) {
     findings_.resize(f.order + 1);
     findings_.back() = {.rule = f.rule, .message = f.message, .severity = f.severity()};
+    if (const Stamp* const evidence = kparse::lint::evidence_of(f); evidence && evidence->packet != at.packet) {
+      const auto packet = static_cast<std::uint32_t>(evidence->packet);
+      add(about_, packet, {&findings_.back(), packet});
+    }
   }
   const LintHit hit{&findings_[f.order], static_cast<std::uint32_t>(at.packet)};
   if (in_frame_ && at.packet == frame_first_) {

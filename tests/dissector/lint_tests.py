@@ -90,6 +90,20 @@ def test_lint(c):
     assert len(rules) > 50, f'only {len(rules)} rules were tried'
 
 
+def test_lint_contradiction(c):
+    """Both messages have the finding, and it names the packet in which Wireshark shows the earlier one."""
+    with open(os.path.join(c.source, 'tests', 'lint', 'fixtures', 'KP-RECORDS-LOST.yaml')) as f:
+        script = textwrap.dedent(f.read().split('hit:')[1].split('miss:')[0])
+    path = c.scratch('lost.pcap')
+    subprocess.run([c.kparse, 'craft', '--output', path, '-'], input='mss: 32' + script, text=True, capture_output=True, check=True)
+    os.chmod(path, 0o644)
+    assert not list(differences(c, path))
+    earlier, *later = sorted(shown(c, path, '-2')['KP-RECORDS-LOST'])
+    assert later and shown(c, path)['KP-RECORDS-LOST'] == set(later)
+    assert earlier not in told(c, path)[0]['KP-RECORDS-LOST'], 'the response must span packets'
+    assert f'but packet {earlier} ' in c.shark.run('-n', '-V', '-r', c.shark.readable(path), *ON).stdout
+
+
 def test_lint_is_off(c):
     for path in c.samples():
         assert not any(rules for _, rules in c.fields(path, 'frame.number', 'kparse.lint.rule')), path

@@ -32,7 +32,7 @@ if(TARGET kparse_plugin AND TARGET kparse_command AND Python3_FOUND AND NOT KPAR
       port_9092 other_port_by_preference other_port_by_heuristic decode_as give_way old_filters not_kafka secrets
       odd_captures cut_frame_comes_before_what_is_cut bytes_of_no_frame damaged_copies passes filter_makes_no_difference fields_however_started tcp_reassembly_options
       samples samples_two_passes samples_with_secrets comparison_can_fail big_batches record_counts tls drafts draft_names lint lint_is_off
-      lint_items filter_and_save tcp_preferences_are_left_alone client_port_of_another_protocol builtin_is_announced
+      lint_items lint_contradiction filter_and_save tcp_preferences_are_left_alone client_port_of_another_protocol builtin_is_announced
       open_connections every_byte_has_an_item every_byte_of_odd_messages_has_an_item values_by_content_type values_by_topic values_by_schema
       stored_topic_formats save_after_a_hole malformed_values undecoded_secrets
       many_values_in_one_packet lua_example conventions labels info_column error_codes_and_context draft_details profile

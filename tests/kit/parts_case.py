@@ -16,7 +16,7 @@ CLUSTER = SAMPLES.parent / "incidents" / "broker-stall.pcap.zst"
 BROKERS = ["10.20.0.11", "10.20.0.12", "10.20.0.13"]
 
 # A merged report says that these may differ.
-INEXACT = {"merged", "findings", "incidents"}
+INEXACT = {"merged", "findings", "guarantees", "incidents"}
 # These point into the captures.
 PLACES = {"inputs", "clocks", "conversation", "capture", "packet", "firstCapture", "firstPacket", "lastPacket"}
 PLACES |= {"responseCapture", "responsePacket", "lastCapture", "packets"}

@@ -13,6 +13,7 @@ kparse_layer(lint
           engine/finding_table.cpp passes/header_pass.cpp engine/linter.cpp passes/odd_varints.cpp
           common/partitioners.cpp passes/record_pass.cpp engine/registry.cpp engine/roster.cpp engine/rule.cpp engine/text.cpp common/tls_handshakes.cpp
           common/broker_messages.cpp common/message_secrets.cpp common/cluster_responses.cpp common/group_responses.cpp common/joined_streams.cpp common/requested_partitions.cpp
+          engine/trust.cpp common/guarantee_rule.cpp common/guarantee_tables.cpp
           engine/audience.cpp common/settings.cpp common/stuck_fetches.cpp common/tallies.cpp ${lint_rule_files}
   USES model headers diagnose
 )

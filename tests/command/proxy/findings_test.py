@@ -11,7 +11,7 @@ import time
 import unittest
 
 from kit import wire
-from kit.encoding import sized, string
+from kit.encoding import crc32c, sized, string, varint
 from kit.proxy_harness import KPARSE, TIMEOUT, ProxyTest, receive, receive_frame
 from kit.wire import numbers
 
@@ -20,6 +20,14 @@ GROUP_AUTHORIZATION_FAILED = 30
 
 def kparse(*words):
     return subprocess.run([KPARSE, *words, "--no-config"], capture_output=True, text=True, timeout=TIMEOUT)
+
+
+def one_record(value):
+    """A batch whose record has no key, and a value of one byte."""
+    record = bytes(3) + varint(-1) + varint(1) + bytes([value, 0])
+    now = int(time.time() * 1000)
+    checked = numbers("hiqqqhii", 0, 0, now, now, -1, -1, -1, 1) + varint(len(record)) + record
+    return bytes(8) + sized(numbers("ibI", -1, 2, crc32c(checked)) + checked)
 
 
 def commented_syn(comment):
@@ -93,6 +101,16 @@ class Findings(ProxyTest):
         self.assertEqual(self.marks(*options, status=1), [("KP-ERR-REFUSED", True), ("KP-ERR-REFUSED", False)])
         self.assertNotIn("injected-fault", self.causes())
         self.assertEqual(kparse("lint", "--baseline", baseline, "--fail-on", "error", self.recording).returncode, 1)
+
+    def test_a_server_that_gives_an_offset_twice_breaks_a_guarantee(self):
+        self.begin("--fail-on", "error")
+        for number, offset in enumerate((10, 11, 12, 12, 13), 1):
+            request = wire.produce(number, {"t": [0]}, records=one_record(number))
+            self.exchange(request, wire.produce_response(number, {"t": [(0, 0, offset)]}))
+        ((rule, injected, message),) = self.findings("--fail-on", "error", status=1)
+        self.assertEqual((rule, injected), ("KP-RESPONSE-IMPOSSIBLE", False))
+        self.assertIn("(append-order)", message)
+        self.assertEqual(json.loads((self.folder / "live.json").read_text())["guarantees"]["acknowledged"], 5)
 
     def test_a_cut_does_not_hide_a_malformed_request(self):
         self.begin("--fault", "api=Produce,cut=request")

@@ -19,7 +19,23 @@ constexpr std::size_t narrowest_condition = 60;
 
 std::size_t prose_width(std::size_t terminal) { return terminal == 0 ? analysis::text_width : std::min(terminal, analysis::text_width); }
 
+void print_guarantees(cli::FileOutput& out, const analysis::Painter& paint, const lint::GuaranteeTable& table, std::size_t width) {
+  out.print("\n  {}\n", paint(Style::bold, fmt::format("Guarantees about {}", table.subject)));
+  std::size_t indent = 0;
+  for (const auto* row : table.rows) indent = std::max(indent, row->cause.size() + 4);
+  const bool side_by_side = width >= indent + narrowest_condition;
+  for (const auto* row : table.rows) {
+    const std::string text = fmt::format("{} ({})", guarantee_text(*row), row->source);
+    out.write(side_by_side ? analysis::hanging(fmt::format("  {:{}}", row->cause, indent - 2), text, indent, width)
+                           : fmt::format("  {}\n{}", row->cause, analysis::hanging("    ", text, 4, width)));
+  }
+}
+
 }  // namespace
+
+std::string guarantee_text(const model::Guarantee& row) {
+  return fmt::format("{}{}{}", row.text, row.redpanda.empty() ? "" : "; Redpanda departs from this ", row.redpanda);
+}
 
 std::vector<std::string_view> sources_of(const RuleInfo& rule) {
   std::vector<std::string_view> sources;
@@ -76,6 +92,7 @@ void print_rule(cli::FileOutput& out, const analysis::Painter& paint, const Rule
   part("note", rule.healthy ? "This can also occur in healthy traffic." : "");
   part("scope", scope_text(rule));
   part("sources", rule.sources);
+  for (const lint::GuaranteeTable& table : lint::guarantees_of(rule)) print_guarantees(out, paint, table, prose_width(width));
 }
 
 void describe_rules(Fields& f, Rules rules) {
@@ -96,6 +113,13 @@ void describe_rules(Fields& f, Rules rules) {
       f.text("meaning", option.meaning);
     });
     f.texts("instead", r->instead);
+    std::vector<const model::Guarantee*> rows;
+    for (const lint::GuaranteeTable& table : lint::guarantees_of(*r)) rows.insert(rows.end(), table.rows.begin(), table.rows.end());
+    f.rows("guarantees", rows, [&](const model::Guarantee* row) {
+      f.text("cause", row->cause);
+      f.text("text", guarantee_text(*row));
+      f.text("source", row->source);
+    });
   });
 }
 

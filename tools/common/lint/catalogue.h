@@ -11,6 +11,7 @@
 #include "analysis/findings/findings_out.h"
 #include "kparse/lint.h"
 #include "common/process/file_output.h"
+#include "lint/common/guarantee_tables.h"
 #include "render/text.h"
 
 namespace kparse::findings {
@@ -21,6 +22,9 @@ using Rules = std::span<const RuleInfo* const>;
 [[nodiscard]] std::vector<std::string_view> sources_of(const RuleInfo&);
 /// "500 ms", "0.05", "104857600 bytes".
 [[nodiscard]] std::string value_text(const RuleOption&);
+
+/// What is guaranteed, and when Redpanda departs from it.
+[[nodiscard]] std::string guarantee_text(const model::Guarantee&);
 
 /// What a rule checks, in words for people: "message", "batch".
 [[nodiscard]] std::string_view scope_text(const RuleInfo&);

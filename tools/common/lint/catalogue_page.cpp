@@ -41,6 +41,16 @@ std::string more_specific_rules(const RuleInfo& rule, Rules rules) {
   return ids;
 }
 
+std::string guarantee_tables(const RuleInfo& rule) {
+  std::string text;
+  for (const lint::GuaranteeTable& table : lint::guarantees_of(rule)) {
+    text += fmt::format("\n| cause | guarantee about {} | source in Apache Kafka |\n|---|---|---|\n", table.subject);
+    for (const auto* row : table.rows)
+      text += fmt::format("| `{}` | {} | {} |\n", row->cause, escaped(guarantee_text(*row)), escaped(row->source));
+  }
+  return text;
+}
+
 }  // namespace
 
 std::string rules_page(Rules rules) {
@@ -68,6 +78,7 @@ std::string rules_page(Rules rules) {
     page += fmt::format("\n> {}\n\n", escaped(r->example));
     page += analysis::hanging("**Why:** ", escaped(analysis::for_any_client(r->why)), 0, 120) + "\n";
     page += analysis::hanging("**To do:** ", escaped(analysis::for_any_client(r->fix)), 0, 120);
+    page += guarantee_tables(*r);
     if (!r->options.empty()) {
       page += "\n| option | default | meaning |\n|---|---|---|\n";
       for (const RuleOption& o : r->options)

@@ -68,6 +68,7 @@ void describe(Fields& f, const Findings& found) {
   f.count("known", found.known);
   f.count("leftOut", found.left_out);
   f.limits(found.limits);
+  describe(f, found.acknowledged);
 }
 
 }  // namespace kparse::analysis

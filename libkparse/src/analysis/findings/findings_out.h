@@ -55,6 +55,9 @@ void describe(Fields&, const Finding&, bool every_member = false);
 void describe_list(Fields&, const Findings&);
 /// The same, and "known", "leftOut" and "limits".
 void describe(Fields&, const Findings&);
+/// The member "guarantees", and the same in sentences. Both are empty if no record was acknowledged.
+void describe(Fields&, const AcknowledgedRecords&);
+[[nodiscard]] std::string what_held(const AcknowledgedRecords&);
 /// SARIF 2.1.0, with one run for each; unsaid() as notifications.
 void write_sarif(Output&, const std::vector<Found>&);
 /// For people: by severity and rule, each rule with what to do. `all`: every finding, however many there are of a rule.

@@ -8,6 +8,7 @@
 
 #include "analysis/findings/findings_out.h"
 #include "analysis/findings/fingerprint.h"
+#include "lint/common/guarantee_tables.h"
 #include "render/human.h"
 #include "kparse/version.h"
 #include "kparse/json.h"
@@ -134,9 +135,11 @@ void location(JsonWriter& json, std::size_t id, const Stamp& at, const Finding& 
   json.begin_array();
   json.begin_object();
   text(json, "name", fmt::format("packet {}", at.packet));
+  // The packets of a contradiction are often on different connections.
+  const bool in_conversation = f.in_conversation && (id == 0 || lint::evidence_of(f) == nullptr);
   text(json, "fullyQualifiedName",
-       f.in_conversation ? fmt::format("conversation {}/packet {}", f.conversation, at.packet)
-                         : fmt::format("packet {}", at.packet));
+       in_conversation ? fmt::format("conversation {}/packet {}", f.conversation, at.packet)
+                       : fmt::format("packet {}", at.packet));
   text(json, "kind", "packet");
   json.end_object();
   json.end_array();

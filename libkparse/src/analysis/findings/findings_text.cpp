@@ -9,6 +9,7 @@
 
 #include "analysis/common/phrases.h"
 #include "analysis/findings/findings_out.h"
+#include "lint/common/guarantee_tables.h"
 #include "lint/common/settings.h"
 #include "render/human.h"
 
@@ -43,7 +44,8 @@ std::string places(const Finding& f, const Found& found) {
     if (several && (i + 1 == packets.size() || packets[i + 1].file != at.file))
       text += fmt::format(" of {}", printable(found.capture(at)));
   }
-  return f.count > f.places.size() ? "first in " + text : text;
+  const std::size_t occurrences = f.places.size() - (lint::evidence_of(f) ? 1 : 0);
+  return f.count > occurrences ? "first in " + text : text;
 }
 
 std::string where(const Finding& f, const Found& found) {
@@ -170,7 +172,8 @@ void compose(Page& page, const Found& found, bool all, bool list_infos) {
         page.paragraph(printable(for_any_client(rule->fix)), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
     }
   }
-  const std::vector<std::string> more = unsaid(found.all);
+  std::vector<std::string> more = unsaid(found.all);
+  if (found.all.acknowledged.count > 0) more.insert(more.begin(), what_held(found.all.acknowledged));
   if (!more.empty()) page.blank();
   for (const std::string& what : more) page.paragraph(what, 0);
 }

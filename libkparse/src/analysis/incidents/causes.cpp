@@ -9,6 +9,7 @@
 #include "analysis/common/phrases.h"
 #include "kparse/convert.h"
 #include "lint/common/error_severity.h"
+#include "lint/common/guarantee_tables.h"
 #include "model/error_code.h"
 
 namespace kparse::analysis::incidents {
@@ -298,6 +299,7 @@ constexpr Echo echoes[] = {
     {"KP-NOTLEADER-LOOP", Fault::retries},
     {"KP-OFFSET-RESET", Fault::offset_reset | Fault::truncated_log},
     {"KP-REBAL-STORM", faults::rebalances},
+    {"KP-RECORDS-LOST", Fault::truncated_log},
     {"KP-RETRANS", Fault::packet_loss | Fault::dead_path},
     {"KP-SASL-CLOSED", Fault::failed_logins},
     {"KP-SLOW", faults::waits},
@@ -364,7 +366,9 @@ bool explains(const Facts& facts, const Candidate& root, const Finding& finding)
     return false;
 
   const Period period = root.period().widened(dating_error, root.ongoing ? INT64_MAX : dating_error);
-  if (!std::ranges::all_of(finding.places, [&](const Stamp& at) { return period.contains(at.time_ns); })) return false;
+  // The packet that a finding contradicts can be much older than the incident.
+  const auto fits = [&](const Stamp& at) { return period.contains(at.time_ns) || &at == lint::evidence_of(finding); };
+  if (!std::ranges::all_of(finding.places, fits)) return false;
   const std::string host(host_of(finding.proxied.empty() ? finding.client : finding.proxied));
   if (!finding.in_conversation ||
       std::ranges::count(root.affected, finding.client_id.empty() ? host : finding.client_id) > 0)

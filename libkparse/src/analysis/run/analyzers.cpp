@@ -136,8 +136,9 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (options.lint) {
     LintOptions rules = *options.lint;
     rules.records = options.records;
-    // Saved parts are made by many runs at once, which leave no processor free.
-    const bool apart = reads_files && !extension && lint_runs_apart(options, pipeline);
+    // Saved parts are made by many runs at once, which leave no processor free. But the details count the records
+    // that were seen again, and a shared model, which infers the names of topics, would count more than lint does.
+    const bool apart = reads_files && (!extension || options.details) && lint_runs_apart(options, pipeline);
     linter_.emplace(apart ? add_lint_model(options) : model_, rules, options.finding_listener);
   }
   if (options.incidents || options.timeline) traffic_ = &model_.part<model::Connections>();
@@ -271,11 +272,24 @@ Summary Analyzers::begin_summary(RunStats run) const {
   return summary;
 }
 
+void Analyzers::add_findings(const lint::Engine& linter, std::vector<Finding> findings, Summary& summary) const {
+  Findings found = findings_of(linter, with_names(std::move(findings), summary.inferred_names));
+  const model::RecordCounts records = linter.record_counts();
+  found.acknowledged = {.count = records.acknowledged,
+                        .seen_again = records.seen_again,
+                        .uncompared = records.uncompared,
+                        .lost = records.lost,
+                        .stored_twice = records.stored_twice,
+                        .changed = records.changed,
+                        .forgotten = records.forgotten,
+                        .filtered = has_filters(reading_) || !reading_.packet_filter.empty(),
+                        .per_part = reading_.split.shards > 1};
+  summary.shards.back().findings = std::move(found);
+}
+
 Summary Analyzers::snapshot(RunStats run) const {
   Summary summary = begin_summary(std::move(run));
-  if (linter_)
-    summary.shards.back().findings =
-        findings_of(*linter_, with_names(linter_->findings_so_far(), summary.inferred_names));
+  if (linter_) add_findings(*linter_, linter_->findings_so_far(), summary);
   for (const Analyzer* analyzer : all_) analyzer->snapshot(summary);
   if (choice_) choice_->apply(summary);
   report::forget_filler(summary);
@@ -284,9 +298,7 @@ Summary Analyzers::snapshot(RunStats run) const {
 
 Summary Analyzers::finish(RunStats run) {
   Summary summary = begin_summary(std::move(run));
-  if (linter_)
-    summary.shards.back().findings =
-        findings_of(*linter_, with_names(linter_->finish(last_packet(summary.run)), summary.inferred_names));
+  if (linter_) add_findings(*linter_, linter_->finish(last_packet(summary.run)), summary);
   for (Analyzer* analyzer : all_) analyzer->finish(summary);
   if (choice_) {
     choice_->apply(summary);

@@ -74,6 +74,7 @@ class Analyzers {
   void add_trace(const AnalyzerOptions& options, const FilterOptions& filter);
   void add_report(const AnalyzerOptions& options);
   [[nodiscard]] Summary begin_summary(RunStats run) const;
+  void add_findings(const lint::Engine& linter, std::vector<Finding> findings, Summary& summary) const;
 
   PipelineOptions reading_;
   EventOptions event_options_;

@@ -103,6 +103,7 @@ void describe_shard(Fields& f, const Shard& shard, const RenderOptions& options,
   if (options.view == View::findings) describe(f, shard.findings.value());
   if (options.view != View::report) return;
   if (shard.findings) describe_list(f, *shard.findings);
+  if (has_details(shard) && shard.findings) describe(f, shard.findings->acknowledged);
   if (has_details(shard)) describe(f, details::Everything(shard, whole));
 }
 
@@ -169,7 +170,13 @@ void compose_shard(Page& page, const Summary& summary, const Shard& shard, const
   if (options.view != View::report) return;
   if (shard.findings && (summary.shards.size() > 1 || !summary.traffic))
     compose_top(page, Found{*shard.findings, shard.captures}, summary.run);
-  if (has_details(shard)) compose(page, details::Everything(shard, summary.shards.size() == 1 ? &summary : nullptr));
+  if (!has_details(shard)) return;
+  if (shard.findings && shard.findings->acknowledged.count > 0) {
+    page.section("acknowledged");
+    page.title("Acknowledged records");
+    page.paragraph(what_held(shard.findings->acknowledged), 2);
+  }
+  compose(page, details::Everything(shard, summary.shards.size() == 1 ? &summary : nullptr));
 }
 
 void compose_shards(Page& page, const Summary& summary, const RenderOptions& options) {

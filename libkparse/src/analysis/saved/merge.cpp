@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 #include <iterator>
-#include <type_traits>
 #include <utility>
 
 #include "analysis/saved/stored.h"
@@ -10,23 +9,6 @@
 
 namespace kparse::analysis {
 namespace {
-
-/// For structs that have only counts and flags, and maps of them.
-template <class T>
-void add_up(T& to, const T& from) {
-  if constexpr (std::is_same_v<T, bool>) {
-    to = to || from;
-  } else if constexpr (std::is_same_v<T, std::uint64_t>) {
-    to += from;
-  } else if constexpr (HasMembers<T>) {
-    const auto add_members = [&from](auto&... mine) {
-      std::apply([&](const auto&... theirs) { (add_up(mine, theirs), ...); }, Stored<T>::tie(from));
-    };
-    std::apply(add_members, Stored<T>::tie(to));
-  } else {
-    for (const auto& [key, value] : from) add_up(to[key], value);
-  }
-}
 
 template <class T>
 void append(std::vector<T>& to, std::vector<T>& from) {

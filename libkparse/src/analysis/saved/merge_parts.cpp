@@ -9,6 +9,7 @@
 #include "analysis/common/topic_names.h"
 #include "analysis/saved/part_sets.h"
 #include "analysis/saved/replay.h"
+#include "analysis/saved/stored.h"
 #include "pipeline/not_seen.h"
 #include "render/guard.h"
 #include "render/text.h"
@@ -60,8 +61,10 @@ Findings fold_findings(Summary& summary, const std::vector<parts::EventLog>& log
       all.findings.push_back(std::move(finding));
     }
     all.left_out += found.left_out;
+    add_up(all.acknowledged, found.acknowledged);
     merge_limits(all.limits, found.limits);
   }
+  if (logs.size() > 1) all.acknowledged.per_part = true;
   all.findings = merge_named(std::move(all.findings), summary.topic_names);
   return all;
 }

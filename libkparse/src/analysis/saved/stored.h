@@ -7,6 +7,7 @@
 
 #include <string_view>
 #include <tuple>
+#include <type_traits>
 
 #include "kparse/analysis/summary.h"
 
@@ -175,7 +176,9 @@ KPARSE_STORED(trace::TopicShare, written, read);
 KPARSE_STORED(trace::TopicShare::Side, records, with_context, valid);
 KPARSE_STORED(trace::Delay, topic, actor, records, matched, ns);
 
-KPARSE_STORED(Findings, findings, known, left_out, limits);
+KPARSE_STORED(Findings, findings, known, left_out, limits, acknowledged);
+KPARSE_STORED(AcknowledgedRecords, count, seen_again, uncompared, lost, stored_twice, changed, forgotten, filtered,
+              per_part);
 KPARSE_STORED(Finding, rule, message, count, places, in_conversation, conversation, client, server, client_id, proxied,
               api, topic, group, partition, order, error_code, cause, harmless, folding, mistakes, injected, aliases);
 KPARSE_STORED(Finding::Alias, rule, api, cause);
@@ -252,5 +255,22 @@ template <class T>
 concept HasForm = requires {
   typename Stored<T>::Form;
 };
+
+/// For structs that have only counts and flags, and maps of them.
+template <class T>
+void add_up(T& to, const T& from) {
+  if constexpr (std::is_same_v<T, bool>) {
+    to = to || from;
+  } else if constexpr (std::is_same_v<T, std::uint64_t>) {
+    to += from;
+  } else if constexpr (HasMembers<T>) {
+    const auto add_members = [&from](auto&... mine) {
+      std::apply([&](const auto&... theirs) { (add_up(mine, theirs), ...); }, Stored<T>::tie(from));
+    };
+    std::apply(add_members, Stored<T>::tie(to));
+  } else {
+    for (const auto& [key, value] : from) add_up(to[key], value);
+  }
+}
 
 }  // namespace kparse::analysis

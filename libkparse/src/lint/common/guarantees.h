@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// What every Apache Kafka broker guarantees about a response: the table of KP-RESPONSE-IMPOSSIBLE.
+// What every Apache Kafka broker guarantees about one response. model/history has the guarantees across exchanges.
 //
 // Some likely rows are absent, because real brokers break them. Under ZooKeeper a topic may lack a partition, a
 // leader may not be a replica during a reassignment, and a client may commit any offset, even a negative one.
@@ -12,16 +12,11 @@
 #include <string_view>
 
 #include "lint/common/subject.h"
+#include "model/history/guarantee.h"
 
 namespace kparse::lint {
 
-struct Guarantee {
-  std::string_view cause;  ///< Baselines store it.
-  std::string_view text;
-  std::string_view source;  ///< In Apache Kafka.
-  bool needs_request = false;
-  std::string_view redpanda{};  ///< When Redpanda departs from it on purpose, if it does.
-};
+using model::Guarantee;
 
 namespace guarantee {
 

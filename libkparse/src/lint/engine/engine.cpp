@@ -74,6 +74,11 @@ std::vector<LintLimit> Engine::limits() const {
   return all;
 }
 
+model::RecordCounts Engine::record_counts() const noexcept {
+  const model::History* const history = message_trust_.history();
+  return history != nullptr && !marks_.selected && !failed_ ? history->records : model::RecordCounts();
+}
+
 Error Engine::error() const noexcept { return {.code = record_pass_.failed() ? Code::noMemory : Code::none}; }
 
 void Engine::on_failure(const ConversationInfo&, const Error&) { fail(); }
@@ -193,6 +198,7 @@ void Engine::end_request(const ConversationInfo&, const Request& r, const Error&
   each(Hook::end_request, e ? Routine::no : routine_, &Rule::end_request, current(), r, e);
   if (suspect) [[unlikely]]
     mistakes_.report_message();
+  if (!failed_) message_trust_.end_message(suspect, marks_.selected);
   if (here_tells_ && r.answer_expected) said_of_[*traffic_.exchange] = here_;
   leave();
 }
@@ -224,6 +230,7 @@ void Engine::end_response(const ConversationInfo&, const Response& r, const Erro
   each(Hook::end_response, e ? Routine::no : routine_, &Rule::end_response, current(), r, e);
   if (suspect) [[unlikely]]
     mistakes_.report_message();
+  if (!failed_) message_trust_.end_message(suspect, marks_.selected);
   leave();
 }
 

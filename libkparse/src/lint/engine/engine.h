@@ -13,6 +13,7 @@
 #include "lint/engine/audience.h"
 #include "lint/engine/finding_table.h"
 #include "lint/engine/registry.h"
+#include "lint/engine/trust.h"
 #include "lint/passes/body_pass.h"
 #include "lint/passes/diagnoses.h"
 #include "lint/passes/record_pass.h"
@@ -33,11 +34,13 @@ struct Engine final : Observer, Desk {
       : Desk(m),
         options_(o),
         listener_(listener),
+        message_trust_(*this, available),
         findings_(max_findings()),
         compaction_(*this),
         body_pass_(body_rules_),
         record_pass_(rules_, o, *this) {
     diagnoses_ = &mistakes_;
+    trust_ = &message_trust_;
     for (const std::string& t : o.compacted) compaction_.add(t);
     for (const int n : calling_order()) {
       const RuleEntry& e = *entries()[static_cast<std::size_t>(n)];
@@ -68,6 +71,8 @@ struct Engine final : Observer, Desk {
   [[nodiscard]] std::vector<Finding> findings_so_far() const;
   /// Between messages: removes the findings so far, and returns them.
   [[nodiscard]] std::vector<Finding> take_findings() { return findings_.take(); }
+  /// All 0 if no rule compares messages, and for a selection by `kparse extract`.
+  [[nodiscard]] model::RecordCounts record_counts() const noexcept;
 
   Wants wants() const noexcept override;
   void on_conversation(const ConversationInfo& c) override { marks_ |= {c.selected, c.redacted}; }
@@ -142,7 +147,8 @@ struct Engine final : Observer, Desk {
   }
   /// Returns whether the walk had a note.
   bool pass_body(const Message& m, int version, Bytes body) {
-    return !frames_.parts.data() && (body_rules_.any() || mistakes_.wants_notes()) && body_pass_.body(m, version, body);
+    return !frames_.parts.data() && (body_rules_.any() || mistakes_.wants_notes() || message_trust_.history()) &&
+           body_pass_.body(m, version, body);
   }
   void leave() noexcept {
     mistakes_.leave_message();
@@ -269,6 +275,7 @@ struct Engine final : Observer, Desk {
   Stamp found_at_;
   int found_rule_ = 0;
   Diagnoses mistakes_{*this};
+  Trust message_trust_;
   std::string unknown_api_;
   TopicNames names_{cluster()};
   FindingTable findings_;

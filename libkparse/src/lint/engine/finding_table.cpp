@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "kparse/convert.h"
+#include "lint/common/guarantee_tables.h"
 #include "lint/common/keys.h"
 #include "lint/engine/place_index.h"
 
@@ -158,6 +159,7 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   f.order = added_++;
   f.count = p.count;
   f.places.push_back(at);
+  if (p.evidence) f.places.push_back(*p.evidence);
   f.api = p.api.empty() ? api : p.api;
   f.topic = p.topic;
   f.group = p.group;
@@ -262,8 +264,11 @@ void FindingTable::fold(Row&& r) {
   Row& kept = rows_[place->second];
   kept.finding.count += f.count;
   std::vector<Stamp>& places = kept.finding.places;
+  // Only the evidence that the kept message names stays.
+  const int named = evidence_of(kept.finding) ? 2 : 1;
+  if (evidence_of(f)) f.places.erase(f.places.begin() + 1);
   places.insert(places.end(), f.places.begin(), f.places.end());
-  std::stable_sort(places.begin() + 1, places.end(), before);
+  std::stable_sort(places.begin() + named, places.end(), before);
   places.resize(std::min(places.size(), Finding::max_places));
   if (r.peak <= kept.peak && !r.renewed) return;
   kept.peak = std::max(kept.peak, r.peak);

@@ -64,9 +64,11 @@ struct Place {
   std::int16_t error_code = 0;          ///< The Kafka error code that the message names.
   bool harmless = false;                ///< Report it as an info, whatever the rule's severity.
   bool injected = false;                ///< See Finding::injected. The Desk sets it.
+  const Stamp* evidence = nullptr;      ///< For a model::Violation: the message that this one contradicts.
 };
 
 class Diagnoses;
+class Trust;
 
 /// What the Linter does for its rules.
 class Desk {
@@ -86,6 +88,7 @@ class Desk {
   [[nodiscard]] virtual bool said_here(std::string_view id) const = 0;
 
   [[nodiscard]] Diagnoses& diagnoses() const noexcept { return *diagnoses_; }
+  [[nodiscard]] Trust& trust() const noexcept { return *trust_; }
   [[nodiscard]] const Frames& frames() const noexcept { return frames_; }
   [[nodiscard]] const Conn* conn() const noexcept { return finishing_ ? nullptr : traffic_.connection; }  ///< nullptr in on_finish
   [[nodiscard]] const Conn* conn(std::uint64_t number) const noexcept { return traffic_.find(number); }   ///< one that is still open
@@ -117,6 +120,7 @@ class Desk {
  protected:
   Frames frames_;
   Diagnoses* diagnoses_ = nullptr;
+  Trust* trust_ = nullptr;
   model::Model& model_;
   const model::Connections& traffic_;
   PerConnection<Habits> habits_;

@@ -7,6 +7,7 @@
 #include "kparse/crc.h"
 #include "kparse/varint.h"
 #include "lint/common/error_severity.h"
+#include "lint/common/guarantee_rule.h"
 #include "lint/common/keys.h"
 #include "lint/common/refusal.h"
 #include "lint/engine/rule.h"
@@ -49,9 +50,9 @@ std::uint64_t exact_hash(const Batch& b, std::int32_t partition) noexcept {
 }
 
 /// Each batch is followed twice: as it is, and as its client's records without their timestamps.
-class DupProduce final : public AdvertisedRule {
+class DupProduce final : public GuaranteeRule<AdvertisedRule> {
  public:
-  DupProduce(Desk& desk, const RuleInfo& info, const double* values) : AdvertisedRule(desk, info, values) {
+  DupProduce(Desk& desk, const RuleInfo& info, const double* values) : GuaranteeRule(desk, info, values) {
     model().listen(this, &DupProduce::on_sent, &DupProduce::on_appended, &DupProduce::on_joined);
   }
 
@@ -233,9 +234,13 @@ KPARSE_RULE(DupProduce, WithContent{Needs::traffic},
                 "(13), NOT_ENOUGH_REPLICAS_AFTER_APPEND (20), KAFKA_STORAGE_ERROR (56) or UNKNOWN_SERVER_ERROR (-1). "
                 "This includes a retry that is sent while the first attempt is still pending. A batch with magic 2 "
                 "from the same client also counts if only its timestamps differ, unless such records were "
-                "acknowledged before. A request whose version the server does not support is no first attempt.",
+                "acknowledged before. A request whose version the server does not support is no first attempt. A "
+                "separate finding says when responses show that a retried batch is in the log twice, or when an "
+                "idempotent producer sends a batch that may be stored again with another producer id or epoch.",
             .why = "The first attempt may have been written, so records can be duplicated and reordered.",
-            .fix = "Enable idempotence (enable.idempotence=true).",
+            .fix = "Enable idempotence (enable.idempotence=true). A producer that has it must retry a batch with the "
+                   "same producer id, epoch and sequence, and after a change of epoch must fail a batch that may be "
+                   "stored instead of sending it again.",
             .example = "10.0.0.1:50001 (\"t1\") produced the same 2 records to orders-0 again after getting no "
                        "response.",
             .sources = "librdkafka#1958; kafka-python#1118", .options = options);

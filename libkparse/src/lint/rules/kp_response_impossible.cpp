@@ -13,10 +13,8 @@
 #include "lint/common/cluster_responses.h"
 #include "lint/common/first_batch.h"
 #include "lint/common/group_responses.h"
+#include "lint/common/guarantee_rule.h"
 #include "lint/common/requested_partitions.h"
-#include "lint/passes/diagnoses.h"
-#include "model/brokers.h"
-#include "model/proxy_notes.h"
 #include "schema/secrets.h"
 
 namespace kparse::lint::kp_response_impossible {
@@ -34,10 +32,9 @@ struct WholeGroupFinder : Sink {
   void null(NodeId node, Bytes /*span*/) noexcept { found = found || field(node).array; }
 };
 
-class ResponseImpossible final : public RequestedPartitionsRule {
+class ResponseImpossible final : public GuaranteeRule<RequestedPartitionsRule> {
  public:
-  ResponseImpossible(Desk& desk, const RuleInfo& info, const double* options)
-      : RequestedPartitionsRule(desk, info, options) {
+  ResponseImpossible(Desk& desk, const RuleInfo& info, const double* options) : GuaranteeRule(desk, info, options) {
     model().listen(this, &ResponseImpossible::on_served);
   }
 
@@ -98,6 +95,7 @@ class ResponseImpossible final : public RequestedPartitionsRule {
     std::int64_t offset = -1;
     std::uint64_t connection = 0;
     const char* proof = "";
+    Stamp at{};
   };
 
   void on_served(const model::ReaderServed& served) {
@@ -111,20 +109,25 @@ class ResponseImpossible final : public RequestedPartitionsRule {
   [[gnu::noinline]] void check_watermark(const model::ReaderServed& served) {
     const PartitionFetched& result = served.result;
     const std::int64_t watermark = result.high_watermark;
-    if (is_metadata_log(result.topic)) return;
+    // A follower may name itself in the last bytes of its request.
+    if (is_metadata_log(result.topic) || !frames().response->request_whole) return;
     if (watermark < 0)
       return report_at(guarantee::no_watermark, result.topic, result.partition, "the high watermark ", watermark,
                        " without an error");
     const Bound* const earlier = bounds_.find(served.reader);
-    if (earlier != nullptr && earlier->connection == conn().number && watermark < earlier->offset)
-      report_at(guarantee::low_watermark, result.topic, result.partition, "the high watermark ", watermark,
-                ", although ", earlier->proof, " in the previous response required at least ", earlier->offset);
+    if (earlier != nullptr && earlier->connection == conn().number && watermark < earlier->offset) {
+      const std::string name = topic(result.topic);
+      report(guarantee::low_watermark, {name, result.partition, {}},
+             clause("gives ", Partition{name, result.partition}, " the high watermark ", watermark, ", although ",
+                    earlier->proof, " in the previous response required at least ", earlier->offset),
+             &earlier->at);
+    }
     const std::array<Bound, 3> bounds{{{served.next > served.position ? served.next : -1, conn().number, "the records"},
                                        {result.last_stable_offset, conn().number, "the last stable offset"},
                                        {result.log_start_offset, conn().number, "the log start offset"}}};
     const Bound& highest = *std::ranges::max_element(bounds, {}, &Bound::offset);
-    if (highest.offset > watermark && is_read_correctly()) {
-      bounds_[served.reader] = highest;
+    if (highest.offset > watermark && desk_.trust().is_read_correctly()) {
+      (bounds_[served.reader] = highest).at = desk_.traffic().first;
     } else {
       bounds_.erase(served.reader);
     }
@@ -162,24 +165,10 @@ class ResponseImpossible final : public RequestedPartitionsRule {
     return body != nullptr ? Bytes(*body) : Bytes();
   }
 
-  /// Whether the current response is as the server sent it, and means what it seems to.
-  bool is_read_correctly() {
-    using Effects = model::ProxyEffects;
-    if (std::exchange(judged_, desk_.responses()) == desk_.responses()) return is_read_correctly_;
-    const Response& r = *frames().response;
-    constexpr unsigned changed = Effects::error | Effects::throttle | Effects::versions | Effects::overwritten;
-    is_read_correctly_ = r.known && r.header_whole && r.frame.whole() && r.expected && r.version == r.request_version &&
-                         (notes_.of_packet(r.frame.first).kinds & changed) == 0 &&
-                         !is_malformed(all_fields_, *r.api->response, r.version, r.body) &&
-                         !desk_.diagnoses().is_misread();
-    return is_read_correctly_;
-  }
-
-  /// After a loss, a client that reuses correlation ids may have a response matched with the wrong request.
   bool has_its_request() {
     const Response& r = *frames().response;
     const Bytes request = request_body();
-    return r.request_whole && !conn().lost[0] && !conn().lost[1] &&
+    return desk_.trust().has_its_request() &&
            (request.empty() || !is_malformed(all_fields_, *r.api->request, r.version, request));
   }
 
@@ -190,19 +179,19 @@ class ResponseImpossible final : public RequestedPartitionsRule {
     report(broken, {name, partition, {}}, clause("gives ", Partition{name, partition}, " ", what...));
   }
 
-  void report(const Guarantee& broken, const About& about, const std::string& what) {
-    if (!is_read_correctly() || (broken.needs_request && !has_its_request())) return;
+  void report(const Guarantee& broken, const About& about, const std::string& what, const Stamp* evidence = nullptr) {
+    if (!desk_.trust().is_read_correctly() || (broken.needs_request && !has_its_request())) return;
     const std::string cause = joined({conn().server(), frames().response->api->name, broken.cause});
     const Subject response = subject(frames());
-    const bool by_design =
-        !broken.redpanda.empty() && conn().to != nullptr && brokers().cluster_id(*conn().to).starts_with("redpanda.");
+    const bool by_design = departs_by_design(desk_, broken);
     hit({.topic = about.topic,
          .partition = about.partition,
          .group = about.group,
          .cause = cause,
          .any_client = true,
          .stable_cause = broken.cause,
-         .harmless = by_design},
+         .harmless = by_design,
+         .evidence = evidence},
         [&](Text& t) {
           t << "The " << response.text() << " response from " << conn().server() << " " << what << ".";
           if (by_design) t << " Redpanda does this " << broken.redpanda << ".";
@@ -215,38 +204,11 @@ class ResponseImpossible final : public RequestedPartitionsRule {
   ClusterResponses cluster_{*this, report_};
   FirstBatch first_batch_;
   ProgramSet all_fields_{Interest::everything()}, topic_fields_{interest_in({}, {Mark::topic, Mark::topic_id})};
-  const model::ProxyNotes& notes_ = model().part<model::ProxyNotes>();
   model::Readers& readers_ = model().part<model::Readers>();
   PerRequest<std::vector<std::uint8_t>> requests_{model()};
   model::Slot<model::Reader, Bound> bounds_{model()};
   std::int64_t last_offset_ = -1;  ///< Of the previous batch, if that is certain.
-  std::uint64_t judged_ = 0;       ///< The response that `is_read_correctly_` is about.
-  bool is_read_correctly_ = false;
 };
-
-template <class Append>
-constexpr void write_condition(const Append& append) {
-  append(
-      "A well-formed response breaks a guarantee of Apache Kafka. Responses that kparse proxy has changed do not "
-      "count, and what a Redpanda cluster does on purpose is only an info. "
-      "These are the guarantees, each with the finding's cause and the code that ensures it.");
-  for (const Guarantee& row : guarantee::all)
-    for (const std::string_view part :
-         std::initializer_list<std::string_view>{" [", row.cause, "] ", row.text, " (", row.source, ")."})
-      append(part);
-}
-
-constexpr auto condition_text = [] {
-  constexpr std::size_t size = [] {
-    std::size_t sum = 0;
-    write_condition([&sum](std::string_view part) { sum += part.size(); });
-    return sum;
-  }();
-  std::array<char, size + 1> all{};
-  auto end = all.begin();
-  write_condition([&end](std::string_view part) { end = std::copy(part.begin(), part.end(), end); });
-  return all;
-}();
 
 constexpr std::string_view instead[] = {"KP-RESPONSE-VERSION", "KP-TAGBUF", "KP-CORR"};
 
@@ -254,11 +216,18 @@ constexpr std::string_view instead[] = {"KP-RESPONSE-VERSION", "KP-TAGBUF", "KP-
 
 KPARSE_RULE(
     ResponseImpossible, Needs::message, .id = "KP-RESPONSE-IMPOSSIBLE", .severity = Severity::error,
-    .scope = RuleScope::frame, .condition = {condition_text.data(), condition_text.size() - 1},
+    .scope = RuleScope::frame,
+    .condition =
+        "A well-formed response breaks a guarantee of Apache Kafka, by itself or because it contradicts an earlier "
+        "message. "
+        "Malformed messages, and responses that kparse proxy has changed, do not count. It is only an info if the "
+        "contradiction has a likely and harmless explanation, or if a Redpanda cluster does it on purpose.",
     .why =
-        "Clients rely on these guarantees. They may wait forever, repeat the request or fail, often without "
+        "Clients rely on these guarantees. They may wait forever, skip or repeat records, or fail, often without "
         "naming the cause.",
-    .fix = "Fix the broker, proxy or mock that sent the response: correct the field, or set an error code for it.",
+    .fix =
+        "Fix the broker, proxy or mock that sent the response: correct the field, or set an error code for it. If two "
+        "packets contradict each other, either one may be wrong.",
     .example =
         "The Metadata v12 response from 10.0.0.2:9092 names broker 0 as the leader of orders-0 without an "
         "error, but does not list that broker.",

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: MIT
+// A rule that reports the model's violations of guarantees. rule_of() says which ones.
+#pragma once
+
+#include "lint/common/guarantee_tables.h"
+#include "lint/engine/trust.h"
+
+namespace kparse::lint {
+
+/// Whether the current server is Redpanda, and departs from the guarantee on purpose.
+[[nodiscard]] bool departs_by_design(const Desk& desk, const model::Guarantee& broken);
+void report_violation(Desk& desk, const RuleInfo& rule, const model::Violation& violation);
+
+template <class Base = Rule>
+class GuaranteeRule : public Base {
+ public:
+  GuaranteeRule(Desk& desk, const RuleInfo& info, const double* options) : Base(desk, info, options) {
+    if (desk.trust().follow_history()) desk.model().listen(this, &GuaranteeRule::on_violation);
+  }
+
+  void end_bad_batch(const RecordsSeen& /*field*/, const BatchFacts& /*facts*/, const Error& error) override {
+    const bool only_unopened = error.code == Code::tooLarge || error.code == Code::tooDense;
+    if (!only_unopened) this->desk_.trust().distrust();
+  }
+
+ private:
+  void on_violation(const model::Violation& violation) {
+    if (rule_of(*violation.guarantee) == this->info_.id) report_violation(this->desk_, this->info_, violation);
+  }
+};
+
+}  // namespace kparse::lint
