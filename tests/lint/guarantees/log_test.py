@@ -167,10 +167,11 @@ row(
     OPEN,
     fetch(0, 2, stable=0, aborted=[]),
     fetch(0, 2, IN_TXN, aborted=[]),
+    list_offsets(LATEST, 2, isolation=1),
 )
 # The coordinator may have aborted it after a timeout, unless EndTxn succeeds later.
 FENCED = end_txn(True) | {"answer": {"errorCode": OLD_EPOCH}}
-row("open-transaction", [*OPEN, cited(list_offsets(LATEST, 2, isolation=1))], FENCED, end_txn(True))
+row("open-transaction", [*OPEN, cited(list_offsets(LATEST, 3, isolation=1))], FENCED, end_txn(True))
 row(
     "aborted-list",
     ABORTED,

@@ -48,7 +48,7 @@ def captures():
     mangled = entries(run.shared / "mangled/index.json")
     # Where two copies of a segment differ, one has bytes that the broker never sent.
     unreal = {f for e in mangled if e["conflictFrames"] or e["source"][0].startswith("mock") for f in e["files"]}
-    unreal.add("reuse.pcap")  # It replays its connections.
+    unreal.add("reuse.pcap")  # Connections that overlapped were put one after the other.
     for folder, pattern in REAL.items():
         if not (run.shared / folder).is_dir():
             print(f"skipped: the captures of {folder} are not here")
