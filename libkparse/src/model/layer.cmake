@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-file(GLOB model_files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_LIST_DIR} ${CMAKE_CURRENT_LIST_DIR}/*.cpp)
+file(GLOB_RECURSE model_files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_LIST_DIR} ${CMAKE_CURRENT_LIST_DIR}/*.cpp)
 kparse_layer(model SOURCES ${model_files} USES session)
 
 # model/error_code.h has a constant for each of Kafka's error codes. It is private, because Kafka renames errors.

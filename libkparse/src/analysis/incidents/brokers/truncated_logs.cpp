@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: MIT
-// records-lost: a partition's log continues below offsets that it had acknowledged or shown to consumers. It takes two
-// responses with lower offsets, to requests that were sent after the old end was seen.
+// records-lost: a partition's log continues below offsets that it had acknowledged or shown to consumers.
 #include "analysis/incidents/detector.h"
-#include "model/partitions.h"
+#include "model/history/log_end.h"
 
 namespace kparse::analysis::incidents::truncated_logs {
 namespace {
 
-constexpr int least_rises = 2;  ///< The offsets of a mock or a crafted capture often do not rise at all.
 constexpr std::int64_t same_election = 30 * second;  ///< One failure moves its partitions within this time.
 
 /// It begins with the first response that has a lower offset. Subject: server, topic, and the partition as number.
@@ -31,18 +29,6 @@ class Watcher final : public Tracker {
   }
 
  private:
-  struct Drop {
-    model::SeenOffset to;
-    std::int64_t newest = 0;
-  };
-  struct End {
-    model::SeenOffset highest;
-    model::Ref<Server> server;  ///< The one that showed it.
-    std::unique_ptr<Drop> drop;
-    std::uint8_t rises = 0;  ///< Up to least_rises.
-    bool mixed = false;      ///< It went back and forth, as with two logs of one name.
-  };
-
   void on_appended(const model::Appended& a) {
     if (a.error == 0 && a.base_offset >= 0 && a.write != nullptr && !a.write->may_be_resent)
       follow(written_[a.partition], a, a.partition, {a.base_offset, saturated_sum(a.base_offset, a.records)});
@@ -55,45 +41,25 @@ class Watcher final : public Tracker {
   }
 
   /// `ends` are those of the log before and after the current request.
-  void follow(End& end, const model::Origin& origin, const model::Partition& partition,
+  void follow(model::LogEnd& end, const model::Origin& origin, const model::Partition& partition,
               std::pair<std::int64_t, std::int64_t> ends) {
     const auto [before, after] = ends;
     const bool write = after > before;
-    if (before >= end.highest.offset) {
-      if (after > end.highest.offset && end.rises < least_rises) ++end.rises;
-      if (end.drop && write && before > end.drop->newest) end.mixed = true;
-      end.highest = {after, origin.at};
-      if (end.server != origin.server) end.server = origin.server;
-      return end.drop.reset();
-    }
-    // Ignore a request from before the old end was seen, since responses on different connections overtake each other.
-    if (end.rises < least_rises || end.mixed || origin.server == nullptr ||
-        seen_.exchange->first.time_ns <= end.highest.at.time_ns)
-      return;
-    if (!end.drop || before < end.drop->newest) {
-      end.drop = std::make_unique<Drop>(Drop{{before, origin.at}, after});
-      return;
-    }
-    end.drop->newest = after;
-    // A lower high watermark must advance and stay low, since a new leader's or a follower's is behind for a moment.
-    const model::SeenOffset to = end.drop->to;
-    if (!write && (before == to.offset || origin.at.time_ns - to.at.time_ns < same_moment)) return;
+    const auto cut = end.follow(origin, *seen_.exchange, before, after);
+    if (!cut) return;
     auto e = log_.extend(
         truncated, {.server = origin.server->address, .topic = partition.topic->kept(), .number = partition.number},
-        to.at, origin.at);
-    e.old_end.raise(end.highest.offset, end.highest.at);
-    const bool one_cluster = end.server == origin.server ||
-                             (end.server != nullptr && end.server->cluster_known && origin.server->cluster_known);
+        cut->to.at, origin.at);
+    e.old_end.raise(cut->from.offset, cut->from.at);
     e.caveat = write && seen_.exchange->acks == 1 ? Truncation::leader_acks_only : Truncation::none;
-    if (!one_cluster) e.caveat = Truncation::cluster_unknown;
-    e.new_offset = to.offset;
+    if (!cut->one_cluster) e.caveat = Truncation::cluster_unknown;
+    e.new_offset = cut->to.offset;
     e.lost_records = e.old_end - e.new_offset;
     e.acknowledged = write;
     if (origin.client != nullptr) e.clients.add(origin.client->name());
-    end = {{after, origin.at}, origin.server, nullptr};
   }
 
-  model::Slot<model::Partition, End> written_{model_}, committed_{model_};
+  model::Slot<model::Partition, model::LogEnd> written_{model_}, committed_{model_};
 };
 
 Candidate describe(Facts& facts, const RowList<Truncation>& rows) {

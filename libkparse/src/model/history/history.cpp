@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: MIT
+#include "model/history/history.h"
+
+#include "model/brokers.h"
+#include "model/proxy_notes.h"
+
+namespace kparse::model {
+
+bool is_redpanda(const Connections& traffic) noexcept {
+  const Server* const server = traffic.connection->to;
+  return server != nullptr && traffic.brokers().cluster_id(*server).starts_with("redpanda.");
+}
+
+History::History(Model& model) : traffic_(model.part<Connections>()), notes_(model.part<ProxyNotes>()) {
+  model.part<Partitions>();  // Pending violations refer to them.
+  model.listen(this, &History::on_missed);
+}
+
+void History::report(Violation violation) {
+  constexpr std::size_t max_pending = 4'096;
+  Violation* const last = pending_.empty() ? nullptr : &pending_.back();
+  const bool repeats = last != nullptr && last->guarantee == violation.guarantee && last->partition != nullptr &&
+                       last->partition == violation.partition && last->group == violation.group;
+  if (last == nullptr || (!repeats && pending_.size() < max_pending)) return pending_.push_back(std::move(violation));
+  last->lost += violation.lost;
+  last->stored_twice += violation.stored_twice;
+  last->changed += violation.changed;
+}
+
+// The server may have handled a copy of the request that the capture lacks.
+bool History::may_be_retransmitted() const noexcept {
+  constexpr std::uint64_t max_in_flight = 5;
+  const Connection& on = *traffic_.connection;
+  const Stamp& sent = traffic_.exchange->first;
+  if (here().file == sent.file && here().packet < sent.packet) return true;
+  return on.segments && !on.any_syn && on.responses <= (sent.time_ns <= on.was_free_ns ? max_in_flight : 1);
+}
+
+void History::distrust() {
+  constexpr std::size_t max_distrusted = 4'096;
+  distrusted_.emplace(here().file, here().packet);
+  if (distrusted_.size() > max_distrusted) trusted_after_ = distrusted_.extract(distrusted_.begin()).value();
+}
+
+bool History::is_trusted(const Stamp& message) const {
+  constexpr unsigned changed = ProxyEffects::error | ProxyEffects::throttle | ProxyEffects::overwritten;
+  const std::pair place(message.file, message.packet);
+  return place > trusted_after_ && !distrusted_.contains(place) && (notes_.of_packet(message).kinds & changed) == 0;
+}
+
+void History::end_message() {
+  for (const Violation& violation : std::exchange(pending_, {})) {
+    // A client cannot tell an injected error from a real one, and its duplicates are real.
+    const bool any_evidence = violation.guarantee->kind == Guarantee::Kind::duplicate;
+    if (!is_trusted(here()) || (!any_evidence && !is_trusted(violation.evidence))) continue;
+    records.lost += static_cast<std::uint64_t>(violation.lost);
+    records.stored_twice += static_cast<std::uint64_t>(violation.stored_twice);
+    records.changed += static_cast<std::uint64_t>(violation.changed);
+    emit(violation);
+  }
+}
+
+}  // namespace kparse::model

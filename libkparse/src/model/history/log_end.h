@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: MIT
+// The furthest end that a log is known to have had, also under earlier leaders.
+#pragma once
+
+#include <memory>
+#include <optional>
+
+#include "model/partitions.h"
+
+namespace kparse::model {
+
+/// Follows either the acknowledged writes or the high watermarks of a partition. It needs only offsets, so it also
+/// works on saved series.
+class LogEnd {
+ public:
+  /// It takes two responses with lower offsets, to requests that were sent after the old end was seen.
+  struct Truncation {
+    SeenOffset from, to;
+    bool one_cluster;  ///< Otherwise these may be two logs of one name.
+  };
+
+  /// `before` and `after` are the ends around the current request. They are equal for a high watermark.
+  std::optional<Truncation> follow(const Origin& origin, const Exchange& request, std::int64_t before,
+                                   std::int64_t after);
+  [[nodiscard]] const SeenOffset& highest() const noexcept { return highest_; }
+
+ private:
+  struct Drop {
+    SeenOffset to;
+    std::int64_t newest = 0;
+  };
+
+  SeenOffset highest_;
+  Ref<Server> server_;  ///< The one that showed it.
+  std::unique_ptr<Drop> drop_;
+  std::uint8_t rises_ = 0;
+  bool mixed_ = false;  ///< It went back and forth, as with two logs of one name.
+};
+
+}  // namespace kparse::model
