@@ -215,7 +215,9 @@ run.equal("rows without a case", causes_in("log_guarantees.h") - set(tested), se
 
 # Facts end, or never applied.
 silent("retention", *WRITTEN, fetch(0, -1, error=OUT_OF_RANGE), list_offsets(EARLIEST, 2), fetch(2, 4, CD, start=2))
-silent("retention before a lookup", *WRITTEN, list_offsets(NOW, 2, time_of("c")), list_offsets(EARLIEST, 2))
+silent("retention before a lookup", *WRITTEN, list_offsets(EARLIEST, 2), list_offsets(NOW, 2, time_of("c")))
+got = Conversation("unseen deletion of new records", [*WRITTEN, list_offsets(NOW, 2, time_of("c"))])
+got.expect("is named as the only excuse", "has been deleted" in str(got))
 silent("log start inside a batch", *WRITTEN, delete_records(1), fetch(1, 4, AB, CD, start=1))
 silent("producer state deleted", produce(FIRST), delete_records(2), produce(SKIPS, logStartOffset=2))
 NEWER, CLEANED = batch(4, "acd", {"value": "new"}), batch(0, "b", {"offset": 1}, lastOffsetDelta=1)
@@ -267,6 +269,36 @@ silent("retry of a batch from before the capture", fetch(4, 4), produce(FIRST))
 silent("sequence wraps", produce(numbered(0, "ab", 2**31 - 2)), produce(numbered(2, "cd", 0)))
 silent("listed beyond the response", fetch(0, 9, AB, aborted=[4]))
 
+silent("newest record not yet replicated", produce(AB), produce(CD, acks=1), list_offsets(NEWEST, -1))
+AS_REPLICA = list_offsets(LATEST, 4)
+AS_REPLICA["body"]["replicaId"] = -2
+silent("lookup of the log end", produce(AB), produce(CD, acks=1), AS_REPLICA, fetch(0, 2, AB))
+silent("epoch only in the request", fetch(0, 6, AB), fetch(2, 4, CD, epoch=2))
+MANY = [batch(n, "a", {"key": str(n)}) for n in range(20)]
+HORIZONS = [batch(20, "z", {"value": None}) | {"deleteHorizon": NOW + 86400000 + delay} for delay in (0, 7000)]
+silent(
+    "delete horizons of two replicas", fetch(0, 21, *MANY, HORIZONS[0]), *on(2, fetch(19, 21, MANY[-1], HORIZONS[1]))
+)
+RELAYED = on(3, metadata(brokers=(3, 4)), produce(CD) | {"took": "900ms"})
+silent("both sides of a proxy", *RELAYED, produce(batch(2, "cd", {"headers": [["via", "proxy"]]})))
+SAME_TAIL = {"headers": [["type", "x" * 300]], "timestamp": NOW}
+ALIKE = numbered(0, "a", 0, each=SAME_TAIL), numbered(1, "b", 0, producer=8, each=SAME_TAIL)
+silent("similar batches", produce(ALIKE[0], TIMED_OUT), produce(ALIKE[1]), fetch(0, 2, *ALIKE))
+
+held(
+    "former leader",
+    [produce(AB), *on(2, produce(CD), produce(EF)), produce(batch(2, "x"), acks=1)],
+    acknowledged=7,
+    lost=1,
+)
+held("skipped once", [*WRITTEN, produce(EF), fetch(0, 6, AB, EF), fetch(0, 6, AB, CD, EF)], acknowledged=6, seenAgain=6)
+held(
+    "changed after a gap",
+    [*WRITTEN, *unseen("Metadata"), metadata(), fetch(0, 4, batch(0, "ax"), CD)],
+    acknowledged=4,
+    seenAgain=3,
+    changed=1,
+)
 held("unread", WRITTEN, acknowledged=4)
 held("half read", [*WRITTEN, fetch(0, 4, AB)], acknowledged=4, seenAgain=2)
 held("read twice", [*WRITTEN, fetch(0, 6, AB, CD, EF), fetch(0, 6, AB, CD)], acknowledged=4, seenAgain=4)

@@ -65,8 +65,10 @@ class Commits final : public Check {
     SeenOffset refused;          ///< Since `newest`.
     std::int64_t producer_id = -1;
     std::int64_t unsure_until_ns = never_ns;
+    std::int64_t deleted_offset = -1;
   };
   struct OfGroup {
+    Ref<Partition> newest;               ///< Of its newest commit.
     std::int64_t unnamed_ns = never_ns;  ///< Of a commit by an unknown topic id, which may be that of any name.
   };
   /// A commit above the newest high watermark, which may only have been outdated.
@@ -79,6 +81,7 @@ class Commits final : public Check {
   struct Question {
     Ref<Group> group;
     bool stable = false;
+    bool whole_group = false;  ///< It asks one group for all of its offsets.
   };
   /// How surely no client that the capture lacks has changed an offset.
   enum class Certainty : std::uint8_t { none, likely, sure };
@@ -103,6 +106,7 @@ class Commits final : public Check {
     }
     coordinators_.confirm(group);
     any_commit_ = true;
+    by_group_[group].newest = progress.partition;
     note_ahead(committed);
     const Sighting& last = stored.newest.seen;
     const bool overlaps = last && !coordinators_.precedes(last) && !coordinators_.shares_connection(last);
@@ -174,10 +178,14 @@ class Commits final : public Check {
   void on_question(const Request& request) {
     if (!any_commit_) return;
     Question& question = questions_[*traffic_.exchange];
+    int names = 0;
     coordinators_.read(request, [&](const FieldValue& value) {
       if (field(value.node).mark == Mark::group) question.group = groups_.find(text(value.bytes));
       if (value.node == node::offset_fetch_request::require_stable) question.stable = value.number != 0;
+      const Mark mark = field(value.node).mark;
+      names += mark == Mark::group || mark == Mark::topic || mark == Mark::topic_id ? 1 : 0;
     });
+    question.whole_group = names == 1;
   }
 
   // In all three responses, an error code ends each entry. Events lack the deletions and the leader epoch.
@@ -186,6 +194,7 @@ class Commits final : public Check {
     const bool fetches = response.api_key == api_key::offset_fetch;
     if (!any_commit_ || (fetches && response.version == 0)) return;
     const Group* group = question.group;
+    const Progress* absent = fetches && question.whole_group ? newest_of(group) : nullptr;
     PartitionRef entry;
     Value read;
     coordinators_.read(response, [&](const FieldValue& value) {
@@ -204,7 +213,31 @@ class Commits final : public Check {
       const Progress* const progress = value.number == 0 ? offsets_.find(*group, entry.topic, number) : nullptr;
       if (!fetches) return on_deleted(*group, progress, value.number);
       if (progress != nullptr) on_read(*progress, read, question.stable);
+      if (progress == absent) absent = nullptr;
     });
+    // A request with an empty list of topics rightly gets none.
+    if (absent != nullptr && traffic_.outcome.error == 0 && !entry.topic.name.empty()) on_absent(*absent);
+  }
+
+  const Progress* newest_of(const Group* group) {
+    const OfGroup* const state = group != nullptr ? by_group_.find(*group) : nullptr;
+    if (state == nullptr || state->newest == nullptr || state->newest->topic->name.empty()) return nullptr;
+    return offsets_.find(*group, state->newest->topic->ref(), state->newest->number);
+  }
+
+  void on_absent(const Progress& progress) {
+    const Stored* const stored = stored_.find(progress);
+    if (stored == nullptr || stored->fate || stored->newest.offset < 0 ||
+        !coordinators_.precedes(stored->newest.seen) || certainty(progress, {}, stored->newest) == Certainty::none)
+      return;
+    history_.report({.guarantee = &row::committed_offset,
+                     .partition = progress.partition,
+                     .group = progress.group->name,
+                     .claim = "leaves it out of the group's offsets",
+                     .evidence = stored->newest.seen.at,
+                     .fact = phrase("confirmed the commit of offset ", stored->newest.offset),
+                     .remark = "The client may lack the permission to see that topic.",
+                     .doubtful = true});
   }
 
   void on_deleted(const Group& group, const Progress* progress, std::int64_t error) {
@@ -215,6 +248,7 @@ class Commits final : public Check {
     const auto remove = [&](const Progress& of, Stored& stored) {
       if (of.group != &group) return;
       const bool ordered = !stored.fate && coordinators_.precedes(stored.newest.seen);
+      stored.deleted_offset = stored.newest.offset;
       stored.newest = {ordered ? coordinators_.here() : Sighting{}};
       stored.before = {};
       stored.fate.reset();
@@ -323,6 +357,10 @@ class Commits final : public Check {
     // A tool cannot commit for a group with members.
     if (has_all_owners(progress, known))
       return read.offset >= 0 || age_ns < one_second_ns ? Certainty::sure : Certainty::likely;
+    // Other members would neither remove an offset nor restore a deleted one. Only a tool does.
+    const Stored* const stored = stored_.find(progress);
+    if (read.offset < 0 || (known.offset < 0 && stored != nullptr && read.offset == stored->deleted_offset))
+      return Certainty::likely;
     // A server on the client's own host is mostly under test, and has no other clients.
     if (age_ns > (is_loopback(host_of(traffic_.connection->server())) ? minute_ns : one_second_ns))
       return Certainty::none;
