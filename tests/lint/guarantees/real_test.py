@@ -97,7 +97,11 @@ def check_report(name, path, options, lint):
     report = run.json("report", "--details", "--threads", 1, path, *options)
     # The same cause stands for a consumer that skipped records, which breaks no guarantee.
     lost = [i["summary"] for i in report["incidents"] if i["cause"] == "records-lost" and "its log" in i["summary"]]
-    run.expect(f"{name}: lint and the report agree on losses", bool(lost) == bool(lint.of(LOSS)), lost)
+    # The incident has only offsets, and so needs two lower ones. The loss of a single batch is only a finding.
+    run.expect(f"{name}: lint confirms the incident", not lost or bool(lint.of(LOSS)), lost)
+    run.equal(
+        f"{name}: the report has the loss", any(f["rule"] == LOSS for f in report["findings"]), bool(lint.of(LOSS))
+    )
     run.equal(f"{name}: the report's counts", report.get("guarantees", {}), lint.counts)
 
 
