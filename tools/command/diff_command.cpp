@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "common/options/command.h"
+#include "common/options/inputs.h"
 #include "common/options/option_kinds.h"
 #include "kparse/analysis/diff.h"
 
@@ -43,10 +44,12 @@ class DiffCommand final : public Command {
     }
     const auto& names = context.options.captures;
     if (names.size() != 2) return usage_error(context, "diff", "expected two captures or reports: OLD NEW");
-    
-    const diff::Options how{least, context.options.format, context.color(), context.options.record_options(), context.width()};
+
+    const CommonOptions before = for_one_capture(context.options, names[0]);
+    const CommonOptions after = for_one_capture(context.options, names[1]);
+    const diff::Options how{least, before.format, context.color(), before.record_options(), context.width(), &after};
     std::size_t differences = 0;
-    if (const int status = exit_status(diff::compare_files(names[0], names[1], context.options, how, context.out, differences)))
+    if (const int status = exit_status(diff::compare_files(names[0], names[1], before, how, context.out, differences)))
       return status;
     return differences == 0 ? status_done : status_findings;
   }

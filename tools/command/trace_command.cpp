@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 // kparse trace: the way of records.
+#include <algorithm>
 #include <memory>
 
 #include <fmt/format.h>
 
+#include "analysis/run/read_outcomes.h"
 #include "common/options/command.h"
 #include "command/has_result.h"
 #include "common/options/option_kinds.h"
@@ -37,6 +39,8 @@ class TraceCommand final : public Command {
     add_integer(table, {"--limit", "N", "List at most N records (default: 100000)", "Output"}, limit_);
   }
 
+  bool reads_twice() const noexcept override { return filter_.without_aborted; }
+
   int run(Context& context) override {
     const CommonOptions& options = context.options;
     trace::Options what;
@@ -53,17 +57,41 @@ class TraceCommand final : public Command {
       return usage_error(context, "trace", "--by conflicts with --key or --trace-id");
     what.only = trace_id_;
     what.keys = filter_.keys;
+    what.partitions = filter_.partitions;
+    what.offsets = filter_.offsets;
+    what.tombstones = filter_.tombstones;
+    if (what.tombstones && what.keys.empty() && what.only.empty()) {
+      if (by_ == "trace") return usage_error(context, "trace", "--tombstones with --by trace needs --trace-id");
+      what.by = trace::Options::By::key;
+      what.keys = {"*", "null"};
+    }
+    if (filter_.without_aborted) leave_out_aborted(options, what);
 
     Summary summary;
     const Status status = Pipeline(options, {.report = false, .trace = what, .records = options.record_options()})
                               .run(options.captures, summary);
     if (exit_status(status) != status_usage && has_result(context, summary))
       context.show(summary, {.view = View::trace, .all = list_, .trace = {.most = limit_, .partitions = filter_.partitions, .offsets = filter_.offsets}});
+    if (without_outcome_ > 0)
+      context.diagnostics.warning("", "before other filters, " + outcomes_.unknown_text(without_outcome_));
     return exit_status(status);
   }
 
  private:
+  void leave_out_aborted(const CommonOptions& options, trace::Options& what) {
+    outcomes_ = read_outcomes(options.captures, options, {.records = options.record_options()});
+    what.is_aborted = [this](const ConversationInfo& on, const Stamp& at, const RecordsSeen& field, const Batch& batch) {
+      const RecordsPlace place{on, at, {}, true, field.via, field.topic.name, field.topic.id, field.partition};
+      const txns::Outcome outcome =
+          outcomes_.of(place, batch, field.via == Via::produce ? std::nullopt : std::optional(batch.base_offset));
+      if (outcome == txns::Outcome::unknown) without_outcome_ += static_cast<std::uint64_t>(std::max(batch.count, 0));
+      return outcome == txns::Outcome::aborted;
+    };
+  }
+
   RecordFilter filter_;
+  TransactionOutcomes outcomes_;
+  std::uint64_t without_outcome_ = 0;
   std::string trace_id_, by_ = "offset";
   bool list_ = false;
   std::uint64_t limit_ = 100'000;

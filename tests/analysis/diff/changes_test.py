@@ -7,10 +7,11 @@ usage: changes_test.py KPARSE     The expected values follow from the scripts.
 
 import json
 import random
+import re
 import sys
 
 sys.dont_write_bytecode = True
-from diff_run import TESTS, DiffRun, names, skipped
+from diff_run import SAMPLE, TESTS, DiffRun, names, skipped
 
 SAMPLES = TESTS.parent / "samples"
 NOT_LEADER_OR_FOLLOWER, REQUEST_TIMED_OUT, TOPIC_AUTHORIZATION_FAILED = 6, 7, 29
@@ -119,6 +120,79 @@ class Changes(DiffRun):
         self.expect("it is not new if the old report has no incidents", "incident" not in dict(names(brief)))
         self.expect("but it is named", "requests-refused" in str(brief["notCompared"]))
 
+    def counts(self):
+        """One case on the old side does not hide many on the new side."""
+
+        def seen(name, count):
+            return self.edited(lambda report: report["seen"].update({name: count}))
+
+        for name, many in (("crcBad", 90), ("unanswered", 90), ("undecoded", 90), ("lostBytes", 90000)):
+            self.has(self.diff(seen(name, 1), seen(name, many)), "loss", name, 1, many)
+            for a, b in ((1, 3), (many, many + many // 5)):
+                self.equal(f"{name}: {a} and {b} are alike", names(self.diff(seen(name, a), seen(name, b))), [])
+
+        def events(count):
+            rows = {"incidents": [{"cause": "broker-stall"}] * count, "operations": [{"kind": "restart"}] * count}
+            return self.edited(lambda report: report.update(rows))
+
+        self.has(self.diff(events(1), events(6)), "incident", "broker-stall", 1, 6)
+        self.has(self.diff(events(1), events(6)), "operation", "restart", 1, 6)
+        self.equal("one more incident is alike", names(self.diff(events(1), events(2))), [])
+        bursts = (producer(errors=dict.fromkeys(range(70, 70 + n), REQUEST_TIMED_OUT)) for n in (1, 25))
+        self.has(self.diff(*map(self.capture, bursts)), "error", "Produce.REQUEST_TIMED_OUT", 1, 25)
+        mixes = (self.capture(producer(60), producer(n, name="old", version=7, acks=1)) for n in (1, 60))
+        result = self.diff(*mixes)
+        self.has(result, "versionShare", "Produce.v7", 100 / 61, 50)
+        self.has(result, "fieldShare", "Produce.acks=1", 100 / 61, 50)
+        short = (self.capture(metadata(n / 400 for n in range(count))) for count in (1, 200))
+        self.has(self.diff(*short), "api", "Metadata", 1, 200)
+
+    def selections(self):
+        clicks = producer(name="web", topic="clicks")
+        denied = producer(name="web", topic="clicks", errors=dict.fromkeys(range(150), TOPIC_AUTHORIZATION_FAILED))
+        before, after = self.capture(producer(), clicks), self.capture(producer(), denied)
+        for pair in ((before, after), (self.store(before), after), (self.store(before), self.store(after))):
+            self.equal("another topic's errors do not count", names(self.diff("--topic", "orders", *pair)), [])
+            self.has(self.diff("--topic", "cl*", *pair), "error", "Produce.TOPIC_AUTHORIZATION_FAILED", 0, 150)
+        for topic, refused in (("orders", 0), ("clicks", 300)):
+            self.equal("nor in trace", self.json("trace", "--topic", topic, after)["refused"], refused)
+        stopped = self.capture(producer(seconds=6), clicks)
+        self.has(self.diff("--topic", "orders", before, stopped), "rate", "records.produced", 10, 2)
+        later = self.capture(producer(), start="2030-01-01T00:00:00Z")
+        for option in ("--from=+10s", "--to=+20s", "--from=-20s"):
+            result = self.diff(option, self.base, later)
+            lengths = [result["oldDurationMs"], result["newDurationMs"]]
+            self.expect(f"{option} applies to each capture", all(19000 < (ms or 0) < 22000 for ms in lengths), lengths)
+
+    def wrong_types(self):
+        """It also fails for a new member that member_types.cpp lacks."""
+        report = self.json("report", "--details", SAMPLE)
+        path, tried = self.folder / "wrong.json", set()
+
+        def visit(value, where, wrap):
+            if value is None:
+                return
+            kind = re.sub(r"\[\d+]|\.[A-Z0-9]\w*", "*", where)
+            if where and kind not in tried:
+                tried.add(kind)
+                path.write_text(json.dumps({"apis": [], **wrap(7 if isinstance(value, str) else "7")}))
+                done = self.diff_text(path, path)
+                self.expect(f"{where} is refused", done.returncode == 3 and f"{where} is " in done.stderr, done.stderr)
+            if isinstance(value, dict):
+                for name, inner in value.items():
+                    visit(inner, f"{where}.{name}", lambda wrong, name=name: wrap({name: wrong}))
+            elif isinstance(value, list):
+                for inner in value:
+                    visit(inner, f"{where}[0]", lambda wrong: wrap([wrong]))
+
+        visit(report, "", lambda wrong: wrong)
+        for wrong in (None, -1):
+            edited = self.edited(lambda report, wrong=wrong: report["apis"][0].update(requests=wrong))
+            self.equal(f"{wrong} is no count", self.diff_text(edited, self.base).returncode, 3)
+        path.write_text(json.dumps({**report, "ofALaterRelease": 1}))
+        for stored in (path, *TESTS.glob("data/released/*/stored/report.json")):
+            self.equal(f"{stored} opens", names(self.diff(stored, stored)), [])
+
     def lag(self):
         def with_lag(lags, commits, behind=None):
             def change(report):
@@ -188,16 +262,16 @@ class Changes(DiffRun):
         self.expect("a missing direction is no dropped packet", "both directions" in text and "dropped" not in text)
 
     def damaged_reports(self):
-        """Any value may be missing or of another type, and the result is still JSON."""
+        """Any value may be missing or extreme, and the result is still JSON."""
         rng = random.Random(1)
         intact = self.store(SAMPLES / "captures/group-rebalance.pcap.gz")
         report = json.loads(intact.read_text())
 
         def damaged(value):
-            if rng.random() < 0.04:
-                return rng.choice([None, -1, 0, 1e308, 1e-308, "", "\x1b[2J", [], {}, [[]], True])
+            if rng.random() < 0.04 and type(value) in (int, float, str):
+                return rng.choice(["", "\x1b[2J"] if isinstance(value, str) else [0, 1e308, 1e-308])
             if isinstance(value, dict):
-                return {key: damaged(inner) for key, inner in value.items()}
+                return {key: damaged(inner) for key, inner in value.items() if rng.random() > 0.04}
             return [damaged(inner) for inner in value] if isinstance(value, list) else value
 
         for _ in range(30):
@@ -213,6 +287,9 @@ if __name__ == "__main__":
     run.ordinary_variation()
     run.rates()
     run.health()
+    run.counts()
+    run.selections()
+    run.wrong_types()
     run.lag()
     run.usage()
     run.recordings()

@@ -39,7 +39,11 @@ def shows_fault(run, path, start, causes):
     files = parts(run, run.unpack(path), 0, instant(start), float("inf"))
     result = run.diff(*files)
     stored = run.diff(*map(run.store, files))
-    of_reports = [d for d in result["diff"] if d["what"] not in ("field", "connect")]
+    of_reports = [d for d in result["diff"] if d["what"] not in ("field", "fieldShare", "connect")]
+    # A report may add a finding to an incident's summary, but diff runs no lint.
+    for d in stored["diff"] + of_reports:
+        if d["what"] == "incident":
+            d["detail"] = d["detail"].partition(". ")[0].rstrip(".")
     run.equal(f"{path.name}: reports give the same differences", stored["diff"], of_reports)
     found = any(d["what"] == "incident" and d["path"] in causes and d["new"] for d in result["diff"][:3])
     if not found:

@@ -18,4 +18,7 @@ struct PreparedInputs {
 /// time depends on the capture, pipes are first read into memory. `command` may be null.
 [[nodiscard]] PreparedInputs prepare_inputs(CommonOptions& options, const Command* command, Diagnostics& diagnostics);
 
+/// The options for one of the prepared captures, from whose own start, end and day --from and --to then count.
+[[nodiscard]] CommonOptions for_one_capture(CommonOptions options, const std::string& name);
+
 }  // namespace kparse::cli

@@ -25,7 +25,8 @@ struct Options {
   Format format = Format::text;            ///< text or json
   bool color = false;
   RecordOptions records = {};
-  std::size_t width = 0;  ///< See RenderOptions::width.
+  std::size_t width = 0;                   ///< See RenderOptions::width.
+  const PipelineOptions* after = nullptr;  ///< For the second file, if its options differ, as its times may.
 };
 
 /// Compares two files, writes the differences to `out` and sets their number. Each file is a capture, which is read

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -13,6 +14,7 @@
 #include "kparse/analysis/number_range.h"
 #include "kparse/analysis/table_limit.h"
 #include "kparse/analysis/topics.h"
+#include "kparse/events.h"
 #include "kparse/records.h"
 #include "kparse/stamp.h"
 
@@ -36,6 +38,12 @@ struct Options {
   /// AnalyzerOptions::details fills Shard::delays, and is refused in AnalyzerOptions::trace.
   bool delays_only = false;
   std::vector<std::string> keys = {};  ///< With By::key, only these keys and `only`: see RecordFilter::keys.
+  /// The delays and totals count only these records; empty: any. Selection chooses those that are listed.
+  std::vector<NumberRange> partitions = {}, offsets = {};
+  bool tombstones = false;  ///< `keys` and `only` match only records whose value is null.
+  /// If set, it decides whether a transactional batch, in a message of that time, is left out. It may be called on
+  /// one of the Pipeline's threads.
+  std::function<bool(const ConversationInfo&, const Stamp&, const RecordsSeen&, const Batch&)> is_aborted = {};
 };
 
 /// Which records are listed.

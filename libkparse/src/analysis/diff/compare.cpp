@@ -44,18 +44,21 @@ Value Value::of(double v) {
 
 std::string rounded(double value) { return value >= 100 ? fmt::format("{:.0f}", value) : fmt::format("{:.3g}", value); }
 
-Comparison compare(const Side& before, const Side& after) {
-  const Figures old_figures = read_figures(before.report, after.report);
-  const Figures new_figures = read_figures(after.report, before.report);
+Comparison compare(const Side& before, const Side& after, const std::vector<std::string>& topics) {
+  const Figures old_figures = read_figures(before, after, topics);
+  const Figures new_figures = read_figures(after, before, topics);
   Comparer c{old_figures, new_figures};
   c.out.before_seconds = old_figures.seconds;
   c.out.after_seconds = new_figures.seconds;
+  c.scope.only_topics = !topics.empty();
   find_scope(c);
   compare_incidents(c);
   if (c.scope.messages) {
     compare_rates(c);
     compare_usage(c);
-    if (before.profile && after.profile) {
+    if (c.scope.only_topics) {
+      c.skip("selection", "A stored report has only records, headers, codecs, errors and incidents by topic. To compare the rest, make it with the same --topic.");
+    } else if (before.profile && after.profile) {
       compare_profiles(c, *before.profile, *after.profile);
     } else {
       for (const char* what : {"field", "connect"})

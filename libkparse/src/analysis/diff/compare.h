@@ -49,12 +49,20 @@ struct Comparison {
   double before_seconds = 0, after_seconds = 0;  ///< 0 if it is not known.
 };
 
+/// In seconds since 1970.
+struct Period {
+  double from = 0, to = 0;
+};
+
 /// `report --format json`, and how clients ask, which only captures tell.
 struct Side {
   JsonDocument report;
   std::optional<Profile> profile;
+  /// Set for a capture of which only some messages were read. They may span less than this selected time.
+  std::optional<Period> period;
 };
 
-[[nodiscard]] Comparison compare(const Side& before, const Side& after);
+/// With `topics`, as --topic gives them, only what the reports say about those is compared.
+[[nodiscard]] Comparison compare(const Side& before, const Side& after, const std::vector<std::string>& topics);
 
 }  // namespace kparse::analysis::diff

@@ -7,9 +7,12 @@
 #include <rapidjson/error/en.h>
 
 #include "analysis/diff/diff_out.h"
+#include "analysis/diff/figures.h"
+#include "analysis/diff/member_types.h"
 #include "kparse/analysis/diff.h"
 #include "kparse/analysis/pipeline.h"
 #include "kparse/convert.h"
+#include "pipeline/message_matcher.h"
 #include "pipeline/not_seen.h"
 #include "pipeline/reading.h"
 #include "render/guard.h"
@@ -37,16 +40,20 @@ std::string json_of(const std::string& name) {
   return text_file_to_utf8(std::move(text));
 }
 
-/// Gives the JSON report of a capture, and its profile. `nothing_analysed` is set if it has no Kafka traffic.
-Status analyze_capture(const std::string& name, PipelineOptions pipeline, const Options& options, std::string& json,
-                       Side& side, std::string_view& nothing_analysed) {
+/// Gives the report of a capture, and its profile. `nothing_analysed` is set if it has no Kafka traffic.
+Status analyze_capture(const std::string& name, PipelineOptions pipeline, const Options& options, Side& side,
+                       std::string_view& nothing_analysed) {
   Summary summary;
   const AnalyzerOptions analyzers{.incidents = true, .timeline = true, .records = options.records};
   if (Status status = Pipeline(pipeline, analyzers).run({name}, summary); !status.ok()) return status;
   if (summary.run.analysed_nothing()) nothing_analysed = nothing_analysed_line(summary.run);
   StringOutput report;
   if (Status status = render(summary, {.format = Format::json}, report); !status.ok()) return status;
-  json = report.text();
+  const std::string json(report.text());
+  side.report.Parse<rapidjson::kParseIterativeFlag>(json.data(), json.size());
+  if (selects_messages(pipeline.filter))
+    side.period = Period{static_cast<double>(pipeline.from_ns.value_or(0)) / 1e9,
+                         static_cast<double>(pipeline.to_ns.value_or(INT64_MAX)) / 1e9};
 
   // A second reading, because the profile needs every request and the report has fast paths that skip them.
   pipeline.diagnostics = nullptr;
@@ -57,25 +64,57 @@ Status analyze_capture(const std::string& name, PipelineOptions pipeline, const 
   return status;
 }
 
-Status read_side(const std::string& name, const PipelineOptions& pipeline, const Options& options, Side& side,
-                 std::string_view& nothing_analysed) {
+/// Leaves `report` null if the file is a capture.
+Status read_stored(const std::string& name, const PipelineOptions& pipeline, JsonDocument& report) {
   if (name == "-") return {Failure::bad_argument, "standard input can't be compared: it would have to be read twice"};
-  std::string json = json_of(name);
-  if (json.empty()) {
-    if (Status status = analyze_capture(name, pipeline, options, json, side, nothing_analysed); !status.ok())
-      return status;
-  } else if (pipeline.filter.any() || pipeline.from_ns || pipeline.to_ns || !pipeline.packet_filter.empty() ||
-             !pipeline.ports.empty()) {
-    diagnostics_of(pipeline).warning(name, "filters do not apply to a stored report; all of it is compared");
-  }
-  JsonDocument& report = side.report;
+  const std::string json = json_of(name);
+  if (json.empty()) return {};
   report.Parse<rapidjson::kParseIterativeFlag>(json.data(), json.size());
-  if (!report.HasParseError() && report.IsObject() && report.HasMember("apis")) return {};
-  const std::string why = report.HasParseError() ? fmt::format("not JSON at byte {}: {}", report.GetErrorOffset(),
-                                                               rapidjson::GetParseError_En(report.GetParseError()))
-                                                 : "neither a capture nor a report (report --format json)";
+  std::string why = "neither a capture nor a report (report --format json)";
+  if (report.HasParseError()) {
+    why = fmt::format("not JSON at byte {}: {}", report.GetErrorOffset(),
+                      rapidjson::GetParseError_En(report.GetParseError()));
+  } else if (report.IsObject() && report.HasMember("apis")) {
+    why = wrong_member(report);
+  }
+  if (why.empty()) return {};
   diagnostics_of(pipeline).error(name, why);
   return {Failure::unreadable_input, name + ": " + why};
+}
+
+struct DiffInput {
+  std::string name;
+  PipelineOptions pipeline;
+  Side side = {};
+};
+
+Status compare_inputs(DiffInput before, DiffInput after, const Options& options, Comparison& comparison,
+                      std::string_view& nothing_analysed) {
+  // If a stored report has other topics too, both sides are read whole and then narrowed in the same way.
+  std::vector<std::string> topics;
+  for (DiffInput* input : {&before, &after}) {
+    if (Status status = read_stored(input->name, input->pipeline, input->side.report); !status.ok()) return status;
+    if (has_other_topics(input->side.report, input->pipeline.filter.topics)) topics = input->pipeline.filter.topics;
+  }
+  bool unfiltered = false;
+  for (DiffInput* input : {&before, &after}) {
+    PipelineOptions& pipeline = input->pipeline;
+    if (!topics.empty()) pipeline.filter.topics.clear();
+    if (input->side.report.IsNull()) {
+      if (Status status = analyze_capture(input->name, pipeline, options, input->side, nothing_analysed); !status.ok())
+        return status;
+    } else if (has_filters(pipeline) || !pipeline.packet_filter.empty() || !pipeline.ports.empty()) {
+      diagnostics_of(pipeline).warning(
+          input->name, "filters do not apply to the requests in a stored report; make it with the same filters");
+      unfiltered = true;
+    }
+  }
+  comparison = compare(before.side, after.side, topics);
+  if (unfiltered)
+    comparison.not_compared.push_back({"selection",
+                                       "A stored report has the requests that were selected when it was made. If that "
+                                       "selection was another, it may explain the differences."});
+  return {};
 }
 
 }  // namespace
@@ -85,12 +124,11 @@ Status compare_files(const std::string& before, const std::string& after, const 
   return guarded([&]() -> Status {
     if (options.format != Format::text && options.format != Format::json)
       return {Failure::bad_argument, "a diff is written as text or JSON"};
-    Side old_side;
-    Side new_side;
     std::string_view nothing_analysed;
-    if (Status status = read_side(before, pipeline, options, old_side, nothing_analysed); !status.ok()) return status;
-    if (Status status = read_side(after, pipeline, options, new_side, nothing_analysed); !status.ok()) return status;
-    Comparison comparison = compare(old_side, new_side);
+    Comparison comparison;
+    Status status = compare_inputs({before, pipeline}, {after, options.after != nullptr ? *options.after : pipeline},
+                                   options, comparison, nothing_analysed);
+    if (!status.ok()) return status;
     std::vector<Difference>& all = comparison.differences;
     std::erase_if(all, [&](const Difference& d) { return d.significance < options.least; });
     differences = all.size();

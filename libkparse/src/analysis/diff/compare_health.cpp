@@ -37,6 +37,9 @@ constexpr double least_lag_records = 500;
 constexpr double least_lost_share = 0.005;
 /// A producer has up to five requests in flight when the capture ends.
 constexpr double in_flight_per_connection = 5;
+/// A capturing host drops packets in runs, so two samples of the same loss differ widely.
+constexpr double least_loss_factor = 5;
+constexpr double bytes_per_packet = 1460;
 
 Severity severity_of(const std::string& api, const std::string& error) {
   const auto all = errors();
@@ -62,6 +65,14 @@ Verdict judge_lone_error(const Comparer& c, const std::string& api, const std::s
   return judge(a, b, least_error_factor) == Verdict::different ? Verdict::different : Verdict::undecided;
 }
 
+/// An error that both sides have. A flood of a serious one counts even if it came in one burst.
+Verdict judge_shared_error(const ApiFigures& a, const ApiFigures& b, const std::string& error, bool serious) {
+  const Rate x = error_rate(a, error, false);
+  const Rate y = error_rate(b, error, false);
+  if (serious && judge(x, y, nearly_one_side) == Verdict::different) return Verdict::different;
+  return judge(error_rate(a, error, true), error_rate(b, error, true), least_error_factor);
+}
+
 void compare_errors(Comparer& c, const std::string& api, const ApiFigures& a, const ApiFigures& b) {
   // A side whose responses were not captured has no errors either.
   const auto unseen = [&](const ApiFigures& f) {
@@ -73,7 +84,8 @@ void compare_errors(Comparer& c, const std::string& api, const ApiFigures& a, co
     const Rate x = error_rate(a, error, true);
     const Rate y = error_rate(b, error, true);
     const bool lone = x.count.total == 0 || y.count.total == 0;
-    if (!c.accept(lone ? judge_lone_error(c, api, error) : judge(x, y, least_error_factor), path)) continue;
+    const bool serious = c.scope.recordings || severity_of(api, error) != Severity::info;
+    if (!c.accept(lone ? judge_lone_error(c, api, error) : judge_shared_error(a, b, error, serious), path)) continue;
     const double factor = factor_between(x.value(), y.value());
     Significance significance = factor >= medium_error_factor ? Significance::medium : Significance::low;
     if (x.count.total == 0) significance = Significance::high;
@@ -160,13 +172,39 @@ double ordinary_loss(const Figures& f, const std::string& name) {
   return name == "oneWay" ? connections / 2 : 0;
 }
 
+/// A figure in `seen`, as a share of what it is counted among.
+Rate loss_rate(const Figures& f, const std::string& name) {
+  const double count = entry(f.seen, name);
+  const double messages = entry(f.seen, "requests") + entry(f.seen, "responses");
+  if (name == "lostBytes")
+    return {{count, std::max(bytes_per_packet, f.bytes / std::max(1.0, messages))}, std::max(count, f.bytes)};
+  double whole = messages;
+  if (name == "unanswered") whole = entry(f.seen, "requests");
+  if (name == "oneWay") whole = entry(f.seen, "kafkaConversations");
+  if (name == "crcBad") whole = entry(f.seen, "batches");
+  return {{count}, std::max(count, whole)};
+}
+
 void compare_loss(Comparer& c) {
-  for (const char* name : {"lostBytes", "unanswered", "undecoded", "oneWay", "crcBad"}) {
-    const double x = entry(c.before.seen, name);
-    const double y = entry(c.after.seen, name);
-    if ((x > 0) == (y > 0)) continue;
-    if (c.scope.recordings || x + y > ordinary_loss(x > 0 ? c.before : c.after, name))
-      c.add({"loss", name, Value::of(x), Value::of(y), Significance::low, 1});
+  const std::pair<std::string, std::string> losses[] = {{"lostBytes", "lost bytes"},
+                                                        {"unanswered", "requests without a response"},
+                                                        {"undecoded", "undecoded messages"},
+                                                        {"oneWay", "connections with one direction"},
+                                                        {"crcBad", "bad CRCs"}};
+  for (const auto& [name, words] : losses) {
+    const Rate a = loss_rate(c.before, name);
+    const Rate b = loss_rate(c.after, name);
+    const double x = a.count.total;
+    const double y = b.count.total;
+    const Figures& worse = a.value() > b.value() ? c.before : c.after;
+    const bool unusual = entry(worse.seen, name) > ordinary_loss(worse, name);
+    if (x == 0 || y == 0) {
+      if (x != y && (c.scope.recordings || unusual))
+        c.add({"loss", name, Value::of(x), Value::of(y), Significance::low, 1});
+    } else if (unusual && c.accept(judge(a, b, name == "crcBad" ? least_error_factor : least_loss_factor), words)) {
+      c.add({"loss", name, Value::of(x), Value::of(y), Significance::low, 1, "",
+             fmt::format("The share went from {} % to {} %.", rounded(100 * a.value()), rounded(100 * b.value()))});
+    }
   }
 }
 
@@ -177,10 +215,11 @@ void compare_health(Comparer& c) {
     const ApiFigures& a = entry(c.before.apis, api);
     const ApiFigures& b = entry(c.after.apis, api);
     compare_errors(c, api, a, b);
-    if (a.latency.responses < least_samples || b.latency.responses < least_samples) continue;
+    if (c.scope.only_topics || a.latency.responses < least_samples || b.latency.responses < least_samples) continue;
     compare_percentile(c, api, &LatencyFigures::p50);
     compare_percentile(c, api, &LatencyFigures::p99);
   }
+  if (c.scope.only_topics) return;
   if (c.before.has_timeline && c.after.has_timeline && c.scope.records())
     for (const auto& [name, reader] : c.before.readers) compare_lag(c, name, reader, entry(c.after.readers, name));
   compare_loss(c);

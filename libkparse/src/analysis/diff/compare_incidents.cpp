@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Incidents and operations that only one side has.
+// Incidents and operations that only one side has, or has much more often.
 #include <algorithm>
 #include <array>
 #include <string_view>
@@ -48,28 +48,41 @@ std::string incident_text(std::string_view lead, const std::vector<const Inciden
   return text;
 }
 
+/// One fault may be reported in two or three pieces.
+bool recurs_more(const Comparer& c, double a, double b) {
+  constexpr double least_factor = 4;
+  return outnumbers({{a}, std::max(1.0, c.before.seconds)}, {{b}, std::max(1.0, c.after.seconds)}, least_factor);
+}
+
 void compare_cause(Comparer& c, const std::string& cause) {
   const Incidents& a = entry(c.before.incidents, cause);
   const Incidents& b = entry(c.after.incidents, cause);
   const auto gone = only_in(a, b);
   const auto added = only_in(b, a);
-  if (gone.empty() && added.empty()) return;
+  const auto x = static_cast<double>(a.size());
+  const auto y = static_cast<double>(b.size());
+  if (gone.empty() && added.empty()) {
+    if (recurs_more(c, x, y))
+      c.add({"incident", cause, Value::of(x), Value::of(y), Significance::high, 0, "incidents",
+             incident_text(y > x ? "More often" : "Less often", {&b.front()})});
+    return;
+  }
   std::string detail = incident_text("New", added);
   detail += (added.empty() || gone.empty() ? "" : " ") + incident_text("Gone", gone);
   // New incidents come before those that are gone, and each keep the order of their report.
   const double size = (added.empty() ? 0 : 1) + 1 / (1 + static_cast<double>((added.empty() ? gone : added)[0]->rank));
-  c.add({"incident", cause, Value::of(static_cast<double>(a.size())), Value::of(static_cast<double>(b.size())),
-         Significance::high, size, "incidents", std::move(detail)});
+  c.add({"incident", cause, Value::of(x), Value::of(y), Significance::high, size, "incidents", std::move(detail)});
 }
 
 void compare_operations(Comparer& c) {
   for (const std::string& kind : keys_of(c.before.operations, c.after.operations)) {
     // These two are inferred from shrinking lag, which a reader that works in bursts has all the time.
     if (kind == "backfill" || kind == "replica-catch-up") continue;
-    const bool before = c.before.operations.contains(kind);
-    if (before == c.after.operations.contains(kind)) continue;
-    c.add({"operation", kind, Value::of(before ? 1.0 : 0.0), Value::of(before ? 0.0 : 1.0), Significance::medium,
-           Difference::qualitative, "", entry((before ? c.before : c.after).operations, kind)});
+    const auto x = static_cast<double>(entry(c.before.operations, kind).size());
+    const auto y = static_cast<double>(entry(c.after.operations, kind).size());
+    if (recurs_more(c, x, y))
+      c.add({"operation", kind, Value::of(x), Value::of(y), Significance::medium, Difference::qualitative, "",
+             (x > y ? c.before : c.after).operations.at(kind).front()});
   }
 }
 
@@ -100,7 +113,7 @@ void compare_incidents(Comparer& c) {
                                      c.after.incidents.contains(cause) ? "new" : "old", cause));
     }
   }
-  if (both_have_harm) compare_operations(c);
+  if (both_have_harm && !c.scope.only_topics) compare_operations(c);
 }
 
 }  // namespace kparse::analysis::diff

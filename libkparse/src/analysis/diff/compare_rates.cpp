@@ -46,6 +46,7 @@ class RateComparer {
       produced_ = compare_records("produced", &RecordFigures::produced);
       fetched_ = compare_records("fetched", &RecordFigures::fetched);
     }
+    if (c_.scope.only_topics) return;
     for (const std::string& api : keys_of(c_.before.apis, c_.after.apis)) {
       const ApiFigures& a = entry(c_.before.apis, api);
       const ApiFigures& b = entry(c_.after.apis, api);
@@ -53,7 +54,7 @@ class RateComparer {
         compare_presence(api, a, b);
         continue;
       }
-      if (c_.scope.rate_factor > 0) compare_api(api, a, b);
+      if (c_.scope.rate_factor == 0 || !compare_api(api, a, b)) compare_number(api, a.requests.total, b.requests.total);
       compare_size(api, a, b);
     }
   }
@@ -149,7 +150,19 @@ class RateComparer {
     if (!c_.scope.recordings) name_source(total, "client", client_rates(api));
   }
 
-  void compare_api(const std::string& api, const ApiFigures& a, const ApiFigures& b) {
+  /// For recordings that are too short or too bursty for rates.
+  void compare_number(const std::string& api, double a, double b) {
+    const Rate x{{a}, std::max(1.0, c_.before.seconds)};
+    const Rate y{{b}, std::max(1.0, c_.after.seconds)};
+    if (!c_.scope.recordings || !c_.scope.traffic || !outnumbers(x, y, nearly_one_side) ||
+        judge(x, y, nearly_one_side) != Verdict::different)
+      return;
+    c_.undecided.erase(api + ".requests");
+    c_.add({"api", api, Value::of(a), Value::of(b), Significance::medium, factor_between(a, b), "requests"});
+  }
+
+  /// Returns whether the rate of requests has changed.
+  bool compare_api(const std::string& api, const ApiFigures& a, const ApiFigures& b) {
     const Change requests = add_rate(api + ".requests", a.requests, b.requests, "requests/s");
     if (requests.growth() != 0) {
       name_source(requests, "client", client_rates(api));
@@ -162,6 +175,7 @@ class RateComparer {
     };
     compare_bytes(".requestBytes", a.request_bytes, b.request_bytes, api == "Produce" ? produced_ : Change());
     compare_bytes(".responseBytes", a.response_bytes, b.response_bytes, api == "Fetch" ? fetched_ : Change());
+    return requests.growth() != 0;
   }
 
   /// Finds the clients whose change is lost in the total. Ids that only one side has may have a random part.

@@ -36,6 +36,29 @@ bool lacks_frequent(const Comparer& c, const Counts& a, const Counts& b, const R
   });
 }
 
+/// A small share must have grown from almost nothing.
+bool share_differs(const Rate& a, const Rate& b) {
+  const bool large = std::abs(a.value() - b.value()) >= least_share_change;
+  if (!large && (a.count.total == 0 || b.count.total == 0)) return false;
+  return judge(a, b, large ? least_share_factor : nearly_one_side) == Verdict::different;
+}
+
+/// For names that both sides have: adds the one whose `share(figures, count)` has changed by the largest factor.
+template <class ShareOf>
+void compare_mix(Comparer& c, const char* what, const std::string& prefix, const Counts& a, const Counts& b,
+                 const ShareOf& share, const char* unit) {
+  std::optional<Difference> largest;
+  for (const auto& [name, count] : a) {
+    const Rate x = share(c.before, count);
+    const Rate y = share(c.after, entry(b, name));
+    const double factor = factor_between(x.value(), y.value());
+    if (b.contains(name) && share_differs(x, y) && (!largest || factor > largest->size))
+      largest = Difference{
+          what, prefix + name, Value::of(100 * x.value()), Value::of(100 * y.value()), Significance::low, factor, unit};
+  }
+  if (largest) c.add(std::move(*largest));
+}
+
 /// Whether a client that is on both sides has replaced all its `names(client)`.
 template <class NamesOf>
 bool any_client_replaced(const Comparer& c, const NamesOf& names) {
@@ -47,17 +70,19 @@ bool any_client_replaced(const Comparer& c, const NamesOf& names) {
 void compare_versions(Comparer& c, const std::string& api) {
   const Counts& a = entry(c.before.apis, api).versions;
   const Counts& b = entry(c.after.apis, api).versions;
-  if (a.empty() || b.empty() || keys_of(a) == keys_of(b)) return;
+  if (a.empty() || b.empty()) return;
   const bool shared = overlap(keys_of(a), keys_of(b));
   const auto share = [&](const Figures& f, double count) {
     const Count& requests = entry(f.apis, api).requests;
     return Rate{{count, std::max(requests.burst, shared ? f.assumed_burst(count) : 1)}, requests.total};
   };
   const auto versions = [&](const ClientFigures& client) { return keys_of(entry(client.versions, api)); };
-  if (c.scope.recordings || any_client_replaced(c, versions) || lacks_frequent(c, a, b, share)) {
+  const bool same = keys_of(a) == keys_of(b);
+  if (!same && (c.scope.recordings || any_client_replaced(c, versions) || lacks_frequent(c, a, b, share))) {
     add_sets(c, "version", api, keys_of(a), keys_of(b), Significance::high, Significance::medium);
   } else {
-    c.undecided.insert(api + " versions");
+    if (!same) c.undecided.insert(api + " versions");
+    compare_mix(c, "versionShare", api + ".v", a, b, share, "% of requests");
   }
 }
 
@@ -105,9 +130,7 @@ ShareChanges changed_shares(const Comparer& c, Counts TopicFigures::*counts) {
     for (const std::string& name : keys_of(a.*counts, b.*counts)) {
       const Rate x = share(a, name);
       const Rate y = share(b, name);
-      const bool large = std::abs(x.value() - y.value()) >= least_share_change;
-      if (large && judge(x, y, least_share_factor) == Verdict::different)
-        changes[name].push_back({topic, x.value(), y.value()});
+      if (share_differs(x, y)) changes[name].push_back({topic, x.value(), y.value()});
     }
   }
   return changes;
@@ -171,15 +194,16 @@ void compare_codecs(Comparer& c) {
   for (const auto& [codec, changes] : shares) add_share(c, "codecShare", codec, changes, "% of batches");
 }
 
+Counts seconds_by_value(const SeenValues& values) {
+  Counts counts;
+  for (const auto& [value, seen] : values) counts[value] = static_cast<double>(seen.seconds);
+  return counts;
+}
+
 /// Whether a value that only one side has was seen in too many seconds to be missing by chance from the other.
 bool lacks_frequent_value(const Comparer& c, const SeenValues& a, const SeenValues& b) {
-  const auto seconds = [](const SeenValues& values) {
-    Counts counts;
-    for (const auto& [value, seen] : values) counts[value] = static_cast<double>(seen.seconds);
-    return counts;
-  };
   const auto rate = [](const Figures& f, double count) { return Rate{{count}, std::max(1.0, f.seconds)}; };
-  return c.scope.traffic && lacks_frequent(c, seconds(a), seconds(b), rate);
+  return c.scope.traffic && lacks_frequent(c, seconds_by_value(a), seconds_by_value(b), rate);
 }
 
 bool any_client_replaced_value(const SeenValues& a, const SeenValues& b) {
@@ -196,9 +220,13 @@ bool any_client_replaced_value(const SeenValues& a, const SeenValues& b) {
 
 void compare_field(Comparer& c, const std::string& path, const FieldValues& a, const FieldValues& b) {
   if (a.more || b.more) return;  // The values depend on the work, and are no setting.
-  if (c.scope.recordings || any_client_replaced_value(a.values, b.values) ||
-      lacks_frequent_value(c, a.values, b.values))
-    add_sets(c, "field", path, keys_of(a.values), keys_of(b.values), Significance::high, Significance::low);
+  const Counts x = seconds_by_value(a.values);
+  const Counts y = seconds_by_value(b.values);
+  if (keys_of(x) != keys_of(y) && (c.scope.recordings || any_client_replaced_value(a.values, b.values) ||
+                                   lacks_frequent_value(c, a.values, b.values)))
+    return add_sets(c, "field", path, keys_of(x), keys_of(y), Significance::high, Significance::low);
+  const auto share = [&](const Figures& f, double count) { return Rate{{count}, sum_of(&f == &c.before ? x : y)}; };
+  if (c.scope.traffic) compare_mix(c, "fieldShare", path + "=", x, y, share, "% of the time");
 }
 
 /// Fields that only `these` have, of APIs that both sides use: their versions differ, or the field is optional.
@@ -234,10 +262,11 @@ void compare_starts(Comparer& c, const Profile& a, const Profile& b) {
 }  // namespace
 
 void compare_usage(Comparer& c) {
-  for (const auto& api : c.before.apis) compare_versions(c, api.first);
+  if (!c.scope.only_topics)
+    for (const auto& api : c.before.apis) compare_versions(c, api.first);
   compare_headers(c);
   compare_codecs(c);
-  compare_software(c);
+  if (!c.scope.only_topics) compare_software(c);
 }
 
 void compare_profiles(Comparer& c, const Profile& before, const Profile& after) {

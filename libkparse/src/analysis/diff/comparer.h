@@ -21,6 +21,7 @@ struct Scope {
   /// The sides are not two samples of the same traffic: they are `from_start`, or share no client.
   /// Whatever only one of them has is then a difference, however rare it is.
   bool recordings = false;
+  bool only_topics = false;  ///< Topics are selected, but the figures of requests, clients and readers cover all.
 
   [[nodiscard]] bool records() const noexcept { return old_records && new_records; }
   /// Whether it means something that the records of one side lack what those of the other have.

@@ -25,7 +25,7 @@ void describe_value(Fields& f, std::string_view name, const Value& v) {
 std::string with_unit(const Difference& d, const std::string& item) {
   if (d.what == "version") return "v" + item;
   if (d.what == "header") return "present";
-  if (d.what == "operation") return item == "0" ? "no" : "yes";
+  if (d.what == "operation") return item == "1" ? "once" : item + " times";
   if (d.unit.empty()) return item;
   const bool singular = item == "1" && d.unit.ends_with('s') && d.unit != "ms" && d.unit.find_first_of("/%") == d.unit.npos;
   return item + " " + d.unit.substr(0, d.unit.size() - (singular ? 1 : 0));

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "dump/record_match.h"
 #include "model/offsets.h"
 
 namespace kparse::analysis::diff {
@@ -64,8 +65,8 @@ std::optional<double> time_at(const Json& object, const char* name) {
          digits(17, 2) + digits(20, 9) * 1e-9;
 }
 
-/// The time that the inputs cover. Only the timeline shows which part of it --from and --to selected.
-double seconds_of(const Json& report) {
+/// In a report, only the timeline shows what --from and --to selected.
+Period period_of(const Json& report) {
   const Json& timeline = member(report, "timeline");
   std::size_t buckets = 0;
   for (const Json& series : elements(member(timeline, "series")))
@@ -73,7 +74,12 @@ double seconds_of(const Json& report) {
   const std::optional<double> start = time_at(timeline, "start");
   const double from = start.value_or(0);
   const double to = start ? from + static_cast<double>(buckets) * number_at(timeline, "stepMs") / 1000 : largest_figure;
+  return {from, to};
+}
 
+/// How much of the period the inputs cover.
+double seconds_of(const Json& report, const Period& period) {
+  const auto [from, to] = period;
   std::vector<std::pair<double, double>> spans;
   for (const Json& input : elements(member(report, "inputs"))) {
     const double first = std::max(from, time_at(input, "firstTime").value_or(largest_figure));
@@ -100,7 +106,8 @@ Names clusters_of(const Json& report) {
 
 class FigureReader {
  public:
-  FigureReader(const Json& report, const Json& other) : report_(report) {
+  FigureReader(const Json& report, const Json& other, const std::vector<std::string>& topics)
+      : report_(report), wanted_(topics) {
     for (const Json* source : {&report, &other})
       for (const Json& topic : elements(member(*source, "topics")))
         if (member(topic, "topic").IsString() && member(topic, "topicId").IsString())
@@ -109,12 +116,16 @@ class FigureReader {
     by_cluster_ = std::max(own.size(), others.size()) > 1 && std::ranges::find_first_of(own, others) != own.end();
   }
 
-  Figures read() && {
+  Figures read(const Period& period, bool filtered) && {
+    out_.seconds = seconds_of(report_, period);
+    if (filtered) read_whole_loss();
     read_totals();
     for (const Json& series : elements(member(member(report_, "timeline"), "series"))) index_series(series);
     for (const Json& row : elements(member(report_, "apis"))) read_api(row);
-    for (const Json& row : elements(member(report_, "topics"))) read_topic(row);
+    for (const Json& row : elements(member(report_, "topics")))
+      if (is_wanted(row)) read_topic(row);
     finish_records();
+    if (!wanted_.empty()) narrow_totals();
     for (const Json& row : elements(member(report_, "clients"))) read_client(row);
     read_readers();
     read_incidents();
@@ -123,7 +134,6 @@ class FigureReader {
 
  private:
   void read_totals() {
-    out_.seconds = seconds_of(report_);
     out_.has_timeline = member(report_, "timeline").IsObject();
     out_.has_incidents = member(report_, "incidents").IsArray();
     out_.has_harm = member(report_, "operations").IsArray();
@@ -135,11 +145,45 @@ class FigureReader {
       out_.headers[text_at(row, "name")] += number_at(row, "records");
   }
 
+  void read_whole_loss() {
+    double bytes = 0;
+    double cut = 0;
+    for (const Json& input : elements(member(report_, "inputs"))) {
+      bytes += number_at(input, "bytes");
+      cut += number_at(input, "wireBytes") - number_at(input, "bytes");
+    }
+    for (const Json& row : elements(member(member(report_, "seen"), "notSeen"))) {
+      if (text_at(row, "what") != "lost") continue;
+      const double lost = number_at(row, "count");
+      out_.lost_share = lost / std::max(1.0, bytes + lost);
+      out_.dropped_share = std::max(0.0, lost - cut) / std::max(1.0, bytes + lost);
+    }
+  }
+
   /// The topic's name, or else its id.
   std::string topic_of(const Json& row) const {
     if (member(row, "topic").IsString()) return text_at(row, "topic");
     const std::string id = text_at(row, "topicId");
     return topic_names_.contains(id) ? topic_names_.at(id) : id;
+  }
+
+  bool is_wanted(const Json& row) const {
+    if (wanted_.empty()) return true;
+    const std::string name = topic_of(row);
+    return out_.topics.contains(name) || (!name.empty() && wanted_.matches_label(name, text_at(row, "topicId")));
+  }
+
+  void narrow_totals() {
+    out_.headers.clear();
+    out_.records.produced.burst = out_.records.fetched.burst = 1;
+    for (const auto& [name, topic] : out_.topics) {
+      for (const auto& [header, records] : topic.headers) out_.headers[header] += records;
+      for (const auto copy : {&RecordFigures::produced, &RecordFigures::fetched})
+        (out_.records.*copy).burst = std::max((out_.records.*copy).burst, (topic.*copy).burst);
+    }
+    for (auto& api : out_.apis) api.second.errors.clear();
+    for (const Json& row : elements(member(report_, "errors")))
+      if (is_wanted(row)) out_.apis[text_at(row, "api")].errors[text_at(row, "name")] += number_at(row, "count");
   }
 
   void index_series(const Json& series) {
@@ -276,6 +320,7 @@ class FigureReader {
   void read_incidents() {
     std::size_t rank = 0;
     for (const Json& row : elements(member(report_, "incidents"))) {
+      if (!is_wanted(member(row, "culprit"))) continue;
       IncidentFigures& incident = out_.incidents[text_at(row, "cause")].emplace_back();
       incident.summary = text_at(row, "summary");
       incident.caused_by = text_at(row, "causedBy");
@@ -287,10 +332,11 @@ class FigureReader {
           incident.culprit[name] = std::move(value);
     }
     for (const Json& row : elements(member(report_, "operations")))
-      out_.operations.emplace(text_at(row, "kind"), text_at(row, "summary"));
+      out_.operations[text_at(row, "kind")].push_back(text_at(row, "summary"));
   }
 
   const Json& report_;
+  const TopicMatcher wanted_;
   std::map<std::string, std::string> topic_names_;                          ///< By id.
   std::multimap<std::pair<std::string, std::string>, const Json*> series_;  ///< By name and owner.
   bool by_cluster_ = false;  ///< There are several clusters, and both reports have one of them.
@@ -301,7 +347,18 @@ class FigureReader {
 
 double Figures::assumed_burst(double total) const noexcept { return std::max(1.0, total / std::max(1.0, seconds)); }
 
-Figures read_figures(const JsonValue& report, const JsonValue& other) { return FigureReader(report, other).read(); }
+Figures read_figures(const Side& side, const Side& other, const std::vector<std::string>& topics) {
+  // Both sides must be timed in the same way.
+  const Period period = side.period && other.period ? *side.period : period_of(side.report);
+  return FigureReader(side.report, other.report, topics).read(period, side.period.has_value());
+}
+
+bool has_other_topics(const JsonValue& report, const std::vector<std::string>& topics) {
+  const TopicMatcher wanted(topics);
+  return std::ranges::any_of(elements(member(report, "topics")), [&](const Json& row) {
+    return !wanted.matches_label(text_at(row, "topic"), text_at(row, "topicId"));
+  });
+}
 
 double sum_of(const Counts& counts) noexcept {
   double sum = 0;

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/diff/compare.h"
 #include "analysis/diff/variation.h"
 #include "support/json_dom.h"
 
@@ -75,13 +76,15 @@ struct Figures {
   Counts seen;
   double bytes = 0;  ///< Of Kafka messages.
   double encrypted_bytes = 0;
+  /// The shares of the whole capture that it lacks and that it dropped, if a filter keeps that out of `seen`.
+  double lost_share = 0, dropped_share = 0;
   RecordFigures records;
   std::map<std::string, ApiFigures> apis;
   std::map<std::string, TopicFigures> topics;
   std::map<std::string, ClientFigures> clients;
   std::map<std::string, ReaderFigures> readers;
   std::map<std::string, std::vector<IncidentFigures>> incidents;  ///< By cause.
-  std::map<std::string, std::string> operations;                  ///< The first summary of each kind.
+  std::map<std::string, std::vector<std::string>> operations;     ///< The summaries, by kind.
   Counts headers;
 
   /// Count::burst for a count whose spread over time is not known: it may have come in one burst each second.
@@ -89,7 +92,9 @@ struct Figures {
 };
 
 /// `other` is the report that it is compared with, which may have the names of its topic ids.
-[[nodiscard]] Figures read_figures(const JsonValue& report, const JsonValue& other);
+/// `topics`, as --topic gives them, narrow the records, headers, codecs, errors and incidents.
+[[nodiscard]] Figures read_figures(const Side& side, const Side& other, const std::vector<std::string>& topics);
+[[nodiscard]] bool has_other_topics(const JsonValue& report, const std::vector<std::string>& topics);
 
 /// The entry, or an empty one.
 template <class Value>

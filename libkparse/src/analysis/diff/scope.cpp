@@ -31,7 +31,7 @@ double encrypted_share(const Figures& f) { return f.encrypted_bytes / std::max(1
 /// The share of messages that may be missing. A snapshot length leaves their headers, and so their number and size.
 double missing_share(const Figures& f) {
   const double dropped = entry(f.seen, "lostBytes") - entry(f.seen, "cutBytes");
-  return std::max(dropped / std::max(1.0, f.bytes + dropped), 0.0);
+  return std::max(dropped / std::max(1.0, f.bytes + dropped), f.dropped_share);
 }
 
 bool mostly_one_way(const Figures& f) { return 2 * entry(f.seen, "oneWay") > entry(f.seen, "kafkaConversations"); }
@@ -85,7 +85,7 @@ void check_loss(Comparer& c, const Figures& f, std::string_view side) {
     limit_rates(c, coarse_rate_factor,
                 fmt::format("{}, so only rates that changed by a factor of {} count.", lacks, coarse_rate_factor));
   }
-  if (entry(f.seen, "lostBytes") > most_loss_for_records * f.bytes ||
+  if (f.lost_share > most_loss_for_records || entry(f.seen, "lostBytes") > most_loss_for_records * f.bytes ||
       entry(f.seen, "batchesUnread") > most_loss_for_records * entry(f.seen, "batches")) {
     records = false;
     for (const char* what : {"rate", "lag", "header", "codec"})
@@ -108,6 +108,7 @@ void check_encryption(Comparer& c) {
   c.scope.rate_factor = 0;
   for (const char* what : {"api", "rate", "lag", "header", "codec"})
     c.skip(what, "Traffic may have moved into or out of TLS.");
+  if (c.scope.only_topics) return;
   c.add({"loss", "encrypted", Value::of(100 * a), Value::of(100 * b), Significance::medium, Difference::qualitative,
          "% of bytes"});
 }

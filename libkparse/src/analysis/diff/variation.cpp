@@ -55,6 +55,12 @@ Verdict judge(const Rate& a, const Rate& b, double least_factor) noexcept {
   return found >= least_deviations ? Verdict::different : Verdict::undecided;
 }
 
+bool outnumbers(const Rate& a, const Rate& b, double least_factor) noexcept {
+  const Rate& many = a.count.total > b.count.total ? a : b;
+  const Rate& few = a.count.total > b.count.total ? b : a;
+  return many.count.total >= least_factor * few.count.total && many.value() >= least_factor * few.value();
+}
+
 double burst_of(const std::vector<double>& buckets) {
   const double total = std::accumulate(buckets.begin(), buckets.end(), 0.0);
   if (total <= 0) return 1;

@@ -34,6 +34,14 @@ inline constexpr double one_side_only = 1000;
 /// Rates whose ratio is below `least_factor` are the same.
 [[nodiscard]] Verdict judge(const Rate& a, const Rate& b, double least_factor) noexcept;
 
+/// Where something counts that only one side has, a stray case on the other side must not hide it. So it also counts
+/// if it is this many times as frequent.
+inline constexpr double nearly_one_side = 10;
+
+/// Whether one side has `least_factor` times as many, both in all and as a rate. So neither a longer capture nor
+/// something that happens once in each capture makes a difference.
+[[nodiscard]] bool outnumbers(const Rate& a, const Rate& b, double least_factor) noexcept;
+
 /// The larger divided by the smaller. It is at most `one_side_only`.
 [[nodiscard]] double factor_between(double a, double b) noexcept;
 

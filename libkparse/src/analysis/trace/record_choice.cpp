@@ -54,10 +54,6 @@ void RecordChoice::add(const Read& read) {
   if (chosen_) messages_.insert(key_of(read));
 }
 
-void RecordChoice::add_topic(TopicNumber topic) {
-  if (chosen_ && groups_.empty()) topics_.insert(topic);
-}
-
 bool RecordChoice::has_group(const Actor& consumer) const noexcept {
   return groups_.empty() || (!consumer.group.empty() && matches_name(groups_, consumer.group));
 }
@@ -78,10 +74,6 @@ void RecordChoice::apply(TraceSeen& seen) const {
   seen.read = parts_within(seen.read, offsets, seen.names);
 
   std::erase_if(seen.delays, [&](const Delay& delay) { return !has_group(seen.actors[delay.actor]); });
-  std::set<TopicNumber> topics;
-  for (const TopicNumber topic : topics_) topics.insert(seen.names.same(topic));
-  for (const Delay& delay : seen.delays) topics.insert(seen.names.same(delay.topic));
-  std::erase_if(seen.topics, [&topics](const auto& entry) { return !topics.contains(entry.first); });
 }
 
 }  // namespace kparse::analysis::trace

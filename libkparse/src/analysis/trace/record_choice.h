@@ -23,9 +23,10 @@ class RecordChoice {
   /// Call these when the current message has added a row. So their memory is bounded as that of the rows is.
   void add(const Written& written);
   void add(const Read& read);
-  void add_topic(TopicNumber topic);
 
   [[nodiscard]] bool has(const Written& written) const { return messages_.contains(key_of(written)); }
+  [[nodiscard]] bool by_group() const noexcept { return !groups_.empty(); }
+  [[nodiscard]] bool has_group(const Actor& consumer) const noexcept;
   /// Removes what is not chosen from a finished result.
   void apply(TraceSeen& seen) const;
 
@@ -35,12 +36,10 @@ class RecordChoice {
   [[nodiscard]] static MessageKey key_of(const Row& row) noexcept {
     return {row.first.file, row.first.packet, row.at.time_ns};
   }
-  [[nodiscard]] bool has_group(const Actor& consumer) const noexcept;
 
   const bool& chosen_;
   std::vector<std::string> groups_;
   std::set<MessageKey> messages_;
-  std::set<TopicNumber> topics_;
 };
 
 }  // namespace kparse::analysis::trace

@@ -63,6 +63,7 @@ std::uint32_t TraceObserver::actor() {
 
 bool TraceObserver::mark(const Record& r, const DecodedValue& key, const std::string& trace_id,
                          std::string& out) const {
+  if (options_.tombstones && r.value.data() != nullptr) return false;
   switch (options_.by) {
     case Options::By::offset:
       return false;
@@ -93,30 +94,37 @@ void TraceObserver::add_mark(const PartitionKey& key, std::int64_t offset, std::
 struct RecordTaker : OffsetSink {
   TraceObserver& self;
   const PartitionKey key;
-  const std::string_view topic;
-  TopicShare* const share;  ///< nullptr if only delays are wanted
+  const RecordsSeen& field;
+  const bool reads_all = !self.options_.delays_only;
   std::int64_t timestamp = -1;
 
-  RecordTaker(TraceObserver& s, const PartitionKey& k, std::string_view name, bool p, TopicShare* t)
-      : OffsetSink(p, s.ranges_), self(s), key(k), topic(name), share(t) {}
+  RecordTaker(TraceObserver& s, const PartitionKey& k, const RecordsSeen& f, bool p)
+      : OffsetSink(p, s.ranges_), self(s), key(k), field(f) {}
 
-  bool begin_batch(const Batch& b) noexcept { return OffsetSink::begin_batch(b) || (share && !b.control); }
+  bool begin_batch(const Batch& b) {
+    if (b.transactional && !b.control && self.options_.is_aborted &&
+        self.options_.is_aborted(*self.context_.connection->info, self.context_.at, field, b)) {
+      consecutive = false;  // Otherwise end_batch() would add its offsets.
+      return false;
+    }
+    return OffsetSink::begin_batch(b) || (reads_all && !b.control);
+  }
   void record(const Batch& b, const Record& r) {
     if (index == 0) timestamp = r.timestamp;
-    if (share) note_context(b, r);
+    if (reads_all) note_context(b, r);
     OffsetSink::record(b, r);
   }
 
   void note_context(const Batch& b, const Record& r) {
     const TraceContext context = trace_context_of(r);
-    TopicShare::Side& side = produced ? share->written : share->read;
-    ++side.records;
-    side.with_context += context.any;
-    if (self.context_.connection->info->redacted) return;
-    side.valid += context.valid;
+    const bool redacted = self.context_.connection->info->redacted;
     std::string mark;
     ValueDecoder* const decoder = self.options_.by == Options::By::key ? self.options_.records.values : nullptr;
-    if (!self.mark(r, decode_part(decoder, topic, b, r, RecordPart::key), context.id, mark)) return;
+    const bool marked = !redacted && self.mark(r, decode_part(decoder, field.topic.name, b, r, RecordPart::key), context.id, mark);
+    Totals::Kind kind = context.any ? Totals::Kind::invalid_context : Totals::Kind::without_context;
+    if (context.valid && !redacted) kind = Totals::Kind::valid_context;
+    self.totals_.add_record(r.offset, marked || !self.totals_.by_mark() ? kind : Totals::Kind::other_key);
+    if (!marked) return;
     self.add_mark(key, produced ? index : r.offset, produced ? self.seen_.written.size() : ~std::size_t{0},
                   std::move(mark));
   }
@@ -126,8 +134,8 @@ void TraceObserver::on_records(const RecordsSeen& r) {
   const bool produced = r.via == Via::produce;
   if (r.records.empty() || r.via == Via::snapshot || (!produced && context_.connection->replica_id >= 0)) return;
   const PartitionKey key = key_for(r.topic, r.partition);
-  RecordTaker taker(*this, key, r.topic.name, produced, options_.delays_only ? nullptr : &seen_.topics[key.topic]);
-  if (choice_) choice_->add_topic(key.topic);
+  RecordTaker taker(*this, key, r, produced);
+  if (!options_.delays_only) totals_.begin_field(key, produced, !choice_ || choice_->has_current());
   read_records(r.records, options_.records, *scratch_, taker);
   if (r.via == Via::share_fetch) return add_shared(key, r.records);
   produced ? add_produced(r.topic, key, static_cast<std::uint32_t>(taker.index), taker.timestamp)
@@ -173,18 +181,17 @@ void TraceObserver::add_produced(const TopicRef& topic, const PartitionKey& key,
                              .whole = context_.whole});
     if (choice_) choice_->add(seen_.written.back());
   }
+  const Totals::Sent selected = totals_.end_produced(count);
   if (const model::Write* const write = partitions_.write(topic, key.partition))
-    waiting_[*write] = {count, listed, {context_.first, context_.at, context_.whole}};
+    waiting_[*write] = {count, listed, {context_.first, context_.at, context_.whole}, selected};
 }
 
 void TraceObserver::on_appended(const model::Appended& a) {
   Waiting* const w = a.write ? waiting_.find(*a.write) : nullptr;
   const std::uint32_t count = w ? std::exchange(w->count, 0) : 0;
   if (count == 0) return;
-  if (a.error != 0) {
-    if (!choice_ || (w->listed != none && choice_->has(seen_.written[w->listed]))) seen_.failed += count;
-    if (w->listed != none) seen_.written[w->listed].count = 0;
-  }
+  totals_.add_result(w->selected, a.error != 0, a.base_offset);
+  if (a.error != 0 && w->listed != none) seen_.written[w->listed].count = 0;
   if (a.error != 0 || a.base_offset < 0) return;
   // A consumer can receive a batch before its producer times out and resends it.
   if (const model::Attempt* const first = sequences_.first_attempt(*a.write)) w->sent = *first;
@@ -222,6 +229,8 @@ void TraceObserver::on_share_acquired(const ShareAcquired& s) {
 
 void TraceObserver::end_response(const ConversationInfo&, const Response&, const Error&) {
   if (!fetched_.empty()) add_fetched();
+  if (!options_.delays_only)
+    totals_.end_response(choice_ && choice_->by_group() ? connection_->reader : Totals::any_reader);
 }
 
 void TraceObserver::add_fetched() {
@@ -230,9 +239,11 @@ void TraceObserver::add_fetched() {
   const std::uint32_t reader = connection_->reader;
   for (const Fetched& f : fetched_) {
     if (f.from > f.to) continue;
-    if (f.acquired.value_or(!f.shared) && (!choice_ || choice_->has_current())) join_.add_fetched(
-        f.partition,
-        {.from = f.from, .to = f.to, .time_ns = context_.at.time_ns, .broker = connection_->broker, .timed = context_.whole}, reader);
+    if (f.acquired.value_or(!f.shared) && (!choice_ || choice_->has_current())) {
+      totals_.each_selected(f.partition, {f.from, f.to}, [&](std::int64_t from, std::int64_t to) {
+        join_.add_fetched(f.partition, {from, to, context_.at.time_ns, connection_->broker, context_.whole}, reader);
+      });
+    }
     if (options_.delays_only) continue;
     if (seen_.read.size() >= options_.max_read) {
       ++read_out_;
@@ -267,8 +278,6 @@ void TraceObserver::finish_lists(const std::vector<std::uint32_t>& actors_of_rea
     }
     s.marked.emplace(std::pair{s.names.same(m.partition), offset}, m.mark);
   }
-  for (const Written& w : s.written)
-    if (w.base < 0 && wanted(w.partition.topic) && (!choice_ || choice_->has(w))) s.without_offset += w.count;
   std::erase_if(s.written, [&](const Written& w) { return w.base < 0 || w.count == 0 || !wanted(w.partition.topic); });
   std::erase_if(s.read, [&](const Read& r) { return !wanted(r.partition.topic); });
   for (Written& w : s.written) w.partition = s.names.same(w.partition);
@@ -283,19 +292,6 @@ void TraceObserver::finish_lists(const std::vector<std::uint32_t>& actors_of_rea
     if (a.partition != b.partition) return s.names.before(a.partition, b.partition);
     return a.from != b.from ? a.from < b.from : earlier(a.at, b.at);
   });
-  std::map<TopicNumber, TopicShare> topics;
-  for (const auto& [n, share] : s.topics) {
-    if (!wanted(n)) continue;
-    TopicShare& t = topics[s.names.same(n)];
-    const auto add = [](TopicShare::Side& to, const TopicShare::Side& from) {
-      to.records += from.records;
-      to.with_context += from.with_context;
-      to.valid += from.valid;
-    };
-    add(t.written, share.written);
-    add(t.read, share.read);
-  }
-  s.topics = std::move(topics);
 }
 
 void TraceObserver::finish(Summary& summary) {
@@ -307,6 +303,10 @@ void TraceObserver::finish(Summary& summary) {
   const std::vector<std::uint32_t> actors_of_readers = clients_.actors_of_readers();
   s.actors = std::move(clients_.actors());
   finish_lists(actors_of_readers);
+  totals_.finish(s, [&](TopicNumber topic, std::uint32_t reader) {
+    if (!choice_ || !choice_->by_group()) return wanted(topic);
+    return wanted(topic) && reader != none && choice_->has_group(s.actors[actors_of_readers[reader]]);
+  });
   s.delays = join_.finish(s.names, actors_of_readers);
   std::erase_if(s.delays, [&](const Delay& d) { return !wanted(d.topic); });
   if (choice_) choice_->apply(s);
@@ -319,6 +319,7 @@ void TraceObserver::finish(Summary& summary) {
               {"keys and trace ids", options_.max_marked, marked_out_},
               {"clients", options_.max_actors, clients_.left_out()}};
   for (const TableLimit& limit : join_.limits()) s.limits.push_back(limit);
+  if (totals_.limit().left_out > 0) s.limits.push_back(totals_.limit());
   add_model_limits(s.limits, model_);
   Shard& shard = summary.shards.back();
   (options_.delays_only ? shard.delays : shard.trace) = std::move(seen_);

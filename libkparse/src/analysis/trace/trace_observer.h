@@ -15,6 +15,7 @@
 #include "analysis/trace/offset_sink.h"
 #include "analysis/trace/origin.h"
 #include "analysis/trace/record_choice.h"
+#include "analysis/trace/totals.h"
 #include "dump/record_match.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/trace.h"
@@ -54,12 +55,13 @@ class TraceObserver final : public Analyzer {
 
  private:
   friend struct RecordTaker;
-  static constexpr std::uint32_t none = 0xffffffff;
+  static constexpr std::uint32_t none = Totals::any_reader;
 
   struct Waiting {
     std::uint32_t count = 0;      ///< 0 once the response has given its result
     std::uint32_t listed = none;  ///< index into TraceSeen::written
     model::Attempt sent;
+    Totals::Sent selected;
   };
   struct Connection {
     std::uint32_t actor = none, reader = none;
@@ -101,6 +103,7 @@ class TraceObserver final : public Analyzer {
   const model::Sequences& sequences_ = model_.part<model::Sequences>();
   Clients clients_;
   DelayJoin join_;
+  Totals totals_{options_};
   TraceSeen seen_;
   model::PerConnection<Connection> connections_{model_};
   model::PerWrite<Waiting> waiting_{model_};

@@ -208,22 +208,17 @@ void compose_delay_table(Page& page, const TraceSeen& seen,
 
 void compose(Page& page, const TraceSeen& seen, const Selection& show, bool list) {
   page.section("trace");
-  // Records that were asked for by key, trace id or offset come before the tables of all records.
+  // Records that were asked for by key, trace id or offset come before the tables.
   const bool records_first = seen.grouped || show.offset >= 0 || !show.offsets.empty();
   if (records_first) {
     seen.grouped ? print_marks(page, seen, show, list) : print_list(page, seen, show);
-    page.blank();
-    if (!seen.topics.empty()) page.line(0, Style::dim, "The tables below count all records, not only those above.");
+    if (!seen.topics.empty()) page.blank();
   }
   print_delays(page, seen, list);
-  print_topics(page, seen, list);
+  if (!records_first || !seen.topics.empty()) print_topics(page, seen, list);
   if (list && !records_first) {
     page.blank();
     print_list(page, seen, show);
-  }
-  if (!list && !records_first && (show.partition >= 0 || !show.partitions.empty())) {
-    page.blank();
-    page.line(0, "These tables cover all partitions: --partition selects the records that --list shows.");
   }
   if (seen.failed > 0) {
     page.blank();
