@@ -172,7 +172,8 @@ AnalyzerOptions all_analyzers(std::vector<Analyzer*> custom) {
           .audit = true,
           .trace = trace::Options(),
           .lint = kparse::LintOptions(),
-          .custom = std::move(custom)};
+          .custom = std::move(custom),
+          .header_copies = true};
 }
 
 AnalyzerOptions all_analyzers_for(const PipelineOptions& options) {

@@ -13,6 +13,7 @@
 #include "kparse/analysis/details.h"
 #include "kparse/analysis/findings.h"
 #include "kparse/analysis/groups.h"
+#include "kparse/analysis/header_copies.h"
 #include "kparse/analysis/histogram.h"
 #include "kparse/analysis/incidents.h"
 #include "kparse/analysis/output.h"
@@ -37,6 +38,7 @@ struct Shard {
   std::optional<trace::TraceSeen> delays;  ///< For `details`: a trace without its lists of records.
   std::optional<details::DetailsSeen> details;
   std::optional<Findings> findings;
+  std::optional<HeaderCopies> header_copies = {};
 };
 
 /// Distributions by a key of the analyzer's choice, such as the topic.

@@ -25,6 +25,10 @@ Report::Report(const Summary& s, NodeClues clues)
   if (timeline != nullptr) merge_limits(full, timeline->limits);
   for (const Shard& shard : s.shards) {
     details = details || shard.details;
+    if (shard.header_copies && s.shards.size() == 1) {
+      copies = &*shard.header_copies;
+      merge_limits(full, copies->limits);
+    }
     if (!shard.findings) continue;
     const Findings& found = *shard.findings;
     const std::size_t limit = model::Budget::of_bytes(s.run.memory_budget).rows(LintOptions{}.max_findings);

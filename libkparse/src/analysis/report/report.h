@@ -76,6 +76,7 @@ struct Report {
   std::vector<NamedHeader> headers;
   std::map<std::string, std::vector<NamedHeader>> headers_by_topic;
   HeaderUse header_use;
+  const HeaderCopies* copies = nullptr;  ///< Null if records were not compared.
   std::vector<NamedError> errors;
   std::vector<NamedBroker> brokers;
   Nodes nodes;
@@ -129,6 +130,7 @@ void describe_brokers(Fields&, const Report&);
 void describe_nodes(Fields&, const Report&);
 void describe_groups(Fields&, const Report&);
 void describe_headers(Fields&, const Report&);
+void describe_copies(Fields&, const Report&);
 void describe_slowest(Fields&, const Report&);
 void describe_errors(Fields&, const Report&);
 void describe_tls(Fields&, const Report&);
@@ -147,6 +149,9 @@ void text_topics(Page&, const Report&);
 void text_inferred(Page&, const TopicNames& inferred);
 void text_schemas(Page&, const Report&);
 void text_headers(Page&, const Report&);
+[[nodiscard]] bool copies_lose_headers(const Report&);
+void text_copy_notes(Page&, const Report&);
+void text_copies(Page&, const Report&);
 void text_clients(Page&, const Report&);
 void text_groups(Page&, const Report&);
 void text_brokers(Page&, const Report&);

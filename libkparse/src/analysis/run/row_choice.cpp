@@ -19,13 +19,13 @@ std::string no_records_match(const PipelineOptions& options) {
 }
 
 void RowChoice::RecordGate::on_records(const RecordsSeen& seen) {
-  if (!choice_.chosen_ || !choice_.criteria_.topic(seen.topic)) return;
+  if (!choice_.selects(seen.topic)) return;
   choice_.any_records_ = choice_.any_records_ || !seen.records.empty();
   next().on_records(seen);
 }
 
 void RowChoice::RecordGate::on_partition(const PartitionSeen& seen) {
-  if (choice_.chosen_ && choice_.criteria_.topic(seen.topic)) next().on_partition(seen);
+  if (choice_.selects(seen.topic)) next().on_partition(seen);
 }
 
 void RowChoice::RecordGate::on_gap(const ConversationInfo& c, const Gap& gap) {

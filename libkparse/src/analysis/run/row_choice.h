@@ -26,6 +26,8 @@ class RowChoice final : public Observer {
 
   /// Whether the filters other than those on topics and groups select the current message.
   [[nodiscard]] const bool& chosen() const noexcept { return chosen_; }
+  /// Whether the filters select the current message's records of this topic.
+  [[nodiscard]] bool selects(const TopicRef& topic) const { return chosen_ && criteria_.topic(topic); }
   /// Returns an observer that passes on all messages to `counter`, but only the selected records.
   [[nodiscard]] Observer& only_records_for(Observer& counter);
   /// Returns the observer to read into. `analyzers` must include this object, or the result of only_records_for().

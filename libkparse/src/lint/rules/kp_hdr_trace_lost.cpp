@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <utility>
 
+#include "headers/distinctive.h"
 #include "headers/trace_context.h"
 #include "kparse/record_walk.h"
 #include "lint/common/batch_rule.h"
@@ -20,13 +21,13 @@ class HdrTraceLost final : public BatchRule {
     if (!here_) return;
     here_ = false;
     ++with_;
-    if (!consumed(r) || !telling(record)) return;
+    if (!consumed(r) || !is_distinctive(record)) return;
     if (room_.beside(consumed_.size())) consumed_.get(hash(record), room_);
   }
   bool counts_alike(const RecordsSeen& r) const noexcept override { return !consumed(r) || consumed_.size() >= room_.most(); }
   void on_alike(const RecordsSeen& r, std::uint64_t records) override {
     with_ += records;
-    if (consumed(r)) room_.leave_out(records);  // their values are long enough to be telling
+    if (consumed(r)) room_.leave_out(records);  // their values are long enough to be distinctive
   }
   void end_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
     const std::uint64_t with = std::exchange(with_, 0);
@@ -62,8 +63,6 @@ class HdrTraceLost final : public BatchRule {
 
  private:
   [[nodiscard]] bool consumed(const RecordsSeen& r) const noexcept { return fetched(r) && !conn().inter_broker; }
-  /// No other record is likely to have the same bytes.
-  static bool telling(const Record& r) noexcept { return r.value.size() >= 4 && r.key.size() + r.value.size() >= 6; }
   struct Client {
     std::uint64_t records = 0, with = 0, copies = 0;
     Tally without;
@@ -91,7 +90,7 @@ class HdrTraceLost final : public BatchRule {
       std::int64_t time = 0;
       std::int32_t delta = 0;
       at = detail::read_record(at, end, record, time, delta);
-      if (at && telling(record) && !has_trace(record) && consumed_.contains(hash(record))) ++n;
+      if (at && is_distinctive(record) && !has_trace(record) && consumed_.contains(hash(record))) ++n;
     }
     return n;
   }

@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/report/copy_analyzer.h"
+
+#include <algorithm>
+
+#include "kparse/analysis/summary.h"
+#include "kparse/payload.h"
+#include "kparse/record_walk.h"
+#include "model/addresses.h"
+
+namespace kparse::analysis::report {
+namespace {
+
+/// Counts a row as left out if there is no room for it.
+bool fits_under(TableLimit& limit, std::size_t rows) {
+  if (rows >= limit.limit) ++limit.left_out;
+  return rows < limit.limit;
+}
+
+std::size_t header_value_hash(const RecordHeader& header) { return std::hash<std::string_view>{}(text(header.value)); }
+
+bool has_header_named(const Record& record, std::string_view name) {
+  HeaderReader reader(record);
+  for (RecordHeader header; reader.next(header);)
+    if (header.name == name) return true;
+  return false;
+}
+
+bool contains_in_any_case(std::string_view whole, std::string_view part) {
+  const auto same = [](char a, char b) { return (a | ' ') == (b | ' '); };
+  return std::search(whole.begin(), whole.end(), part.begin(), part.end(), same) != whole.end();
+}
+
+/// The new header of the copy that has the value of a missing one, or "".
+std::string_view new_name_of(const HeaderDigest& missing, const CopyMatch& match, const Record& copy) {
+  // Shorter values, such as "1" or "false", are equal by chance, so the names must be alike too.
+  constexpr std::size_t least_value_bytes = 6;
+  HeaderReader reader(copy);
+  for (RecordHeader header; reader.next(header);) {
+    if (header_value_hash(header) != missing.value ||
+        std::ranges::any_of(match.headers, [&](const HeaderDigest& old) { return *old.name == header.name; }))
+      continue;
+    if (header.value.size() >= least_value_bytes || contains_in_any_case(header.name, *missing.name) ||
+        contains_in_any_case(*missing.name, header.name))
+      return header.name;
+  }
+  return {};
+}
+
+/// A changelog of Kafka Streams is the backup of a state store, which has no use for the headers.
+bool holds_only_state(const TopicLabel& topic) {
+  return is_internal_topic(topic.name) || topic.name.ends_with("-changelog");
+}
+
+}  // namespace
+
+struct CopyAnalyzer::Sink : RecordSink {
+  CopyAnalyzer& analyzer;
+  RecordVisit visit;
+  bool produced;
+
+  static bool begin_batch(const Batch& batch) noexcept {
+    return !batch.control && (batch.crc_valid || !batch.crc_checked);
+  }
+  void record(const Batch& batch, const Record& record) {
+    produced ? analyzer.add_written(visit, batch, record) : analyzer.add_read(visit, record);
+  }
+};
+
+CopyAnalyzer::CopyAnalyzer(Model& model, const RecordOptions& records, Selects selects, bool split)
+    : traffic_(model.part<model::Connections>()),
+      topics_(model.part<model::Topics>()),
+      options_(records),
+      selects_(std::move(selects)),
+      split_(split),
+      matcher_(model.budget().rows(200'000)),
+      party_limit_{"clients checked for copies", model.budget().rows(50'000)},
+      name_limit_{"header names checked in copies", model.budget().rows(10'000)},
+      route_limit_{"routes of copies", model.budget().rows(20'000)},
+      loss_limit_{"headers missing from copies", model.budget().rows(20'000)},
+      header_limit_{"headers checked in a copy", 128, 0, TableLimit::Why::list},
+      length_limit_{"headers of copies", 512, 0, TableLimit::Why::long_key} {}
+
+void CopyAnalyzer::on_records(const RecordsSeen& seen) {
+  if (split_ || seen.records.empty() || seen.via == Via::snapshot || traffic_.connection == nullptr) return;
+  const model::Connection& connection = *traffic_.connection;
+  redacted_ = redacted_ || connection.info->redacted;
+  if (connection.inter_broker || connection.info->proxy_leg || connection.info->redacted) return;
+  CopyParty* const party = party_of(seen.topic);
+  if (party == nullptr) return;
+  Sink sink{{}, *this, {party, traffic_.first, seen.partition, selects_(seen.topic)}, seen.via == Via::produce};
+  party->writes = party->writes || sink.produced;
+  read_records(seen.records, options_, scratch_, sink);
+}
+
+CopyParty* CopyAnalyzer::party_of(const TopicRef& topic) {
+  const model::Connection& connection = *traffic_.connection;
+  const PartyKey key{connection.client_host(), ClientName{connection.client_id_null, clipped(connection.client_id)},
+                     number_of(topics_.of(topic))};
+  if (const auto found = parties_.find(key); found != parties_.end()) return &found->second;
+  const auto& [host, client, number] = key;
+  if (!fits_under(party_limit_, number == no_topic ? SIZE_MAX : parties_.size())) return nullptr;
+  // A selection may lack the host's other clients.
+  const bool shared = model::is_loopback(host_of(connection.client())) || connection.info->selected;
+  return &parties_.emplace(key, CopyParty{host, client, number, application_of(client.id), shared}).first->second;
+}
+
+const std::string* CopyAnalyzer::kept_name(std::string_view name) {
+  if (const auto found = names_.find(name); found != names_.end()) return &*found;
+  if (name.size() > length_limit_.limit) {
+    ++length_limit_.left_out;
+    return nullptr;
+  }
+  return fits_under(name_limit_, names_.size()) ? &*names_.emplace(name).first : nullptr;
+}
+
+CopyAnalyzer::Tally* CopyAnalyzer::tally_of(const CopyParty& writer, TopicNumber from) {
+  if (const auto found = tallies_.find({&writer, from}); found != tallies_.end()) return &found->second;
+  return fits_under(route_limit_, tallies_.size()) ? &tallies_[{&writer, from}] : nullptr;
+}
+
+void CopyAnalyzer::add_read(const RecordVisit& visit, const Record& record) {
+  headers_.clear();
+  HeaderReader reader(record);
+  for (RecordHeader header; reader.next(header) && fits_under(header_limit_, headers_.size());) {
+    const std::string* const name = kept_name(header.name);
+    if (name != nullptr && std::ranges::count(headers_, name, &HeaderDigest::name) == 0)
+      headers_.push_back({name, header_value_hash(header)});
+  }
+  for (const CopyParty* writer : matcher_.add_read(visit, record, headers_))
+    if (Tally* const tally = tally_of(*writer, visit.party->topic)) ++tally->ahead;
+}
+
+void CopyAnalyzer::add_written(const RecordVisit& visit, const Batch& batch, const Record& record) {
+  const std::optional<CopyMatch> found = matcher_.add_written(visit, record);
+  if (!found) return;
+  const CopyMatch& match = *found;
+  Tally* const tally = tally_of(*visit.party, match.read.party->topic);
+  if (tally == nullptr) return;
+  ++tally->matches;
+  tally->weighty += match.weight > 0 ? 1 : 0;
+  tally->weight += match.weight;
+  if (!visit.selected && !match.read.selected) return;
+  headers_ = match.headers;
+  std::erase_if(headers_, [&](const HeaderDigest& header) { return has_header_named(record, *header.name); });
+  const unsigned lacking = headers_.empty() ? 0 : 1;
+  tally->lacking += lacking;
+  if (match.weight == 0) {
+    tally->lacking_unproven += lacking;
+    return;
+  }
+  ++tally->records;
+  tally->old_format += batch.magic < 2 ? 1 : 0;
+  for (const HeaderDigest& missing : headers_) {
+    const std::string_view new_name = new_name_of(missing, match, record);
+    if (new_name.empty()) {
+      add_loss(*tally, {*missing.name, {}}, match.read.at);
+    } else if (const std::string* const kept = kept_name(new_name)) {
+      add_loss(*tally, {*missing.name, *kept}, match.read.at);
+    }
+  }
+}
+
+void CopyAnalyzer::add_loss(Tally& tally, const LossKey& key, const Stamp& read) {
+  if (const auto found = tally.losses.find(key); found != tally.losses.end()) {
+    ++found->second.records;
+  } else if (fits_under(loss_limit_, losses_)) {
+    tally.losses[key] = {std::string(key.first), std::string(key.second), 1, read, traffic_.first};
+    ++losses_;
+  }
+}
+
+void CopyAnalyzer::Tally::merge(const Tally& other) {
+  for (const auto count : {&Tally::matches, &Tally::weighty, &Tally::weight, &Tally::ahead, &Tally::records,
+                           &Tally::old_format, &Tally::lacking, &Tally::lacking_unproven})
+    this->*count += other.*count;
+  for (const auto& [key, loss] : other.losses) {
+    HeaderCopies::Loss& sum = losses[key];
+    const std::uint64_t before = sum.records;
+    if (before == 0 || earlier(loss.written, sum.written) ||
+        (!earlier(sum.written, loss.written) && earlier(loss.read, sum.read)))
+      sum = loss;
+    sum.records = before + loss.records;
+  }
+}
+
+bool CopyAnalyzer::Tally::proves_copying() const noexcept {
+  // A few records may have been read before the capture began, and then once more.
+  constexpr std::uint64_t matches_per_exception = 10;
+  // A common value looks unique when it first occurs, so most of the matches must have weight.
+  return weight >= CopyMatch::proof && weighty * 2 > matches && ahead * matches_per_exception <= matches;
+}
+
+std::vector<TableLimit> CopyAnalyzer::limits() const {
+  std::set<std::string_view> writing_hosts;
+  for (const auto& [key, party] : parties_)
+    if (party.writes) writing_hosts.insert(party.host);
+  TableLimit remembered{"records remembered to find copies", matcher_.most_records()};
+  for (const auto& [key, party] : parties_)
+    if (writing_hosts.contains(party.host)) remembered.left_out += party.forgotten;
+  std::vector<TableLimit> all{remembered, party_limit_, route_limit_, loss_limit_};
+  // Records are matched without their headers, so these limits hide nothing unless there is a match.
+  if (std::ranges::any_of(tallies_, [](const auto& entry) { return entry.second.matches > 0; }))
+    all.insert(all.end(), {name_limit_, header_limit_, length_limit_});
+  std::erase_if(all, [](const TableLimit& limit) { return limit.left_out == 0; });
+  return all;
+}
+
+void CopyAnalyzer::snapshot(Summary& summary) const {
+  HeaderCopies& result = summary.shards.back().header_copies.emplace();
+  result.limits = limits();
+  if (redacted_) result.not_compared = "keys and values are redacted";
+  if (split_) result.not_compared = "only a share of the connections was read";
+  if (tallies_.empty()) return;
+  topics_.learn_names();
+  const TopicLabels labels = labels_of(topics_);
+  // A topic may have been known by its id at first, and by its name later.
+  std::map<std::tuple<ClientName, std::string, TopicNumber, TopicNumber>, Tally> joined;
+  for (const auto& [key, tally] : tallies_)
+    joined[{key.first->client, key.first->host, labels.same(key.second), labels.same(key.first->topic)}].merge(tally);
+  for (const auto& [key, tally] : joined) {
+    const auto& [client, host, from, to] = key;
+    // An unchanged record in the same topic may be the resend of a write that the capture lacks.
+    if (holds_only_state(labels.label(to)) || (from == to && tally.lacking == 0)) continue;
+    result.unproven += tally.proves_copying() ? tally.lacking_unproven : tally.lacking;
+    if (!tally.proves_copying() || tally.records == 0) continue;
+    result.routes.push_back({client, host, labels.label(from), labels.label(to), tally.records, tally.old_format, {}});
+    for (const auto& entry : tally.losses) result.routes.back().losses.push_back(entry.second);
+  }
+  std::ranges::stable_sort(result.routes, std::greater(), &HeaderCopies::Route::records);
+}
+
+}  // namespace kparse::analysis::report

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/report/copy_matcher.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "headers/distinctive.h"
+
+namespace kparse::analysis::report {
+namespace {
+
+/// A value of a UUID's size can identify a record without its key, and one of twice that size without other records.
+constexpr std::size_t long_value_bytes = 16, unique_value_bytes = 32;
+/// Two producers of one process can get the same record in the same millisecond, and send it this far apart.
+constexpr std::int64_t longest_linger_ns = 1'000'000'000;
+/// Keeps the search short. Content that this many clients and topics of one host share proves nothing.
+constexpr std::size_t most_sightings = 32;
+/// So many headers take the memory of one sighting.
+constexpr std::size_t headers_per_sighting = 8;
+
+/// Whether Spring, Connect or Streams has marked the record as a retry or a dead letter.
+bool names_its_origin(const Record& record) {
+  constexpr std::string_view marks[] = {"kafka_dlt-original-offset", "kafka_original-offset", "x-original-offset",
+                                        "__connect.errors.offset", "__streams.errors.topic"};
+  HeaderReader reader(record);
+  for (RecordHeader header; reader.next(header);)
+    if (std::ranges::count(marks, header.name) > 0) return true;
+  return false;
+}
+
+bool same_application(const CopyParty& a, const CopyParty& b) {
+  return !a.application.empty() && a.application == b.application;
+}
+
+bool is_mirror_maker(const CopyParty& writer) {
+  return writer.client.id.find("MirrorSourceConnector") != std::string::npos;
+}
+
+void keep_common_headers(std::vector<HeaderDigest>& headers, const std::vector<HeaderDigest>& others) {
+  std::erase_if(headers, [&](const HeaderDigest& header) {
+    return std::ranges::find(others, header.name, &HeaderDigest::name) == others.end();
+  });
+}
+
+}  // namespace
+
+std::string application_of(std::string_view client_id) {
+  constexpr std::string_view general[] = {"consumer", "producer", "reader",  "writer", "in",     "out",      "kafka",
+                                          "rdkafka",  "sarama",   "kafkajs", "kgo",    "python", "aiokafka", "console"};
+  std::string rest;
+  while (!client_id.empty()) {
+    const std::string_view word = client_id.substr(0, client_id.find_first_of("-_."));
+    if (std::ranges::count(general, word) == 0) rest.append(word).push_back('-');
+    client_id.remove_prefix(std::min(word.size() + 1, client_id.size()));
+  }
+  return rest.find_first_not_of("0123456789-") == std::string::npos ? std::string() : rest;
+}
+
+void CopyMatcher::make_room() {
+  if (load_ < most_records_) return;
+  for (const auto& [hash, sightings] : older_)
+    for (const Sighting& sighting : sightings) sighting.visit.party->forgotten += sighting.counts ? 1 : 0;
+  older_.clear();
+  older_.swap(newer_);
+  load_ = 0;
+}
+
+CopyMatcher::Sightings& CopyMatcher::entry(std::size_t hash) {
+  const auto [found, fresh] = newer_.try_emplace(hash);
+  if (!fresh) return found->second;
+  if (const auto old = older_.extract(hash)) found->second = std::move(old.mapped());
+  for (const Sighting& sighting : found->second) load_ += 1 + sighting.headers.size() / headers_per_sighting;
+  return found->second;
+}
+
+CopyMatcher::Entries CopyMatcher::entries_of(const CopyParty& party, const Record& record) {
+  make_room();
+  constexpr std::hash<std::string_view> hash;
+  const auto mix = [](std::size_t a, std::size_t b) { return a * 1'000'003 + b; };
+  const std::size_t value = mix(hash(party.host), hash(text(record.value)));
+  const std::size_t content = mix(value, hash(text(record.key)));
+  const std::size_t timed = record.value.size() >= long_value_bytes ? value : content;
+  return {entry(content), entry(mix(~timed, static_cast<std::size_t>(record.timestamp)))};
+}
+
+bool CopyMatcher::add(Sightings& sightings, const Sighting& sighting) {
+  for (Sighting& known : sightings) {
+    if (known.visit.party != sighting.visit.party || known.role != sighting.role) continue;
+    known.repeated = known.repeated || known.offset != sighting.offset ||
+                     known.visit.partition != sighting.visit.partition || known.timestamp != sighting.timestamp;
+    known.visit = sighting.visit;
+    known.timestamp = sighting.timestamp;
+    keep_common_headers(known.headers, sighting.headers);
+    return false;
+  }
+  if (sightings.size() == most_sightings) return false;
+  sightings.push_back(sighting);
+  load_ += 1 + sighting.headers.size() / headers_per_sighting;
+  return true;
+}
+
+std::vector<const CopyParty*> CopyMatcher::add_read(const RecordVisit& visit, const Record& record,
+                                                    const std::vector<HeaderDigest>& headers) {
+  const Entries entries = entries_of(*visit.party, record);
+  Sighting read{.visit = visit, .timestamp = record.timestamp, .offset = record.offset, .headers = headers};
+  const bool first = add(entries.by_content, read);
+  read.counts = !headers.empty();
+  add(entries.by_time, read);
+  std::vector<const CopyParty*> ahead;
+  if (!first || !is_distinctive(record)) return ahead;
+  for (const Sighting& known : entries.by_content)
+    if (known.role == Role::author && known.visit.party->topic != visit.party->topic)
+      ahead.push_back(known.visit.party);
+  return ahead;
+}
+
+const CopyMatcher::Sighting* CopyMatcher::original_in(const Sightings& sightings, const CopyParty& writer) {
+  const auto rank = [&](const Sighting& read) {
+    return std::pair(same_application(*read.visit.party, writer), read.visit.party->topic != writer.topic);
+  };
+  const Sighting* best = nullptr;
+  for (const Sighting& known : sightings)
+    if (known.role == Role::reader && (best == nullptr || rank(known) >= rank(*best))) best = &known;
+  return best;
+}
+
+unsigned CopyMatcher::weigh(const Sightings& sightings, const Sighting& original, const RecordVisit& visit,
+                            const Record& record) {
+  const CopyParty &writer = *visit.party, &reader = *original.visit.party;
+  const bool written_before = std::ranges::any_of(
+      sightings, [&](const Sighting& known) { return known.role == Role::copier && known.visit.party == &writer; });
+  if (original.repeated || written_before) return 0;
+  const bool same_time = record.timestamp > 0 && record.timestamp == original.timestamp;
+  if (same_application(reader, writer)) {
+    const bool unique = same_time ? is_distinctive(record) : record.value.size() >= unique_value_bytes;
+    return unique ? CopyMatch::proof : 1;
+  }
+  // Only the host connects the reader with the writer. If the record began there, the writer need not have read it.
+  const auto author = std::ranges::find(sightings, Role::author, &Sighting::role);
+  const bool began_here = author != sightings.end();
+  if (same_time) {
+    const bool twin = began_here && visit.at.time_ns - author->visit.at.time_ns < longest_linger_ns;
+    return twin && !is_mirror_maker(writer) ? 0 : 1;
+  }
+  const bool other_source = began_here || writer.shared_host || reader.topic == writer.topic;
+  return other_source || record.value.size() < long_value_bytes ? 0 : 1;
+}
+
+std::optional<CopyMatch> CopyMatcher::match(const Sightings& sightings, const Sighting& original,
+                                            const RecordVisit& visit, const Record& record) {
+  const CopyParty& writer = *visit.party;
+  const bool marked = names_its_origin(record);
+  if (!marked && !is_distinctive(record) && (record.timestamp <= 0 || record.timestamp != original.timestamp))
+    return std::nullopt;
+  const bool own_read = same_application(*original.visit.party, writer);
+  CopyMatch found{.read = original.visit, .headers = original.headers};
+  for (const Sighting& known : sightings) {
+    const CopyParty& party = *known.visit.party;
+    if (known.role == Role::author && party.client == writer.client && !marked) return std::nullopt;
+    if (known.role == Role::reader && (!own_read || same_application(party, writer)))
+      keep_common_headers(found.headers, known.headers);
+  }
+  if (sightings.size() < most_sightings)
+    found.weight = marked ? CopyMatch::proof : weigh(sightings, original, visit, record);
+  return found;
+}
+
+std::optional<CopyMatch> CopyMatcher::add_written(const RecordVisit& visit, const Record& record) {
+  const Entries entries = entries_of(*visit.party, record);
+  const auto is_same_write = [&](const Sighting& known) {
+    return known.role != Role::reader && known.visit.party == visit.party;
+  };
+  const bool resent =
+      std::ranges::any_of(entries.by_time, is_same_write) && std::ranges::any_of(entries.by_content, is_same_write);
+  if (resent) return std::nullopt;
+  const Sighting* const timed = record.timestamp > 0 ? original_in(entries.by_time, *visit.party) : nullptr;
+  const Sighting* const equal = original_in(entries.by_content, *visit.party);
+  std::optional<CopyMatch> found;
+  if (timed != nullptr && (equal == nullptr || equal->repeated || equal->timestamp != record.timestamp)) {
+    found = match(entries.by_time, *timed, visit, record);
+  } else if (equal != nullptr) {
+    found = match(entries.by_content, *equal, visit, record);
+  }
+  // A record's own write follows its read if it is a resend, or if the clocks of two captures differ.
+  const bool own = !found || std::ranges::any_of(entries.by_time, [&](const Sighting& known) {
+    return known.role == Role::reader && known.visit.party->topic == visit.party->topic &&
+           std::ssize(known.headers) <= record.header_count;
+  });
+  const Sighting written{.visit = visit, .timestamp = record.timestamp, .role = own ? Role::author : Role::copier};
+  add(entries.by_content, written);
+  add(entries.by_time, written);
+  return found;
+}
+
+}  // namespace kparse::analysis::report

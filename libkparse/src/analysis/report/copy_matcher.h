@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: MIT
+// Finds the fetched record that a produced one may be a copy of. A copy has a new offset, and a process uses separate
+// connections and often separate client ids to read and to write, so records are matched by host and content.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "kparse/analysis/client.h"
+#include "kparse/analysis/topics.h"
+#include "kparse/records.h"
+#include "kparse/stamp.h"
+
+namespace kparse::analysis::report {
+
+/// A client that reads or writes one topic.
+struct CopyParty {
+  std::string host;
+  ClientName client;
+  TopicNumber topic = no_topic;
+  std::string application;   ///< See application_of().
+  bool shared_host = false;  ///< Unrelated applications are likely to have this address too.
+  bool writes = false;
+  std::uint64_t forgotten = 0;  ///< Records with headers that it read, and that had to make room.
+};
+
+/// A client id without words such as "consumer" and "producer". Empty for a library's default, which identifies nobody.
+[[nodiscard]] std::string application_of(std::string_view client_id);
+
+struct HeaderDigest {
+  const std::string* name;  ///< Equal names have one address.
+  std::size_t value;        ///< Its hash.
+};
+
+/// Where a record was read or written.
+struct RecordVisit {
+  CopyParty* party = nullptr;
+  Stamp at;
+  std::int32_t partition = -1;
+  bool selected = true;  ///< By the filters.
+};
+
+struct CopyMatch {
+  /// A `weight` of this much, from one record or from several, rules out chance.
+  static constexpr unsigned proof = 3;
+
+  RecordVisit read;
+  std::vector<HeaderDigest> headers;  ///< Those that every possible original has.
+  unsigned weight = 0;
+};
+
+class CopyMatcher {
+ public:
+  /// It remembers between half of `most_records` and all of them, and fewer if they have many headers.
+  explicit CopyMatcher(std::size_t most_records) : most_records_(most_records) {}
+
+  /// Returns those who wrote this record to another topic before their host had read it: they have another source.
+  std::vector<const CopyParty*> add_read(const RecordVisit& visit, const Record& record,
+                                         const std::vector<HeaderDigest>& headers);
+  /// Nothing for a resend, or if the record is the writer's own.
+  std::optional<CopyMatch> add_written(const RecordVisit& visit, const Record& record);
+
+  [[nodiscard]] std::size_t most_records() const noexcept { return most_records_; }
+
+ private:
+  enum class Role : std::uint8_t { reader, author, copier };
+  struct Sighting {
+    RecordVisit visit;
+    std::int64_t timestamp = -1, offset = -1;
+    Role role = Role::reader;
+    bool repeated = false;  ///< Several records of the topic have this content.
+    bool counts = false;    ///< For CopyParty::forgotten. A record has two sightings, and counts once.
+    std::vector<HeaderDigest> headers = {};
+  };
+  using Sightings = std::vector<Sighting>;
+  using Table = std::unordered_map<std::size_t, Sightings>;
+  struct Entries {
+    Sightings& by_content;  ///< Host, key and value.
+    Sightings& by_time;     ///< Host, value and timestamp, and the key unless the value is long.
+  };
+
+  Entries entries_of(const CopyParty& party, const Record& record);
+  Sightings& entry(std::size_t hash);
+  void make_room();
+  /// False if the party has had this role before.
+  bool add(Sightings& sightings, const Sighting& sighting);
+  static const Sighting* original_in(const Sightings& sightings, const CopyParty& writer);
+  static unsigned weigh(const Sightings& sightings, const Sighting& original, const RecordVisit& visit,
+                        const Record& record);
+  static std::optional<CopyMatch> match(const Sightings& sightings, const Sighting& original, const RecordVisit& visit,
+                                        const Record& record);
+
+  std::size_t most_records_;
+  Table newer_, older_;
+  std::size_t load_ = 0;  ///< Of `newer_`, in sightings.
+};
+
+}  // namespace kparse::analysis::report

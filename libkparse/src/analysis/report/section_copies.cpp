@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: MIT
+// HeaderCopies as text and JSON, for `kparse headers`.
+#include <algorithm>
+#include <span>
+
+#include <fmt/format.h>
+
+#include "analysis/report/text_parts.h"
+
+namespace kparse::analysis::report {
+namespace {
+
+constexpr std::size_t most_listed_routes = 10, most_listed_losses = 8;  // Without --all.
+
+std::string copier_shown(const HeaderCopies::Route& route) {
+  return fmt::format("{} ({})", shown(route.client), route.host);
+}
+
+/// "drops a, b (12 records)", or "" if there is no loss of this kind.
+std::string losses_phrase(const Report& report, const HeaderCopies::Route& route, bool renamed) {
+  std::vector<std::string> names;
+  for (const HeaderCopies::Loss& loss : route.losses) {
+    if (loss.renamed_to.empty() == renamed) continue;
+    std::string& name = names.emplace_back(loss.name.empty() ? "\"\"" : shown(loss.name, 60));
+    if (renamed) name += " to " + shown(loss.renamed_to, 60);
+    if (loss.records < route.records) name += fmt::format(" ({})", plural(loss.records, "record"));
+  }
+  if (names.empty()) return {};
+  return (renamed ? "renames " : "drops ") + listed(names, report.rows_shown(most_listed_losses));
+}
+
+std::string route_sentence(const Report& report, const HeaderCopies::Route& route) {
+  const std::string drops = losses_phrase(report, route, false), renames = losses_phrase(report, route, true);
+  const HeaderCopies::Loss& example = route.losses.front();
+  return fmt::format("{}: {} copies {} from {}, and {}{}{} (read in {}, written in {}).{}", shown(route.to.shown()),
+                     copier_shown(route), plural(route.records, "record"), shown(route.from.shown()), drops,
+                     drops.empty() || renames.empty() ? "" : "; it ", renames, place(report, example.read),
+                     place(report, example.written),
+                     route.old_format > 0 ? " It writes message format 0 or 1, which cannot carry headers." : "");
+}
+
+void describe_copy_route(Fields& f, const HeaderCopies::Route& route) {
+  f.text("clientId", route.client.id, !route.client.null);
+  f.text("host", route.host);
+  f.object("from", [&] { f.topic(route.from); });
+  f.object("to", [&] { f.topic(route.to); });
+  f.count("records", route.records);
+  f.count("oldFormatRecords", route.old_format);
+  const auto packet = [&](std::string_view name, const Stamp& at) {
+    f.object(name, [&] {
+      f.capture("capture", at);
+      f.count("packet", at.packet);
+    });
+  };
+  f.rows("lost", route.losses, [&](const HeaderCopies::Loss& loss) {
+    f.text("name", loss.name);
+    f.text_or_null("renamedTo", loss.renamed_to);
+    f.count("records", loss.records);
+    packet("read", loss.read);
+    packet("written", loss.written);
+  });
+}
+
+}  // namespace
+
+bool copies_lose_headers(const Report& report) {
+  return report.copies != nullptr &&
+         std::ranges::any_of(report.copies->routes, [](const auto& route) { return !route.losses.empty(); });
+}
+
+void text_copy_notes(Page& page, const Report& report) {
+  if (report.copies == nullptr) return;
+  const std::size_t most = report.rows_shown(most_listed_routes);
+  std::size_t all = 0;
+  for (const HeaderCopies::Route& route : report.copies->routes)
+    if (!route.losses.empty() && ++all <= most) page.paragraph(route_sentence(report, route), 4, "  - ");
+  and_more(page, std::min(all, most), all, "routes with lost headers");
+}
+
+void text_copies(Page& page, const Report& report) {
+  if (report.copies == nullptr) return;
+  const HeaderCopies& copies = *report.copies;
+  if (copies.routes.empty() && copies.unproven == 0 && copies.not_compared.empty() && copies.limits.empty()) return;
+  title(page, "Copies");
+  Table table(
+      {{"Producer"}, key_column("from"), key_column("to"), {"records", Align::right}, {"headers lost", Align::right}});
+  const std::size_t most = std::min(copies.routes.size(), report.rows_shown(most_listed_routes));
+  for (const HeaderCopies::Route& route : std::span(copies.routes).first(most)) {
+    std::set<std::string_view> names;
+    for (const HeaderCopies::Loss& loss : route.losses) names.insert(loss.name);
+    table.row({copier_shown(route), shown(route.from.shown()), shown(route.to.shown()), human_count(route.records),
+               human_count(names.size())});
+  }
+  if (!table.empty()) page.table(table);
+  and_more(page, most, copies.routes.size(), "routes");
+  if (copies.unproven > 0)
+    page.paragraph(
+        fmt::format("{} lacked a header of an equal record that the same host had read, but nothing proves a copy.",
+                    plural(copies.unproven, "produced record")),
+        2, "  ");
+  if (!copies.not_compared.empty())
+    page.line(2, Style::yellow, fmt::format("Not compared: {}.", shown(copies.not_compared)));
+  if (!copies.limits.empty())
+    page.line(2, Style::yellow, "A limit was reached, so copies or lost headers may be missing.");
+}
+
+void describe_copies(Fields& f, const Report& report) {
+  if (report.copies == nullptr) return;
+  const HeaderCopies& copies = *report.copies;
+  f.object("copies", [&] {
+    f.rows("routes", copies.routes, [&](const HeaderCopies::Route& route) { describe_copy_route(f, route); });
+    f.count("unproven", copies.unproven);
+    f.text_or_null("notCompared", copies.not_compared);
+    f.limits(copies.limits);
+  });
+}
+
+}  // namespace kparse::analysis::report
