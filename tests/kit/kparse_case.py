@@ -36,7 +36,7 @@ class KparseCase(unittest.TestCase):
             check=False,
         )
         self.said = done.stderr.decode(errors="replace")
-        self.assertEqual(done.returncode, status, self.said)
+        self.assertIn(done.returncode, status if isinstance(status, tuple) else (status,), self.said)
         return done.stdout.decode(errors="replace")
 
     def lines(self, *args, **how):

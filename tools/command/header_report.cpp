@@ -1,48 +1,63 @@
 // SPDX-License-Identifier: MIT
 #include "command/header_report.h"
 
+#include <fmt/ranges.h>
+
+#include "analysis/report/missing_records.h"
 #include "analysis/report/report.h"
 #include "common/commands/check_status.h"
+#include "common/options/suggested_options.h"
 #include "kparse/analysis/pipeline.h"
 
 namespace kparse::cli {
 namespace {
 
 int check_required_headers(Context& context, const Summary& summary, const report::Report& traffic,
-                           const std::vector<std::string>& required, int status) {
+                           const RenderOptions& view, int status) {
   Check check{.option = "--require"};
-  for (const std::string& name : required) {
+  for (const std::string& name : view.required_headers) {
     const report::RequiredHeader result = report::check_required(traffic, name);
     if (!result.lacks.empty()) check.failure = "a record without a required header";
     if (check.doubt.empty()) check.doubt = result.doubt;
-    if (context.options.format != Format::csv) continue;
+    if (context.options.format != Format::csv || result.lacks.empty()) continue;
     for (const report::RequiredHeader::Lack& lack : result.lacks)
       context.diagnostics.warning("--require", sentence_of(result, lack));
+    const report::MissingRecords missing = report::missing_records(traffic, result, view);
+    for (const auto& command : missing.commands)
+      context.diagnostics.warning("--require", fmt::format("{} {}", missing.introduction, fmt::join(command, " ")));
   }
   return check_status(context, check, summary.run, status);
 }
 
 }  // namespace
 
-int report_headers(Context& context, HeaderSetup& headers, const std::vector<std::string>& required, bool all) {
+int report_headers(Context& context, HeaderSetup& headers, const std::vector<std::string>& required, bool all,
+                   const OptionTable& typed) {
   const bool csv = context.options.format == Format::csv;
   PipelineOptions reading = context.options;
   reading.warns_of_not_seen = csv;  // Text and JSON say it themselves.
   const AnalyzerOptions analyzers{.records = context.options.record_options(headers.decoder()),
                                   .headers = &headers.names,
                                   .infer_names = true,
-                                  .filters_only_records = true};
+                                  .filters_only_records = true,
+                                  .header_copies = !csv,
+                                  .required_headers = required};
   Summary summary;
   const int status = exit_status(Pipeline(reading, analyzers).run(context.options.captures, summary));
   if (status == status_usage || read_nothing(summary.run)) return status;
   if (!csv)
     for (const std::string& sentence : summary.run.unmatched) context.diagnostics.warning("", sentence);
-  context.show(summary, {.view = View::headers, .all = all, .required_headers = required});
+  const RenderOptions view{.view = View::headers,
+                           .all = all,
+                           .selection = options_to_repeat(typed, *make_records_command()),
+                           .required_headers = required,
+                           .capture_words = captures_to_repeat(typed)};
+  context.show(summary, view);
   if (!csv && required.empty()) return status;
   const report::Report traffic(summary);
   if (csv)
     for (const TableLimit& limit : traffic.full) context.diagnostics.warning("", report::not_seen(limit));
-  return required.empty() ? status : check_required_headers(context, summary, traffic, required, status);
+  return required.empty() ? status : check_required_headers(context, summary, traffic, view, status);
 }
 
 }  // namespace kparse::cli

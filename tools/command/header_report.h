@@ -12,6 +12,6 @@ namespace kparse::cli {
 
 /// Returns the exit status, which is status_findings if an application's record lacks a `required` header.
 [[nodiscard]] int report_headers(Context& context, HeaderSetup& headers, const std::vector<std::string>& required,
-                                 bool all);
+                                 bool all, const OptionTable& typed);
 
 }  // namespace kparse::cli

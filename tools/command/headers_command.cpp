@@ -46,7 +46,7 @@ class HeadersCommand final : public Command {
                 "  kparse headers --register\n"
                 "  kparse headers --register --header-register ours.txt\n"
                 "\n"
-                "A registry file names integer keys of the drafts, and groups of headers:\n"
+                "A register file names integer keys of the drafts, and groups of headers:\n"
                 "> key     4711      acme.tenant  the owner of a message\n"
                 "> header  x-acme-*  acme         set by our gateway\n",
             .formats = {Format::text, Format::json, Format::csv},
@@ -57,8 +57,9 @@ class HeadersCommand final : public Command {
   void declare(OptionTable& table) override {
     add_flag(table, "--register", register_, "List the integer header keys of KIP-82's drafts, and your own");
     add_repeated(table,
-                 {"--require", "NAME", "Exit with status 1 if an application's record lacks this header, and say who sent it"},
-                 append_to(required_));
+                 {"--require", "NAME[=VALUE]", "Exit with status 1 if an application's record lacks this header, and say who sent it; * and ? are wildcards. May be repeated"},
+                 append_to(required_))
+        .takes_urls();
     add_flag(table, "--all", all_, "Show every topic, client and header name, and the followers");
     table_ = &table;
   }
@@ -77,7 +78,7 @@ class HeadersCommand final : public Command {
   int run(Context& context) override {
     HeaderSetup headers;
     if (const int wrong = headers.load(context)) return wrong;
-    if (!context.options.captures.empty()) return report_headers(context, headers, required_, all_);
+    if (!context.options.captures.empty()) return report_headers(context, headers, required_, all_, *table_);
     if (context.options.format == Format::json) {
       JsonWriter w;
       w.begin_object();

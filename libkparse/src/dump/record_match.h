@@ -43,6 +43,11 @@ class TopicMatcher {
   std::vector<std::array<std::uint8_t, 16>> ids_;  ///< A value that looks like an id may also be a name.
 };
 
+/// Whether RecordMatcher takes this header for one exact name, with any value.
+[[nodiscard]] inline bool is_plain_header(std::string_view form) noexcept {
+  return form.find_first_of("*?=") == std::string_view::npos;
+}
+
 class HeaderTypes;
 class HeaderValue;
 

@@ -40,7 +40,7 @@ struct EventSource::Pass {
         coverage(selects && source.more_.as_given != nullptr ? *source.more_.as_given : source.options_,
                  source.cluster_),
         filter(selects && has_filters(source.options_)
-                   ? std::make_unique<Filter>(source.options_, source.cluster_, observer)
+                   ? std::make_unique<Filter>(source.options_, source.cluster_, observer, true)
                    : nullptr),
         split(selects && source.options_.split.any() ? std::make_unique<ConnectionSplit>(source.options_) : nullptr),
         stages(selects && source.more_.in_stages
@@ -96,8 +96,10 @@ bool EventSource::filter_fails(const Pass& pass) {
   return !status_.ok();
 }
 
-bool EventSource::can_read_twice() const {
-  return options_.live == nullptr && !files_.empty() && std::ranges::all_of(files_, [](const std::string& name) {
+bool EventSource::can_read_twice() const { return analysis::can_read_twice(options_, files_); }
+
+bool can_read_twice(const PipelineOptions& options, const std::vector<std::string>& files) {
+  return options.live == nullptr && !files.empty() && std::ranges::all_of(files, [](const std::string& name) {
            std::error_code ignored;
            return name != "-" && !std::filesystem::is_fifo(name, ignored);
          });

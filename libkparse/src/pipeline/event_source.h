@@ -84,6 +84,9 @@ class EventSource {
   Status status_;
 };
 
+/// False for a pipe and a live source.
+[[nodiscard]] bool can_read_twice(const PipelineOptions& options, const std::vector<std::string>& files);
+
 /// Reads the files and finishes.
 RunStats read_events(const PipelineOptions& options, const std::vector<std::string>& files, Cluster& cluster,
                      Observer& observer, const EventOptions& more = {}, Status* status = nullptr);

@@ -217,7 +217,7 @@ class HeaderReport(KparseCase):
             return False
         name = max(key[-1] for key in sizes)
         parts = [self.run_kparse(*listing, option, name).splitlines() for option in ("--header", "--without-header")]
-        self.assertEqual(sum(map(len, parts)), len(records))
+        self.assertEqual(sum(map(len, parts)), sum(not record["control"] for record in records))
         self.assertTrue(parts[0])
         return True
 

@@ -43,7 +43,7 @@ class RecordsCommand final : public Command {
         .takes_urls();
     add_repeated(table, {"--header", "NAME[=VALUE]", "Only records with this header; * and ? are wildcards"}, append_to(filter.headers))
         .takes_urls();
-    add_repeated(table, {"--without-header", "NAME[=VALUE]", "Only records that --header would not show"}, append_to(filter.without_headers))
+    add_repeated(table, {"--without-header", "NAME[=VALUE]", "Only records without this header, and no transaction markers"}, append_to(filter.without_headers))
         .takes_urls();
     add_flag(table, "--unverified", listing_.unverified, "Also list the whole records of batches that the capture has cut, with a mark");
     add_count_option(table, "records", listing_.count);
@@ -75,6 +75,7 @@ class RecordsCommand final : public Command {
     return wrong.empty() ? "" : "--template: " + wrong;
   }
 
+  bool reads_twice() const noexcept override { return listing_.record_filter.without_aborted; }
   bool reads_log_segments() const noexcept override { return true; }
 
   int run(Context& context) override {

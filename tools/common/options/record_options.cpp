@@ -39,6 +39,9 @@ void add_record_options(OptionTable& table, RecordFilter& filter, const char* gr
                  ranges(filter.partitions));
   add_repeated(table, {"--offset", "N", "Only offset N, N-M, or N- and later", group, expected},
                ranges(filter.offsets));
+  add_flag(table, "--tombstones", filter.tombstones, "Only records whose value is null", group);
+  add_flag(table, "--without-aborted", filter.without_aborted,
+           "Leave out the records of aborted transactions; reads the input twice", group);
 }
 
 }  // namespace kparse::cli

@@ -36,6 +36,7 @@ struct PacketRange {
 /// Which records Listing::records shows. An empty list lets all through; within a list one match suffices.
 /// Keys and values that start with "0x" also match the bytes that their digits stand for. With
 /// RecordOptions::values, they also match DecodedValue::text().
+/// `without_headers`, `tombstones` and `without_aborted` also leave out control records, such as transaction markers.
 struct RecordFilter {
   std::vector<std::string> keys = {};     ///< The whole key; * and ? are wildcards.
   std::vector<std::string> values = {};   ///< A part of the value.
@@ -43,6 +44,10 @@ struct RecordFilter {
   std::vector<NumberRange> partitions = {};
   std::vector<NumberRange> offsets = {};          ///< A produced record without a successful response has no offset.
   std::vector<std::string> without_headers = {};  ///< Like `headers`, but no entry may match.
+  bool tombstones = false;                        ///< Only records whose value is null.
+  /// Leaves out the records of aborted transactions, and warns of those whose outcome is unknown. Files are read twice.
+  /// In a pipe or a live source, only a Fetch response's own list of aborted transactions applies.
+  bool without_aborted = false;
 };
 
 /// Which messages are shown. All conditions must hold.

@@ -55,6 +55,10 @@ struct AnalyzerOptions {
   /// For View::headers. Where `report` is the only analyzer, it sees all messages, and the filters only choose the
   /// records that it counts.
   bool filters_only_records = false;
+  /// Shard::header_copies, with `report`. View::headers shows it, unless summaries have been merged.
+  bool header_copies = false;
+  /// Those of RenderOptions::required_headers. One with a wildcard or a value can be checked only if it is given here.
+  std::vector<std::string> required_headers = {};
 };
 
 /// A Pipeline analyses one observation: either one run(), or feed() and advance() up to finish(). After that, and after

@@ -54,7 +54,7 @@ struct RenderOptions {
   /// fitted.
   std::size_t width = 0;
   bool list_infos = false;  ///< Text that lists info findings even without `all`. Otherwise one line counts them.
-  /// For View::headers: names whose absence from an application's records is listed.
+  /// For View::headers: what each record of an application must have, in the forms of RecordFilter::headers.
   std::vector<std::string> required_headers = {};
   /// The options of the commands `kparse lint` and `kparse frames` that the HTML report suggests, such as "--keylog",
   /// "keys.txt". If both are empty, `selection` is used.

@@ -142,6 +142,9 @@ struct TopicClientRow {
   std::uint64_t old_version_records = 0;  ///< Records in a Produce or Fetch version that cannot carry headers.
   std::int16_t old_version = -1;          ///< The highest such version, or -1.
   Stamp first;                            ///< The packet in which the first message with batches begins.
+  /// By entry of AnalyzerOptions::required_headers that has a wildcard or a value: the records with headers that do
+  /// not match it, and those that do.
+  std::map<std::string, std::array<std::uint64_t, 2>> header_matches = {};
 
   [[nodiscard]] std::uint64_t weight() const noexcept { return record_sets; }
   void merge(TopicClientRow&& other);

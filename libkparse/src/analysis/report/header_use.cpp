@@ -8,11 +8,14 @@
 
 #include "analysis/common/topic_index.h"
 #include "analysis/report/report.h"
+#include "dump/record_match.h"
 #include "kparse/payload.h"
 #include "kparse/schema.h"
 #include "model/header_support.h"
 #include "render/human.h"
 #include "render/sort_rows.h"
+#include "support/extract_inputs.h"
+#include "support/url.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -126,6 +129,59 @@ std::string why_records_were_missed(const Report& report) {
   return undecoded ? "a message could not be decoded" : "";
 }
 
+std::optional<std::uint64_t> records_not_matching(const ClientUse& client, const std::string& form) {
+  if (is_plain_header(form)) return client.lacking(form);
+  const TopicClientRow& row = client.row;
+  const auto found = row.header_matches.find(form);
+  const auto [others, matching] = found != row.header_matches.end() ? found->second : std::array<std::uint64_t, 2>{};
+  if (others + matching != row.with_headers) return std::nullopt;
+  return row.records - std::min(row.records, matching);
+}
+
+std::uint64_t exempt_records(const TopicUse& topic, const TopicClientRow& row) {
+  // Followers also copy Kafka's own topics, which an id without a name may stand for.
+  if (is_internal_topic(topic.label.name) || (row.copy == Copy::replicated && topic.label.name.empty()))
+    return row.records;
+  // The broker removes the headers for an old Fetch version, so these copies say nothing of the records.
+  return row.copy == Copy::produced ? 0 : std::min(row.records, row.old_version_records);
+}
+
+/// By topic, the records of compressed batches that redaction has made unreadable. They are counted, but have no size.
+std::map<std::string, std::uint64_t> filler_records(const Report& report) {
+  std::map<std::string, std::uint64_t> filler;
+  if (report.data.seen.batches_redacted == 0) return filler;
+  for (const auto& [key, row] : report.data.topics.by_key)
+    filler[label_of(row.topic, report.topic_names).shown()] +=
+        row.records() - std::min<std::uint64_t>(row.records(), row.record_bytes.count());
+  return filler;
+}
+
+/// Returns false if a client's headers are unknown. The topic's `filler` records may be any client's.
+bool check_required_in(const TopicUse& topic, const std::string& form, std::uint64_t filler, RequiredHeader& required) {
+  bool known = true, has_culprit = false;
+  std::optional<Copy> first_copy;
+  for (const ClientUse& client : topic.clients) {
+    const TopicClientRow& row = client.row;
+    const std::uint64_t exempt = exempt_records(topic, row), checked = row.records - exempt;
+    std::optional<std::uint64_t> lacking = records_not_matching(client, form);
+    if (!lacking) {
+      known = known && checked == 0;
+      continue;
+    }
+    *lacking -= std::min(*lacking, filler);
+    required.checked += checked;
+    if (!first_copy && checked > 0) first_copy = row.copy;
+    if (first_copy == row.copy) required.first_copies.at(static_cast<std::size_t>(row.copy)) += checked;
+    const bool produced = row.copy == Copy::produced;
+    const std::uint64_t unreported = has_culprit && !produced ? *lacking : std::min(*lacking, exempt);
+    if (unreported > 0) required.unreported.push_back({&topic, &client, unreported});
+    if (unreported == *lacking) continue;
+    required.lacks.push_back({&topic, &client, *lacking - unreported});
+    has_culprit = produced;
+  }
+  return known;
+}
+
 }  // namespace
 
 Copy TopicUse::main_copy() const {
@@ -181,32 +237,17 @@ std::optional<std::uint64_t> ClientUse::lacking(std::string_view name) const {
   return std::nullopt;
 }
 
-RequiredHeader check_required(const Report& report, const std::string& name) {
+RequiredHeader check_required(const Report& report, const std::string& form) {
   const HeaderUse& use = report.header_use;
-  RequiredHeader required{.name = name};
-  bool unknown = !use.has_all_clients;
-  for (const auto& [shown_name, topic] : use.topics) {
-    if (is_internal_topic(topic.label.name)) continue;
-    bool has_culprit = false;
-    std::optional<Copy> first_copy;
-    for (const ClientUse& client : topic.clients) {
-      const TopicClientRow& row = client.row;
-      // Followers also copy Kafka's own topics, which an id without a name may stand for.
-      if (row.copy == Copy::replicated && topic.label.name.empty()) continue;
-      // The broker removes the headers for an old Fetch version, so these copies say nothing of the records.
-      const std::uint64_t stripped = row.copy == Copy::produced ? 0 : std::min(row.records, row.old_version_records);
-      const std::optional<std::uint64_t> lacking = client.lacking(name);
-      unknown = unknown || !lacking;
-      if (!lacking) continue;
-      required.checked += row.records - stripped;
-      if (!first_copy && row.records > stripped) first_copy = row.copy;
-      if (first_copy == row.copy)
-        required.first_copies.at(static_cast<std::size_t>(row.copy)) += row.records - stripped;
-      if (*lacking <= stripped || (has_culprit && row.copy != Copy::produced)) continue;
-      required.lacks.push_back({&topic, &client, *lacking - stripped});
-      has_culprit = row.copy == Copy::produced;
-    }
+  RequiredHeader required{.name = url::without_credentials(form)};
+  if (form.find('=') != std::string::npos && extract_mark::of_inputs(report.summary).content) {
+    required.doubt = "the values of headers are redacted";
+    return required;
   }
+  bool unknown = !use.has_all_clients;
+  std::map<std::string, std::uint64_t> filler = filler_records(report);
+  for (const auto& [shown_name, topic] : use.topics)
+    if (!check_required_in(topic, form, filler[shown_name], required)) unknown = true;
   sort_rows(required.lacks, [](const RequiredHeader::Lack& a, const RequiredHeader::Lack& b) {
     return std::pair(a.client->row.copy, b.records) < std::pair(b.client->row.copy, a.records);
   });

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "analysis/common/describe.h"
+#include "kparse/analysis/render.h"
 #include "kparse/analysis/summary.h"
 #include "render/page.h"
 
@@ -70,14 +71,16 @@ struct RequiredHeader {
     const ClientUse* client;
     std::uint64_t records;
   };
-  std::string name;
+  std::string name;           ///< As it was typed, but without a URL's credentials.
   std::uint64_t checked = 0;  ///< Records, counting each copy.
   /// By Copy. Each topic adds only its first kind of copy, so that a record does not count on every hop.
   std::array<std::uint64_t, 3> first_copies = {};
   std::vector<Lack> lacks = {};
+  /// Other records without the header: exempt ones, and fetched ones of a topic whose producer is in `lacks`.
+  std::vector<Lack> unreported = {};
   std::string doubt = {};  ///< Why no lack would prove nothing, or "".
 };
-[[nodiscard]] RequiredHeader check_required(const Report& report, const std::string& name);
+[[nodiscard]] RequiredHeader check_required(const Report& report, const std::string& form);
 
 [[nodiscard]] std::string_view name_of(Copy copy) noexcept;
 [[nodiscard]] std::string sentence_of(const Report& report, const HeaderNote& note);
@@ -89,7 +92,7 @@ void describe_header_use(Fields& f, const Report& report);
 void describe_header_view(Fields& f, const Report& report, const std::vector<std::string>& required);
 /// For CSV. The first object only names the columns.
 void describe_header_lines(Fields& f, const Report& report);
-void compose_header_view(Page& page, const Report& report, const std::vector<std::string>& required);
+void compose_header_view(Page& page, const Report& report, const RenderOptions& options);
 void compose_header_notes(Page& page, const Report& report, std::size_t most);
 /// For the report: a table of each client's headers, and one of each topic's producers.
 void compose_client_headers(Page& page, const Report& report);

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "analysis/report/header_use.h"
+#include "analysis/report/missing_records.h"
 #include "analysis/report/text_parts.h"
 #include "render/sort_rows.h"
 
@@ -137,19 +138,53 @@ std::string checked_records(const RequiredHeader& required) {
                     : fmt::format("all {} records", fmt::join(counts, " and "));
 }
 
-void compose_required(Page& page, const Report& report, const RequiredHeader& required) {
-  page.blank();
+/// Breaks lines with a backslash, so that the command can be copied from a terminal.
+void compose_shell_command(Page& page, const std::vector<std::string>& words, std::size_t width) {
+  constexpr std::size_t indent = 4;
+  constexpr std::string_view continued = " \\";
+  std::string line;
+  for (const std::string& word : words) {
+    if (width > 0 && !line.empty() && indent + line.size() + 1 + word.size() + continued.size() > width) {
+      // The renderer would break a line that is too long before the backslash.
+      line += continued.substr(indent + line.size() + continued.size() > width ? 1 : 0);
+      page.line(indent, Style::plain, std::exchange(line, {}));
+    }
+    line.append(line.empty() ? "" : " ").append(word);
+  }
+  page.line(indent, Style::plain, line);
+}
+
+void compose_required(Page& page, const Report& report, const RequiredHeader& required, const RenderOptions& options) {
   const std::string name = header_name_shown(required.name);
   if (required.lacks.empty() && required.doubt.empty())
     return page.line(0, Style::green, fmt::format("Required header {}: in {}.", name, checked_records(required)));
   if (required.lacks.empty())
     return page.line(0, Style::yellow, fmt::format("Required header {}: inconclusive: {}.", name, required.doubt));
-  page.line(0, Style::red, fmt::format("Required header {}: missing", name));
+  std::uint64_t records = 0;
+  for (const RequiredHeader::Lack& lack : required.lacks) records += lack.records;
+  page.line(0, Style::red, fmt::format("Required header {}: missing from {}.", name, plural(records, "record")));
   const std::size_t most = std::min(required.lacks.size(), report.rows_shown(most_listed_notes));
   for (const RequiredHeader::Lack& lack : std::span(required.lacks).first(most))
     page.paragraph(sentence_of(required, lack), 4, "  - ");
   and_more(page, most, required.lacks.size(), "clients");
-  page.line(2, Style::dim, "kparse records --without-header NAME lists the records.");
+  if (required.name.find(',') < required.name.find('='))
+    page.line(2, Style::yellow, "The comma is part of the name. For several headers, repeat --require.");
+  if (!required.doubt.empty()) page.line(2, Style::yellow, fmt::format("There may be more: {}.", required.doubt));
+  const MissingRecords missing = missing_records(report, required, options);
+  page.line(2, Style::dim, missing.introduction);
+  for (const auto& command : missing.commands) compose_shell_command(page, command, options.width);
+}
+
+/// The worst verdict comes first. Returns whether all checks passed.
+bool compose_verdicts(Page& page, const Report& report, const RenderOptions& options) {
+  std::vector<RequiredHeader> checks;
+  checks.reserve(options.required_headers.size());
+  for (const std::string& form : options.required_headers) checks.push_back(check_required(report, form));
+  sort_rows(checks, [](const RequiredHeader& a, const RequiredHeader& b) {
+    return std::pair(a.lacks.empty(), a.doubt.empty()) < std::pair(b.lacks.empty(), b.doubt.empty());
+  });
+  for (const RequiredHeader& check : checks) compose_required(page, report, check, options);
+  return checks.empty() || (checks.front().lacks.empty() && checks.front().doubt.empty());
 }
 
 }  // namespace
@@ -212,20 +247,24 @@ void compose_client_headers(Page& page, const Report& report) {
   page.paragraph(listed(bare, report.rows_shown(most_listed_topics)), 2, "No headers: ");
 }
 
-void compose_header_view(Page& page, const Report& report, const std::vector<std::string>& required) {
+void compose_header_view(Page& page, const Report& report, const RenderOptions& options) {
   page.section("headers");
   const HeaderUse& use = report.header_use;
-  if (use.notes.empty() && (!use.has_all_clients || !use.has_all_names)) {
+  const bool passed = compose_verdicts(page, report, options);
+  const bool has_notes = !use.notes.empty() || copies_lose_headers(report);
+  if (!has_notes && (!use.has_all_clients || !use.has_all_names)) {
     page.line(0, Style::yellow, "Some clients or header names were left out. Nothing stands out among the others.");
-  } else if (use.notes.empty()) {
+  } else if (!has_notes && passed) {
     page.line(0, Style::plain,
               use.topics.empty() ? "No records were seen."
                                  : "Nothing stands out among the headers of the records that were seen.");
-  } else {
+  } else if (has_notes) {
+    if (!options.required_headers.empty()) page.blank();
     page.heading(styled(Style::bold, "What stands out"));
+    text_copy_notes(page, report);
     compose_header_notes(page, report, most_listed_notes);
   }
-  for (const std::string& name : required) compose_required(page, report, check_required(report, name));
+  text_copies(page, report);
   compose_client_headers(page, report);
   page.section("seen");
   page.blank();

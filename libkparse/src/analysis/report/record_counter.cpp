@@ -46,6 +46,7 @@ struct RecordCounter::Sink : RecordSink {
           !places->count_usual(r, table, *counter.source.at, sums)) [[unlikely]] {
         if (!detail::headers_whole(r.headers.data(), r.headers.data() + r.headers.size(), r.header_count)) return false;
         sums = counter.count_headers(via, topic, row, table, batch.draft, Record(r));
+        if (shared && !counter.matchers_.empty()) counter.count_matches(batch, Record(r));
       }
       seen.headers += static_cast<std::uint64_t>(r.header_count);
       header_bytes += sums.bytes;
@@ -144,6 +145,21 @@ struct RecordCounter::Sink : RecordSink {
     client->old_version = std::max(client->old_version, counter.source.old_version);
   }
 };
+
+void RecordCounter::match_headers(const std::vector<std::string>& forms) {
+  for (const std::string& form : forms) {
+    if (is_plain_header(form)) continue;  // The table of names has its count.
+    auto& [kept, matcher] = *matchers_.try_emplace(form).first;
+    matcher = RecordMatcher({}, {}, {&kept, 1});
+    short_cuts_ = lone_ = false;
+  }
+}
+
+void RecordCounter::count_matches(const Batch& batch, const Record& record) {
+  if (batch.control || source.client == nullptr) return;
+  for (const auto& [form, matcher] : matchers_)
+    ++source.client->header_matches[form][matcher && matcher->matches(nullptr, {}, batch, record) ? 1 : 0];
+}
 
 HeaderSums RecordCounter::count_headers(Via via, const TopicRef& topic, LiveTopic* row, HeaderTables& table,
                                         bool of_draft, const Record& record) {

@@ -2,6 +2,10 @@
 // Opens record batches and counts what is in them.
 #pragma once
 
+#include <map>
+#include <optional>
+
+#include "dump/record_match.h"
 #include "kparse/compress.h"
 #include "kparse/events.h"
 #include "kparse/record_listener.h"
@@ -39,6 +43,9 @@ class RecordCounter {
   template <bool produced>
   [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, LiveTopic&, HeaderTables&, Seen&);
 
+  /// Before the first count: fills TopicClientRow::header_matches for these.
+  void match_headers(const std::vector<std::string>& forms);
+
   RecordsSource source;  ///< Set it before each count.
 
  private:
@@ -47,10 +54,13 @@ class RecordCounter {
   [[gnu::noinline]] HeaderSums count_headers(Via, const TopicRef&, LiveTopic*, HeaderTables&, bool of_draft,
                                              const Record&);
 
+  [[gnu::cold, gnu::noinline]] void count_matches(const Batch&, const Record&);
+
   RecordOptions options_;
   const HeaderRegister& names_;
-  const bool short_cuts_;
-  const bool lone_;  ///< read_lone_record() may be tried
+  bool short_cuts_;
+  bool lone_;  ///< read_lone_record() may be tried
+  std::map<std::string, std::optional<RecordMatcher>> matchers_;  ///< Each refers to its key.
   Scratch scratch_;
   KeyBuilder key_;
   std::uint64_t record_ = 0;  ///< of the newest with headers

@@ -31,6 +31,8 @@ class ReportObserver final : public Analyzer, RoutineObserver {
 
   /// Before the first event: `listener` receives all records that are opened.
   void share_records(RecordListener& listener) noexcept { listener_ = &listener; }
+  /// See RecordCounter::match_headers().
+  void match_headers(const std::vector<std::string>& forms) { counter_.match_headers(forms); }
 
   /// The totals so far.
   [[nodiscard]] const Seen& seen() const noexcept { return data_.seen; }

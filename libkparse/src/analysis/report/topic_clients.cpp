@@ -40,6 +40,8 @@ void TopicClientRow::merge(TopicClientRow&& other) {
   old_format += other.old_format;
   old_version_records += other.old_version_records;
   old_version = std::max(old_version, other.old_version);
+  for (const auto& [form, counts] : other.header_matches)
+    for (std::size_t i = 0; i < counts.size(); ++i) header_matches[form][i] += counts[i];
   keep_earliest(first, other.first);
 }
 

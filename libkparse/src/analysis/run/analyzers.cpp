@@ -13,6 +13,7 @@
 #include "analysis/findings/findings_out.h"
 #include "analysis/groups/group_observer.h"
 #include "analysis/incidents/incident_analyzer.h"
+#include "analysis/report/copy_analyzer.h"
 #include "analysis/report/filler.h"
 #include "analysis/report/report_observer.h"
 #include "analysis/report/schema_analyzer.h"
@@ -221,11 +222,15 @@ void Analyzers::add_report(const AnalyzerOptions& options) {
   auto& report = add<report::ReportObserver>(options.records,
                                              options.headers != nullptr ? *options.headers : report::no_register(),
                                              reading_.short_cuts, model_.budget());
+  report.match_headers(options.required_headers);
   if (RecordListener* const listener = linter_ && !lint_cluster_ ? linter_->record_listener() : nullptr)
     report.share_records(*listener);
   if (options.records.values != nullptr) add<report::SchemaAnalyzer>(options.records, model_.budget());
   if (options.timeline) add<timeline::TimelineAnalyzer>(model_, report.seen());
   if (options.timeline) add<report::EstimateAnalyzer>(model_);
+  if (!options.header_copies) return;
+  const auto selects = [this](const TopicRef& topic) { return !choice_ || choice_->selects(topic); };
+  add<report::CopyAnalyzer>(model_, options.records, selects, reading_.split.shards > 1);
 }
 
 void Analyzers::start_from(const model::Placement& placement) {

@@ -14,6 +14,8 @@
 #include "analysis/records/record_selection.h"
 #include "analysis/records/record_template.h"
 #include "analysis/records/record_text.h"
+#include "analysis/run/packet_lines.h"
+#include "analysis/run/read_outcomes.h"
 #include "analysis/run/record_listing.h"
 #include "analysis/run/row_choice.h"
 #include "analysis/run/segment_records.h"
@@ -130,8 +132,9 @@ Status list_messages(ListingInput& input, const ListingSetup& setup, EntryLimit&
     return {Failure::bad_argument,
             "packets cannot be selected in standard input or live traffic, which can be read only once"};
   const std::vector<AskedPacket> packets = look_up(filter.packets, setup.captures, pipeline.archive_limits);
+  PacketLines lines(packets);
   MessageSelection selection(
-      filter, [&packets](const ConversationInfo& c, const Frame& f) { return touches(packets, c, f); }, limit,
+      filter, [&lines](const ConversationInfo& c, const Frame& f) { return lines.selects(c, f); }, limit,
       &input.chosen);
   MessageSelection* const selected =
       selection.filters() || setup.count > 0 || has_filters(pipeline) ? &selection : nullptr;
@@ -143,10 +146,17 @@ Status list_messages(ListingInput& input, const ListingSetup& setup, EntryLimit&
   } else {
     status = list_frames(input, setup, selected, limit, out, any_end);
   }
-  if (selection.filters() && selection.seen() > 0 && limit.entries() == 0 && !any_end)
-    diagnostics_of(pipeline).warning("", !filter.packets.empty() && packets.empty()
-                                             ? "--packet: the capture has no such packet"
-                                             : no_message_matches(filter, selection.seen()));
+  // Any other selection may have hidden the message that a packet belongs to.
+  const bool describes = !packets.empty() && status.ok() && limit.wanted() && !has_filters(pipeline) &&
+                         !filter.errors && !filter.slower_than_ns;
+  if (describes && setup.listing == Listing::dump && setup.format == Format::text) {
+    lines.describe(filter.packets, [&out](const std::string& line) { out.write(line + '\n'); });
+  } else if (!filter.packets.empty() && packets.empty() && status.ok()) {
+    diagnostics_of(pipeline).warning("", "--packet: the capture has no such packet");
+  } else if (selection.filters() && (describes || selection.seen() > 0) && limit.entries() == 0 && !any_end) {
+    const std::string content = packets.size() == 1 ? fmt::format(" ({})", packets[0].content) : "";
+    diagnostics_of(pipeline).warning("", no_message_matches(filter, selection.seen()) + content);
+  }
   return status;
 }
 
@@ -250,6 +260,8 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
   RecordOut* const lines = input.records != nullptr ? input.records : formatter.get();
   RecordSelection selection(setup.record_filter, !setup.record_template, limit, *lines, setup.records.values,
                             &header_types);
+  if (setup.record_filter.without_aborted)
+    selection.set_outcomes(read_outcomes(setup.captures, pipeline, setup, segments));
   const bool selects = selection.filters() || setup.count > 0 || setup.record_template;
   RecordOut& selected = selects ? selection : *lines;
   RecordObserver observer(*pipeline.cluster, setup.records, selected, ProduceHold::default_limit, pipeline.memory_hook);

@@ -279,7 +279,7 @@ void compose_headers(Page& page, const Summary& summary, const RenderOptions& op
   if (summary.run.analysed_nothing()) return compose_nothing_analysed(page, summary);
   report::Report traffic(summary);
   if (options.all) traffic.least_rows = SIZE_MAX;
-  report::compose_header_view(page, traffic, options.required_headers);
+  report::compose_header_view(page, traffic, options);
   report::text_inferred(page, summary.inferred_names);
 }
 

@@ -25,7 +25,10 @@ namespace kparse::analysis {
 
 KPARSE_STORED(Summary, run, topic_names, traffic, network, audit, metrics, shards, timeline, observations,
               tls_estimates, inferred_names);
-KPARSE_STORED(Shard, captures, groups, transactions, trace, delays, details, findings);
+KPARSE_STORED(Shard, captures, groups, transactions, trace, delays, details, findings, header_copies);
+KPARSE_STORED(HeaderCopies, routes, unproven, not_compared, limits);
+KPARSE_STORED(HeaderCopies::Route, client, host, from, to, records, old_format, losses);
+KPARSE_STORED(HeaderCopies::Loss, name, renamed_to, records, read, written);
 
 KPARSE_STORED(Stamp, time_ns, packet, file);
 KPARSE_STORED(TableLimit, name, limit, left_out, why);
@@ -79,7 +82,8 @@ KPARSE_STORED(report::PartitionSet, bits, beyond);
 KPARSE_STORED(report::Calls, counts, total);
 KPARSE_STORED(report::HeaderRow, count, repeats, bytes, nulls, invalid, draft, name, kind, registered, topic);
 KPARSE_STORED(report::TopicClientRow, topic, copy, client, host, record_sets, records, with_headers, bytes,
-              record_bytes, header_bytes, codecs, acks, old_format, old_version_records, old_version, first);
+              record_bytes, header_bytes, codecs, acks, old_format, old_version_records, old_version, first,
+              header_matches);
 KPARSE_STORED(report::ClientHeaderRow, owner, name, kind, type, count, repeats, nulls, malformed, value_bytes, min_size,
               max_size, first, first_odd);
 KPARSE_STORED(report::ClientIdentity, name, software, software_version, authenticated, refused, mechanism, principal);

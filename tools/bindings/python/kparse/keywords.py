@@ -220,12 +220,16 @@ class RecordsOptions(_CaptureOptions, _ValueOptions, total=False):
     """Only these partitions, such as 0,3-5."""
     offset: _Number | Iterable[_Number] | None
     """Only offset N, N-M, or N- and later."""
+    tombstones: bool | None
+    """Only records whose value is null."""
+    without_aborted: bool | None
+    """Leave out the records of aborted transactions; reads the input twice."""
     value: _Binary | Iterable[_Binary] | None
     """Only records whose value contains TEXT, or these bytes after 0x; null also finds tombstones."""
     header: _Pairs | None
     """Only records with this header; * and ? are wildcards."""
     without_header: _Pairs | None
-    """Only records that --header would not show."""
+    """Only records without this header, and no transaction markers."""
     unverified: bool | None
     """Also list the whole records of batches that the capture has cut, with a mark."""
     count: _Number | None
