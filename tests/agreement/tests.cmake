@@ -30,9 +30,14 @@ agreement_test(without_metadata without_metadata.py)
 agreement_test(without_metadata_real SLOW without_metadata.py ${shared}/captures)
 agreement_test(chosen_rows chosen_rows.py ${sample_captures}/otel-traceparent.pcap ${sample_captures}/librdkafka-share-group.pcap)
 agreement_test(chosen_rows_real SLOW chosen_rows.py ${sample_captures} ${shared}/captures/real)
+agreement_test(totals totals.py ${sample_captures}/kraft-two-nodes.pcapng ${sample_captures}/otel-traceparent.pcap
+  ${sample_captures}/librdkafka-share-group.pcap)
+agreement_test(totals_cluster SLOW totals.py ${PROJECT_SOURCE_DIR}/samples/incidents/broker-stall.pcap.zst)
 
 # One command or format against another.
 agreement_test(same_rows same_rows.py ${sample_captures})
+agreement_test(csv_tables csv_tables.py ${PROJECT_SOURCE_DIR}/samples)
+agreement_test(csv_tables_real SLOW csv_tables.py ${shared}/captures/real)
 agreement_test(details details.py ${sample_captures})
 agreement_test(details_real details_real.py ${shared}/captures/incidents)
 agreement_test(one_answer one_answer.py ${shared}/captures/real)

@@ -10,9 +10,9 @@ namespace kparse::cli {
   return context.options.format != Format::text || !read_nothing(summary.run);
 }
 
-/// The text of a report has these sentences itself.
+/// The text of a report has these sentences itself, and TableOption warns of them for CSV.
 inline void warn_of_unmatched(Context& context, const Summary& summary) {
-  if (context.options.format == Format::text) return;
+  if (context.options.format == Format::text || context.options.format == Format::csv) return;
   for (const std::string& sentence : summary.run.unmatched) context.diagnostics.warning("", sentence);
 }
 

@@ -4,11 +4,11 @@
 
 #include "analysis/incidents/context/injected_faults.h"
 #include "analysis/incidents/incidents_out.h"
+#include "analysis/sheets/coverage.h"
 #include "command/incident_gate.h"
 #include "common/commands/check_status.h"
 #include "common/lint/settings.h"
 #include "common/options/option_kinds.h"
-#include "support/extract_inputs.h"
 
 namespace kparse::cli {
 
@@ -55,11 +55,7 @@ int IncidentGate::status_for(Context& context, const Summary& summary, int statu
       return least_ == "low" || incident.high_confidence();
     };
     if (std::ranges::any_of(incidents::judge(summary).list, counts)) check.failure = "an incident";
-    // A selection by options is the user's own choice, unlike one that someone has made in the file.
-    const bool selected = summary.observations->filtered && summary.run.merged.missing.empty() &&
-                          !extract_mark::of_inputs(summary.run).selected && summary.run.unmatched.empty() &&
-                          summary.run.connections.with_requests > 0;
-    check.doubt = selected ? "" : incidents::blind_spot(summary);
+    check.doubt = sheets::unintended_blind_spot(summary);
   }
   return check_status(context, check, summary.run, status);
 }

@@ -10,6 +10,7 @@
 
 #include "command/has_result.h"
 #include "command/incident_gate.h"
+#include "command/table_option.h"
 #include "common/commands/byte_input.h"
 #include "common/options/option_kinds.h"
 #include "common/options/output_guard.h"
@@ -27,7 +28,7 @@ class MergeCommand final : public Command {
                 "kparse report --shard 1/2 --save b.kps big.pcap\n"
                 "kparse merge a.kps b.kps\n"
                 "kparse merge --format html -o report.html summaries/\n",
-            .formats = {Format::text, Format::json, Format::html},
+            .formats = {Format::text, Format::json, Format::html, Format::csv},
             .takes = Takes::topic_ids | Takes::budget,
             .arguments = "FILE..."};
   }
@@ -44,10 +45,12 @@ class MergeCommand final : public Command {
     add_flag(table, "--lint,!--no-lint", lint_,
              "Include lint findings (default: if they were saved, except with --brief)", "Output");
     add_max_lag(table, max_lag_ns_);
+    csv_.declare(table, View::report);
     gate_.declare(table);
   }
 
   std::string check_arguments(CommonOptions& options) override {
+    if (std::string wrong = csv_.check(options); !wrong.empty()) return wrong;
     if (std::ranges::count(files_, "-") > 0 && std::ranges::count(options.topic_id_files, "-") > 0)
       return "- (standard input) can be given only once";
     return files_.empty() ? "missing saved summaries; kparse report --save FILE writes them" : gate_.check(files_);
@@ -76,8 +79,8 @@ class MergeCommand final : public Command {
     if (summary.observations && max_lag_ns_ > 0) summary.observations->max_lag_ns = max_lag_ns_;
     warn_of_unmatched(context, summary);
     for (const NotSeen& entry : summary.run.merged.missing)
-      context.diagnostics.warning("", "not seen: " + entry.message);
-    context.show(summary, how);
+      if (context.options.format != Format::csv) context.diagnostics.warning("", "not seen: " + entry.message);
+    csv_.show(context, summary, how);
     return gate_.status_for(context, summary, status_done);
   }
 
@@ -137,6 +140,7 @@ class MergeCommand final : public Command {
     Summary& summary = part.summary;
     const bool lint_given = table_->was_given("--lint");
     if (!summary.traffic) return part.name + " has no report";
+    if (!csv_.kind().is_in(summary)) return fmt::format("{} was saved without the {}", part.name, csv_.kind().name);
     for (Shard& shard : summary.shards) {
       if (details_ && !shard.details) return part.name + " was saved without --details";
       if (lint_ && !shard.findings) return part.name + " was saved without findings";
@@ -160,6 +164,7 @@ class MergeCommand final : public Command {
   const OptionTable* table_ = nullptr;
   std::int64_t max_lag_ns_ = 0;
   IncidentGate gate_;
+  TableOption csv_;
   std::vector<std::string> files_;
   bool brief_ = false, details_ = false, all_ = false, lint_ = false;
 };

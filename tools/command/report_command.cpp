@@ -11,6 +11,7 @@
 #include "common/options/command.h"
 #include "command/has_result.h"
 #include "command/incident_gate.h"
+#include "command/table_option.h"
 #include "common/options/option_kinds.h"
 #include "common/options/report_setup.h"
 #include "render/json_renderer.h"
@@ -26,9 +27,9 @@ class ReportCommand final : public Command {
                         "  kparse report --format html -o report.html capture.pcapng\n"
                         "  kparse report --format json rotated-*.pcap | jq '.apis[] | [.api, .latencyMs.p99]'\n"
                         "  kparse report --topic orders --client checkout capture.pcap.gz\n"
-                        "  kparse report --separate broker1.pcap broker2.pcap\n"
+                        "  kparse report --separate --table summary -o nightly.csv captures/\n"
                         "  kparse report --shard 0/4 --save part0.kps big.pcap    # for kparse merge\n",
-            .formats = {Format::text, Format::json, Format::html},
+            .formats = {Format::text, Format::json, Format::html, Format::csv},
             .takes = report_takes};
   }
 
@@ -40,10 +41,12 @@ class ReportCommand final : public Command {
               [this](const std::string& text) { return !(save_ = text).empty(); })
         .output(Content::summary);
     setup_.add_options(table);
+    csv_.declare(table, View::report);
     gate_.declare(table);
   }
 
   std::string check_arguments(CommonOptions& options) override {
+    if (std::string wrong = csv_.check(options); !wrong.empty()) return wrong;
     if (std::string wrong = gate_.check(options.captures); !wrong.empty()) return wrong;
     if (save_.empty()) return table_->was_given("--max-events") ? "--max-events needs --save" : "";
     if (options.separate) return "--save and --separate cannot be used together";
@@ -63,13 +66,14 @@ class ReportCommand final : public Command {
     if (!save_.empty()) return run_and_save(context);
     Summary summary;
     const int status = analyze(context, context.options.captures, summary);
-    if (status != status_usage && has_result(context, summary)) context.show(summary, view());
+    if (status != status_usage && has_result(context, summary)) csv_.show(context, summary, view());
     return status;
   }
 
  private:
   ReportSetup setup_;
   IncidentGate gate_;
+  TableOption csv_;
   std::string save_;
   const OptionTable* table_ = nullptr;
 
@@ -94,7 +98,7 @@ class ReportCommand final : public Command {
     }
     if (save_ == "-") return status;
     warn_of_unmatched(context, part.summary);
-    if (has_result(context, part.summary)) context.show(part.summary, view());
+    if (has_result(context, part.summary)) csv_.show(context, part.summary, view());
     return status;
   }
 
@@ -118,8 +122,8 @@ class ReportCommand final : public Command {
         (void)exit_status(describe(summary, view(), json));
         json.end(Nesting::object);
       } else if (has_result(context, summary)) {
-        if (!first) context.out.write("\n────────\n\n");
-        context.show(summary, view());
+        if (!first && context.options.format == Format::text) context.out.write("\n────────\n\n");
+        csv_.show(context, summary, view());
         first = false;
       }
       if (summary.run.stopped) break;

@@ -29,7 +29,7 @@ class TopCommand final : public Command {
                 "  tcpdump -U -w - port 9092 | kparse top -\n"
                 "  kparse top -i any --plain --interval 1m -o top.log\n"
                 "On the screen, press h for the keys and q to quit.\n",
-            .formats = {Format::text, Format::ndjson},
+            .formats = {Format::text, Format::ndjson, Format::csv},
             .takes = Takes::captures};
   }
 
@@ -85,8 +85,8 @@ class TopCommand final : public Command {
 
   int run(Context& context) override {
     const CommonOptions& options = context.options;
-    const bool json = options.format == Format::ndjson;
-    const bool on_screen = !plain_ && !json && context.out.is_terminal() && top::RawTerminal::available();
+    const bool on_screen =
+        !plain_ && options.format == Format::text && context.out.is_terminal() && top::RawTerminal::available();
     const bool streams = context.feed != nullptr || std::ranges::any_of(options.captures, is_pipe);
     // A pipe is not slowed down unasked, because the program that writes to it would drop packets.
     const std::optional<double> speed = on_screen && !streams ? speed_.value_or(1) : speed_;
@@ -107,8 +107,8 @@ class TopCommand final : public Command {
     } else {
       // A live source ends by itself on a signal, after it has given the packets that it still has.
       const std::atomic<bool>* const stop = context.feed != nullptr ? nullptr : options.stop;
-      display = std::make_unique<top::LogDisplay>(context.out,
-                                                  top::LogDisplay::Options{arrangement_, json, context.color(), stop});
+      display = std::make_unique<top::LogDisplay>(
+          context.out, top::LogDisplay::Options{arrangement_, options.format, context.color(), stop});
     }
     return exit_status(top::run(reading, options.captures, counting, speed, *display));
   }

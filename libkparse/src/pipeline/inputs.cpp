@@ -13,6 +13,7 @@
 
 #include "capture/file/head.h"
 #include "capture/file/log_segment.h"
+#include "capture/file/other_files.h"
 #include "capture/file/unwrap.h"
 #include "capture/file/virtual_file.h"
 #include "pipeline/log_segment_files.h"
@@ -62,6 +63,13 @@ class InputExpander {
     return true;
   }
 
+  /// Also true of "a.pcap.gz", which a full disk may have left empty.
+  static bool has_capture_name(std::string_view name) {
+    for (const std::string_view suffix : {".gz", ".zst", ".xz", ".bz2", ".lz4", ".zip"})
+      if (name.ends_with(suffix)) name.remove_suffix(suffix.size());
+    return capture::is_named_like_capture(name) || name.ends_with(".cap");
+  }
+
   /// A file that cannot be opened or decompressed counts as a capture, so that reading it reports the reason.
   static bool holds_capture(const std::string& name) {
     capture::RawSource raw(name, nullptr);
@@ -69,7 +77,18 @@ class InputExpander {
     capture::UnpackedInput unwrapped(raw, {});
     const std::vector<std::uint8_t> head = first_bytes(unwrapped.bytes(), capture::head_size);
     return !unwrapped.error().empty() || (head.empty() && unwrapped.bytes().damage()) ||
-           capture::may_be_capture(head) || capture::is_named_like_capture(name);
+           capture::may_be_capture(head) || has_capture_name(name);
+  }
+
+  /// What the first of a directory's files is, as a further sentence, or "".
+  static std::string advice_for_first(const std::string& directory, const std::vector<std::string>& files) {
+    if (files.empty()) return "";
+    const std::string path = directory + "/" + files[0];
+    capture::RawSource raw(path, nullptr);
+    if (!capture::regular_file_size(path) || !raw.open().empty()) return "";
+    capture::UnpackedInput unwrapped(raw, {});
+    const std::string_view advice = capture::other_file_advice(first_bytes(unwrapped.bytes(), capture::head_size));
+    return advice.empty() ? "" : fmt::format(". {} {}", files[0], advice);
   }
 
   void add_directory(const std::string& name) {
@@ -78,7 +97,8 @@ class InputExpander {
     for (std::filesystem::directory_iterator it(name, error), end; !error && it != end; it.increment(error)) {
       std::error_code ignored;
       if (it->path().filename().string().starts_with('.')) continue;
-      if (it->is_regular_file(ignored) && holds_capture(it->path().string()))
+      const bool broken_link = !std::filesystem::exists(it->path(), ignored) && has_capture_name(it->path().native());
+      if (broken_link || (it->is_regular_file(ignored) && holds_capture(it->path().string())))
         captures.push_back(it->path().string());
       else
         others.push_back(it->path().filename().string() + (it->is_directory(ignored) ? "/" : ""));
@@ -89,7 +109,9 @@ class InputExpander {
     std::sort(captures.begin(), captures.end());
     std::sort(others.begin(), others.end());
     warn_of_others(name, others);
-    if (captures.empty()) refuse(name, "is a directory without captures (subdirectories are not searched)");
+    if (captures.empty())
+      refuse(name,
+             "is a directory without captures (subdirectories are not searched)" + advice_for_first(name, others));
     for (const std::string& capture : captures) add_file(capture);
   }
 

@@ -48,7 +48,11 @@ Csv& Csv::text(std::string_view text) {
   return raw(cell_);
 }
 
-Csv& Csv::number(double value) { return std::isfinite(value) ? raw(fmt::format("{}", value)) : empty(); }
+Csv& Csv::number(double value) {
+  if (!std::isfinite(value)) return empty();
+  const std::string shortest = fmt::format("{}", value);
+  return raw(shortest.find('e') == std::string::npos ? shortest : fmt::format("{:f}", value));
+}
 
 void Csv::end_row() {
   out_.write("\r\n");

@@ -37,6 +37,20 @@ class Reports(PythonCase):
         self.assertGreater(len(applications), 8)
         self.assertEqual(applications, self.report(CLUSTER)["applications"])
 
+    def test_report_has_the_commands_tables(self):
+        report = kparse.report(CLUSTER)
+        for name in ("summary", "incidents", "applications", "topics", "brokers", "apis", "errors", "timeline"):
+            text = self.run_kparse("report", "--table", name, CLUSTER)
+            self.assertEqual(report.to_csv(name), text)
+            header, *lines = text.splitlines()
+            self.assertEqual([",".join(row) for row in report.table(name)], [header] * len(lines))
+            self.assertEqual(pyarrow.Table.from_pylist(report.table(name)).num_rows, len(lines))
+        self.assertEqual(report.table()[0]["requests"], report["seen"]["requests"])
+        self.assertRaisesRegex(kparse.UsageError, "timeline", report.table, "lag")
+        self.assertRaisesRegex(kparse.UsageError, "brief", kparse.report(JAVA, brief=True).table, "incidents")
+        with self.assertWarnsRegex(kparse.CaptureWarning, "encrypted"):
+            self.assertEqual(kparse.report(CLUSTER.parents[1] / "tls/tls13.pcap").table("errors"), [])
+
     def test_notebook_gets_the_html_report(self):
         report = kparse.report(JAVA)
         self.assertEqual(report.to_html(), self.run_kparse("report", "--format", "html", JAVA))

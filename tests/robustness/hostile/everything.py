@@ -10,13 +10,13 @@ OTHER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..
 # Arguments for each command, "FORMAT" being each of its formats. None: what it shows is what the user gave it, or
 # nothing of a capture. A command that isn't here is an error: new ones have to be looked at.
 RUNS = {
-    "report": [["--details", "--lint"], ["--separate"]],
+    "report": [["--details", "--lint"], ["--separate"]] + [["--table", t] for t in ("incidents", "applications", "topics", "brokers", "errors")],
     "top": [["--by", by] for by in ("topic", "client", "broker", "group")],
     "frames": [[]],
     "dump": [["--records", r, "--bytes", b] for r, b in (("none", "auto"), ("batches", "hex"), ("full", "auto"), ("full", "base64"), ("full", "hex"))],
     "records": [["--bytes", b, "--recognise"] for b in ("auto", "base64", "hex", "none")],
-    "groups": [["--all"], []],
-    "txns": [["--all"]],
+    "groups": [["--all"], [], ["--table", "offsets"]],
+    "txns": [["--all"], ["--table", "transactions"]],
     "trace": [["--list"], ["--by", "key", "--list"], ["--by", "trace", "--list"]],
     "diff": [[OTHER]],
     "lint": [["--all"], []],
@@ -42,7 +42,7 @@ def commands(kparse):
 
 def formats(kparse, command):
     text = subprocess.run([kparse, command, "--help"], capture_output=True, text=True, check=True).stdout
-    found = re.search(r"--format ([a-z|]+)", text)
+    found = re.search(r"^  --format ([a-z|]+)", text, re.M)
     return found.group(1).split("|") if found else [None]
 
 
@@ -52,6 +52,8 @@ def outputs(kparse, capture, folder, captures_only=False):
         for form in formats(kparse, command):
             for run in RUNS[command]:
                 if form == "html" and "--separate" in run:  # one page has one report
+                    continue
+                if form != "csv" and "--table" in run:
                     continue
                 words = [kparse, command] + (["--format", form] if form else []) + run
                 written = None

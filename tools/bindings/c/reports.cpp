@@ -2,11 +2,16 @@
 // Summaries: making, saving, merging and rendering them.
 #include <algorithm>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "analysis/sheets/tables.h"
 #include "bindings/c/invocation.h"
 #include "bindings/c/summary.h"
 #include "common/options/option_kinds.h"
 #include "kparse/analysis/inputs.h"
 #include "pipeline/not_seen.h"
+#include "render/csv_renderer.h"
 #include "render/json_renderer.h"
 #include "support/url.h"
 
@@ -51,6 +56,23 @@ Result merge_saved(std::span<const kparse_saved> saved, Invocation& call, kparse
   for (const NotSeen& entry : made.summary.run.merged.missing) diagnostics.warning("", "not seen: " + entry.message);
   for (const std::string& sentence : made.summary.run.unmatched) diagnostics.warning("", sentence);
   return call.take_result(cli::status_done);
+}
+
+template <class Renderer>
+Result render_table(const Summary& summary, std::string_view name) {
+  const sheets::TableKind* const kind = sheets::find_table(View::report, name);
+  if (kind == nullptr)
+    return {KPARSE_BAD_ARGUMENT,
+            fmt::format("the table must be one of {}", fmt::join(sheets::table_names(View::report), ", "))};
+  if (!kind->is_in(summary)) return {KPARSE_BAD_ARGUMENT, fmt::format("a brief report has no {}", name)};
+  StringOutput out;
+  Renderer renderer(out);
+  std::vector<std::string> warnings;
+  Result result = result_of(sheets::TableWriter(*kind, renderer, false).add(summary, warnings));
+  for (const std::string& warning : warnings) result.warnings += warning + '\n';
+  out.flush();
+  result.data = out.text();
+  return result;
 }
 
 }  // namespace
@@ -98,6 +120,9 @@ kparse_result* kparse_merge(const kparse_saved* saved, size_t count, const char*
 kparse_result* kparse_summary_render(const kparse_summary* summary, const char* format) {
   return entry([&]() -> Result {
     if (summary == nullptr || format == nullptr) return null_argument();
+    const std::string_view name = format, table = name.substr(name.find(':') + 1);
+    if (name.starts_with("csv:")) return render_table<CsvRenderer>(summary->summary, table);
+    if (name.starts_with("ndjson:")) return render_table<JsonRenderer>(summary->summary, table);
     for (const Format known : {Format::json, Format::text, Format::html}) {
       if (cli::name_of(known) != format) continue;
       RenderOptions how = summary->view;
@@ -107,7 +132,7 @@ kparse_result* kparse_summary_render(const kparse_summary* summary, const char* 
       result.data = out.text();
       return result;
     }
-    return {KPARSE_BAD_ARGUMENT, "the format must be json, text or html"};
+    return {KPARSE_BAD_ARGUMENT, "the format must be json, text, html, csv:TABLE or ndjson:TABLE"};
   });
 }
 

@@ -79,9 +79,8 @@ void describe_state(Fields& f, const Sample& sample) {
 
 }  // namespace
 
-void LogDisplay::write_json(const Sample& sample) {
-  JsonRenderer json(out_);
-  Fields f(json, sample.captures);
+void LogDisplay::describe_rows(const Sample& sample, FieldVisitor& visitor) const {
+  Fields f(visitor, sample.captures);
   for (const Row& total : sample.totals) {
     const bool application = total.key.traffic == Traffic::application;
     if (!application && !total.active) continue;
@@ -124,7 +123,12 @@ void LogDisplay::write_text(const Sample& sample) {
   if (!rows.empty()) write(layout.table(options_.arrangement, rows));
 }
 
-void LogDisplay::show(Sample sample) { options_.json ? write_json(sample) : write_text(sample); }
+void LogDisplay::show(Sample sample) {
+  if (options_.format == Format::text) return write_text(sample);
+  if (csv_) return csv_->add([&](FieldVisitor& visitor) { describe_rows(sample, visitor); });
+  JsonRenderer json(out_);
+  describe_rows(sample, json);
+}
 
 bool LogDisplay::attend(std::chrono::milliseconds wait) {
   out_.flush();

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: MIT
-// One block of text, or one JSON object for each row, per interval.
+// One block of text, or one JSON object or CSV line for each row, per interval.
 #pragma once
 
 #include <atomic>
 #include <cstddef>
+#include <optional>
 
 #include "command/top/columns.h"
+#include "command/top/csv_log.h"
 #include "command/top/display.h"
 #include "kparse/analysis/output.h"
+#include "kparse/analysis/render.h"
 
 namespace kparse::top {
 
@@ -15,22 +18,25 @@ class LogDisplay final : public Display {
  public:
   struct Options {
     Arrangement arrangement = {};
-    bool json = false;
+    Format format = Format::text;
     bool color = false;
     const std::atomic<bool>* stop = nullptr;  ///< Ends a replay that waits for its next interval.
   };
 
-  LogDisplay(Output& out, const Options& options) noexcept : out_(out), options_(options) {}
+  LogDisplay(Output& out, const Options& options) : out_(out), options_(options) {
+    if (options.format == Format::csv) csv_.emplace(out, options.arrangement.by);
+  }
 
   void show(Sample sample) override;
   bool attend(std::chrono::milliseconds wait) override;
 
  private:
   void write_text(const Sample& sample);
-  void write_json(const Sample& sample);
+  void describe_rows(const Sample& sample, FieldVisitor& visitor) const;
 
   Output& out_;
   const Options options_;
+  std::optional<CsvLog> csv_;
   bool first_ = true;
 };
 

@@ -108,6 +108,35 @@ void resolve_times(CommonOptions& o, Diagnostics& diagnostics, bool segments = f
 
 }  // namespace
 
+/// expand_inputs(), which also notes what it refuses.
+static Status expand_captures(CommonOptions& options, Diagnostics& diagnostics) {
+  class RefusalLog final : public DiagnosticHandler {
+   public:
+    RefusalLog(CommonOptions& into, Diagnostics& next) : into_(into), next_(next) {}
+    void warning(std::string_view file, std::string_view message) override { next_.warning(file, message); }
+    void error(std::string_view file, std::string_view message) override {
+      into_.refused_inputs.emplace_back(file, message);
+      next_.error(file, message);
+    }
+
+   private:
+    CommonOptions& into_;
+    Diagnostics& next_;
+  } refusals(options, diagnostics);
+  PipelineOptions listing = options;
+  listing.diagnostics = &refusals;
+  return expand_inputs(options.captures, listing);
+}
+
+CommonOptions for_one_capture(CommonOptions options, const std::string& name) {
+  options.captures = {name};
+  if (name == "-" || !options.interface.name.empty()) return options;
+  TimeResolver resolver(options, false);
+  if (options.from) options.from_ns = resolver.resolve(*options.from, std::nullopt);
+  if (options.to) options.to_ns = resolver.resolve(*options.to, options.from_ns);
+  return options;
+}
+
 PreparedInputs prepare_inputs(CommonOptions& options, const Command* command, Diagnostics& diagnostics) {
   if (!options.interface.name.empty()) {
     resolve_times(options, diagnostics);
@@ -127,7 +156,7 @@ PreparedInputs prepare_inputs(CommonOptions& options, const Command* command, Di
   }
   const bool segments = command != nullptr && command->reads_log_segments() && names_log_segments(options.captures);
   const int status =
-      exit_status(segments ? expand_log_segments(options.captures, options) : expand_inputs(options.captures, options));
+      exit_status(segments ? expand_log_segments(options.captures, options) : expand_captures(options, diagnostics));
   if (options.captures.empty()) return {status_input, false};
   resolve_times(options, diagnostics, segments);
   return {status, true};

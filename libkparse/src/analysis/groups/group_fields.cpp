@@ -2,9 +2,11 @@
 #include <algorithm>
 
 #include "analysis/common/members.h"
+#include "analysis/common/phrases.h"
 #include "analysis/groups/group_out.h"
 #include "kparse/events.h"
 #include "kparse/json.h"
+#include "kparse/saturate.h"
 
 namespace kparse::analysis::groups {
 namespace {
@@ -175,10 +177,34 @@ struct GroupFields {
     f.rows("deliveries", g.deliveries, row);
     f.duration_or_null("standstillMs", g.standstill_ns);
     f.count("generations", g.generations);
+    const OverviewRow overview = overview_of(g, seen);
+    f.count("currentMembers", count_current_members(g), overview.members_known);
+    f.integer_or_null("lag", overview.lag);
+    f.add("partial", FieldType::boolean, overview.with_lag < overview.partitions || !beyond_budget(seen.limits).empty(),
+          overview.lag >= 0);
+    f.count("partitions", overview.partitions, overview.partitions > 0);
+    f.count("partitionsMeasured", overview.with_lag);
+    f.count("errors", overview.errors);
   }
 };
 
 }  // namespace
+
+OverviewRow overview_of(const Group& g, const GroupsSeen& seen) {
+  OverviewRow row{.group = &g, .rebalances = g.generations, .members_known = !g.members.empty() || g.described_empty};
+  for (const Lag& l : lags(g, seen)) {
+    ++row.partitions;
+    row.errors += l.failed;
+    if (l.lag() < 0) continue;
+    ++row.with_lag;
+    row.lag = saturated_sum(std::max<std::int64_t>(row.lag, 0), l.lag());
+  }
+  if (g.partition_count > 0) row.partitions = g.partition_count;
+  for (const Event& e : g.events)
+    if (e.what == What::error || e.what == What::fenced) row.errors += e.count;
+  for (const auto& [key, delivery] : g.deliveries) row.errors += delivery.failed;
+  return row;
+}
 
 void describe(Fields& f, const GroupsSeen& seen) {
   f.rows("groups", seen.groups, [&](const Group& g) { GroupFields{f, seen, g}.describe(); });

@@ -11,6 +11,16 @@
 
 namespace kparse::analysis::groups {
 
+struct OverviewRow {
+  const Group* group = nullptr;
+  std::int64_t lag = -1;                      ///< -1: unknown for every partition
+  std::size_t partitions = 0, with_lag = 0;  ///< Those of its topics, and those of them whose lag is known.
+  std::uint64_t rebalances = 0, errors = 0;
+  bool members_known = false;
+};
+
+[[nodiscard]] OverviewRow overview_of(const Group& g, const GroupsSeen& seen);
+
 /// The members "groups" and "limits".
 void describe(Fields&, const GroupsSeen&);
 /// For people. `all`: also what is left out when there is much of it.

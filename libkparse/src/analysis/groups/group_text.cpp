@@ -324,29 +324,6 @@ struct Printer {
   }
 };
 
-struct OverviewRow {
-  const Group* group = nullptr;
-  std::int64_t lag = -1;                      ///< -1: unknown for every partition
-  std::size_t partitions = 0, with_lag = 0;  ///< Those of its topics, and those of them whose lag is known.
-  std::uint64_t rebalances = 0, errors = 0;
-};
-
-OverviewRow overview_of(const Group& g, const GroupsSeen& seen) {
-  OverviewRow row{.group = &g, .rebalances = g.generations};
-  for (const Lag& l : lags(g, seen)) {
-    ++row.partitions;
-    row.errors += l.failed;
-    if (l.lag() < 0) continue;
-    ++row.with_lag;
-    row.lag = saturated_sum(std::max<std::int64_t>(row.lag, 0), l.lag());
-  }
-  if (g.partition_count > 0) row.partitions = g.partition_count;
-  for (const Event& e : g.events)
-    if (e.what == What::error || e.what == What::fenced) row.errors += e.count;
-  for (const auto& [key, delivery] : g.deliveries) row.errors += delivery.failed;
-  return row;
-}
-
 std::vector<OverviewRow> worst_groups(const GroupsSeen& seen, bool all) {
   std::vector<OverviewRow> rows;
   for (const Group& g : seen.groups) rows.push_back(overview_of(g, seen));
@@ -385,7 +362,7 @@ void compose_overview(Page& page, const std::vector<OverviewRow>& rows, const Gr
     if (partial) partitions += " of " + human_count(row.partitions);
     table.row({printable(name_shown(g)),
                g.kind_known ? std::string(kparse::name_of(g.kind)) : "–",
-               g.members.empty() && !g.described_empty ? "–" : human_count(count_current_members(g)),
+               row.members_known ? human_count(count_current_members(g)) : "–",
                row.lag < 0 ? "–" : (partial ? "≥ " : "") + human_count(static_cast<std::uint64_t>(row.lag)), partitions,
                row.errors == 0 ? "–" : human_count(row.errors), row.rebalances == 0 ? "–" : human_count(row.rebalances),
                g.standstill_ns < 0 ? "–" : g.standstill_ns == 0 ? "none" : human_duration(g.standstill_ns)});

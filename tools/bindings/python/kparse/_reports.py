@@ -11,7 +11,7 @@ from typing import Any, Unpack
 from . import _native
 from ._files import replaced
 from ._options import Path, Paths, option_words, path_list, path_words
-from ._results import Status, checked, exception
+from ._results import Status, checked, exception, warn
 from ._urls import shown_argument
 from .keywords import ReportOptions
 
@@ -32,6 +32,24 @@ class Report(dict[str, Any]):
     def to_text(self) -> str:
         """The text of ``kparse report``."""
         return checked(self._summary.render("text")).decode(errors="replace")
+
+    def table(self, name: str = "summary") -> list[dict[str, Any]]:
+        """The rows of ``kparse report --table NAME``, with None for what is unknown.
+
+        The tables are summary, incidents, applications, topics, brokers, apis, errors and timeline.
+        """
+        return [json.loads(line) for line in self._render_table("ndjson", name).splitlines()[1:]]
+
+    def to_csv(self, table: str = "summary") -> str:
+        """The CSV of ``kparse report --table TABLE``. Its lines end in CRLF."""
+        return self._render_table("csv", table).decode()
+
+    def _render_table(self, format: str, name: str) -> bytes:
+        data = checked(self._summary.render(f"{format}:{name}"))
+        # A table that has only its header cannot say that the capture showed too little.
+        if data.count(b"\n") == 1 and (doubt := self.table()[0]["doubt"]):
+            warn(f"the empty table of {name} proves nothing: {doubt}")
+        return data
 
     def _repr_html_(self) -> str:
         # The frame keeps the page's styles and script apart from the notebook's.

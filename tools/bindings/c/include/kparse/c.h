@@ -106,7 +106,8 @@ typedef struct kparse_summary kparse_summary;
 /* Analyses captures as `kparse report` does. */
 KPARSE_C_API kparse_result* kparse_analyze(const char* const* paths, const char* const* options,
                                            const kparse_callbacks* callbacks, kparse_summary** summary);
-/* The data is the report. `format` is "json", "text" or "html". */
+/* The data is the report. `format` is "json", "text" or "html". "csv:NAME" gives a table of `kparse report --table`.
+ * So does "ndjson:NAME", whose first line only names the columns. */
 KPARSE_C_API kparse_result* kparse_summary_render(const kparse_summary* summary, const char* format);
 /* Changes the name under which the report shows a capture, or all captures in a directory or archive. */
 KPARSE_C_API kparse_result* kparse_summary_rename(kparse_summary* summary, const char* from, const char* to);

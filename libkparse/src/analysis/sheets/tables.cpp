@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/sheets/tables.h"
+
+#include <fmt/format.h>
+
+#include "analysis/sheets/columns.h"
+#include "analysis/sheets/rows.h"
+
+namespace kparse::analysis::sheets {
+namespace {
+
+const std::vector<TableKind>& all_tables() {
+  static const std::vector<TableKind> tables = {
+      {View::report,
+       "summary",
+       summary_columns,
+       add_summary_row,
+       "",
+       {"inputs", "seen.notSeen", "incidents", "findings", "shards.findings", "apis.latencyMs", "topicTraffic"}},
+      {View::report, "incidents", incident_columns, add_incident_rows, "incidents", {}, false},
+      {View::report, "applications", application_columns, add_listed_rows, "applications", {"applications"}, false},
+      {View::report, "topics", topic_columns, add_topic_rows, "topics", {"topicTraffic.produceLatencyMs"}},
+      {View::report,
+       "brokers",
+       broker_columns,
+       add_broker_rows,
+       "",
+       {"brokers", "nodes.listeners", "brokerLatency.latencyMs"}},
+      {View::report, "apis", api_columns, add_listed_rows, "apis"},
+      {View::report, "errors", error_columns, add_listed_rows, "errors"},
+      {View::report, "timeline", timeline_columns, add_timeline_rows, "timeline.series", {}, false},
+      {View::groups, "groups", group_columns, add_listed_rows, "groups"},
+      {View::groups, "offsets", offset_columns, add_listed_rows, "groups.offsets"},
+      {View::transactions, "producers", producer_columns, add_producer_rows, "txns"},
+      {View::transactions, "transactions", transaction_columns, add_transaction_rows, "txns.transactions"}};
+  return tables;
+}
+
+std::vector<std::string> limit_warnings(const FieldTree& json) {
+  const bool report = json.has("seen");
+  std::vector<std::string> warnings;
+  for (const FieldTree& limit : (report ? json["seen"] : json)["limits"].items)
+    warnings.push_back(fmt::format("not seen: {} beyond the limit", limit[report ? "name" : "table"].text()));
+  return warnings;
+}
+
+}  // namespace
+
+std::vector<std::string_view> table_names(View view) {
+  std::vector<std::string_view> names;
+  for (const TableKind& kind : all_tables())
+    if (kind.view == view) names.push_back(kind.name);
+  return names;
+}
+
+const TableKind* find_table(View view, std::string_view name) {
+  for (const TableKind& kind : all_tables())
+    if (kind.view == view && kind.name == name) return &kind;
+  return nullptr;
+}
+
+TableWriter::TableWriter(const TableKind& kind, FieldVisitor& out, bool separate)
+    : kind_(kind), separate_(separate), sheet_(out, {capture_columns, kind.columns}) {}
+
+Status TableWriter::add(const Summary& summary, std::vector<std::string>& warnings) {
+  Status status;
+  const Description description = [&](FieldVisitor& visitor) {
+    status = analysis::describe(summary, RenderOptions{.view = kind_.view}, visitor);
+  };
+  std::vector<std::string> paths = kind_.lookups;
+  paths.insert(paths.end(), {"seen.limits", "limits"});
+  const FieldTree json = read_fields(description, paths);
+  if (!status.ok()) return status;
+  warnings = limit_warnings(json);
+  const Coverage coverage = coverage_of(summary, !warnings.empty());
+  if (kind_.name == "applications" && !json.has("applications") && !summary.run.analysed_nothing())
+    warnings.emplace_back("applications are not measured in a selection by kparse extract, or in an old summary");
+
+  FieldTree capture;
+  if (summary.run.inputs.size() == 1) capture.add("capture", FieldType::text, summary.run.inputs.front().name);
+  capture.add("coverage", FieldType::text, std::string(coverage.name));
+  const Zeros zeros = coverage.doubt.empty() ? Zeros::measured : Zeros::unknown;
+  bool has_rows = false;
+  const auto add_row = [&](const FieldTree& row, const FieldTree& more) {
+    sheet_.add_row({&capture, &row, &more}, zeros);
+    has_rows = true;
+  };
+  kind_.add_rows({sheet_, description, json, coverage, kind_.list, add_row});
+  if (separate_ && !has_rows && !coverage.doubt.empty()) add_row({}, {});
+  return status;
+}
+
+void TableWriter::add_unreadable(const std::string& name, const std::string& why) {
+  FieldTree row;
+  row.add("capture", FieldType::text, name);
+  row.add("coverage", FieldType::text, std::string("unreadable"));
+  row.add("verdict", FieldType::text, std::string("inconclusive"));
+  row.add("notSeen", FieldType::text, why);
+  sheet_.add_row({&row});
+}
+
+}  // namespace kparse::analysis::sheets

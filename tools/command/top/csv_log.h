@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: MIT
+// The objects of the JSON log as one CSV table.
+#pragma once
+
+#include "analysis/sheets/sheet.h"
+#include "command/top/columns.h"
+#include "render/csv_renderer.h"
+
+namespace kparse::top {
+
+class CsvLog {
+ public:
+  /// Writes the header.
+  CsvLog(Output& out, By by);
+  CsvLog(const CsvLog&) = delete;
+  CsvLog& operator=(const CsvLog&) = delete;
+
+  /// `rows` visits the objects of one interval.
+  void add(const sheets::Description& rows);
+
+ private:
+  const By by_;
+  CsvRenderer csv_;
+  sheets::Sheet sheet_;
+};
+
+}  // namespace kparse::top
