@@ -15,7 +15,7 @@ class DumpCommand final : public Command {
     return {.summary = "Show every field of each message",
             .examples =
                 "kparse dump node1.pcap\n"
-                "kparse dump --packet 20 node1.pcap  the message that a finding cites\n"
+                "kparse dump --packet 20 node1.pcap  the packet that a finding cites\n"
                 "kparse dump --format ndjson --records batches *.pcap | jq 'select(.error)'\n"
                 "kparse dump --api JoinGroup --client checkout node1.pcap",
             .formats = {Format::text, Format::ndjson},

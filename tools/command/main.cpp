@@ -13,9 +13,10 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "capture/file/archive_index.h"
-#include "common/options/arguments.h"
+#include "common/options/habits.h"
 #include "common/commands/check_status.h"
 #include "common/options/command.h"
 #include "common/options/command_line.h"
@@ -33,6 +34,7 @@
 #include "common/process/large_heap.h"
 #include "common/process/memory_file.h"
 #include "common/process/terminal.h"
+#include "common/process/words.h"
 #include "render/text.h"
 #include "support/url.h"
 
@@ -76,6 +78,24 @@ bool has_template(const OptionTable& table) {
 /// Commands that write bytes or scripts have at most one format.
 bool is_for_reading(const CommandInfo& info) { return info.formats.size() > 1; }
 
+/// An option that other commands have is no typing error, so they are named in place of a similar spelling.
+std::string with_other_commands(const std::string& error) {
+  std::string_view rest = error;
+  if (!take_prefix(rest, "unknown option '")) return error;
+  const std::string_view typed = take_while(rest, [](char c) { return c != '\''; });
+  if (rest != "'" && !(rest.ends_with('?') && typed.starts_with("--"))) return error;
+  std::vector<std::string_view> owners;
+  for (const CommandRow& row : command_table()) {
+    const auto command = row.make();
+    CommonOptions options;
+    OptionTable table;
+    declare_options(table, *command, options);
+    if (std::ranges::any_of(table.rows, [typed](const Option& option) { return std::ranges::count(option.spellings(), typed) > 0; }))
+      owners.push_back(row.name);
+  }
+  return owners.empty() ? error : fmt::format("unknown option '{}'; commands that have it: {}", typed, fmt::join(owners, ", "));
+}
+
 FileOutput* unfinished = nullptr;  ///< for an end without destructors
 
 int run_command(const CommandRow& row, std::vector<std::string> args) {
@@ -93,7 +113,7 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   const ParsedLine line = parse_command_line(table, name, args);
   if (const std::string& wrong = line.error; !wrong.empty()) {
     const bool lacks_dashes = info.arguments.ends_with("[-- COMMAND...]") && wrong.starts_with("unknown") && !wrong.ends_with("?") && !has_dashes;
-    return usage(name, lacks_dashes ? wrong + "; put -- before a command to run" : wrong);
+    return usage(name, lacks_dashes ? wrong + "; put -- before a command to run" : with_other_commands(wrong));
   }
   if (line.wants_help && std::ranges::count(args, "-h") > 0 && std::ranges::count(args, "--help") == 0)
     return say(short_help_text(spec_of(row), terminal_size(STDOUT_FILENO).columns));
@@ -128,6 +148,8 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   FileOutput out(diagnostics);
   if (const std::string hint = format_hint(options, info.formats); !hint.empty() && !has_template(table))
     diagnostics.warning(options.output_file, hint);
+  if (options.output_file == "beginning" || options.output_file == "end" || options.output_file == "stored")
+    diagnostics.warning(options.output_file, "the result goes to this file: -o does not choose an offset, as it does in kcat");
   ValueSetup values;
   if (const int wrong = values.load(options, diagnostics)) return wrong;
   TopicIdFiles topic_ids(options, diagnostics);
@@ -180,10 +202,8 @@ int run(std::vector<std::string> args) {
     return usage("", fmt::format("options come after the command: move '{}'", url::shown_argument(args[0])));
   if (option_first ? std::ranges::any_of(args, names_a_capture) : names_a_capture(args[0]))
     return run_command(*std::ranges::find(command_table(), "report", &CommandRow::name), args);
-  if (option_first) return usage("", fmt::format("unknown option '{}'", args[0]));
-  const std::string near = nearest(args[0], names);
-  return usage("", fmt::format("unknown command '{}'{}", args[0],
-                               near.empty() ? "" : fmt::format("; did you mean '{}'?", near)));
+  if (option_first) return usage("", fmt::format("unknown option '{}'; give a command or a capture first", args[0]));
+  return usage("", fmt::format("unknown command '{}'{}", args[0], hint_for_command(args[0], names)));
 }
 
 /// Of the exception at hand.

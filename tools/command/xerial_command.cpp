@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: MIT
 // kparse xerial: snappy in the framing of snappy-java, written and read.
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "common/process/words.h"
 #include "common/commands/byte_input.h"
 #include "common/options/command.h"
 #include "common/options/option_kinds.h"
 #include "common/options/parse.h"
-#include "diagnose/diagnoser.h"
+#include "common/paste/paste.h"
+#include "common/paste/readings.h"
+#include "common/paste/recognise.h"
 #include "kparse/compress.h"
 #include "render/human.h"
 
@@ -39,7 +43,7 @@ class XerialCommand final : public Command {
 
   void declare(OptionTable& table) override {
     add_text(table, {"what", "encode|decode", "encode or decode"}, what_);
-    add_text(table, {"input", "FILE|-", "A file, or - for standard input (the default)"}, input_)
+    add_text(table, {"input", "FILE|-", "A file, or - for standard input (the default). decode also takes pasted bytes, as kparse decode does"}, input_)
         .input([this] { return Paths{input_}; });
     add_text(table, {"--block-size", "SIZE", "The largest block before compression (default: 32K)"}, block_size_);
     add_flag(table, "--raw", raw_, "Write one block without framing, as librdkafka does");
@@ -70,22 +74,53 @@ class XerialCommand final : public Command {
     std::vector<std::uint8_t> bytes;
     const InputFile in = open_input(input_);
     if (!in || !read_all(in.get(), bytes)) {
-      context.diagnostics.error(name(), std::strerror(errno));
+      const int error = errno;
+      pasted_ = !encoding && (error == ENOENT || error == ENAMETOOLONG) && !input_.empty() && read_paste(input_).recognised;
+      if (pasted_) return decode_paste(context, read_paste(input_));
+      context.diagnostics.error(name(), std::strerror(error));
       return status_input;
     }
-    if (hex_) {
-      auto parsed = parse_hex(as_text(bytes));
-      if (!parsed) {
-        context.diagnostics.error(name(), "not hex digits, two for each byte");
-        return status_findings;
-      }
-      bytes = std::move(*parsed);
+    if (auto parsed = hex_ ? parse_hex(as_text(bytes)) : std::nullopt)
+      return encoding ? encode(context, *parsed, how) : decode(context, *parsed);
+    if (encoding && hex_) {
+      context.diagnostics.error(name(), "not hex digits, two for each byte");
+      return status_findings;
     }
-    return encoding ? encode(context, bytes, how) : decode(context, bytes);
+    if (encoding) return encode(context, bytes, how);
+    // A raw block may consist of printable characters only.
+    if (likeness(context, bytes) > 0) return decode(context, bytes);
+    const PasteResult paste = read_pasted_file(std::string(as_text(bytes)));
+    const bool is_paste = hex_ || (paste.recognised && recognise_bytes(bytes).advice.empty());
+    return is_paste ? decode_paste(context, paste) : decode(context, bytes);
   }
 
  private:
-  [[nodiscard]] std::string name() const { return input_ == "-" ? "standard input" : input_; }
+  [[nodiscard]] std::string name() const {
+    if (pasted_) return "";
+    return input_ == "-" ? "standard input" : input_;
+  }
+
+  static Decompressed decompressed(const Context& context, Bytes bytes, Scratch& scratch) {
+    return decompress(Codec::snappy, bytes, scratch, {.max_out = context.options.max_batch, .max_ratio = context.options.max_ratio});
+  }
+
+  /// 2 for xerial framing, 1 for a whole raw block, and otherwise 0.
+  static int likeness(const Context& context, Bytes bytes) {
+    if (recognise_bytes(bytes).kind == Recognised::Kind::xerial) return 2;
+    Scratch scratch;
+    return decompressed(context, bytes, scratch).error ? 0 : 1;
+  }
+
+  int decode_paste(Context& context, const PasteResult& result) {
+    if (result.readings.empty()) {
+      context.diagnostics.error(name(), result.recognised ? result.error : "not hex, a hex dump, base64 or a byte array");
+      return status_findings;
+    }
+    const auto joined = [](const Paste& paste) { return fmt::format("{}", fmt::join(paste.chunks, "")); };
+    const Paste& best = *std::ranges::max_element(result.readings, {}, [&](const Paste& paste) { return likeness(context, bytes_of(joined(paste))); });
+    if (!best.warning.empty()) context.diagnostics.warning(name(), best.warning);
+    return decode(context, bytes_of(joined(best)));
+  }
 
   int failed(Context& context, const Error& e) const {
     context.diagnostics.error(
@@ -108,24 +143,19 @@ class XerialCommand final : public Command {
   }
 
   int decode(Context& context, Bytes bytes) {
-    if (text(bytes).starts_with(diagnose::snappy_stream_magic)) {
-      context.diagnostics.error(name(), "this is Snappy's own framing format (sNaPpY). Kafka uses xerial framing or one raw block");
+    Scratch scratch;
+    const Decompressed out = decompressed(context, bytes, scratch);
+    const Recognised other = out.error ? recognise_bytes(bytes) : Recognised{};
+    if (!other.advice.empty() && other.kind != Recognised::Kind::xerial) {
+      context.diagnostics.error(name(), other.advice);
       return status_findings;
     }
-    Scratch scratch;
-    const Decompressed out = decompress(Codec::snappy, bytes, scratch,
-                                        {.max_out = context.options.max_batch, .max_ratio = context.options.max_ratio});
+    if (const std::string unusual = unusual_xerial_versions(bytes); !unusual.empty()) context.diagnostics.warning(name(), unusual);
     write(context, out.data);
     if (out.error) return failed(context, out.error);
     if (!out.xerial) {
       context.diagnostics.detail(name(), fmt::format("one raw block, {} bytes", out.data.size()));
       return status_done;
-    }
-    if (out.xerial_version == swapped_one && out.xerial_compatible == swapped_one) {
-      context.diagnostics.warning(name(), "the version fields are little-endian: some readers refuse them");
-    } else if (out.xerial_version != 1 || out.xerial_compatible != 1) {
-      context.diagnostics.warning(name(), fmt::format("version {}, compatible with {}: 1 and 1 are usual",
-                                                      out.xerial_version, out.xerial_compatible));
     }
     if (const std::size_t ignored = surplus(bytes))
       context.diagnostics.warning(
@@ -146,6 +176,7 @@ class XerialCommand final : public Command {
 
   std::string what_, input_ = "-", block_size_;
   bool raw_ = false, little_endian_ = false, hex_ = false;
+  bool pasted_ = false;  ///< `input_` has the bytes, and names no file.
 };
 
 }  // namespace

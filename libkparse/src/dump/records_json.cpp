@@ -10,6 +10,7 @@
 #include "kparse/record_walk.h"
 #include "kparse/value_decoder.h"
 #include "records/cut_batch.h"
+#include "records/entry_fields.h"
 #include "support/extract_comments.h"
 
 namespace kparse {
@@ -236,6 +237,44 @@ struct CutBatchSink : RecordSink {
   out.end_object();
 }
 
+void write_entry_field(JsonWriter& out, const EntryField& f, BytesAs as) {
+  out.begin_object();
+  out.key("name");
+  (void)out.string(f.name);
+  out.key(f.is_data ? "size" : "value");
+  out.integer(f.number);
+  if (f.is_data && as != BytesAs::nothing) {
+    out.key(f.is_cut() ? "start" : "value");
+    write_bytes(out, f.number < 0 ? Bytes() : f.data, as);
+  }
+  out.end_object();
+}
+
+/// The fields of the header, record or old message in which `entry` ends.
+[[gnu::cold, gnu::noinline]] void write_cut_fields(const JsonOptions& options, JsonWriter& out, Bytes entry,
+                                                   std::uint64_t missing, std::string_view topic) {
+  const EntryStart start(entry, missing);
+  if (!start.is_cut || options.records != RecordsAs::full) return;
+  // Secrets are found only in whole records, and a topic without a name may be an internal one.
+  const bool secret = !options.show_secrets && (is_internal_topic(topic) || (topic.empty() && start.magic == 2));
+  const bool in_records = start.magic == 2 && entry.size() >= batch_header_size;
+  constexpr int most_fields = 1000;
+  int count = 0;
+  EntryFields fields(entry.subspan(in_records ? batch_header_size : 0), [&](const EntryField& f) {
+    if (count == 0) {
+      out.key("cutFields");
+      out.begin_array();
+    }
+    if (++count <= most_fields) write_entry_field(out, f, secret || start.codec != 0 ? BytesAs::nothing : options.bytes);
+  });
+  if (!in_records && fields.header(start.magic)) fields.key_and_value();
+  if (in_records && start.codec == 0) {
+    fields.skip_whole_records();
+    fields.record();
+  }
+  if (count > 0) out.end_array();
+}
+
 }  // namespace
 
 /// What stands between the outer brackets. False: not all of it is printable ASCII, and nothing was written.
@@ -294,8 +333,10 @@ Error write_record_set(JsonDump::Impl& shared, JsonWriter& out, Bytes records, s
   read_records(records, options, shared.records_scratch, sink);
   out.end_array();
   sink.finish();
-  if (sink.partial_bytes() > 0) [[unlikely]]
+  if (sink.partial_bytes() > 0) [[unlikely]] {
     write_cut_batch(shared, out, CutBatch(records, sink.partial_bytes(), set_size), topic, options);
+    write_cut_fields(shared.options, out, records.last(sink.partial_bytes()), set_size - records.size(), topic);
+  }
   return sink.first_error();
 }
 

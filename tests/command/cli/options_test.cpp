@@ -129,7 +129,7 @@ TEST(Options, MistakesAreNamed) {
   EXPECT_EQ(wrong_with({"--fromat", "json", "x"}), "unknown option '--fromat'; did you mean --format?");
   EXPECT_EQ(wrong_with({"--zzzzzzz", "x"}), "unknown option '--zzzzzzz'");
   EXPECT_EQ(wrong_with({"--top", "t", "x"}), "'--top' could be --topic or --topic-id or --topic-ids");
-  EXPECT_EQ(wrong_with({"-x"}), "unknown option '-x'");
+  EXPECT_EQ(wrong_with({"-y"}), "unknown option '-y'");
   EXPECT_NE(wrong_with({"--format", "xml", "x"}).find("'xml' for --format (expected text or json)"), std::string::npos);
   EXPECT_NE(wrong_with({"--max-batch", "much", "x"}).find("'much' for --max-batch (expected a size"), std::string::npos);
   EXPECT_NE(wrong_with({"--secrets", "hide", "x"}).find("'hide' for --secrets (expected show)"), std::string::npos);

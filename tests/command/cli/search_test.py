@@ -82,7 +82,7 @@ class Search(KparseCase):
             "dump", "--format", "ndjson", "--packet", error["packet"], "-", stdin=self.capture.read_bytes()
         )
         self.assertEqual(cited["body"]["responses"][0]["partitionResponses"][0]["errorCode"], 6)
-        self.assertEqual(self.run_kparse("dump", "--packet", 1, self.capture), "")
+        self.assertEqual(self.run_kparse("dump", "--format", "ndjson", "--packet", 1, self.capture), "")
         self.assertIn("No messages match --packet", self.said)
 
     def test_times_in_the_capture(self):

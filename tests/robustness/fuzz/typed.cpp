@@ -6,6 +6,7 @@
 #include "capture/file/source.h"
 #include "common/paste/hex_view.h"
 #include "common/paste/paste.h"
+#include "common/paste/recognise.h"
 #include "common/process/capture_origin.h"
 #include "common/process/key_files.h"
 #include "common/process/time_text.h"
@@ -19,9 +20,9 @@
 namespace kparse::fuzz {
 namespace {
 
-void annotate(const cli::Paste& paste) {
+void annotate(const cli::Paste& paste, const cli::MessageHints& hints) {
   std::string joined;
-  const cli::Interpretation found = cli::find_messages(paste.chunks, {}, joined);
+  const cli::Interpretation found = cli::find_messages(paste.chunks, hints, joined);
   analysis::StringOutput out;
   cli::HexView view(out, analysis::Painter(false), 80, {.max_batch = 1U << 20});
   std::size_t covered = 0;
@@ -37,13 +38,16 @@ void annotate(const cli::Paste& paste) {
 }  // namespace
 
 void pasted(Bytes input) {
+  const cli::Recognised other = cli::recognise_bytes(input);
+  KPARSE_HOLDS(other.advice.empty() == (other.kind == cli::Recognised::Kind::unknown));
   const cli::PasteResult result = cli::read_pasted_file(std::string(text(input)));
   KPARSE_HOLDS(result.readings.empty() != result.error.empty());
   for (cli::Paste paste : result.readings) {
     std::size_t size = 0;
     cli::strip_packet_headers(paste.chunks);
     for (const std::string& chunk : paste.chunks) size += chunk.size();
-    if (size <= 1U << 16) annotate(paste);
+    if (size <= 1U << 16) annotate(paste, {});
+    if (size <= 1U << 10) annotate(paste, {.api = find_api(static_cast<int>(size % 20)), .abbreviated = true});
   }
   const cli::PasteResult hex = cli::read_paste(to_hex(input));
   KPARSE_HOLDS(!hex.readings.empty() && hex.readings[0].chunks == std::vector{std::string(text(input))});

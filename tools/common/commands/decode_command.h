@@ -27,6 +27,7 @@ struct DecodeJob {
   bool header = false;  ///< a request or response header comes before the body
   /// It is cut or has a mistake. Its size prefix or a batch can be wrong while the body itself is well-formed.
   bool damaged = false;
+  bool cut = false;  ///< Its end is known to be missing.
 };
 
 /// Decodes what one command asked for. Not thread-safe.
@@ -55,7 +56,7 @@ class JobDecoder {
   JsonDump dump_;
   ProgramSet checks_{Interest::everything()};
   Error error_;
-  bool failed_ = false, withheld_ = false, found_no_batch_ = false;
+  bool failed_ = false, withheld_ = false, found_no_batch_ = false, cut_ = false;
   std::vector<Note> notes_;
 };
 

@@ -26,8 +26,15 @@ void DecodeFindings::prepare(const std::vector<FoundMessage>& messages) {
   std::vector<std::vector<Finding>> lists = checker_.messages(inputs);
   auto next = lists.begin();
   prepared_.clear();
-  for (const FoundMessage& found : messages)
+  for (const FoundMessage& found : messages) {
     prepared_.push_back(found.message != nullptr ? std::move(*next++) : std::vector<Finding>());
+    // The rules would blame the sender for the bytes that were not pasted.
+    if (found.abbreviated)
+      std::erase_if(prepared_.back(), [](const Finding& finding) {
+        return finding.rule->scope != RuleScope::batch && finding.rule->scope != RuleScope::record &&
+               !finding.mistakes.empty();
+      });
+  }
 }
 
 void DecodeFindings::select(std::size_t index) { keep(std::move(prepared_[index])); }

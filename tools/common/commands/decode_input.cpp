@@ -10,6 +10,7 @@
 #include <fmt/ranges.h>
 
 #include "capture/file/head.h"
+#include "capture/file/other_files.h"
 #include "common/commands/byte_input.h"
 #include "common/paste/readings.h"
 #include "support/url.h"
@@ -40,7 +41,8 @@ int read_file(Context& context, const std::string& name, bool binary, PasteResul
     result = read_pasted_file(std::move(content));
   }
   if (result.error.empty()) return status_done;
-  context.diagnostics.error(shown, result.error);
+  const std::string_view advice = capture::other_file_advice(bytes);
+  context.diagnostics.error(shown, advice.empty() ? result.error : advice);
   return status_input;
 }
 
@@ -79,7 +81,7 @@ int read_decode_input(Context& context, std::vector<std::string> arguments, bool
       continue;
     }
     readings.resize(1);
-    if (readings[0].warning.empty()) readings[0].warning = result.readings[0].warning;
+    if (!result.readings[0].warning.empty()) readings[0].warning = result.readings[0].warning;
     std::ranges::move(result.readings[0].chunks, std::back_inserter(readings[0].chunks));
   }
   return status_done;

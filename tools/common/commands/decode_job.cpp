@@ -5,6 +5,7 @@
 
 #include "common/commands/decode_command.h"
 #include "common/commands/message_name.h"
+#include "common/paste/cut_body.h"
 #include "decode/misread.h"
 #include "dump/internal_log.h"
 #include "kparse/payload.h"
@@ -22,6 +23,7 @@ std::string_view topic_of(const DecodeJob& job, Bytes batches, const RecordOptio
 std::string JobDecoder::run(const DecodeJob& job, Bytes bytes, JsonWriter& out) {
   error_ = {};
   failed_ = false;
+  cut_ = job.cut;
   notes_.clear();
   switch (job.what) {
     case DecodeWhat::message:
@@ -59,7 +61,16 @@ std::string JobDecoder::message(const DecodeJob& job, Bytes bytes, JsonWriter& o
 void JobDecoder::body(const Message& m, int version, Bytes bytes, JsonWriter& out) {
   withheld_ = withheld_ || (!dump_.options().show_secrets && may_misplace_secret(checks_, m, version, bytes));
   JsonWriter unseen;
+  const std::size_t before = out.size();
   error_ = dump_.body(withheld_ ? unseen : out, m, version, bytes);
+  if (cut_ && !withheld_ && error_.code == Code::badCount) {
+    Tree tree(1);
+    const CutBody cut(checks_, layout_for(m, version, bytes), bytes, tree);
+    if (cut.runs_out()) {
+      out.truncate(before);
+      error_ = dump_.body(out, m, version, cut.bytes());
+    }
+  }
   if (withheld_) out.begin_object(), out.end_object();
   notes_.assign(dump_.notes().begin(), dump_.notes().end());
   // A tag whose size is wrong makes Kafka read on at another place than we do.

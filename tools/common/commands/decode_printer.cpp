@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "common/paste/cut_body.h"
+#include "common/paste/recognise.h"
 #include "common/process/words.h"
 #include "decode/error_text.h"
 #include "render/human.h"
@@ -27,8 +29,6 @@ std::string why_unidentified(const FoundMessage& found, const MessageHints& hint
           "response, pass --message and --version",
           size, found.bytes.size() - 4);
   }
-  if (found.bytes.size() > 2 && found.bytes[0] >= 0x14 && found.bytes[0] <= 0x17 && found.bytes[1] == 3)
-    return "the bytes look like a TLS record. To decrypt a capture, pass --keylog FILE to kparse dump";
   return "the bytes are not a request. For a response, put its request before it, or pass --message and --version. "
          "For record batches, pass --records";
 }
@@ -54,10 +54,14 @@ int DecodePrinter::messages(std::vector<Paste> pastes, const MessageHints& hints
   std::vector<std::size_t> connections;
   for (Paste& paste : pastes) {
     connections.push_back(strip_packet_headers(paste.chunks));
-    readings.push_back(find_messages(paste.chunks, hints, joined[readings.size()]));
+    MessageHints own = hints;
+    own.abbreviated = paste.warning.starts_with(ends_abbreviated);
+    readings.push_back(find_messages(paste.chunks, own, joined[readings.size()]));
   }
-  const auto best =
-      static_cast<std::size_t>(std::ranges::max_element(readings, {}, &Interpretation::fit) - readings.begin());
+  const auto best = static_cast<std::size_t>(
+      std::ranges::max_element(
+          readings, {}, [](const Interpretation& r) { return std::pair(r.fit, r.evidence >= evidence_of_name); }) -
+      readings.begin());
   context_.diagnostics.detail("",
                               fmt::format("read {} from {}", plural(joined[best].size(), "byte"), pastes[best].form));
   for (std::size_t i = best + 1; i < readings.size(); ++i)
@@ -69,6 +73,10 @@ int DecodePrinter::messages(std::vector<Paste> pastes, const MessageHints& hints
   if (connections[best] == 1)
     context_.diagnostics.warning("", "the bytes include IP and TCP headers; only the TCP payload is decoded");
   const Interpretation& reading = readings[best];
+  const Recognised other = recognise_bytes(bytes_of(joined[best]));
+  const bool is_other = other.kind != Recognised::Kind::unknown && other.kind != Recognised::Kind::request;
+  if (is_other && reading.fit == Fit::stated && reading.evidence < evidence_of_name)
+    context_.diagnostics.warning("", other.advice);
   if (reading.fit != Fit::none) return print(reading, hints);
   if (!reading.doubt.empty()) return usage_error(context_, "decode", reading.doubt);
   if (const auto request = with_broken_header(bytes_of(joined[best]), hints)) {
@@ -77,6 +85,7 @@ int DecodePrinter::messages(std::vector<Paste> pastes, const MessageHints& hints
     findings_.print(context_.diagnostics, "", true);
     return status_findings;
   }
+  if (is_other) return unrecognised_input(context_, "decode", other.advice);
   return unrecognised_input(context_, "decode",
                             why_unidentified({.bytes = bytes_of(joined[best]), .doubt = reading.why_unknown}, hints));
 }
@@ -109,7 +118,8 @@ int DecodePrinter::print(const Interpretation& reading, const MessageHints& hint
                                  fmt::format("the size prefix says {}, but {}{} follow", plural(*found.size, "byte"),
                                              found.missing() > 0 ? "only " : "", found.bytes.size()));
   }
-  if (reading.fit == Fit::stated && status != status_done && !hints.size_prefix && first.message != nullptr &&
+  if (reading.fit == Fit::stated && status != status_done && !hints.size_prefix && !first.size &&
+      first.header == hints.header && reading.doubt.empty() && first.message != nullptr &&
       find_api(first.message->api_key) != nullptr)
     context_.diagnostics.warning(
         "", hints.header ? "if the bytes start with a size prefix, pass --frame"
@@ -127,7 +137,8 @@ int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::s
   const DecodeJob job{.name = std::string(found.message->name),
                       .version = found.version,
                       .header = found.header,
-                      .damaged = found.missing() > 0 || findings_.locates_failure()};
+                      .damaged = found.is_cut() || findings_.locates_failure(),
+                      .cut = found.is_cut()};
   if (const std::string wrong = decoder_.run(job, found.bytes, json); !wrong.empty())
     return usage_error(context_, "decode", wrong);
   if (!json.ok()) throw_no_memory();
@@ -170,7 +181,13 @@ int DecodePrinter::data(const DecodeJob& job, const std::vector<Paste>& pastes) 
   if (!best->warning.empty()) context_.diagnostics.warning("", best->warning);
   if (const std::string wrong = run(*best); !wrong.empty()) return usage_error(context_, "decode", wrong);
   if (!json.ok()) throw_no_memory();
-  if (job.what == DecodeWhat::records) findings_.check_records(bytes_of(bytes));
+  if (job.what == DecodeWhat::records) {
+    const Recognised other =
+        decoder_.failed() || decoder_.found_no_batch() ? recognise_bytes(bytes_of(bytes)) : Recognised{};
+    if (!other.advice.empty() && other.kind != Recognised::Kind::records)
+      context_.diagnostics.warning("", other.advice);
+    findings_.check_records(bytes_of(bytes));
+  }
   if (annotate_ && !context_.options.show_secrets && contains(json.view(), "\"valueDecoded\"") &&
       contains(json.view(), "\"(redacted)\"")) {
     view_.withheld(bytes_of(bytes), "records");

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "common/options/habits.h"
 #include "common/process/words.h"
 #include "support/url.h"
 
@@ -87,7 +88,7 @@ std::string expand_options(std::string_view command, const std::vector<OptionNam
     if (arg.size() < 2 || arg[0] != '-') continue;
     if (arg[1] != '-') {
       const auto known = find(arg.substr(0, 2));
-      if (known == options.end()) return fmt::format("unknown option '{}'", arg.substr(0, 2));
+      if (known == options.end()) return fmt::format("unknown option '{}'{}", arg.substr(0, 2), hint_for_option(arg, options));
       if (known->takes_value && arg.size() == 2) ++i;
       continue;
     }
@@ -100,11 +101,7 @@ std::string expand_options(std::string_view command, const std::vector<OptionNam
       if (is_record_filter(name, value))
         return fmt::format("unknown option '--{0}'; to find records, use kparse records --{0}", name);
       if (meant.size() > 1) return fmt::format("'--{}' could be --{}", name, fmt::join(meant, " or --"));
-      if (meant.empty()) {
-        const std::string near = nearest(name, names);
-        return fmt::format("unknown option '--{}'{}", name,
-                           near.empty() ? "" : fmt::format("; did you mean --{}?", near));
-      }
+      if (meant.empty()) return fmt::format("unknown option '--{}'{}", name, hint_for_option("--" + name, options));
       arg.replace(2, name.size(), meant[0]);
       name = meant[0];
     }

@@ -14,6 +14,7 @@ namespace kparse::cli {
 struct OptionName {
   std::string name;  ///< With its dashes.
   bool takes_value;
+  std::string values = {};  ///< As in the help: "N" or "text|json".
 };
 
 /// Writes shortened long options in `args` (those of a command, without program and command name) in full.

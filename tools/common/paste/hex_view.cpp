@@ -6,13 +6,13 @@
 
 #include <fmt/format.h>
 
+#include "common/paste/cut_body.h"
 #include "decode/cut_records.h"
 #include "decode/error_text.h"
 #include "kparse/compress.h"
 #include "kparse/convert.h"
 #include "kparse/enums.h"
 #include "kparse/record_walk.h"
-#include "kparse/varint.h"
 #include "render/human.h"
 #include "render/print.h"
 #include "render/reflow.h"
@@ -45,47 +45,11 @@ std::string integer_text(const TreeNode& row) {
   return name.empty() ? std::to_string(row.integer) : fmt::format("{} ({})", row.integer, name);
 }
 
-std::int64_t big_endian(Bytes bytes) {
-  std::uint64_t value = !bytes.empty() && bytes[0] >= 0x80 ? ~std::uint64_t{0} : 0;
-  for (const std::uint8_t byte : bytes) value = value << 8 | byte;
-  return static_cast<std::int64_t>(value);
-}
-
 Bytes take_bytes(Bytes& rest, std::size_t size) {
   const Bytes taken = rest.first(std::min(size, rest.size()));
   rest = rest.subspan(taken.size());
   return taken;
 }
-
-/// Takes a zigzag varint, or nothing if it is cut or too long.
-Bytes take_varint(Bytes& rest, std::int64_t& value) {
-  std::uint64_t bits = 0;
-  for (std::size_t i = 0; i < std::min<std::size_t>(rest.size(), 10); ++i) {
-    bits |= std::uint64_t{rest[i] & 0x7fU} << (7 * i);
-    if (rest[i] >= 0x80) continue;
-    value = static_cast<std::int64_t>(bits >> 1 ^ (0 - (bits & 1)));
-    return take_bytes(rest, i + 1);
-  }
-  return {};
-}
-
-bool starts_with_record(Bytes bytes) {
-  std::int64_t length = 0;
-  return !take_varint(bytes, length).empty() && length > 0 && length <= std::ssize(bytes);
-}
-
-struct FixedField {
-  std::string_view name;
-  std::size_t size;
-};
-// Source: Kafka's documentation, "Record Batch" and "Old Message Format".
-constexpr FixedField batch_fields[] = {
-    {"baseOffset", 8},   {"batchLength", 4}, {"partitionLeaderEpoch", 4}, {"magic", 1},
-    {"crc", 4},          {"attributes", 2},  {"lastOffsetDelta", 4},      {"baseTimestamp", 8},
-    {"maxTimestamp", 8}, {"producerId", 8},  {"producerEpoch", 2},        {"baseSequence", 4},
-    {"count", 4}};
-constexpr FixedField message_fields[] = {{"offset", 8}, {"messageSize", 4}, {"crc", 4},
-                                         {"magic", 1},  {"attributes", 1},  {"timestamp", 8}};
 
 /// The library's verdict on one batch.
 struct BatchCheck : RecordSink {
@@ -131,6 +95,7 @@ void HexView::failure(std::string_view what) {
 
 void HexView::message(const FoundMessage& found, bool hide_secrets) {
   offset_ = 0;
+  cut_ = found.is_cut();
   print_to(out_, "{}\n",
            paint_(Style::bold, found.message != nullptr ? fmt::format("{} v{}", found.message->name, found.version)
                                                         : "Unknown message"));
@@ -155,8 +120,8 @@ void HexView::message(const FoundMessage& found, bool hide_secrets) {
 void HexView::fields(const Message& message, int version, Bytes bytes, bool hide_secrets, std::uint64_t missing) {
   if (records_.draft != nullptr) version = draft_body_version(message, version, bytes);
   Tree tree;
-  const Error error = tree.fill(programs_, layout_for(message, version, bytes), bytes);
-  throw_if_no_memory(error);
+  const CutBody body(programs_, layout_for(message, version, bytes), bytes, tree, cut_);
+  const Error& error = body.error();
   const CutRecords cut = hide_secrets ? CutRecords{} : cut_records(bytes, error, missing);
   const std::span<const TreeNode> rows = tree.nodes();
   std::vector<std::size_t> depths(rows.size());
@@ -185,7 +150,7 @@ void HexView::fields(const Message& message, int version, Bytes bytes, bool hide
     } else if (node.what == TreeNode::What::framing) {
       const bool tags = parent == nullptr || parent->what != TreeNode::What::array;
       row(own, depth,
-          paint_(Style::dim, !tags                            ? fmt::format("count = {}", parent->integer)
+          paint_(Style::dim, !tags ? fmt::format("count = {}", body.count_at(node.offset, parent->integer))
                              : own.size() == 1 && own[0] == 0 ? "no tagged fields"
                                                               : "tags or null marker"));
     } else if (node.leaf()) {
@@ -241,47 +206,52 @@ void HexView::record_batches(Bytes bytes, bool hide_secrets) {
 
 void HexView::batches(Bytes set, std::size_t depth, std::uint64_t missing, bool hide_cut_record) {
   while (!set.empty()) {
-    const std::int64_t length = set.size() >= 12 ? big_endian(set.subspan(8, 4)) : -1;
+    const std::int64_t length = set.size() >= 12 ? load_be<std::int32_t>(&set[8]) : -1;
     if (length < 6) return row(set, depth, "incomplete batch");
     const std::size_t size = 12 + static_cast<std::size_t>(length);
     if (size <= set.size()) {
       batch(take_bytes(set, size), depth);
       continue;
     }
-    // A batch that overruns its set was cut by the broker.
-    if (size - set.size() > missing || !cut_batch(set, depth, hide_cut_record)) row(set, depth, "incomplete batch");
-    return;
+    const EntryStart start(set, missing);
+    return start.is_cut ? cut_batch(set, start, depth, hide_cut_record) : row(set, depth, "incomplete batch");
   }
 }
 
-bool HexView::cut_batch(Bytes bytes, std::size_t depth, bool hide_cut_record) {
-  if (bytes.size() < detail::batch_header || bytes[16] != 2 || load_be<std::uint16_t>(&bytes[21]) >= 0x80) return false;
-  const Batch b = detail::sound_batch(bytes, 0, {.verify_crc = false});
-  if (b.codec > Codec::zstd) return false;
-  row({}, depth, paint_(Style::cyan, "batch") + paint_(Style::yellow, " (cut: its records are unverified)"));
-  header(bytes, b, depth + 1);
-  if (b.codec != Codec::none) {
-    row(bytes, depth + 1, "compressed records: --format json shows what they yield");
-    return true;
+void HexView::cut_batch(Bytes bytes, const EntryStart& start, std::size_t depth, bool hide_cut_record) {
+  const bool old = start.magic == 0 || start.magic == 1;
+  Batch b;
+  if (!old && bytes.size() >= batch_header_size) b = detail::sound_batch(bytes, 0, {.verify_crc = false});
+  b.magic = static_cast<std::int8_t>(start.magic);
+  b.codec = static_cast<Codec>(start.codec);
+  row({}, depth++,
+      paint_(Style::cyan, old ? "message" : "batch") + paint_(Style::yellow, " (cut: its records are unverified)"));
+  const bool has_header = header(bytes, b, depth);
+  if (has_header && old) key_and_value(bytes, depth);
+  const bool has_records = has_header && !old;
+  if (has_records && b.codec != Codec::none)
+    return row(bytes, depth, "compressed records: --format json shows what they yield");
+  for (std::size_t index = 0; has_records && !bytes.empty(); ++index) {
+    const bool whole = EntryFields(bytes, {}).whole_record_size() > 0;
+    if (!record(bytes, depth, fmt::format("{}record [{}]", whole ? "" : "incomplete ", index),
+                hide_cut_record && !whole))
+      break;
   }
-  for (std::size_t index = 0; starts_with_record(bytes) && record(bytes, depth + 1, index);) ++index;
-  if (!bytes.empty()) row(bytes, depth + 1, "incomplete record", hide_cut_record);
-  return true;
+  if (!bytes.empty()) row(bytes, depth, "not decoded", hide_cut_record && has_records);
 }
 
-void HexView::header(Bytes& rest, const Batch& b, std::size_t depth) {
-  const bool current = b.magic == 2 && !b.draft;
-  for (const FixedField& f :
-       current ? std::span(batch_fields).first(13) : std::span(message_fields).first(b.magic == 0 ? 5 : 6)) {
-    if (rest.size() < f.size) break;
-    const Bytes own = take_bytes(rest, f.size);
-    std::string value = std::to_string(big_endian(own));
+bool HexView::header(Bytes& rest, const Batch& b, std::size_t depth) {
+  EntryFields entry(rest, [&](const EntryField& f) {
+    std::string value = std::to_string(f.number);
     if (f.name == "crc") value = !b.crc_checked ? "not checked" : b.crc_valid ? "correct" : paint_(Style::red, "wrong");
     if (f.name == "attributes")
       value += fmt::format(" (codec {}{}{})", name_of(b.codec), b.transactional ? ", transactional" : "",
                            b.control ? ", control" : "");
-    row(own, depth, fmt::format("{} = {}", paint_(Style::cyan, f.name), value));
-  }
+    row(f.encoded, depth, fmt::format("{} = {}", paint_(Style::cyan, f.name), value));
+  });
+  const bool whole = entry.header(b.draft || b.magic > 2 ? 1 : b.magic);
+  rest = entry.rest();
+  return whole;
 }
 
 void HexView::batch(Bytes bytes, std::size_t depth) {
@@ -294,37 +264,34 @@ void HexView::batch(Bytes bytes, std::size_t depth) {
   row({}, depth, paint_(Style::cyan, current ? "batch" : "message"));
   header(bytes, b, depth + 1);
   const bool plain = current && b.codec == Codec::none;
-  for (std::size_t index = 0; plain && !bytes.empty() && record(bytes, depth + 1, index);) ++index;
+  for (std::size_t index = 0; plain && !bytes.empty() && record(bytes, depth + 1, fmt::format("record [{}]", index));)
+    ++index;
+  if (!current && !b.draft && !check.error) key_and_value(bytes, depth + 1);
   if (check.error) failure("the batch is broken: " + explain_error(check.error));
   if (!bytes.empty()) row(bytes, depth + 1, plain ? "not decoded" : current ? "compressed records" : "key and value");
 }
 
-bool HexView::record(Bytes& rest, std::size_t depth, std::size_t index) {
-  std::int64_t value = 0;
-  const auto number = [&](std::string_view name) {
-    const Bytes own = take_varint(rest, value);
-    if (!own.empty()) row(own, depth + 1, fmt::format("{} = {}", paint_(Style::cyan, name), value));
-    return !own.empty();
-  };
-  const auto data = [&](std::string_view name) {
-    Bytes after = rest;
-    const std::size_t length_size = take_varint(after, value).size();
-    if (length_size == 0 || value > static_cast<std::int64_t>(after.size())) return false;
-    const auto size = static_cast<std::size_t>(std::max<std::int64_t>(value, 0));
-    row(take_bytes(rest, length_size + size), depth + 1,
-        fmt::format("{} = {}", paint_(Style::cyan, name), value < 0 ? "null" : data_text(after.first(size))));
-    return true;
-  };
-  row({}, depth, paint_(Style::cyan, fmt::format("record [{}]", index)));
-  if (!number("length") || rest.empty()) return false;
-  const auto length = static_cast<std::size_t>(value);
-  const std::size_t start = offset_;
-  row(take_bytes(rest, 1), depth + 1, paint_(Style::cyan, "attributes"));
-  if (!number("timestampDelta") || !number("offsetDelta") || !data("key") || !data("value") || !number("headerCount"))
-    return false;
-  for (std::int64_t left = value; left > 0; --left)
-    if (!data("header key") || !data("header value")) return false;
-  return offset_ - start == length;
+bool HexView::record(Bytes& rest, std::size_t depth, std::string_view title, bool hide_data) {
+  row({}, depth, paint_(Style::cyan, title));
+  EntryFields entry(rest, [&](const EntryField& f) { entry_field(f, depth + 1, hide_data); });
+  const bool whole = entry.record();
+  rest = entry.rest();
+  return whole;
+}
+
+void HexView::key_and_value(Bytes& rest, std::size_t depth) {
+  EntryFields entry(rest, [&](const EntryField& f) { entry_field(f, depth, false); });
+  entry.key_and_value();
+  rest = entry.rest();
+}
+
+void HexView::entry_field(const EntryField& f, std::size_t depth, bool hide_data) {
+  const bool hidden = hide_data && !f.data.empty();
+  std::string value = std::to_string(f.number);
+  if (f.is_data) value = f.number < 0 ? "null" : data_text(f.data);
+  if (hidden) value = "(redacted)";
+  if (f.is_cut()) value += fmt::format(" (only {} of {} bytes)", f.data.size(), f.number);
+  row(f.encoded, depth, fmt::format("{} = {}", paint_(Style::cyan, f.name), value), hidden);
 }
 
 }  // namespace kparse::cli

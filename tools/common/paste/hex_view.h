@@ -12,6 +12,7 @@
 #include "kparse/analysis/output.h"
 #include "kparse/records.h"
 #include "kparse/tree.h"
+#include "records/entry_fields.h"
 #include "render/text.h"
 
 namespace kparse::cli {
@@ -33,12 +34,14 @@ class HexView {
   void leaf(const TreeNode& row, Bytes bytes, std::size_t depth, const std::string& name, bool hide_secrets);
   /// `missing` is how many bytes the set lacks at its end.
   void batches(Bytes set, std::size_t depth, std::uint64_t missing = 0, bool hide_cut_record = false);
-  /// False if `bytes` do not begin with the header of a batch.
-  bool cut_batch(Bytes bytes, std::size_t depth, bool hide_cut_record);
-  void header(Bytes& rest, const Batch& batch, std::size_t depth);
+  void cut_batch(Bytes bytes, const EntryStart& start, std::size_t depth, bool hide_cut_record);
+  /// Takes the header off `rest`. False if it is cut.
+  bool header(Bytes& rest, const Batch& batch, std::size_t depth);
   void batch(Bytes bytes, std::size_t depth);
-  /// Takes one record off `rest`. False if it is broken.
-  bool record(Bytes& rest, std::size_t depth, std::size_t index);
+  /// Takes one record off `rest`. False if it is broken or cut.
+  bool record(Bytes& rest, std::size_t depth, std::string_view title, bool hide_data = false);
+  void key_and_value(Bytes& rest, std::size_t depth);
+  void entry_field(const EntryField& field, std::size_t depth, bool hide_data);
 
   /// Writes `bytes` at the current offset, and moves on.
   void row(Bytes bytes, std::size_t depth, std::string_view label, bool hidden = false);
@@ -49,6 +52,7 @@ class HexView {
   std::size_t width_;
   RecordOptions records_;
   std::size_t offset_ = 0;
+  bool cut_ = false;  ///< Whether the end of the current message is known to be missing.
   ProgramSet programs_{Interest::everything()};
 };
 

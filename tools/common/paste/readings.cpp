@@ -12,6 +12,7 @@
 #include "capture/file/head.h"
 #include "capture/net/decoder.h"
 #include "capture/net/segment_writer.h"
+#include "common/paste/cut_body.h"
 #include "decode/plausible.h"
 #include "kparse/tree.h"
 
@@ -21,6 +22,12 @@ namespace {
 struct Candidate {
   FoundMessage found;
   Fit fit = Fit::none;
+  int evidence = 0;       ///< Ranks the candidates that are Fit::stated.
+  bool runs_out = false;  ///< It decodes up to the last byte, and needs more.
+};
+
+constexpr auto rank_of = [](const auto& reading) {
+  return std::pair(reading.fit, reading.fit == Fit::stated ? reading.evidence : 0);
 };
 
 std::string name_and_version(const FoundMessage& m) { return fmt::format("{} v{}", m.message->name, m.version); }
@@ -29,9 +36,18 @@ std::string layout_name(const FoundMessage& m) {
   return m.size ? "a size prefix, a header and a body" : m.header ? "a header and a body" : "a body alone";
 }
 
+/// Without "...", the bytes may as well be malformed. A header that the options do not mention is then assumed only if
+/// a name follows it, or if the body alone has unlikely values and stops before the end.
+int evidence_if_unmarked(const Candidate& c) {
+  if (c.evidence >= evidence_of_name && (c.runs_out || !c.found.header)) return c.evidence;
+  if (!c.found.header) return c.runs_out || c.evidence >= 0 ? 0 : -2;
+  constexpr std::size_t fewest_bytes = 16;  // Anything shorter runs out.
+  return c.runs_out && c.evidence >= 0 && c.found.bytes.size() >= fewest_bytes ? -1 : -3;
+}
+
 /// The first of the best, with a doubt if another one is exact too.
 Candidate best_of(std::vector<Candidate> candidates) {
-  std::ranges::stable_sort(candidates, std::greater{}, &Candidate::fit);
+  std::ranges::stable_sort(candidates, std::greater{}, rank_of);
   Candidate best = std::move(candidates.front());
   for (std::size_t i = 1; i < candidates.size() && candidates[i].fit == Fit::exact; ++i) {
     const FoundMessage& other = candidates[i].found;
@@ -52,6 +68,12 @@ bool has_known_mistake(diagnose::Diagnoser& diagnoser, const FoundMessage& found
           kind != "wrong-count" && kind != "swapped-fields" && kind != "null-marker");
 }
 
+bool agrees(const FoundMessage& found, const MessageHints& hints) {
+  return found.message != nullptr && (hints.version < 0 || found.version == hints.version) &&
+         (hints.message == nullptr || found.message == hints.message) &&
+         (hints.api == nullptr || found.message == hints.api->request || found.message == hints.api->response);
+}
+
 class MessageFinder {
  public:
   explicit MessageFinder(const MessageHints& hints) : hints_(hints) {}
@@ -63,18 +85,24 @@ class MessageFinder {
     const auto add = [&](Interpretation reading) {
       options.emplace_back(std::move(reading), std::exchange(requests_, before));
     };
-    if (!hints_.header && !hints_.size_prefix) add(single(named(bytes, false)));
+    if (!hints_.header && !hints_.size_prefix) add(single(named(bytes, false, false)));
     if (!hints_.size_prefix) add(single(with_header(bytes, false)));
-    add(with_wrong_size(bytes));
+    // A cut is likelier than a wrong size before another message than the named one.
+    const bool looks_cut = std::ranges::any_of(
+        options, [](const auto& option) { return rank_of(option.first).second >= evidence_of_name; });
+    Interpretation resized = hints_.abbreviated ? Interpretation{} : with_wrong_size(bytes);
+    if (looks_cut && resized.fit != Fit::none && !agrees(resized.messages[0], hints_)) resized = {};
+    add(std::move(resized));
     add(stream(bytes));
     const std::vector<FoundMessage>& frames = options.back().first.messages;
     const std::string why = frames.empty() ? "" : frames.front().doubt;
     // Among all versions, one often fits by chance. A size prefix seldom does.
     if (hints_.version < 0 && options.back().first.fit == Fit::exact)
       std::rotate(options.begin(), options.end() - 1, options.end());
-    std::ranges::stable_sort(options, std::greater{}, [](const auto& option) { return option.first.fit; });
+    std::ranges::stable_sort(options, std::greater{}, [](const auto& option) { return rank_of(option.first); });
     Interpretation& best = options[0].first;
-    if (options.size() > 1 && options[1].first.fit == Fit::exact)
+    const bool may_tie = best.fit == Fit::exact || (best.fit == Fit::stated && hints_.abbreviated);
+    if (options.size() > 1 && may_tie && rank_of(options[1].first) == rank_of(best))
       best.doubt = fmt::format("the bytes were read as {}, but also decode as {}; choose with --header or --frame",
                                layout_name(best.messages[0]), layout_name(options[1].first.messages[0]));
     if (best.fit == Fit::none) best.why_unknown = why;
@@ -86,7 +114,9 @@ class MessageFinder {
   /// By correlation id.
   using Requests = std::map<std::int32_t, std::pair<const Api*, int>>;
 
-  static Interpretation single(Candidate candidate) { return {{std::move(candidate.found)}, candidate.fit}; }
+  static Interpretation single(Candidate candidate) {
+    return {.messages = {std::move(candidate.found)}, .fit = candidate.fit, .evidence = candidate.evidence};
+  }
 
   bool decodes(const Message& message, int version, Bytes bytes, bool header) {
     if (header) {
@@ -108,19 +138,86 @@ class MessageFinder {
     });
   }
 
-  /// In the hinted version, or the newest that decodes.
-  Candidate in_version(const Message& message, Bytes bytes, bool header) {
-    Candidate candidate{{.message = &message, .version = hints_.version, .header = header, .bytes = bytes}};
+  /// Adds the evidence of the header, and returns the body. Nothing if the header is wrong or cut.
+  static std::optional<Bytes> weigh_header(Candidate& candidate) {
+    const FoundMessage& found = candidate.found;
+    const Api* api = find_api(found.message->api_key);
+    if (api == nullptr) return std::nullopt;
+    if (found.message == api->response) {
+      const ResponseHeader header = decode_response_header(found.bytes, response_header_version(*api, found.version));
+      candidate.runs_out = header.error && found.bytes.size() <= 4;
+      // No tagged field of a response header is defined.
+      return header.error || header.size > 5 ? std::nullopt : std::optional(found.bytes.subspan(header.size));
+    }
+    const RequestHeader header = decode_request_header(found.bytes);
+    if (found.message != api->request || header.api != api || header.version != found.version) return std::nullopt;
+    // Any small number starts with the API key of Produce.
+    candidate.evidence = header.api_key == 0 ? 2 : evidence_of_name;
+    constexpr std::size_t client_id_at = 10;
+    if (found.bytes.size() >= client_id_at) {
+      const auto size =
+          static_cast<std::size_t>(std::max<int>(load_be<std::int16_t>(&found.bytes[client_id_at - 2]), 0));
+      const Bytes rest = found.bytes.subspan(client_id_at);
+      candidate.evidence += evidence_of_text(rest.first(std::min(size, rest.size())), size);
+    }
+    candidate.runs_out = header.error.code == Code::truncated;
+    return header.error ? std::nullopt : std::optional(found.bytes.subspan(header.size));
+  }
+
+  /// Reads the bytes as the start of this message.
+  Candidate as_cut(const Message& message, int version, Bytes bytes, bool header) {
+    Candidate candidate{{.message = &message, .version = version, .header = header, .bytes = bytes}, Fit::stated};
+    if (const std::optional<Bytes> body = header ? weigh_header(candidate) : bytes) {
+      if (hints_.drafts) version = draft_body_version(message, version, *body);
+      const CutBody cut(programs_, layout_for(message, version, *body), *body, first_fields_);
+      candidate.runs_out = cut.runs_out();
+      candidate.evidence += cut.evidence();
+    }
+    if (hints_.abbreviated) {
+      candidate.evidence -= candidate.runs_out ? 0 : evidence_of_name;
+    } else {
+      candidate.evidence = evidence_if_unmarked(candidate);
+    }
+    return candidate;
+  }
+
+  /// The newest of the versions that explain the fields before a cut best.
+  Candidate cut_in_any_version(const Message& message, Bytes bytes, bool header) {
+    Candidate best{.found = {}, .evidence = hints_.abbreviated ? -evidence_of_name : evidence_of_name};
+    std::vector<int> versions;
+    for (int version = message.versions.lo; version <= message.versions.hi; ++version) {
+      Candidate candidate = as_cut(message, version, bytes, header);
+      if (!candidate.runs_out || candidate.evidence < best.evidence) continue;
+      if (candidate.evidence > best.evidence) versions.clear();
+      versions.push_back(version);
+      best = std::move(candidate);
+    }
+    if (!header || message.kind != Kind::request)
+      best.found.doubt =
+          fmt::format("the bytes end early, so the version is a guess (best fit: {}). Choose with --version",
+                      fmt::join(versions, ", "));
+    return versions.empty() ? Candidate{} : best;
+  }
+
+  /// In the hinted version, or the newest that decodes. `sized`: a size prefix says that the bytes are whole.
+  Candidate in_version(const Message& message, Bytes bytes, bool header, bool sized) {
+    Candidate candidate{{.message = &message, .version = hints_.version, .header = header, .bytes = bytes}, Fit::exact};
+    const bool may_be_whole = sized || !hints_.abbreviated;
     if (hints_.version >= 0) {
-      if (message.versions.has(hints_.version))
-        candidate.fit = decodes(message, hints_.version, bytes, header) ? Fit::exact : Fit::stated;
-      return candidate;
+      if (!message.versions.has(hints_.version)) return {};
+      const bool exact = may_be_whole && decodes(message, hints_.version, bytes, header);
+      return exact ? candidate : as_cut(message, hints_.version, bytes, header);
     }
     std::vector<int> versions;
     for (int version = message.versions.lo; version <= message.versions.hi; ++version)
       if (decodes(message, version, bytes, header)) versions.push_back(version);
+    if (!sized && (versions.empty() || !may_be_whole)) {
+      Candidate cut = cut_in_any_version(message, bytes, header);
+      if (cut.fit != Fit::none) return cut;
+      candidate.fit = Fit::stated;
+      candidate.evidence = -evidence_of_name;
+    }
     if (versions.empty()) return {};
-    candidate.fit = Fit::exact;
     candidate.found.version = versions.back();
     if (versions.size() > 1)
       candidate.found.doubt = fmt::format("the bytes decode as versions {}; this is the last. Choose with --version",
@@ -128,21 +225,28 @@ class MessageFinder {
     return candidate;
   }
 
-  Candidate named(Bytes bytes, bool header) {
-    if (hints_.message != nullptr) return in_version(*hints_.message, bytes, header);
+  Candidate named(Bytes bytes, bool header, bool sized) {
+    if (hints_.message != nullptr) return in_version(*hints_.message, bytes, header, sized);
     if (hints_.api == nullptr) return {};
-    return best_of({in_version(*hints_.api->request, bytes, header), in_version(*hints_.api->response, bytes, header)});
+    return best_of({in_version(*hints_.api->request, bytes, header, sized),
+                    in_version(*hints_.api->response, bytes, header, sized)});
   }
 
   Candidate as_request(Bytes bytes, bool sized) {
     const RequestHeader header = decode_request_header(bytes);
     if (!header.known) return {};
     Candidate candidate{{.message = header.api->request, .version = header.version, .header = true, .bytes = bytes}};
+    const bool cut = hints_.abbreviated && !sized;
     // A response with a small correlation id starts like a Produce request.
     const bool named_client = !header.client_id.empty() && std::ranges::all_of(header.client_id, [](char c) {
       return static_cast<unsigned char>(c) >= 0x20;
     });
     if (!header.error && (named_client || (sized && header.api_key != 0))) candidate.fit = Fit::likely;
+    if (candidate.fit == Fit::none && cut) {
+      if (hints_.message != nullptr || hints_.api != nullptr) return {};
+      candidate = as_cut(*header.api->request, header.version, bytes, true);
+      return candidate.runs_out && candidate.evidence >= evidence_of_name ? candidate : Candidate{};
+    }
     if (decodes(*header.api->request, header.version, bytes, true)) candidate.fit = Fit::exact;
     if (candidate.fit == Fit::none && sized && has_known_mistake(diagnoser_, candidate.found))
       candidate.fit = Fit::likely;
@@ -190,11 +294,24 @@ class MessageFinder {
             exact ? Fit::exact : Fit::likely};
   }
 
+  /// A small correlation id or count at the start of a response reads as the header of a Produce request.
+  bool fits_by_chance(const Candidate& request, const Candidate& stated, bool sized) {
+    if (request.fit < Fit::likely) return false;
+    const FoundMessage& found = request.found;
+    const bool response = stated.fit == Fit::stated && stated.found.message->kind == Kind::response;
+    if (request.fit == Fit::likely && response) return true;
+    if (sized || found.message->api_key != 0) return false;
+    if (request.fit == Fit::exact)
+      return response && stated.runs_out &&
+             stated.evidence > as_cut(*found.message, found.version, found.bytes, true).evidence;
+    const Candidate body = named(found.bytes, false, false);
+    return body.runs_out && body.found.message->api_key != 0 && body.found.message->kind == Kind::response;
+  }
+
   Candidate with_header(Bytes bytes, bool sized) {
     Candidate request = as_request(bytes, sized);
-    Candidate stated = named(bytes, true);
-    if (stated.fit == Fit::stated && request.fit == Fit::likely && stated.found.message->kind == Kind::response)
-      request.fit = Fit::none;
+    Candidate stated = named(bytes, true, sized);
+    if (fits_by_chance(request, stated, sized)) request.fit = Fit::none;
     Candidate best = best_of({as_response(bytes), std::move(stated), std::move(request)});
     if (best.fit == Fit::none) return {{.header = true, .bytes = bytes, .doubt = sized ? why_unknown(bytes) : ""}};
     if (best.found.message->kind == Kind::request && bytes.size() >= 8) {
@@ -218,13 +335,18 @@ class MessageFinder {
       const Bytes frame = bytes.subspan(4, std::min<std::size_t>(size, bytes.size() - 4));
       bytes = bytes.subspan(4 + frame.size());
       Candidate candidate = with_header(frame, frame.size() == size);
+      const bool only_stated = candidate.fit == Fit::stated;
+      if (reading.messages.empty()) reading.evidence = candidate.evidence;
       candidate.found.size = size;
       candidate.found.followed = !bytes.empty();
       if (frame.size() < size) {
         candidate.fit = std::min(candidate.fit, Fit::likely);
-      } else if (candidate.fit == Fit::stated && bytes.empty()) {
+      } else if (only_stated && bytes.empty()) {
         candidate.fit = Fit::likely;
       }
+      // A small correlation id passes for the size of a whole frame, which then does not decode.
+      if (hints_.abbreviated && reading.messages.empty() && frame.size() == size && !hints_.size_prefix && only_stated)
+        return {};
       worst = std::min(worst, candidate.fit);
       reading.fit = std::max(reading.fit, candidate.fit);
       reading.messages.push_back(std::move(candidate.found));
@@ -236,15 +358,10 @@ class MessageFinder {
   const MessageHints& hints_;
   ProgramSet programs_{Interest::everything()};
   Tree tree_{16};
+  Tree first_fields_{1000};
   diagnose::Diagnoser diagnoser_;
   Requests requests_;
 };
-
-bool agrees(const FoundMessage& found, const MessageHints& hints) {
-  return found.message != nullptr && (hints.version < 0 || found.version == hints.version) &&
-         (hints.message == nullptr || found.message == hints.message) &&
-         (hints.api == nullptr || found.message == hints.api->request || found.message == hints.api->response);
-}
 
 }  // namespace
 
@@ -282,6 +399,10 @@ Interpretation find_messages(const std::vector<std::string>& chunks, const Messa
     return {{},
             Fit::none,
             fmt::format("the header says {}, which is not what --message and --version say", name_and_version(*known))};
+  }
+  if (hints.abbreviated && best.fit != Fit::exact && !best.messages.empty()) {
+    FoundMessage& last = best.messages.back();
+    last.abbreviated = !last.size || last.missing() > 0;
   }
   return best;
 }

@@ -21,7 +21,8 @@ struct MessageHints {
   int version = -1;
   bool header = false;
   bool size_prefix = false;
-  bool drafts = false;  ///< A KIP-82 draft profile is selected.
+  bool drafts = false;       ///< A KIP-82 draft profile is selected.
+  bool abbreviated = false;  ///< The text ends in "...".
 };
 
 struct FoundMessage {
@@ -32,7 +33,9 @@ struct FoundMessage {
   Bytes bytes = {};                        ///< After the size prefix.
   std::string doubt = {};                  ///< Another reading that fits as well, or why it is unidentified.
   bool followed = false;                   ///< More bytes come after it.
+  bool abbreviated = false;  ///< The text ends in "..." within this message, which is no mistake of its sender.
 
+  [[nodiscard]] bool is_cut() const noexcept { return abbreviated || missing() > 0; }
   [[nodiscard]] std::size_t missing() const noexcept { return size && *size > bytes.size() ? *size - bytes.size() : 0; }
   /// The bytes with their size prefix, and what is known of them.
   [[nodiscard]] diagnose::MessageBytes for_diagnosis() const noexcept;
@@ -40,7 +43,7 @@ struct FoundMessage {
 
 enum class Fit : std::uint8_t {
   none,
-  stated,  ///< Only the options speak for it.
+  stated,  ///< Only the options speak for it, or the fields before a cut.
   likely,  ///< Its size prefix or header fit, but it does not decode to its end.
   exact,
 };
@@ -50,6 +53,7 @@ struct Interpretation {
   Fit fit = Fit::none;
   std::string doubt = {};        ///< Another layout that fits as well, or the request that contradicts the hints.
   std::string why_unknown = {};  ///< Without a fit: what is wrong with the first frame, if that can be said.
+  int evidence = 0;              ///< Ranks the readings that are Fit::stated.
 };
 
 /// The views in the result point into `chunks`, or into `joined`, which this fills. Each chunk is first tried as whole

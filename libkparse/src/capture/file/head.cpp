@@ -6,6 +6,7 @@
 
 #include "capture/file/byte_source.h"
 #include "capture/file/log_segment.h"
+#include "capture/file/other_files.h"
 #include "kparse/convert.h"
 
 namespace kparse::capture {
@@ -143,6 +144,7 @@ std::string why_unusable(Bytes head) {
 
 std::string why_no_capture(Bytes head) {
   if (starts_log_segment(head)) return std::string(log_segment_advice);
+  if (const std::string_view advice = other_file_advice(head); !advice.empty()) return std::string(advice);
   const std::string_view all = head_text(head);
   if (const std::string utf8 = text_file_to_utf8(std::string(all)); contains(utf8, "0x0000: "))
     return "is tcpdump's text in UTF-16. Convert it: iconv -f UTF-16 -t UTF-8 FILE | kparse report -";

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: MIT
+// Tells what bytes are, for a command that was given something it does not read.
+#pragma once
+
+#include <string>
+
+#include "kparse/bytes.h"
+
+namespace kparse::cli {
+
+struct Recognised {
+  enum class Kind : std::uint8_t { unknown, xerial, records, request, other };
+  Kind kind = Kind::unknown;
+  std::string advice = {};  ///< What the bytes are and what reads them, as an error message.
+};
+
+/// Judges by the start, so `bytes` may be cut.
+[[nodiscard]] Recognised recognise_bytes(Bytes bytes);
+/// What is unusual in the version fields of xerial framing, or "".
+[[nodiscard]] std::string unusual_xerial_versions(Bytes bytes);
+
+}  // namespace kparse::cli
