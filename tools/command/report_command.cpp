@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "common/options/inputs.h"
 #include "common/options/command.h"
 #include "command/has_result.h"
 #include "command/incident_gate.h"
@@ -114,7 +115,10 @@ class ReportCommand final : public Command {
     for (const std::string& capture : context.options.captures) {
       if (!context.out.wanted() && !gate_.given()) break;
       Summary summary;
-      const int of_capture = analyze(context, {capture}, summary);
+      const CommonOptions own = for_one_capture(context.options, capture);
+      Context of_one{own, context.out, context.diagnostics, context.feed};
+      const int of_capture = analyze(of_one, {capture}, summary);
+      if (!of_one.failed_check.empty()) context.failed_check = of_one.failed_check;
       if (of_capture == status_usage) return status_usage;
       status = std::max(status, of_capture);
       if (as_json) {

@@ -75,7 +75,11 @@ class XerialCommand final : public Command {
     const InputFile in = open_input(input_);
     if (!in || !read_all(in.get(), bytes)) {
       const int error = errno;
-      pasted_ = !encoding && (error == ENOENT || error == ENAMETOOLONG) && !input_.empty() && read_paste(input_).recognised;
+      // Short names such as 20240101 are valid hex too.
+      const auto hex = parse_hex(input_);
+      Scratch scratch;
+      const bool may_be_a_name = input_.empty() || (hex && hex->size() < 8 && decompressed(context, *hex, scratch).error);
+      pasted_ = !encoding && (error == ENOENT || error == ENAMETOOLONG) && !may_be_a_name && read_paste(input_).recognised;
       if (pasted_) return decode_paste(context, read_paste(input_));
       context.diagnostics.error(name(), std::strerror(error));
       return status_input;

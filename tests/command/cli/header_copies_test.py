@@ -93,6 +93,9 @@ class HeaderCopies(KparseCase):
             "a constant": [read(records(HEADERS, **constant)), write(records(later=50, **constant))],
             "a constant read once": [read(records(HEADERS, 1, **constant)), write(records(later=50, **constant))],
             "other values": [original, write(records(value="the invoice with number {}"))],
+            "one heartbeat": [read(records(HEADERS, 1, **constant)), write(records(count=1, later=50, **constant))],
+            "a status": [read(records(HEADERS, value="DONE")), write(records(later=50, value="DONE"))],
+            "two applications at one address": [read(records(HEADERS), "billing"), write(records(later=50), "shop")],
             "a follower": [read(records(HEADERS), replica=2), write(records())],
             "a changelog": [original, write(records(), topic="app-store-changelog")],
         }
@@ -123,6 +126,10 @@ class HeaderCopies(KparseCase):
             " ".join(self.run_kparse("headers", capture).split()),
         )
         self.assertEqual(self.routes(capture)[0][3], {"tenant": "X-Tenant", "traceparent": "parent", "version": None})
+
+    def test_a_part_of_a_word_is_no_new_name(self):
+        capture = self.capture(read(records({"id": "1"})), write(records({"valid": "1"})))
+        self.assertEqual(self.routes(capture)[0][3], {"id": None})
 
     def test_filters_select_by_either_end(self):
         capture = self.capture(

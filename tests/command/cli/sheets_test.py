@@ -23,6 +23,12 @@ class Sheets(KparseCase):
         self.assertEqual(len(header), len(set(header)))
         return [dict(zip(header, line, strict=True)) for line in lines]
 
+    def test_a_selection_shows_and_applies_to_each_capture(self):
+        words = "report", "--table", "summary", "--from", "+1s"
+        rows = self.rows(*words, "--separate", HEALTHY, STALL)
+        self.assertEqual(rows, self.rows(*words, HEALTHY) + self.rows(*words, STALL))
+        self.assertEqual(self.rows(*words, "--api", "Metadata", STALL)[0]["coverage"], "selected")
+
     def test_a_bad_capture_is_in_every_table_and_has_no_zero(self):
         self.file("night/good.pcap", HEALTHY.read_bytes())
         (self.folder / "night/link.pcap").symlink_to("gone")

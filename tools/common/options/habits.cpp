@@ -60,6 +60,8 @@ constexpr OptionHabit option_habits[] = {
     {"--sslkeylog --sslkeylogfile --keylog-file --tls --ssl", {"to decrypt TLS, use --keylog"}},
     {"-X -F --command-config --consumer.config --producer.config",
      {"for the settings of the connection, use --properties"}},
+    {"-X --isolation-level --read-committed", {"for what a read_committed consumer gets, use --without-aborted"}},
+    {"--table", {"use --by"}},
     {"-x -X --hex --hexdump", {"use --annotate"}, {"for keys and values in hex, use --bytes hex"}},
     {"-K -D --property --formatter-property --fields", {"to choose what is printed, use --template"}},
     {"-k", {"use --key", "--offset"}},
@@ -124,6 +126,8 @@ bool is_typing_error(std::string_view typed, std::string_view name) {
   if (typed.size() == name.size() && after(typed, 2) == after(name, 2) && std::ranges::is_permutation(typed, name))
     return true;
   if (same == 0 || typed.size() < 3) return false;
+  // A word is missing in the middle, as in --fail-incident.
+  if (typed[same - 1] == '-' && typed.size() > same && name.ends_with(typed.substr(same - 1))) return true;
   if (after(typed, 1) == after(name, 0) || after(typed, 0) == after(name, 1)) return true;
   return typed.size() > 4 && after(typed, 1) == after(name, 1);
 }

@@ -109,6 +109,10 @@ Status compare_inputs(DiffInput before, DiffInput after, const Options& options,
       unfiltered = true;
     }
   }
+  if (!topics.empty() && !has_any_topic(before.side.report, topics) && !has_any_topic(after.side.report, topics)) {
+    nothing_analysed = "Nothing was compared.";
+    diagnostics_of(before.pipeline).warning("", "neither input has a topic that matches --topic");
+  }
   comparison = compare(before.side, after.side, topics);
   if (unfiltered)
     comparison.not_compared.push_back({"selection",

@@ -353,11 +353,19 @@ Figures read_figures(const Side& side, const Side& other, const std::vector<std:
   return FigureReader(side.report, other.report, topics).read(period, side.period.has_value());
 }
 
-bool has_other_topics(const JsonValue& report, const std::vector<std::string>& topics) {
+static bool has_topic(const JsonValue& report, const std::vector<std::string>& topics, bool selected) {
   const TopicMatcher wanted(topics);
   return std::ranges::any_of(elements(member(report, "topics")), [&](const Json& row) {
-    return !wanted.matches_label(text_at(row, "topic"), text_at(row, "topicId"));
+    return wanted.matches_label(text_at(row, "topic"), text_at(row, "topicId")) == selected;
   });
+}
+
+bool has_any_topic(const JsonValue& report, const std::vector<std::string>& topics) {
+  return has_topic(report, topics, true);
+}
+
+bool has_other_topics(const JsonValue& report, const std::vector<std::string>& topics) {
+  return has_topic(report, topics, false);
 }
 
 double sum_of(const Counts& counts) noexcept {

@@ -94,6 +94,7 @@ struct Figures {
 /// `other` is the report that it is compared with, which may have the names of its topic ids.
 /// `topics`, as --topic gives them, narrow the records, headers, codecs, errors and incidents.
 [[nodiscard]] Figures read_figures(const Side& side, const Side& other, const std::vector<std::string>& topics);
+[[nodiscard]] bool has_any_topic(const JsonValue& report, const std::vector<std::string>& topics);
 [[nodiscard]] bool has_other_topics(const JsonValue& report, const std::vector<std::string>& topics);
 
 /// The entry, or an empty one.

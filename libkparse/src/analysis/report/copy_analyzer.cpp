@@ -28,7 +28,12 @@ bool has_header_named(const Record& record, std::string_view name) {
 
 bool contains_in_any_case(std::string_view whole, std::string_view part) {
   const auto same = [](char a, char b) { return (a | ' ') == (b | ' '); };
-  return std::search(whole.begin(), whole.end(), part.begin(), part.end(), same) != whole.end();
+  const auto found = std::search(whole.begin(), whole.end(), part.begin(), part.end(), same);
+  const auto is_lower = [](char c) { return c >= 'a' && c <= 'z'; };
+  const auto splits_word = [&](auto at) {
+    return at != whole.begin() && at != whole.end() && is_lower(at[-1]) && is_lower(*at);
+  };
+  return found != whole.end() && !splits_word(found) && !splits_word(found + part.size());
 }
 
 /// The new header of the copy that has the value of a missing one, or "".

@@ -9,8 +9,8 @@
 namespace kparse::analysis::report {
 namespace {
 
-/// A value of a UUID's size can identify a record without its key, and one of twice that size without other records.
-constexpr std::size_t long_value_bytes = 16, unique_value_bytes = 32;
+/// A value of a UUID's size can identify a record without its key.
+constexpr std::size_t long_value_bytes = 16;
 /// Two producers of one process can get the same record in the same millisecond, and send it this far apart.
 constexpr std::int64_t longest_linger_ns = 1'000'000'000;
 /// Keeps the search short. Content that this many clients and topics of one host share proves nothing.
@@ -32,6 +32,10 @@ bool same_application(const CopyParty& a, const CopyParty& b) {
   return !a.application.empty() && a.application == b.application;
 }
 
+std::string_view first_word(const CopyParty& party) {
+  return std::string_view(party.application).substr(0, party.application.find('-'));
+}
+
 bool is_mirror_maker(const CopyParty& writer) {
   return writer.client.id.find("MirrorSourceConnector") != std::string::npos;
 }
@@ -45,8 +49,9 @@ void keep_common_headers(std::vector<HeaderDigest>& headers, const std::vector<H
 }  // namespace
 
 std::string application_of(std::string_view client_id) {
-  constexpr std::string_view general[] = {"consumer", "producer", "reader",  "writer", "in",     "out",      "kafka",
-                                          "rdkafka",  "sarama",   "kafkajs", "kgo",    "python", "aiokafka", "console"};
+  constexpr std::string_view general[] = {
+      "consumer", "producer", "reader",  "writer", "in", "out",  "kafka",    "rdkafka", "sarama", "kafkajs", "kgo",
+      "python",   "aiokafka", "console", "ruby",   "go", "kcat", "kafkacat", "perf",    "client", "node",    "java"};
   std::string rest;
   while (!client_id.empty()) {
     const std::string_view word = client_id.substr(0, client_id.find_first_of("-_."));
@@ -132,8 +137,9 @@ unsigned CopyMatcher::weigh(const Sightings& sightings, const Sighting& original
   if (original.repeated || written_before) return 0;
   const bool same_time = record.timestamp > 0 && record.timestamp == original.timestamp;
   if (same_application(reader, writer)) {
-    const bool unique = same_time ? is_distinctive(record) : record.value.size() >= unique_value_bytes;
-    return unique ? CopyMatch::proof : 1;
+    if (same_time) return is_distinctive(record) ? CopyMatch::proof : 1;
+    // A short value, such as a status, may be the same by chance.
+    return record.value.size() >= long_value_bytes ? 1 : 0;
   }
   // Only the host connects the reader with the writer. If the record began there, the writer need not have read it.
   const auto author = std::ranges::find(sightings, Role::author, &Sighting::role);
@@ -142,7 +148,10 @@ unsigned CopyMatcher::weigh(const Sightings& sightings, const Sighting& original
     const bool twin = began_here && visit.at.time_ns - author->visit.at.time_ns < longest_linger_ns;
     return twin && !is_mirror_maker(writer) ? 0 : 1;
   }
-  const bool other_source = began_here || writer.shared_host || reader.topic == writer.topic;
+  // Behind NAT, differently named applications share an address. Java names a consumer after its group.
+  const bool strangers = !reader.application.empty() && !writer.application.empty() &&
+                         !reader.client.id.starts_with("consumer-") && first_word(reader) != first_word(writer);
+  const bool other_source = strangers || began_here || writer.shared_host || reader.topic == writer.topic;
   return other_source || record.value.size() < long_value_bytes ? 0 : 1;
 }
 
@@ -156,7 +165,8 @@ std::optional<CopyMatch> CopyMatcher::match(const Sightings& sightings, const Si
   CopyMatch found{.read = original.visit, .headers = original.headers};
   for (const Sighting& known : sightings) {
     const CopyParty& party = *known.visit.party;
-    if (known.role == Role::author && party.client == writer.client && !marked) return std::nullopt;
+    if (known.role == Role::author && party.client == writer.client && !marked)
+      return original.visit.party->topic != writer.topic ? std::optional(found) : std::nullopt;
     if (known.role == Role::reader && (!own_read || same_application(party, writer)))
       keep_common_headers(found.headers, known.headers);
   }

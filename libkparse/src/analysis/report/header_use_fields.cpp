@@ -113,6 +113,7 @@ void describe_header_view(Fields& f, const Report& report, const std::vector<std
   describe_seen(f, report);
   describe_headers(f, report);
   describe_header_use(f, report);
+  describe_copies(f, report);
   f.rows("required", required, [&](const std::string& name) { describe_required(f, check_required(report, name)); });
 }
 

@@ -26,6 +26,7 @@ Coverage coverage_of(const Summary& summary, bool limited) {
   if (run.connections.kafka == 0) return {"noKafka", doubt};
   if (!doubt.empty()) return {"insufficient", doubt};
   if (run.drops.by_kernel + run.drops.by_analysis > 0) return {"insufficient", "packets were dropped"};
+  if (summary.observations && summary.observations->filtered) return {"selected"};
   return {limited || !run.not_seen.empty() ? "partial" : "full"};
 }
 

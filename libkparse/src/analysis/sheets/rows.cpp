@@ -95,6 +95,7 @@ void add_summary_row(const RowSource& source) {
                                            {"throttledResponses", "throttled"},
                                            {"producedRecords", "recordsProduced"},
                                            {"fetchedRecords", "recordsFetched"},
+                                           {"controlRecords"},
                                            {"lostBytes"}};
   const FieldTree& json = source.json;
   FieldTree row;
@@ -104,8 +105,10 @@ void add_summary_row(const RowSource& source) {
   row.add("files", FieldType::count, std::uint64_t{json["inputs"].items.size()});
   for (const SheetColumn& total : totals) copy_as(row, total.name, json["seen"][total.source()]);
   row.add("errorResponses", FieldType::count, total_of(json["apis"], "failed"));
-  if (json.has("topicTraffic"))
+  if (json.has("topicTraffic")) {
+    row.add("consumedRecords", FieldType::count, total_of(json["topicTraffic"], "recordsConsumed"));
     row.add("replicatedRecords", FieldType::count, total_of(json["topicTraffic"], "recordsReplicated"));
+  }
   for (const FieldTree& api : json["apis"].items)
     if (api["api"].text() == "Produce") copy_as(row, "latencyMs", api["latencyMs"]);
   add_not_seen(row, json["seen"]);

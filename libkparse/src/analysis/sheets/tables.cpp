@@ -86,7 +86,7 @@ Status TableWriter::add(const Summary& summary, std::vector<std::string>& warnin
     has_rows = true;
   };
   kind_.add_rows({sheet_, description, json, coverage, kind_.list, add_row});
-  if (separate_ && !has_rows && !coverage.doubt.empty()) add_row({}, {});
+  if (separate_ && !has_rows && (!coverage.doubt.empty() || coverage.name == "partial")) add_row({}, {});
   return status;
 }
 
