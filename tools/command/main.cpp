@@ -149,7 +149,7 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   if (const std::string hint = format_hint(options, info.formats); !hint.empty() && !has_template(table))
     diagnostics.warning(options.output_file, hint);
   if (options.output_file == "beginning" || options.output_file == "end" || options.output_file == "stored")
-    diagnostics.warning(options.output_file, "the result goes to this file: -o does not choose an offset, as it does in kcat");
+    diagnostics.warning(options.output_file, "the result is written to this file; unlike in kcat, -o is --output, not --offset");
   ValueSetup values;
   if (const int wrong = values.load(options, diagnostics)) return wrong;
   TopicIdFiles topic_ids(options, diagnostics);

@@ -79,7 +79,7 @@ class RecordsCommand final : public Command {
   bool reads_log_segments() const noexcept override { return true; }
 
   int run(Context& context) override {
-    if (const std::string& file = context.options.output_file; file == "beginning" || file == "end" || parse_range(file))
+    if (const std::string& file = context.options.output_file; parse_range(file))
       context.diagnostics.warning(file, "the records are written to this file; unlike in kcat, -o is --output, not --offset");
     return run_listing(context, listing_);
   }
