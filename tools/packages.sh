@@ -27,6 +27,22 @@ warnings_are_errors() {
   if [[ $(uname -m) == x86_64 && $(${CXX:-c++} --version) == *'(Debian 12.2.'* ]]; then echo ON; else echo OFF; fi
 }
 
+# wait_for_apt COMMAND...: repeats it for up to 20 minutes while another apt, such as unattended-upgrades, holds a lock.
+# DPkg::Lock::Timeout would not cover the locks of the package lists and the downloads.
+wait_for_apt() {
+  local errors status announced='' deadline=$((SECONDS + 1200))
+  while :; do
+    status=0
+    errors=$("$@" 2>&1 >/dev/null) || status=$?
+    [[ $status -ne 0 && $errors == *'Could not get lock'* && $SECONDS -lt $deadline ]] || break
+    [ -n "$announced" ] || echo "Waiting for another apt to finish"
+    announced=yes
+    sleep 2
+  done
+  [ -z "$errors" ] || echo "$errors" >&2
+  return $status
+}
+
 # install_packages PACKAGE...: as root, or with sudo; says nothing when all are there.
 install_packages() {
   local package missing=() as_root=()
@@ -43,6 +59,6 @@ install_packages() {
     as_root=(sudo)
   fi
   echo "Installing ${missing[*]}"
-  "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get update -qq &&
-    "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
+  local apt=("${as_root[@]}" env LC_ALL=C DEBIAN_FRONTEND=noninteractive apt-get -qq)
+  wait_for_apt "${apt[@]}" update && wait_for_apt "${apt[@]}" install -y --no-install-recommends "${missing[@]}"
 }

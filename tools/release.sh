@@ -1,7 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
 # Builds everything that a release offers into build/artifacts, with the checksums in SHA256SUMS: the source, the Debian
-# packages, the static commands and the Python wheel. Runs on Debian 12, in a git checkout without changes.
+# packages, the static commands, the Python wheel, the Lua dissector and the Wireshark profile.
+# Runs on Debian 12, in a git checkout without changes.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=tools/packages.sh
@@ -25,6 +26,8 @@ rm -rf "$out" build/packages build/static-{x86_64,arm64} build/wheel  # no earli
 mkdir -p "$out"
 
 git archive --prefix="kparse-$version/" -o "$out/kparse-$version.tar.gz" HEAD
+git archive --prefix=Kafka/ -o "$out/kparse-$version-wireshark-profile.zip" HEAD:dissector/profile
+cp dissector/kparse.lua "$out"
 
 tools/packaging/profile.sh build/packages -DKPARSE_TESTS=OFF ${KPARSE_MAINTAINER:+"-DKPARSE_MAINTAINER=$KPARSE_MAINTAINER"}
 cpack --config build/packages/CPackConfig.cmake -B "$out"

@@ -21,3 +21,6 @@ if(NOT KPARSE_SANITIZE)
   add_test(NAME package_fetch COMMAND ${PROJECT_SOURCE_DIR}/tests/project/package/fetch.sh)
   set_tests_properties(package_fetch PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS slow)
 endif()
+
+add_test(NAME apt_lock COMMAND ${PROJECT_SOURCE_DIR}/tests/project/package/apt_lock.sh)
+set_tests_properties(apt_lock PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 120)
