@@ -3,6 +3,7 @@
 
 import json
 import os
+import re
 import resource
 import shutil
 import signal
@@ -10,10 +11,12 @@ import socket
 import struct
 import subprocess
 import sys
+import time
 import unittest
 from pathlib import Path
 
 from kit.kparse_case import KPARSE, SAMPLES
+from kit.paths import ROOT
 from running import RunningCase, read_until
 
 API_VERSIONS = struct.pack(">ihhih4s", 14, 18, 0, 7, 4, b"live")
@@ -83,6 +86,24 @@ class Interface(RunningCase):
         self.assertEqual(counts(live)[1], [("t", 500)])
         self.assertEqual(counts(live), counts(self.report("tcpdump.pcap")))
         self.assertEqual(counts(live), counts(self.report("own.pcapng")))
+
+    @unittest.skipUnless(shutil.which("tcpdump"), "needs tcpdump")
+    def test_the_pipe_of_the_container_recipes(self):
+        page = (ROOT / "docs/capturing.md").read_text("utf-8")
+        docker, kubernetes = re.findall(r"^  (timeout 60 tcpdump .*)", page, re.MULTILINE)
+        self.assertEqual(docker, kubernetes)
+        # Save the id of timeout's process, so that SIGALRM can make it expire once the packets have arrived.
+        script = 'kparse() { "$0" "$@"; }; timeout() { echo $BASHPID >timeout.pid; exec timeout "$@"; }; '
+        process = self.start("-c", script + docker, KPARSE, program="bash")
+        read_until(process.stderr, "listening on")
+        self.talk(2, port=9093)
+        self.talk(3)
+        saved = self.folder / "kafka.pcap"
+        while process.poll() is None and not (saved.exists() and saved.read_bytes().count(RESPONSE) >= 3):
+            time.sleep(0.05)
+        os.kill(int((self.folder / "timeout.pid").read_text()), signal.SIGALRM)
+        self.assertIn("3 requests, 3 responses", self.end(process))
+        self.assertEqual(len(self.lines("frames", "--format", "ndjson", saved)), 6)
 
     def test_lines_appear_and_privileges_are_gone(self):
         process = self.capture("frames")
