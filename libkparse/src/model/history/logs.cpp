@@ -15,6 +15,10 @@ bool is_kraft_log(const Topic& topic) noexcept {
   return topic.name == metadata_log_name || (topic.has_id && topic.id == id);
 }
 
+constexpr std::size_t name_buckets = 16'384;
+
+std::size_t name_bucket(std::string_view name) noexcept { return std::hash<std::string_view>()(name) % name_buckets; }
+
 bool is_about_leadership(std::int16_t code) noexcept {
   using namespace error_code;
   return code == not_leader_or_follower || code == leader_not_available || code == fenced_leader_epoch ||
@@ -34,7 +38,6 @@ Registry& Log::registry(Model& model) { return model.part<Logs>().logs_; }
 
 Logs::Logs(Model& model)
     : traffic_(model.part<Connections>()),
-      topics_(model.part<Topics>()),
       partitions_(model.part<Partitions>()),
       history_(model.part<History>()),
       max_logs_(model.budget().rows(8'000)),
@@ -110,7 +113,8 @@ void Logs::begin_term(Log& log) const noexcept {
 
 std::int64_t Logs::recreated_ns(const Topic& topic) const noexcept {
   const std::int64_t* const found = recreated_.find(topic);
-  return found != nullptr ? *found : never_ns;
+  return std::max(found != nullptr ? *found : never_ns,
+                  recreated_names_.empty() ? never_ns : recreated_names_[name_bucket(topic.name)]);
 }
 
 void Logs::begin_request(const ConversationInfo& /*c*/, const Request& request) {
@@ -152,8 +156,8 @@ void Logs::read_recreation(const Response& response) {
                       if (field(value.node).mark == Mark::topic) {
                         name = kept_name(text(value.bytes));
                       } else if (value.number == 0 || value.number == error_code::request_timed_out) {
-                        if (const Topic* const topic = topics_.of({name}))
-                          recreated_[*topic] = any_change_ns_ = traffic_.now.time_ns;
+                        recreated_names_.resize(name_buckets, never_ns);
+                        recreated_names_[name_bucket(name)] = any_change_ns_ = traffic_.now.time_ns;
                       }
                     });
 }

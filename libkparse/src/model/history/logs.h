@@ -155,7 +155,6 @@ class Logs final : public Part, public Channels<BatchOffered, BatchFailed, Batch
   void insert(Log& log, LoggedBatch& batch, bool by_fetch);
 
   const Connections& traffic_;
-  Topics& topics_;
   Partitions& partitions_;
   History& history_;
   const std::size_t max_logs_, max_batches_;
@@ -167,9 +166,11 @@ class Logs final : public Part, public Channels<BatchOffered, BatchFailed, Batch
   PerWrite<LoggedBatch> in_flight_;
   PerRequest<bool> by_consumer_;
   bool reconfigured_ = false;
-  Slot<Server, std::int64_t> closed_;      ///< When it last closed a connection.
-  Slot<Topic, std::int64_t> recreated_;    ///< When it was last deleted or created.
-  std::int64_t any_change_ns_ = never_ns;  ///< The newest time in those two.
+  Slot<Server, std::int64_t> closed_;    ///< When it last closed a connection.
+  Slot<Topic, std::int64_t> recreated_;  ///< When a server last did not know it, or was creating it.
+  /// When a topic was last deleted or created, by a hash of its name. Adding a Topic would change its key in results.
+  std::vector<std::int64_t> recreated_names_;
+  std::int64_t any_change_ns_ = never_ns;  ///< The newest time in those three.
 
   // The current message.
   Bytes field_;
