@@ -81,6 +81,7 @@ def application(row):
         **{f"{kind}Records": work["completed"] for kind, work in row["work"].items()},
         **{f"{kind}Partial": work["partial"] for kind, work in row["work"].items()},
         **{f"{kind}Records": count for kind, count in failed.items()},
+        "committedOffsets": row["work"].get("committed", {}).get("completed"),
         **renamed(failed, failedRequests="errors", closedConnections="closed"),
     }
 

@@ -234,7 +234,7 @@ std::string findings_table(const Summary& summary, const analysis::incidents::Ve
   }
   std::string html = serious.empty() ? "" : table_of_findings(serious);
   if (!advice.empty())
-    html += fmt::format("<details><summary>{} more: repeats, notices and advice</summary>{}</details>\n", advice_rows,
+    html += fmt::format("<details><summary>Repeats, notices and advice ({})</summary>{}</details>\n", advice_rows,
                         table_of_findings(advice));
   return html + omitted(shown, all, "findings");
 }

@@ -192,7 +192,7 @@ Candidate describe(Facts& facts, const RowList<FailedConnections>& rows) {
   if (!server.empty() && (ending == Ending::refused || incident.hosts.size() > 1))
     incident.culprit = facts.server(server);
   if (ending == Ending::cut_off) {
-    incident.doubt = "No request was pending, so the clients may not have suffered. Their logs would settle it.";
+    incident.doubt = "No request was pending, so the clients may not have suffered. Check their logs.";
   } else if (ending != Ending::refused) {
     if (all.connections < certain_failures ||
         (ending != Ending::handshake_failed && distinct(rows, &Subject::client_id).empty()))

@@ -107,7 +107,7 @@ void describe(const Facts& facts, const Row<Denials>& denials, bool stated, Cand
       at.number);
   incident.doubt = stated ? ""
                           : "The client may also be using an old connection, or the broker may not have taken over. "
-                            "Their logs would settle it.";
+                            "Check the logs of both.";
 }
 
 }  // namespace

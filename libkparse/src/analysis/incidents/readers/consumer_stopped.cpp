@@ -336,8 +336,7 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
     incident.next = "Take a thread dump of that application, and look for calls of pause().";
   }
   if (lacks_traffic(facts, who, period)) {
-    incident.doubt =
-        "The capture lacks bytes of its connections in that time. One without dropped packets would settle it.";
+    incident.doubt = "The capture lacks bytes of its connections in that time. Capture again without dropped packets.";
   } else if (stop.consumer->is_estimated()) {
     incident.doubt = "It may have been paused, or lost its partitions in a rebalance. A key log would settle it.";
   } else if (rejoins_soon) {

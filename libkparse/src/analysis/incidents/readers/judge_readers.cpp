@@ -83,12 +83,12 @@ Candidate describe_setback(Facts& facts, const Reader& reader, const RowList<Lag
   const std::string growth =
       fmt::format("its lag grew by {} in {}", plural(records(change_in(shown, period)), "offset"),
                   duration_text(joined(shown).length()));
-  incident.evidence = {{worst.first, "The lag begins to grow."}, {worst.last, "Its highest value."}};
+  incident.evidence = {{worst.first, "The lag begins to grow."}, {worst.last, "The lag is highest."}};
   if (!still) {
     incident.summary += fmt::format(" fell behind: {}. It was highest on {}.", growth, partition);
     add_doubt_of_growth(facts, reader, incident);
     if (all_are(rows, LagChange::pausing))
-      incident.doubt = "Only its ever longer pauses between fetches show it. Its commits would settle it.";
+      incident.doubt = "Only its ever longer pauses between fetches show it. Capture its commits too.";
   } else {
     incident.summary += fmt::format(
         " {} {}{}: {}.", all_are(stills, LagChange::left) ? "left, and nobody took over" : "did not advance on",
