@@ -10,7 +10,9 @@ namespace kparse::model {
 
 /// At most `most` bytes of a text from the wire, and "..." if it had more.
 [[nodiscard]] inline std::string clipped(std::string_view text, std::size_t most = 512) {
-  return text.size() <= most ? std::string(text) : std::string(text.substr(0, most)) + "...";
+  std::string kept(text.substr(0, most));
+  if (text.size() > most) kept += "...";
+  return kept;
 }
 
 inline constexpr std::uint32_t no_cluster = UINT32_MAX;
