@@ -9,6 +9,7 @@
 #include "kparse/walker.h"
 #include "model/brokers.h"
 #include "model/error_code.h"
+#include "model/metadata_log.h"
 #include "model/tcp.h"
 
 namespace kparse::model {
@@ -16,11 +17,6 @@ namespace {
 
 constexpr std::int64_t ns_per_ms = 1'000'000;
 constexpr std::size_t max_software_name = 128;
-
-bool is_metadata_log(const TopicRef& topic) noexcept {
-  if (topic.id == nullptr) return topic.name == "__cluster_metadata";
-  return topic.id[15] == 1 && std::all_of(topic.id, topic.id + 15, [](std::uint8_t byte) { return byte == 0; });
-}
 
 SaslLogin& login_of(Connection& on) {
   if (!on.login) on.login = std::make_unique<SaslLogin>();

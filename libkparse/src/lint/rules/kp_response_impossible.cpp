@@ -15,16 +15,10 @@
 #include "lint/common/group_responses.h"
 #include "lint/common/guarantee_rule.h"
 #include "lint/common/requested_partitions.h"
-#include "schema/secrets.h"
+#include "model/metadata_log.h"
 
 namespace kparse::lint::kp_response_impossible {
 namespace {
-
-/// KRaft's own Fetch handler serves it, with its own conventions. Its id is Uuid.METADATA_TOPIC_ID.
-bool is_metadata_log(const TopicRef& topic) noexcept {
-  constexpr std::array<std::uint8_t, 16> id{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1};
-  return topic.name == metadata_log_name || (topic.id != nullptr && same_id(topic.id, id.data()));
-}
 
 /// In OffsetFetch, a null list of topics asks for all offsets of that group.
 struct WholeGroupFinder : Sink {
@@ -110,7 +104,7 @@ class ResponseImpossible final : public GuaranteeRule<RequestedPartitionsRule> {
     const PartitionFetched& result = served.result;
     const std::int64_t watermark = result.high_watermark;
     // A follower may name itself in the last bytes of its request.
-    if (is_metadata_log(result.topic) || !frames().response->request_whole) return;
+    if (model::is_metadata_log(result.topic) || !frames().response->request_whole) return;
     if (watermark < 0)
       return report_at(guarantee::no_watermark, result.topic, result.partition, "the high watermark ", watermark,
                        " without an error");

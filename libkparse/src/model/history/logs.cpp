@@ -4,16 +4,10 @@
 #include "decode/read_fields.h"
 #include "model/error_code.h"
 #include "model/history/parts.h"
-#include "schema/secrets.h"
+#include "model/metadata_log.h"
 
 namespace kparse::model {
 namespace {
-
-/// KRaft's own handler serves it, with its own conventions. Its id is Uuid.METADATA_TOPIC_ID.
-bool is_kraft_log(const Topic& topic) noexcept {
-  constexpr std::array<std::uint8_t, 16> id{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1};
-  return topic.name == metadata_log_name || (topic.has_id && topic.id == id);
-}
 
 constexpr std::size_t name_buckets = 16'384;
 
@@ -75,7 +69,7 @@ Log* Logs::of(const Partition* partition) {
     }
     by_partition_.erase(*partition);
   }
-  if (log_count_ >= max_logs_ || is_kraft_log(*partition->topic)) return nullptr;
+  if (log_count_ >= max_logs_ || is_metadata_log(partition->topic->ref())) return nullptr;
   std::unique_ptr<Log, Remove> log(logs_.add(), Remove{this});
   ++log_count_;
   log->partition = partition;
