@@ -44,6 +44,12 @@ class Budget(KparseCase):
         self.assertNotIn("too many", text)
         self.assertNotIn("Nothing is missing", text)
 
+    def test_fetches_of_clients_that_do_not_fit_count_for_no_other_client(self):
+        details = self.document("report", "--details", "--memory-budget", "1M", self.cluster(120))["details"]
+        self.assertLess(len(details["fetchSessions"]), 120)
+        self.assertEqual({row["sessionless"] for row in details["fetchSessions"]}, {1})
+        self.assertIn("rows of details", [limit["table"] for limit in details["limits"]])
+
     def test_a_merge_takes_the_largest_budget_unless_it_is_given_one(self):
         capture = self.cluster(100)
         for second, options, clients in (("1M", [], 64), ("1M", ["--memory-budget", "1G"], 100), ("1G", [], 100)):

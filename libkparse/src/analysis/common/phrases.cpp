@@ -65,7 +65,6 @@ bool follows_budget(const TableLimit& limit) {
                                                " one partition",
                                                "replica ids of a client",
                                                "a Fetch request's partitions",
-                                               "rows of details",
                                                "records listed",
                                                "stalled connections",
                                                "episodes of an incident signal",

@@ -4,41 +4,23 @@
 #include <algorithm>
 
 #include "kparse/analysis/summary.h"
-#include "kparse/same.h"
 
 namespace kparse::analysis::details {
 
-void DetailObserver::begin_request(const ConversationInfo&, const Request& r) {
-  client_known_ = false;
-  api_ = r.api_key;
-}
+void DetailObserver::begin_request(const ConversationInfo&, const Request& r) { api_ = r.api_key; }
 
-std::uint32_t DetailObserver::client() {
-  if (client_known_) return client_;
-  client_known_ = true;
-  const std::string_view id = context_.connection->client_id;
-  if (!names_.empty() && same_text(names_[client_], id)) return client_;
-  auto it = numbers_.find(id);
-  if (it == numbers_.end()) {
-    if (names_.size() >= max_rows) {  // all the others are one
-      ++left_out_;
-      return client_ = static_cast<std::uint32_t>(max_rows - 1);
-    }
-    it = numbers_.emplace(std::string(id), static_cast<std::uint32_t>(names_.size())).first;
-    names_.emplace_back(id);
-    sessions_.emplace_back();
-  }
-  return client_ = it->second;
-}
+void DetailObserver::begin_response(const ConversationInfo&, const Response& r) { api_ = r.api_key; }
 
-void DetailObserver::begin_response(const ConversationInfo&, const Response& r) {
-  client_known_ = false;
-  api_ = r.api_key;
+Sessions* DetailObserver::sessions_of_client() {
+  const std::string& id = context_.connection->client_id;
+  if (seen_.sessions.size() < max_rows_ || seen_.sessions.contains(id)) return &seen_.sessions[id];
+  ++left_out_;
+  return nullptr;
 }
 
 void DetailObserver::on_throttle(std::int32_t ms) {
   const std::pair key{api_, std::string(context_.connection->client_id)};
-  if (seen_.throttled.size() >= max_rows && !seen_.throttled.contains(key)) {
+  if (seen_.throttled.size() >= max_rows_ && !seen_.throttled.contains(key)) {
     ++left_out_;
     return;
   }
@@ -58,7 +40,9 @@ void DetailObserver::on_leader_seen(const model::LeaderSeen& l) {
 }
 
 void DetailObserver::on_fetch_asked(const FetchAsked& f) {
-  Sessions& s = sessions_[client()];
+  Sessions* row = sessions_of_client();
+  if (row == nullptr) return;
+  Sessions& s = *row;
   switch (f.kind) {
     case FetchAsked::Kind::sessionless:
     case FetchAsked::Kind::closing:
@@ -74,7 +58,9 @@ void DetailObserver::on_fetch_asked(const FetchAsked& f) {
 }
 
 void DetailObserver::on_fetch_answered(const FetchAnswered& f) {
-  Sessions& s = sessions_[client()];
+  Sessions* row = sessions_of_client();
+  if (row == nullptr) return;
+  Sessions& s = *row;
   switch (f.session) {
     case FetchAnswered::Session::opened:
       ++s.opened;
@@ -98,10 +84,8 @@ void DetailObserver::on_fetch_answered(const FetchAnswered& f) {
 
 void DetailObserver::finish(Summary& summary) {
   seen_.topics = labels_of(model_.part<model::Topics>());
-  for (std::size_t i = 0; i < names_.size(); ++i) {
-    const Sessions& one = sessions_[i];
-    if (one.full + one.incremental + one.sessionless > 0) seen_.sessions[names_[i]] = one;
-  }
+  std::erase_if(seen_.sessions,
+                [](const auto& row) { return row.second.full + row.second.incremental + row.second.sessionless == 0; });
   // Metadata names what Fetch calls by id: one row for both.
   std::map<PartitionKey, Leadership> leaders;
   for (; !seen_.leaders.empty(); seen_.leaders.erase(seen_.leaders.begin())) {
@@ -115,7 +99,7 @@ void DetailObserver::finish(Summary& summary) {
     }
   }
   seen_.leaders = std::move(leaders);
-  seen_.limits = {{"rows of details", max_rows, left_out_}};
+  seen_.limits = {{"rows of details", max_rows_, left_out_}};
   if (stuck_) {
     for (const StuckFetch& fetch : stuck_->rows()) {
       TopicLabel topic = label_of(fetch.topic, summary.topic_names);
