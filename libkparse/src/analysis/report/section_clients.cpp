@@ -54,7 +54,21 @@ std::string hosts_shown(const ClientRow& c, std::size_t most) {
   return behind.empty() ? hosts : fmt::format("{} via {}", listed(behind, most, c.proxied.cut()), hosts);
 }
 
-/// For people a client that never said its software on one connection is the one that did on another.
+/// Whether connections that named no software can belong to the program that did. Several programs may share a client
+/// id, so they must come from its hosts, and use its version of each API that both use.
+bool may_be_same_program(const ClientRow& unnamed, const ClientRow& named) {
+  if (!std::ranges::includes(named.hosts.items(), unnamed.hosts.items())) return false;
+  const auto known = named.calls.by_api();
+  for (const auto& [key, versions] : unnamed.calls.by_api()) {
+    const auto api = known.find(key);
+    if (api == known.end()) continue;
+    for (const auto& version : versions)
+      if (!api->second.contains(version.first)) return false;
+  }
+  return true;
+}
+
+/// One row for a client id whose connections agree, although only some show its software or its user.
 std::vector<ClientRow> folded(const Rows<ClientRow>& table) {
   std::map<ClientName, std::vector<const ClientRow*>> by_name;
   for (const ClientRow* c : rows_of(table)) by_name[c->identity.name].push_back(c);
@@ -66,7 +80,12 @@ std::vector<ClientRow> folded(const Rows<ClientRow>& table) {
       if (!c->identity.software.empty()) software.insert({c->identity.software, c->identity.software_version});
       if (c->identity.authenticated) users.insert({c->identity.mechanism, c->identity.principal, c->identity.refused});
     }
-    const bool one = software.size() <= 1 && users.size() <= 1;
+    bool one = software.size() <= 1 && users.size() <= 1;
+    if (one && !software.empty()) {
+      ClientRow named, unnamed;
+      for (const ClientRow* c : rows) (c->identity.software.empty() ? unnamed : named).merge(ClientRow(*c));
+      one = may_be_same_program(unnamed, named);
+    }
     for (const ClientRow* c : rows) {
       if (!one || c == rows[0]) {
         out.push_back(*c);
