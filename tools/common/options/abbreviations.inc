@@ -44,8 +44,8 @@
  "pa|cket port-|only pr|ogress q|uiet r|ing s|ecrets sh|ard sl|ower-than th|reads topic-|id u|ser v|erbose w|rite "},
 {"groups",
  "al|l ap|i b|uffer cl|ient col|or con|versation d|uration fi|lter fo|rmat fr|om g|roup he|lp ho|st i|nterface "
- "k|eylog max-b|atch max-r|atio me|mory-budget n|ames no|-pager o|utput port-|only pr|ogress q|uiet r|ing th|reads "
- "topic-|id u|ser v|erbose w|rite "},
+ "k|eylog max-b|atch max-r|atio me|mory-budget n|ames no|-pager o|utput port-|only pr|ogress q|uiet r|ing ta|ble "
+ "th|reads topic-|id u|ser v|erbose w|rite "},
 {"headers",
  "al|l ap|i b|uffer captured-h|osts captured-o|n cl|ient c|olor con|versation dr|aft-headers du|ration fi|lter "
  "f|ormat fr|om g|roup hea|der-register hel|p ho|st i|nterface k|eylog max-b|atch max-r|atio me|mory-budget na|mes "
@@ -60,7 +60,7 @@
  "c|olor h|elp n|o-pager o|utput q|uiet v|erbose "},
 {"merge",
  "a|ll allo|w-injected b|rief c|olor d|etails fa|il-on-incident f|ormat h|elp l|int ma|x-lag m|emory-budget n|o-lint "
- "no-p|ager o|utput q|uiet t|opic-id v|erbose "},
+ "no-p|ager o|utput q|uiet ta|ble t|opic-id v|erbose "},
 {"proxy",
  "a|ll allo|w-injected ba|seline by|tes ce|rt col|or com|pacted con|fig dea|dline de|code-values d|raft-headers "
  "du|ration fai|l-on fau|lt fo|rmat hea|der-register hel|p i|gnore k|ey key-|schema l|isten max-b|atch max-r|atio "
@@ -72,15 +72,15 @@
  "du|ration fi|lter fo|rmat fr|om fu|ll g|roup hea|der-register header-t|ype hel|p ho|st i|nterface key-|schema "
  "k|eylog max-b|atch max-r|atio me|mory-budget n|ames no|-pager of|fset o|utput pa|rtition port-|only pr|ogress "
  "q|uiet r|ecognise recogniz|e registry-ce|rt registry-h|eader registry-k|ey registry-ti|meout registry-to|ken "
- "registry-u|ser ri|ng sc|hemas s|ecrets sh|ard te|mplate th|reads topic-|id un|verified u|ser value-|schema "
- "v|erbose wi|thout-header w|rite "},
+ "registry-u|ser ri|ng sc|hemas s|ecrets sh|ard te|mplate th|reads tom|bstones topic-|id un|verified u|ser "
+ "value-|schema v|erbose without-a|borted wi|thout-header w|rite "},
 {"report",
  "al|l allo|w-injected a|pi br|ief bu|ffer captured-h|osts captured-o|n cl|ient col|or com|pacted conf|ig "
  "conv|ersation dec|ode-values de|tails dr|aft-headers du|ration fa|il-on-incident fi|lter fo|rmat fr|om g|roup "
  "hea|der-register hel|p ho|st i|gnore in|terface key-|schema k|eylog l|int max-b|atch max-e|vents max-l|ag "
  "max-r|atio me|mory-budget na|mes no-c|onfig no-l|int no-p|ager o|utput port-|only pr|ogress q|uiet registry-ce|rt "
  "registry-h|eader registry-k|ey registry-ti|meout registry-to|ken registry-u|ser ri|ng sa|ve sc|hemas sel|ect "
- "sep|arate sh|ard th|reads topic-|id u|ser va|lue-schema v|erbose w|rite "},
+ "sep|arate sh|ard ta|ble th|reads topic-|id u|ser va|lue-schema v|erbose w|rite "},
 {"rules",
  "c|olor f|ormat h|elp n|o-pager o|utput q|uiet v|erbose "},
 {"schema",
@@ -93,10 +93,11 @@
  "a|pi bu|ffer b|y cl|ient col|or con|versation de|code-values du|ration fi|lter fo|rmat fr|om g|roup he|lp ho|st "
  "i|nterface key-|schema keyl|og lim|it lis|t max-b|atch max-r|atio me|mory-budget n|ames no|-pager of|fset ou|tput "
  "pa|rtition port-|only pr|ogress q|uiet registry-ce|rt registry-h|eader registry-k|ey registry-ti|meout "
- "registry-to|ken registry-u|ser ri|ng s|chemas th|reads topic-|id tr|ace-id u|ser va|lue-schema v|erbose w|rite "},
+ "registry-to|ken registry-u|ser ri|ng s|chemas th|reads tom|bstones topic-|id tr|ace-id u|ser va|lue-schema "
+ "v|erbose wi|thout-aborted w|rite "},
 {"txns",
  "al|l ap|i b|uffer cl|ient col|or con|versation d|uration fi|lter fo|rmat fr|om g|roup he|lp ho|st i|nterface "
- "k|eylog max-b|atch max-r|atio me|mory-budget n|ames no|-pager o|utput port-|only pr|ogress q|uiet r|ing th|reads "
- "topic-|id u|ser v|erbose w|rite "},
+ "k|eylog max-b|atch max-r|atio me|mory-budget n|ames no|-pager o|utput port-|only pr|ogress q|uiet r|ing ta|ble "
+ "th|reads topic-|id u|ser v|erbose w|rite "},
 {"xerial",
  "b|lock-size c|olor hel|p l|ittle-endian max-b|atch max-r|atio n|o-pager o|utput q|uiet r|aw v|erbose "},
