@@ -15,7 +15,8 @@ MOST_PLACES = 5  # that `kparse lint` names of a finding
 # What they look at are packets of TCP and connections that aren't Kafka, which the plugin isn't told of.
 OF_TCP = {'KP-APIV-NOREPLY', 'KP-CONN-CHURN', 'KP-FRAME-TLS', 'KP-IDLE-DROP', 'KP-NAGLE', 'KP-RETRANS',
           'KP-SASL-MISSING', 'KP-SEND-STALL', 'KP-SNAPLEN', 'KP-TLS', 'KP-VER-DROPPED', 'KP-ZEROWIN', 'KP-MTU',
-          'KP-ONE-WAY', 'KP-SASL-CLOSED', 'KP-SASL-RAW', 'KP-TLS-ALERT', 'KP-TLS-CLOSED', 'KP-TLS-NO-SNI'}
+          'KP-ONE-WAY', 'KP-SASL-CLOSED', 'KP-SASL-RAW', 'KP-TLS-ALERT', 'KP-TLS-CLOSED', 'KP-TLS-NO-SNI',
+          'KP-CONN-CLOSED'}
 
 # They ask how the connection ended, too: not all that they find is shown.
 OF_ENDS = {'KP-ADVERTISED', 'KP-DUP-PRODUCE', 'KP-NO-RESPONSE', 'KP-FRAME-TRUNC', 'KP-FRAME-BIG-RSP', 'KP-SILENT'}
