@@ -7,6 +7,8 @@
 #include <chrono>
 #include <cmath>
 
+#include "support/read_number.h"
+
 namespace kparse::serde {
 namespace {
 
@@ -141,7 +143,7 @@ void write_short_float(JsonWriter& out, float value) noexcept {
   std::array<char, 32> digits{};
   double nearest = value;
   if (std::isfinite(value))
-    std::from_chars(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr, nearest);
+    read_number(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr, nearest);
   out.float64(nearest);
 }
 
