@@ -69,7 +69,8 @@ void report_violation(Desk& desk, const RuleInfo& rule, const model::Violation& 
   const bool of_server = broken.kind == Guarantee::Kind::server, is_loss = broken.kind == Guarantee::Kind::loss;
   // A bug is fixed once for each API of a server, but lost records are restored for each partition.
   std::string cause(broken.cause);
-  if (of_server) cause = joined({desk.conn()->server(), subject(desk.frames()).api->name, broken.cause});
+  const Subject message = subject(desk.frames());
+  if (of_server) cause = joined({desk.conn()->server(), api_text(message.api, message.api_key), broken.cause});
   if (is_loss) cause = joined({std::to_string(partition), broken.cause});
   const bool by_design = departs_by_design(desk, broken);
   const Place place{.topic = topic,
