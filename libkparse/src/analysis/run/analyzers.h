@@ -32,7 +32,7 @@ using Extension = std::function<std::unique_ptr<Analyzer>(Model&)>;
 Status run_extended(const std::vector<std::string>& files, const PipelineOptions& options,
                     const AnalyzerOptions& analyzers, const Extension& extension, Summary& summary);
 
-class Analyzers {
+class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later members are built from earlier ones
  public:
   /// `pipeline` and `cluster` must outlive this object. `reads_files`: the packets are neither live nor fed.
   Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster, bool reads_files,
