@@ -17,6 +17,8 @@ import sys
 import tempfile
 from pathlib import Path
 
+from kit.tally import conclude
+
 KPARSE = sys.argv[1]
 LARGEST = 2_000_000
 MESSAGES = ("request", "response")
@@ -233,6 +235,9 @@ def captures(folder):
 
 
 def main():
+    if not any(Path(given).exists() for given in sys.argv[2:]):
+        print("skipped: no captures")
+        return 77
     failures = compared = 0
     with tempfile.TemporaryDirectory() as folder:
         for path in captures(Path(folder)):
@@ -244,8 +249,7 @@ def main():
             failures += len(capture.wrong)
             compared += capture.compared
             Capture.output.cache_clear()
-    print(f"{compared} rows compared, {failures} listings wrong")
-    return 1 if failures else 0 if compared else 77
+    return conclude(compared, failures)
 
 
 if __name__ == "__main__":

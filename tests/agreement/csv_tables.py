@@ -10,6 +10,8 @@ import sys
 from datetime import datetime, timedelta
 from pathlib import Path
 
+from kit.tally import conclude
+
 
 def run(*words):
     return subprocess.run([sys.argv[1], *words, "-q"], capture_output=True, check=True).stdout.decode()
@@ -262,8 +264,7 @@ def main():
             if difference := next(differences(run(*words, capture), list(rows), capture), None):
                 wrong += 1
                 print(*words, capture, difference)
-    print(f"{checked} checked, {wrong} wrong")
-    return int(wrong > 0) if captures else 77
+    return conclude(checked, wrong) if captures else 77
 
 
 if __name__ == "__main__":

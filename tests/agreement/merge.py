@@ -11,6 +11,8 @@ import os
 import subprocess
 import sys
 
+from kit.tally import conclude
+
 # What isn't a sum: of all captures together, or named only where the capture tells.
 MAX = {"max", "lastTimestamp", "partitions"}
 MIN = {"firstTimestamp"}
@@ -111,8 +113,7 @@ def main():
         bad += bool(wrong)
         for line in wrong[:10]:
             print(f"{len(group)} captures from {os.path.basename(group[0])} on: {line[:400]}")
-    print(f"{checked} checked, {bad} wrong")
-    return 1 if bad or len(captures) < 2 else 0
+    return conclude(checked if len(captures) > 1 else 0, bad)  # one capture leaves nothing to merge
 
 
 if __name__ == "__main__":

@@ -12,6 +12,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+from kit.tally import conclude
+
 # JSON lines leave out a member that does not apply to their kind, or have it under another name.
 ONLY_IN_CSV = {
     "frames": {"from": ("request", "response"), "api": ("other",), "size": ("gap",)},
@@ -67,8 +69,7 @@ def main():
                 wrong += bool(found)
                 if found and wrong <= 10:
                     print(f"{capture.name}, {command}, packet {row['packet']}: {'; '.join(found)}")
-    print(f"{checked} checked, {wrong} wrong")
-    return 1 if wrong or not checked else 0
+    return conclude(checked, wrong)
 
 
 if __name__ == "__main__":

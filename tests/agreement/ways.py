@@ -6,6 +6,8 @@ import os
 import subprocess
 import tempfile
 
+from kit.tally import conclude
+
 
 def outcome(command, threads, environment):
     """The exit status, a digest of the output, which can be very large, and the standard error."""
@@ -36,5 +38,4 @@ def compare(commands, ways):
             if outcome(command, threads, environment) != expected:
                 wrong += 1
                 print("WRONG", *map("=".join, environment.items()), *command, "--threads", threads)
-    print(f"{checked} checked, {wrong} wrong")
-    return checked > 0 and wrong == 0
+    return conclude(checked, wrong) == 0

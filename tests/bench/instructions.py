@@ -13,6 +13,7 @@ Status 77: valgrind isn't there, or the build isn't the optimised one that the b
 import collections, json, os, re, shutil, struct, subprocess, sys, tempfile
 
 from kit.packets import renumbered
+from kit.tally import conclude
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SAMPLES = os.path.join(HERE, '..', '..', 'samples', 'captures')
@@ -147,7 +148,7 @@ def main():
             bad = abs(off) > TOLERANCE
             wrong += bad
             print(f'{"WRONG " if bad else ""}{name} {what}: {now}, budget {was} ({off:+.1%})')
-    return 1 if wrong else 0
+    return conclude(sum(map(len, measured.values())), wrong)
 
 
 if __name__ == '__main__':

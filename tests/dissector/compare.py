@@ -17,6 +17,7 @@ import traceback
 import expect
 import pdml
 from frames import Comparison, Frame, key_of
+from kit.tally import conclude
 from wireshark import Wireshark
 
 CAPTURE = re.compile(r'\.(pcap|pcapng|cap)(\.gz)?$')
@@ -311,8 +312,7 @@ def main():
             checked += 1
             wrong += bool(result.problems)
             print(result.line(options.verbose), flush=True)
-    print(f'{checked} checked, {wrong} wrong')
-    sys.exit(1 if wrong else 0)
+    sys.exit(conclude(checked, wrong))
 
 
 if __name__ == '__main__':

@@ -16,6 +16,7 @@ import shutil
 import subprocess
 import sys
 
+from kit.tally import conclude
 from stats import captures
 from wireshark import Wireshark
 
@@ -66,8 +67,7 @@ def main():
             wrong += 1
             print(f'WRONG {os.path.basename(capture)}  {shown.total()} values, {expected.total()} expected; '
                   f'{(shown - expected).total()} too many, {(expected - shown).total()} missing', flush=True)
-    print(f'{checked} checked, {wrong} wrong')
-    return 1 if wrong else 0
+    return conclude(checked, wrong)
 
 
 if __name__ == '__main__':

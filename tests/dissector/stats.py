@@ -17,6 +17,7 @@ import re
 import subprocess
 import sys
 
+from kit.tally import conclude
 from wireshark import Wireshark
 
 CAPTURE = re.compile(r'\.(pcap|pcapng|cap)(\.gz)?$')
@@ -231,8 +232,7 @@ def main():
             for problem in problems if options.v else problems[:8]:
                 print(f'  {problem}')
             print(f'{"WRONG" if problems else "ok   "} {os.path.basename(capture)}', flush=True)
-    print(f'{checked} checked, {wrong} wrong')
-    return 1 if wrong else 0
+    return conclude(checked, wrong)
 
 
 if __name__ == '__main__':

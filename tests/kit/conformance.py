@@ -13,6 +13,7 @@ import sys
 from pathlib import Path
 
 from kit.paths import TESTS
+from kit.tally import conclude
 
 DATA = TESTS / "data"
 SHARED = Path(os.environ.get("KPARSE_SHARED") or TESTS / "../../shared").resolve()
@@ -190,7 +191,4 @@ class Tally:
             self.add(name, [f"{type(error).__name__}: {error}"])
 
     def end(self):
-        print(f"{self.checked} checked, {self.wrong} wrong")
-        if not self.checked:
-            print("there was nothing to check", file=sys.stderr)
-        sys.exit(1 if self.wrong or not self.checked else 0)
+        sys.exit(conclude(self.checked, self.wrong))

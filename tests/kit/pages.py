@@ -25,11 +25,3 @@ def prose(page):
 
 def inline_code(text):
     return re.findall(r"`([^`]+)`", text)
-
-
-def conclude(checked, problems):
-    """Prints the result and returns the exit status. Checking nothing is a failure."""
-    for problem in problems:
-        print(problem)
-    print(f"{checked} checked, {len(problems)} wrong")
-    return 0 if checked and not problems else 1

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from kit.paths import ROOT, TESTS
 from kit.rewrite import Capture
+from kit.tally import conclude
 
 SAMPLES = ROOT / "samples" / "captures"
 OWN = [
@@ -92,5 +93,4 @@ class Checks:
         self.expect(what, got == want, got != want and first_difference(got, want))
 
     def finish(self):
-        print(f"{self.checked} checked, {self.wrong} wrong")
-        sys.exit(1 if self.wrong or not self.checked else 0)
+        sys.exit(conclude(self.checked, self.wrong))

@@ -8,6 +8,8 @@
 Exit 1 if anything differs; without CAPTURES: exit 77."""
 import concurrent.futures, gzip, json, os, re, subprocess, sys
 
+from kit.tally import conclude
+
 # KIP-896 as 4.0 has it: the highest version that is gone. Metadata, FindCoordinator, JoinGroup, SaslHandshake, DeleteGroups were kept.
 REMOVED = {'Produce': 2, 'Fetch': 3, 'ListOffsets': 0, 'OffsetCommit': 1, 'OffsetFetch': 0, 'CreateTopics': 1, 'DeleteTopics': 0,
            'OffsetForLeaderEpoch': 1, 'DescribeAcls': 0, 'CreateAcls': 0, 'DeleteAcls': 0, 'DescribeConfigs': 0,
@@ -119,8 +121,7 @@ def main():
         wrong += bool(problems)
         for p in problems:
             print(p)
-    print(f'{checked} checked, {wrong} wrong')
-    sys.exit(1 if wrong else 0)
+    sys.exit(conclude(checked, wrong))
 
 if __name__ == '__main__':
     main()

@@ -3,6 +3,8 @@
 """command.py KPARSE SAMPLES: the options and exit statuses of lint, rules and audit, on captures of SAMPLES. Exit 1 if one is wrong."""
 import json, os, subprocess, sys, tempfile
 
+from kit.tally import conclude
+
 kparse, samples = os.path.abspath(sys.argv[1]), os.path.abspath(sys.argv[2])
 capture = os.path.join(samples, 'kafka-0.8-message-sets.pcap')
 folder = tempfile.TemporaryDirectory()
@@ -155,5 +157,4 @@ config = path('moved.toml', 'ignore = ["KP-REC-HDR"]\n')
 check('a configuration follows it', 'KP-ENCODING' not in run('lint', '--config', config, moved)[1])
 check('a selection follows it', run('lint', '--fail-on', 'error', '--select', 'KP-REC-HDR', moved)[0] == 1)
 
-print(f'{checked} checked, {wrong} wrong')
-sys.exit(1 if wrong else 0)
+sys.exit(conclude(checked, wrong))

@@ -12,6 +12,8 @@ import re
 import subprocess
 import sys
 
+from kit.tally import conclude
+
 CAPTURE = re.compile(r"\.pcap(ng)?(\.(gz|zst))?$")
 # To reuse a port, this copy moved a producer's connection to after the Fetch response that carries its records.
 REORDERED = "mangled/reuse.pcap"
@@ -40,8 +42,7 @@ def main():
             wrong += bool(lines)
             for line in lines:
                 print(line, flush=True)
-    print(f"{len(captures)} checked, {wrong} wrong")
-    return 1 if wrong else 0
+    return conclude(len(captures), wrong)
 
 
 if __name__ == "__main__":

@@ -5,6 +5,8 @@ model-labelled lists in reviewed/. Errors and warnings are listed one by one, no
 as a diff, exit 1; --update writes the lists anew: review the change in version control. Without CAPTURES: exit 77."""
 import concurrent.futures, difflib, json, os, subprocess, sys
 
+from kit.tally import conclude
+
 HERE = os.path.dirname(os.path.abspath(__file__))
 
 def say(kparse, path):
@@ -70,8 +72,7 @@ def main():
         change = list(difflib.unified_diff(before, now, f'reviewed/{group}.txt', 'now', lineterm='', n=1))
         wrong += sum(1 for l in change if l[:1] in '+-' and l[:3] not in ('+++', '---'))
         print('\n'.join(change))
-    print(f'{len(entries)} checked, {wrong} wrong')
-    sys.exit(1 if wrong else 0)
+    sys.exit(conclude(len(entries), wrong))
 
 if __name__ == '__main__':
     main()

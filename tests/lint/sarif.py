@@ -4,6 +4,8 @@
 concern what it writes (required members, enumerations, indexes, URIs), and says the same as ndjson. Exit 1 if not."""
 import json, os, re, subprocess, sys
 
+from kit.tally import conclude
+
 LEVELS = {'error': 'error', 'warning': 'warning', 'notice': 'note', 'info': 'none'}
 MEMBERS = {
     'log': {'$schema', 'version', 'runs'}, 'run': {'tool', 'artifacts', 'results', 'invocations', 'columnKind'},
@@ -82,8 +84,7 @@ def main():
         wrong += bool(problems)
         for p in problems:
             print(f'{name}: {p}')
-    print(f'{len(files)} checked, {wrong} wrong')
-    sys.exit(1 if wrong or not files else 0)
+    sys.exit(conclude(len(files), wrong))
 
 if __name__ == '__main__':
     main()

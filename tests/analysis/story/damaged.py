@@ -14,6 +14,7 @@ import subprocess
 import sys
 import tempfile
 
+from kit.tally import conclude
 from truth import shown, tasks  # noqa: E402
 from kit.raw_pcap import read_pcap
 
@@ -161,8 +162,8 @@ def main():
                 if placeless(run(kparse, command, one, two)) != placeless(doc):
                     faults += 1
                     print(f"{entry['name']}: {command} differs when the capture is in two files")
-    print(f"{runs} runs, {faults} faults, {compared} claims compared")
-    sys.exit(1 if faults else 0)
+    print(f"{runs} runs")
+    sys.exit(conclude(compared, faults))
 
 
 if __name__ == "__main__":

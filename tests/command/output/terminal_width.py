@@ -11,6 +11,7 @@ import sys
 import unicodedata
 from pathlib import Path
 
+from kit.tally import conclude_with_problems
 from kit.terminal import ENVIRONMENT, in_terminal
 
 SAMPLES = Path(__file__).resolve().parents[3] / "samples"
@@ -53,8 +54,7 @@ def main():
     runs += [([*view, *captures], (40, 60, 80, 120)) for view in views]
     runs.append((["diff", captures[0], captures[2]], (40, 80)))
     problems = [f"{' '.join(run)}: {text}" for run, widths in runs for text in problems_of([kparse, *run], widths)]
-    print(*problems, f"{len(runs)} commands, {len(problems)} problems", sep="\n")
-    return 1 if problems else 0
+    return conclude_with_problems(len(runs), problems)
 
 
 if __name__ == "__main__":

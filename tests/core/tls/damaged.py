@@ -15,6 +15,7 @@ import sys
 import tempfile
 
 from kit.raw_pcap import read_pcap
+from kit.tally import conclude
 
 
 def from_client(packet):
@@ -95,8 +96,7 @@ def main():
                     wrong += 1
                     print(f"{name}, {what}: not so: {[k[:6] for k in extra][:3]} ({sum(extra.values())}), lacks {sum((truth - mine).values()) if same else '-'}")
     print(f"{seen} of {whole_ones} messages of damaged captures were read")
-    print(f"{runs} checked, {wrong} wrong")
-    sys.exit(1 if wrong else 0)
+    sys.exit(conclude(runs, wrong))
 
 
 if __name__ == "__main__":

@@ -14,6 +14,8 @@ import sys
 import tempfile
 from pathlib import Path
 
+from kit.tally import conclude_with_problems
+
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 TABLE = ROOT / "libkparse/src/lint/common/settings.cpp"
@@ -180,8 +182,7 @@ def main():
     of_kafka, outputs = run_kafka(jars)
     results = list(checks(Settings(of_kafka, package), outputs))
     wrong = sorted({complaint for holds, complaint in results if not holds})
-    print(*wrong, f"{len(results)} checked, {len(wrong)} wrong", sep="\n")
-    return int(bool(wrong))
+    return conclude_with_problems(len(results), wrong)
 
 
 if __name__ == "__main__":

@@ -14,7 +14,8 @@ import sys
 import tempfile
 from pathlib import Path
 
-from kit.pages import ROOT, all_pages, code_blocks, conclude
+from kit.pages import ROOT, all_pages, code_blocks
+from kit.tally import conclude_with_problems
 
 
 def matches(shown, printed):
@@ -63,7 +64,7 @@ def main():
                 checked += 1
                 if not matches(shown, printed):
                     problems.append(f"{page.relative_to(ROOT)}: $ {command}\nshows:\n{shown}printed:\n{printed}")
-    return conclude(checked, problems)
+    return conclude_with_problems(checked, problems)
 
 
 if __name__ == "__main__":

@@ -9,7 +9,8 @@ import re
 import subprocess
 import sys
 
-from kit.pages import ROOT, conclude, inline_code, prose
+from kit.pages import ROOT, inline_code, prose
+from kit.tally import conclude_with_problems
 
 # Command lines that read a capture, and the sections that describe their output.
 READERS = {
@@ -103,7 +104,7 @@ def main():
         if not printed:
             problems.append(f"kparse {line}: printed nothing")
         problems += [f"kparse {line}: {name} is not documented" for name in sorted(printed - documented)]
-    return conclude(checked, problems)
+    return conclude_with_problems(checked, problems)
 
 
 if __name__ == "__main__":

@@ -8,7 +8,8 @@ import re
 import subprocess
 import sys
 
-from kit.pages import FOLDERS, ROOT, all_pages, code_blocks, conclude, inline_code, prose
+from kit.pages import FOLDERS, ROOT, all_pages, code_blocks, inline_code, prose
+from kit.tally import conclude_with_problems
 
 PATH = re.compile(rf"(?<![\w/.-])(?:{'|'.join(FOLDERS)})/[\w./-]*\w")
 HEADER = re.compile(r"(?<![\w/])kparse/\w+\.h")
@@ -69,7 +70,8 @@ def checks(kparse):
 
 def main():
     results = list(checks(sys.argv[1]))
-    return conclude(len(results), [f"{page.relative_to(ROOT)}: {what}" for page, holds, what in results if not holds])
+    problems = [f"{page.relative_to(ROOT)}: {what}" for page, holds, what in results if not holds]
+    return conclude_with_problems(len(results), problems)
 
 
 if __name__ == "__main__":

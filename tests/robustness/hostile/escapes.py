@@ -15,6 +15,7 @@ import sys
 import tempfile
 
 from everything import craft, outputs  # noqa: E402
+from kit.tally import conclude
 
 EVIL = ["\x1b]0;owned\x07", "\x1b[2J\x1b[31mred", "\x9b31mC1", "\u202egnp.exe", "\u2066isolate", "line\nfeed\rreturn\ttab",
         "nul\0byte", "\x7fdel\x08back", "<script>alert(1)</script>", "<img src=x onerror=alert(1)>", "`[link](javascript:x)`|pipe",
@@ -138,8 +139,7 @@ def main():
         if os.path.exists("/tmp/evil"):
             wrong += 1
             print("/tmp/evil was made")
-    print(f"{checked} checked, {wrong} wrong")
-    sys.exit(1 if wrong else 0)
+    sys.exit(conclude(checked, wrong))
 
 
 if __name__ == "__main__":

@@ -17,6 +17,7 @@ import time
 
 from kit.packets import ACK, ETHERNET, FIN, PSH, RST, SYN, Packet, ethernet, sequence_shift, write_pcap
 from kit.encoding import sized as frame, string, varint
+from kit.tally import conclude
 
 CLIENT, SERVER, PORT = 0x0a000000, 0x0a640001, 9092
 COMMANDS = (["report", "--threads", "2", "--details", "--format", "json"], ["lint", "--format", "json"], ["groups", "--format", "json"], ["txns", "--format", "json"],
@@ -371,8 +372,7 @@ def main():
         if p.returncode != 3 or b"memory" not in p.stderr:
             wrong += 1
             print(f"  with too little memory: status {p.returncode}, {p.stderr[:300]}")
-    print(f"{checked} checked, {wrong} wrong")
-    sys.exit(1 if wrong else 0)
+    sys.exit(conclude(checked, wrong))
 
 
 if __name__ == "__main__":

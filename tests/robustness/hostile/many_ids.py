@@ -21,6 +21,7 @@ from pathlib import Path
 
 from id_fields import MODEL_APIS
 from id_traffic import pairs_sent, write_capture
+from kit.tally import conclude
 
 FEW, MANY = 3_000, 30_000
 MOST_GROWTH = 12.5  # Sorting and search trees add up to log(MANY) / log(FEW), which is 1.29.
@@ -223,8 +224,7 @@ def main():
             for problem in check_case(kparse, count, case, work, empty_mib):
                 wrong += 1
                 print(f"WRONG {case}: {problem}", flush=True)
-    print(f"{len(cases)} cases, {wrong} wrong")
-    return 1 if wrong else 0
+    return conclude(len(cases), wrong)
 
 
 if __name__ == "__main__":

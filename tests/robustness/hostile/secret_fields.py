@@ -18,6 +18,7 @@ from pathlib import Path
 
 from everything import craft, outputs
 from kit.paths import ROOT, import_from
+from kit.tally import conclude
 
 import_from(ROOT / "tests/dissector")
 KPARSE = str(Path(sys.argv[1]).resolve())
@@ -175,8 +176,7 @@ def main():
             if places := [text.find(form) for form in FORMS if form in text]:
                 wrong += 1
                 print(what, text[max(places[0] - 250, 0) : places[0] + 30])
-    print(f"{checked} checked, {wrong} wrong")
-    return wrong > 0
+    return conclude(checked, wrong)
 
 
 if __name__ == "__main__":

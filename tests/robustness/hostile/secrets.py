@@ -17,6 +17,7 @@ import tempfile
 
 from everything import craft, outputs  # noqa: E402
 from kit.encoding import uvarint
+from kit.tally import conclude
 
 rng = random.Random(4)
 planted = {}
@@ -183,8 +184,7 @@ def main():
                 if os.listdir(empty):
                     wrong += 1
                     print(f"{what}: files were left: {os.listdir(empty)}")
-    print(f"{checked} checked, {wrong} wrong")
-    sys.exit(1 if wrong else 0)
+    sys.exit(conclude(checked, wrong))
 
 
 if __name__ == "__main__":

@@ -15,6 +15,8 @@ import tempfile
 import time
 from pathlib import Path
 
+from kit.tally import conclude
+
 CLUSTER = Path(__file__).resolve().parents[3] / "samples/incidents/broker-stall.pcap.zst"
 # Analyses work in stages on all threads. Listings read ahead on a second thread.
 RUNS = [
@@ -91,8 +93,7 @@ def main():
             problem = problem_of([kparse, *line.split()], folder)
             print(f"{line}: {problem or 'ok'}", flush=True)
             wrong += problem is not None
-    print(f"{len(RUNS)} checked, {wrong} wrong")
-    return 1 if wrong else 0
+    return conclude(len(RUNS), wrong)
 
 
 if __name__ == "__main__":
