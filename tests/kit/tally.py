@@ -18,7 +18,7 @@ def conclude_with_problems(checked, problems):
 
 
 def too_many_left_out(left_out, total, why):
-    """Names the inputs that a check left out. Returns a list of problems, which is empty unless that is most inputs."""
-    for name in left_out:
-        print(f"left out, {why}: {name}")
-    return [f"{len(left_out)} of {total} inputs were left out, {why}"] if 2 * len(left_out) > total else []
+    """Says which inputs a check left out. Returns a list of problems, which is empty unless that is most inputs."""
+    if left_out:
+        print(f"left out {len(left_out)} of {total} inputs {why}, such as {'; '.join(map(str, left_out[:3]))}")
+    return [f"most inputs were left out, {why}"] if 2 * len(left_out) > total else []

@@ -6,13 +6,14 @@ It searches the folders for captures, and exits with 77 if there are none.
 """
 
 import concurrent.futures
+import json
 import os
 import pathlib
 import re
 import subprocess
 import sys
 
-from kit.tally import conclude
+from kit.tally import conclude_with_problems, too_many_left_out
 
 CAPTURE = re.compile(r"\.pcap(ng)?(\.(gz|zst))?$")
 # To reuse a port, this copy moved a producer's connection to after the Fetch response that carries its records.
@@ -20,11 +21,18 @@ REORDERED = "mangled/reuse.pcap"
 
 
 def complaints(kparse, capture):
-    command = [kparse, "lint", "--no-config", "--select", "KP-RESPONSE-IMPOSSIBLE", "--format", "ndjson"]
-    run = subprocess.run([*command, "--threads", "1", capture], capture_output=True, text=True, check=False)
-    lines = run.stdout.splitlines()
-    if run.returncode != 0:
-        lines.append(f"exit status {run.returncode}: {run.stderr.strip()}")
+    """Returns None if the capture has no message to judge, as when it is encrypted."""
+
+    def run(*words):
+        return subprocess.run([kparse, *words, "--threads", "1", capture], capture_output=True, text=True, check=False)
+
+    listing = run("frames", "--format", "ndjson")
+    if listing.returncode == 0 and not re.search(r'"kind":"(request|response)"', listing.stdout):
+        return None
+    lint = run("lint", "--no-config", "--select", "KP-RESPONSE-IMPOSSIBLE", "--format", "json")
+    lines = [json.dumps(finding) for finding in json.loads(lint.stdout)["findings"]] if lint.stdout else ["no output"]
+    if lint.returncode != 0:
+        lines.append(f"exit status {lint.returncode}: {lint.stderr.strip()}")
     return [f"{capture}: {line}" for line in lines]
 
 
@@ -36,13 +44,12 @@ def main():
         print("no captures found")
         return 77
     captures.sort(key=lambda path: path.stat().st_size)
-    wrong = 0
     with concurrent.futures.ThreadPoolExecutor(max_workers=os.cpu_count()) as pool:
-        for lines in pool.map(lambda capture: complaints(kparse, capture), captures):
-            wrong += bool(lines)
-            for line in lines:
-                print(line, flush=True)
-    return conclude(len(captures), wrong)
+        results = dict(zip(captures, pool.map(lambda capture: complaints(kparse, capture), captures), strict=True))
+    left_out = [capture for capture, lines in results.items() if lines is None]
+    wrong = ["\n".join(lines) for lines in results.values() if lines]
+    wrong += too_many_left_out(left_out, len(captures), "with no readable message")
+    return conclude_with_problems(len(captures) - len(left_out), wrong)
 
 
 if __name__ == "__main__":

@@ -13,6 +13,8 @@ import subprocess
 import sys
 import tempfile
 
+from kit.tally import conclude_with_problems, too_many_left_out
+
 limit = int(sys.argv[sys.argv.index("--limit") + 1]) if "--limit" in sys.argv else 40
 args = [a for i, a in enumerate(sys.argv[1:], 1) if not a.startswith("--") and sys.argv[i - 1] != "--limit"]
 kparse, places = args[0], args[1:]
@@ -28,7 +30,7 @@ def captures():
 
 
 def dump(name):
-    out = subprocess.run([kparse, "dump", "--format", "ndjson", "--secrets", "show", name], capture_output=True)
+    out = subprocess.run([kparse, "dump", "--format", "ndjson", "--secrets", "show", name], capture_output=True, check=True)
     return [json.loads(line) for line in out.stdout.decode("utf-8", "replace").splitlines()]
 
 
@@ -100,12 +102,12 @@ found = list(captures())
 if not found:
     print("skipped: no captures")
     sys.exit(77)
-checked, wrong = 0, []
+checked, wrong, left_out = 0, [], []
 with concurrent.futures.ThreadPoolExecutor(max_workers=int(os.environ.get("CTEST_PARALLEL_LEVEL", "2"))) as pool:
-    for n, w in pool.map(check, found):
+    for capture, (n, w) in zip(found, pool.map(check, found)):
         checked += n
         wrong += w
-for line in wrong:
-    print(line)
-print(f"{checked} checked, {len(wrong)} wrong")
-sys.exit(1 if wrong else 0)
+        if not n:
+            left_out.append(capture)
+wrong += too_many_left_out(left_out, len(found), "with no usable request")
+sys.exit(conclude_with_problems(checked, wrong))

@@ -15,6 +15,8 @@ import subprocess
 import sys
 import tempfile
 
+from kit.tally import conclude_with_problems, too_many_left_out
+
 args = [a for a in sys.argv[1:] if not a.startswith("--")]
 everything, redact = "--all" in sys.argv, "--redact" in sys.argv
 limit = int(sys.argv[sys.argv.index("--frames") + 1]) if "--frames" in sys.argv else 12
@@ -36,7 +38,7 @@ def captures():
 
 
 def dump(name):
-    out = subprocess.run([kparse, "dump", "--format", "ndjson", "--secrets", "show", name], capture_output=True)
+    out = subprocess.run([kparse, "dump", "--format", "ndjson", "--secrets", "show", name], capture_output=True, check=True)
     return [json.loads(line) for line in out.stdout.decode("utf-8", "replace").splitlines()]
 
 
@@ -68,6 +70,19 @@ def blank(v):
     return [blank(x) for x in v] if isinstance(v, list) else v
 
 
+def record_data(v):
+    """Keys, values and header values. Control records are Kafka's own, and stay."""
+    if isinstance(v, dict) and "valueSize" in v:
+        yield from (v.get("key"), v.get("value"), *(h for _, h in v.get("headers") or []))
+    elif isinstance(v, list) or isinstance(v, dict) and not v.get("control"):
+        for x in v if isinstance(v, list) else v.values():
+            yield from record_data(x)
+
+
+def leaks(frames):
+    return [x for f in frames for x in record_data(f.get("body")) if x and (not isinstance(x, str) or x.strip("x"))]
+
+
 def choose(frames):
     whole = [f for f in frames if f["kind"] in ("request", "response", "sasl")]
     if redact:  # of an answer without its request nothing can be read, so nothing stays
@@ -91,8 +106,14 @@ def check(capture):
             where = f"{capture} packet {f['packet']} {f['kind']} {f.get('api')} v{f.get('version')}"
             if done.returncode != 0:
                 wrong.append(f"{where}: status {done.returncode}: {done.stderr.strip()}")
-            elif not any(g["kind"] == f["kind"] and g.get("correlationId") == f.get("correlationId") and same(f, g) for g in dump(out)):
+                continue
+            copy = dump(out)
+            if not any(g["kind"] == f["kind"] and g.get("correlationId") == f.get("correlationId") and same(f, g) for g in copy):
                 wrong.append(f"{where}: another body")
+            elif redact and leaks(copy):
+                wrong.append(f"{where}: a record has {str(leaks(copy)[0])[:40]}")
+            if leaks([f]):
+                with_data.add(capture)
     return checked, wrong
 
 
@@ -101,12 +122,14 @@ if not found:
     print("skipped: no captures")
     sys.exit(77)
 checked = 0
-wrong = []
+wrong, left_out, with_data = [], [], set()
 with concurrent.futures.ThreadPoolExecutor(max_workers=int(os.environ.get("CTEST_PARALLEL_LEVEL", "2"))) as pool:
-    for n, w in pool.map(check, found):
+    for capture, (n, w) in zip(found, pool.map(check, found)):
         checked += n
         wrong += w
-for line in wrong:
-    print(line)
-print(f"{checked} checked, {len(wrong)} wrong")
-sys.exit(1 if wrong else 0)
+        if not n:
+            left_out.append(capture)
+wrong += too_many_left_out(left_out, len(found), "with no whole frame")
+if redact and not with_data:
+    wrong.append("no extracted frame had data to redact")
+sys.exit(conclude_with_problems(checked, wrong))

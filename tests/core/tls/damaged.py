@@ -68,6 +68,10 @@ def main():
         for name in names:
             capture, keys = os.path.join(folder, name + ".pcap"), os.path.join(folder, name + ".keylog.txt")
             truth = messages(dump(kparse, capture, keys))
+            if not truth:
+                wrong += 1
+                print(f"{name}: no message was read from the undamaged capture")
+                continue
             head, packets = read_pcap(capture)
             n = len(packets)
             cut = rng.randrange(n // 4, n // 2)
