@@ -90,6 +90,8 @@ def check_real(entry):
     keys = capture.parent / entry["keylog"].split("/")[-1] if entry.get("keylog") else None
     options = ["--secrets", "show", "--bytes", "base64", "--format", "ndjson", *(["--keylog", keys] if keys else [])]
     lines = conformance.ndjson(conformance.run(args, "dump", "--records", "none", *options, capture), "dump")
+    if not lines:
+        return ["dump shows no message"]
     for line in lines:
         if line["kind"] == "sasl":
             add(expected, "kparse.length", line["size"])

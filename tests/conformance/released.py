@@ -115,6 +115,8 @@ def command_names(kparse):
 
 def listed_options(kparse, command):
     lines = re.findall(r"^  (-\S+(?: --\S+)?)", output_of(kparse, command, "--help"), re.M)
+    if not lines:
+        raise ValueError(f"{command} --help lists no options")
     return {option for line in lines for option in re.findall(r"--?[a-z][a-z-]*", line)}
 
 

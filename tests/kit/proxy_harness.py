@@ -4,6 +4,7 @@
 import collections
 import os
 import re
+import select
 import shutil
 import signal
 import socket
@@ -28,12 +29,16 @@ def need(*programs):
             sys.exit(77)
 
 
-def wait_until(condition):
+def wait_until(condition, process=None):
+    """Gives up at once if the process that should bring the condition about has ended."""
     deadline = time.monotonic() + TIMEOUT
-    while not (result := condition()):
+    while True:
+        ended = process is not None and process.poll() is not None
+        if result := condition():
+            return result
+        assert not ended, f"{process.args[0]} ended with status {process.returncode}"
         assert time.monotonic() < deadline, "timed out"
         time.sleep(0.01)
-    return result
 
 
 def receive(connection, count):
@@ -75,6 +80,8 @@ def read_packets(path):
 class ProxyTest(unittest.TestCase):
     """The test plays both the client and the broker."""
 
+    proxy = None
+
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.recording = self.folder / "recording.pcapng"
@@ -115,7 +122,9 @@ class ProxyTest(unittest.TestCase):
         return self.connect()
 
     def accept(self, listener=None):
-        connection = self.enterContext((listener or self.listener).accept()[0])
+        listener = listener or self.listener
+        wait_until(lambda: select.select([listener], [], [], 0.05)[0], self.proxy)
+        connection = self.enterContext(listener.accept()[0])
         connection.settimeout(TIMEOUT)
         return connection
 

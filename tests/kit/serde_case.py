@@ -5,6 +5,7 @@ import json
 import os
 import subprocess
 import sys
+import tempfile
 from pathlib import Path
 
 from kit.kparse_case import SAMPLES, KparseCase
@@ -29,14 +30,15 @@ def import_fastavro():
     """Installs it from PyPI into the build folder the first time."""
     folder = downloads() / f"{FASTAVRO}-{sys.implementation.cache_tag}"
     if not folder.exists():
-        partial = folder.with_name(f"partial-{os.getpid()}")
-        pip = [partial / "bin" / "python", "-m", "pip", "install", "--retries", "1", "--target", partial / "target"]
-        for command in ([sys.executable, "-m", "venv", partial], [*pip, FASTAVRO]):
-            done = subprocess.run(command, capture_output=True, text=True, check=False)
-            if done.returncode:
-                skip(f"fastavro could not be installed: {done.stderr.strip()[-300:]}")
-        if not folder.exists():
-            (partial / "target").rename(folder)
+        with tempfile.TemporaryDirectory(dir=folder.parent) as name:
+            partial = Path(name)
+            pip = [partial / "bin" / "python", "-m", "pip", "install", "--retries", "1", "--target", partial / "target"]
+            for command in ([sys.executable, "-m", "venv", partial], [*pip, FASTAVRO]):
+                done = subprocess.run(command, capture_output=True, text=True, check=False)
+                if done.returncode:
+                    skip(f"fastavro could not be installed: {done.stderr.strip()[-300:]}")
+            if not folder.exists():
+                (partial / "target").rename(folder)
     import_from(folder)
     import fastavro
 

@@ -145,7 +145,7 @@ class Conform(unittest.TestCase):
 
     def test_an_interrupt_leaves_nothing(self):
         process = self.start(self.HANGS, "--format", "json")
-        wait_until((self.folder / "pids").exists)
+        wait_until((self.folder / "pids").exists, process)
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGINT):
             process.send_signal(number)
         self.assertEqual(json.loads(self.finish(process, 3))["verdict"], "inconclusive")

@@ -32,6 +32,7 @@ class Extcap(ProxyTest):
         settings = {"broker": self.brokers, "listen": self.address[1], "fault": "api=Fetch,cut;api=Heartbeat,error=27"}
         options = [f"-oextcap.kafka_proxy.{name}:{value}" for name, value in settings.items()]
         tshark = self.tshark(*options, "-c", "5", "-Tfields", "-etcp.srcport", "-etcp.payload", "-eframe.comment")
+        self.proxy = tshark  # It starts the proxy, and ends with it.
         self.accept().close()
         self.connect()
         self.assertEqual(self.exchange(wire.heartbeat(1), wire.heartbeat_response(1)), wire.heartbeat_response(1, 27))

@@ -69,10 +69,16 @@ class Terminal:
         frames = [frame for frame in text.split("\x1b[1;1H")[1:] if "q quit" in frame]
         return re.split(r"\x1b\[\d+;1H", frames[-1]) if frames else []
 
+    def has_ended(self):
+        return self.shell.poll() is not None and not select.select([self.master], [], [], 0)[0]
+
     def until(self, condition):
         deadline = time.monotonic() + 30
-        while not condition():
-            assert time.monotonic() < deadline, "\n".join(self.lines()) or self.received
+        while True:
+            ended = self.has_ended()
+            if condition():
+                return
+            assert not ended and time.monotonic() < deadline, "\n".join(self.lines()) or self.received
             if select.select([self.master], [], [], 0.02)[0]:
                 self.received += os.read(self.master, 1 << 16)
 
@@ -85,7 +91,7 @@ class Terminal:
 
     def end(self, keys=""):
         os.write(self.master, keys.encode())
-        self.until(lambda: self.shell.poll() is not None and not select.select([self.master], [], [], 0)[0])
+        self.until(self.has_ended)
         assert self.restored()
         return self.shell.returncode
 

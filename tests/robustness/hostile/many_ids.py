@@ -215,10 +215,12 @@ def main():
     wrong = 0
     with tempfile.TemporaryDirectory() as folder:
         work = Path(folder)
+        write_capture(work / "one.pcap", "Produce", {"client"}, 1)
+        report = json.loads(run([options.kparse, *REPORT, str(work / "one.pcap")]).stdout)
+        assert report["seen"]["requests"], "the capture that gives the baseline has no request"
         # Valgrind would take seconds to read the debug information for each run.
         kparse = str(work / "kparse")
         run(["strip", "--strip-debug", "-o", kparse, options.kparse])
-        write_capture(work / "one.pcap", "Produce", {"client"}, 1)
         empty_mib, _ = peak_of([kparse, *REPORT, str(work / "one.pcap")])
         for case in cases:
             for problem in check_case(kparse, count, case, work, empty_mib):
