@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Runs two builds of kparse on the same captures and compares every byte of output and the exit status.
+"""Runs two builds of kparse on the same inputs, and compares the exit status and every byte that they print or write.
 
-Use it to prove that a refactoring changes nothing. Results of the first build are cached by its checksum.
+Use it to prove that a refactoring changes nothing. It covers each command that needs no network, in each format, and
+fails if the second build has one that it does not cover. Results of the first build are cached by its checksum.
 The last line is "N checked, N wrong".
 """
 
@@ -16,129 +17,131 @@ import sys
 import tempfile
 from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
+from itertools import pairwise
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+from compared_commands import NEED_NETWORK, SAMPLES, cases_with_captures, cases_without_captures
+from kit.tally import conclude, conclude_with_problems
+from offered_commands import offered_commands
+
 SUFFIXES = (".pcap", ".pcapng", ".cap", ".gz", ".zst")
-
-FORMATS = {
-    "report": "text json",
-    "report --lint --details": "text json",
-    "frames": "text ndjson csv",
-    "dump": "text ndjson",
-    "records --recognise": "text ndjson csv",
-    "groups": "text json",
-    "txns": "text json",
-    "trace": "text json",
-    "lint": "text json ndjson sarif",
-    "audit": "text json csv",
-}
-VARIANTS = [
-    "report --lint --details --color always",
-    "report --separate --details",
-    "report --separate --details --format json",
-    "report --api Produce,Fetch --names all",
-    "report --topic orders --format json",
-    "report --port 1",
-    "report --filter 'tcp port 9092'",
-    "frames --color always --conversation 0",
-    "records --color always --names all --bytes base64",
-    "groups --all --color always",
-    "txns --all --color always",
-    "trace --list --color always",
-    "trace --list --by key --format json",
-    "trace --offset 1",
-    "lint --all --color always",
-    "audit --target 4.0 --color always",
-]
-# These write to the last name on their command line, so they get one capture and "-".
-WRITERS = ["decrypt", "extract --conversation 0", "extract --conversation 1 --redact-names"]
-# Stands for a temporary file. Its bytes are compared, and so is the report that `merge` makes of it.
-SAVED = "SAVED"
+USAGE_ERROR = 2
 
 
-def command_lines(captures):
-    key_logs = [Path(c).with_suffix(".keylog.txt") for c in captures]
-    inputs = [word for log in key_logs if log.exists() for word in ("--keylog", str(log))] + captures
-    for command, formats in FORMATS.items():
-        for name in formats.split():
-            yield [*command.split(), "--format", name, *inputs]
-    for variant in VARIANTS:
-        yield [*shlex.split(variant), *inputs]
-    yield ["report", "--save", SAVED, *inputs]
-    for writer in WRITERS if len(captures) == 1 else []:
-        yield [*writer.split(), *inputs, "-"]
+def not_covered(offers, cases):
+    lines = [line for case in cases for line in case if "--help" not in line.options]
+    covered = {(line.command, *pair) for line in lines for pair in pairwise(line.options.split())}
+    for command, offer in offers.items():
+        if command in NEED_NETWORK:
+            continue
+        if not any(line.command == command for line in lines):
+            yield f"not covered: {command}"
+        for option, values in offer.choices.items():
+            yield from (f"not covered: {command} {option} {v}" for v in values if (command, option, v) not in covered)
 
 
-def cases(folders, every):
-    found = sorted(str(p.resolve()) for folder in folders for p in Path(folder).rglob("*") if p.suffix in SUFFIXES)
-    files = found[::every]
-    by_folder = defaultdict(list)
-    for file in files:
-        by_folder[Path(file).parent].append(file)
-    # Three captures as one input cover merging, and the file names in the output.
-    for captures in [[file] for file in files] + [group[:3] for group in by_folder.values() if len(group) > 1]:
-        yield from command_lines(captures)
-    for before, after in zip(files, files[1:], strict=False):
-        for options in (["--format", "json"], ["--color", "always"]):
-            yield ["diff", *options, before, after]
-
-
-def checksum(program, arguments):
-    if SAVED in arguments:
-        with tempfile.TemporaryDirectory() as folder:
-            saved = Path(folder, "summary")
-            output = output_checksum(program, [saved.name if word == SAVED else word for word in arguments], folder)
-            content = hashlib.sha1(saved.read_bytes()).hexdigest() if saved.exists() else "none"
-            return f"{output} {content} {output_checksum(program, ['merge', '--format', 'json', saved.name], folder)}"
-    return output_checksum(program, arguments)
-
-
-def output_checksum(program, arguments, folder=None):
-    command = [Path(program).resolve(), *arguments]
+def result_of(program, words, folder):
+    """The exit status, and a checksum of the output, the messages and the files in the folder."""
     with tempfile.TemporaryFile() as errors:
-        with subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, stderr=errors) as process:
+        streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": errors}
+        with subprocess.Popen([program, *words], cwd=folder, **streams) as process:
             digest = hashlib.file_digest(process.stdout, "sha1")
         errors.seek(0)
         digest.update(b"\0" + errors.read())
-    return f"{process.returncode}:{digest.hexdigest()}"
+    for path in sorted(Path(folder).iterdir()):
+        digest.update(b"\0" + path.name.encode() + b"\0" + path.read_bytes())
+    return [process.returncode, digest.hexdigest()]
 
 
-def main():
+def results_of(program, command_lines):
+    with tempfile.TemporaryDirectory() as folder:
+        return [result_of(program, words, folder) for words in command_lines]
+
+
+class CachedBuild:
+    def __init__(self, program):
+        self.program = program
+        checksum = hashlib.sha1(program.read_bytes()).hexdigest()
+        self.file = Path(tempfile.gettempdir()) / f"kparse-results-{os.getuid()}-{checksum}.ndjson"
+        self.known = dict(map(json.loads, self.file.read_text().splitlines())) if self.file.exists() else {}
+
+    def results(self, command_lines):
+        files = [os.stat(word) for words in command_lines for word in words if os.path.isabs(word)]
+        key = json.dumps([command_lines, [(file.st_size, file.st_mtime_ns) for file in files]])
+        if key not in self.known:
+            self.known[key] = results_of(self.program, command_lines)
+            with self.file.open("a") as file:
+                file.write(json.dumps([key, self.known[key]]) + "\n")
+        return self.known[key]
+
+
+def takes_threads(line, offers):
+    return bool(line.inputs) and line.command in offers and "--threads" in offers[line.command].options
+
+
+def compare(case, before, after, offers, thread_counts):
+    """Returns each line of the case with its words and both results, once for each number of threads."""
+
+    def command_lines(threads):
+        return [line.words() + (["--threads", threads] if takes_threads(line, offers) else []) for line in case]
+
+    expected = before.results(command_lines("1"))
+    compared = []
+    for lines in {str(lines): lines for lines in map(command_lines, thread_counts)}.values():
+        compared += zip(case, lines, expected, results_of(after, lines), strict=True)
+    return compared
+
+
+def parse_options():
+    def absolute(name):
+        return Path(name).resolve(strict=True)
+
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("before")
-    parser.add_argument("after")
-    parser.add_argument("folders", nargs="*", default=[ROOT / "samples"], help="searched for captures")
+    parser.add_argument("before", type=absolute)
+    parser.add_argument("after", type=absolute)
+    parser.add_argument("places", nargs="*", type=absolute, default=[SAMPLES], help="captures, or folders with them")
     parser.add_argument("--every", type=int, default=1, metavar="N", help="use every Nth capture")
     parser.add_argument("--only", metavar="COMMANDS", help="such as report,groups")
     parser.add_argument("--threads", default="1,4", help="of the second build; the first runs with one")
-    options = parser.parse_intermixed_args()
+    parser.add_argument("--jobs", type=int, default=os.cpu_count(), metavar="N", help="commands to run at a time")
+    return parser.parse_intermixed_args()
 
-    build = hashlib.sha1(Path(options.before).read_bytes()).hexdigest()
-    cache = Path(tempfile.gettempdir()) / f"kparse-compare-{os.getuid()}-{build}.ndjson"
-    known = dict(map(json.loads, cache.read_text().splitlines())) if cache.exists() else {}
 
-    def compare(arguments):
-        sizes = [os.path.getsize(word) for word in arguments if os.path.isfile(word)]
-        key = f"{shlex.join(arguments)} {sizes}"
-        if key not in known:
-            known[key] = checksum(options.before, [*arguments, "--threads", "1"])
-            with cache.open("a") as file:
-                file.write(json.dumps([key, known[key]]) + "\n")
-        runs = [[*arguments, "--threads", threads] for threads in options.threads.split(",")]
-        return [(run, known[key], checksum(options.after, run)) for run in runs]
+def main():
+    options = parse_options()
+    files = (file for place in options.places for file in ([place] if place.is_file() else place.rglob("*")))
+    captures = sorted(file for file in files if file.suffix in SUFFIXES)[:: options.every]
+    if not captures:
+        return conclude_with_problems(0, ["there are no captures"])
+    offers = offered_commands(options.after)
+    if not offers:
+        return conclude_with_problems(0, [f"{options.after} lists no commands"])
+    cases = [*cases_without_captures(offers), *cases_with_captures(options.before, captures)]
+    if gaps := list(not_covered(offers, cases)):
+        return conclude_with_problems(0, gaps)
+    if options.only:
+        cases = [case for case in cases if any(line.command in options.only.split(",") for line in case)]
 
-    chosen = [c for c in cases(options.folders, options.every) if not options.only or c[0] in options.only.split(",")]
+    before, thread_counts, captures = CachedBuild(options.before), options.threads.split(","), set(captures)
     checked = wrong = 0
-    with ThreadPoolExecutor(os.cpu_count()) as pool:
-        for results in pool.map(compare, chosen):
-            for arguments, expected, actual in results:
+    statuses, on_captures = defaultdict(set), set()
+    with ThreadPoolExecutor(options.jobs) as pool:
+        for results in pool.map(lambda case: compare(case, before, options.after, offers, thread_counts), cases):
+            for line, words, expected, actual in results:
                 checked += 1
+                statuses[line.options].add(expected[0])
+                if captures.intersection(line.inputs):
+                    on_captures.add(expected[0])
                 if actual != expected:
                     wrong += 1
-                    print(f"differs ({expected[:10]}, {actual[:10]}):", shlex.join(arguments), flush=True)
-    print(f"{checked} checked, {wrong} wrong")
-    return 1 if wrong or not checked else 0
+                    print(f"differs (status {expected[0]}, {actual[0]}):", shlex.join(words), flush=True)
+    # Two builds also agree if both refuse a command line, or can read none of the captures.
+    empty = [f"only usage errors: {words}" for words, seen in statuses.items() if seen == {USAGE_ERROR}]
+    if on_captures and not on_captures & {0, 1}:
+        empty.append("the first build could read no capture")
+    for problem in empty:
+        print(problem)
+    return conclude(checked, wrong + len(empty))
 
 
 if __name__ == "__main__":
