@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/run/audit_check.h"
 #include "common/commands/check_status.h"
 #include "common/options/command.h"
 #include "common/options/lint_setup.h"
@@ -63,12 +64,13 @@ class AuditCommand final : public Command {
     const int status =
         exit_status(Pipeline(context.options, {.report = false, .audit = true}).run(context.options.captures, summary));
     if (status == status_usage || read_nothing(summary.run)) return status;
+    note_ending(context, summary.run);
     context.show(summary, {.view = View::audit, .audit_target = release});
     if (!on_refused) return status;
-    audit::Verdict bad = audit::Verdict::ok;
-    (void)exit_status(audit_verdict(summary, release, bad));
-    const bool fails = bad == audit::Verdict::refused || (on_unknown && bad == audit::Verdict::unknown);
-    return check_status(context, {.failure = fails ? "a client with that verdict" : ""}, summary.run, status);
+    const CheckResult check = check_of_audit(summary, release);
+    const bool fails = check.result == name_of(audit::Verdict::refused) ||
+                       (on_unknown && check.result == name_of(audit::Verdict::unknown));
+    return check_status(context, {.failure = fails ? "a client with that verdict" : "", .doubt = check.doubt}, status);
   }
 
  private:

@@ -12,13 +12,11 @@
 namespace kparse::cli {
 namespace {
 
-int check_required_headers(Context& context, const Summary& summary, const report::Report& traffic,
-                           const RenderOptions& view, int status) {
-  Check check{.option = "--require"};
-  for (const std::string& name : view.required_headers) {
-    const report::RequiredHeader result = report::check_required(traffic, name);
+int check_required_headers(Context& context, const report::Report& traffic, const RenderOptions& view, int status) {
+  const std::vector<report::RequiredHeader> required = report::check_required(traffic, view.required_headers);
+  Check check{.option = "--require", .doubt = report::check_of(traffic, required).doubt};
+  for (const report::RequiredHeader& result : required) {
     if (!result.lacks.empty()) check.failure = "a record without a required header";
-    if (check.doubt.empty()) check.doubt = result.doubt;
     if (context.options.format != Format::csv || result.lacks.empty()) continue;
     for (const report::RequiredHeader::Lack& lack : result.lacks)
       context.diagnostics.warning("--require", sentence_of(result, lack));
@@ -26,7 +24,7 @@ int check_required_headers(Context& context, const Summary& summary, const repor
     for (const auto& command : missing.commands)
       context.diagnostics.warning("--require", fmt::format("{} {}", missing.introduction, fmt::join(command, " ")));
   }
-  return check_status(context, check, summary.run, status);
+  return check_status(context, check, status);
 }
 
 }  // namespace
@@ -45,6 +43,7 @@ int report_headers(Context& context, HeaderSetup& headers, const std::vector<std
   Summary summary;
   const int status = exit_status(Pipeline(reading, analyzers).run(context.options.captures, summary));
   if (status == status_usage || read_nothing(summary.run)) return status;
+  note_ending(context, summary.run);
   if (!csv)
     for (const std::string& sentence : summary.run.unmatched) context.diagnostics.warning("", sentence);
   const RenderOptions view{.view = View::headers,
@@ -57,7 +56,7 @@ int report_headers(Context& context, HeaderSetup& headers, const std::vector<std
   const report::Report traffic(summary);
   if (csv)
     for (const TableLimit& limit : traffic.full) context.diagnostics.warning("", report::not_seen(limit));
-  return required.empty() ? status : check_required_headers(context, summary, traffic, view, status);
+  return required.empty() ? status : check_required_headers(context, traffic, view, status);
 }
 
 }  // namespace kparse::cli

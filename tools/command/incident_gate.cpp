@@ -4,7 +4,6 @@
 
 #include "analysis/incidents/context/injected_faults.h"
 #include "analysis/incidents/incidents_out.h"
-#include "analysis/sheets/coverage.h"
 #include "command/incident_gate.h"
 #include "common/commands/check_status.h"
 #include "common/lint/settings.h"
@@ -54,10 +53,11 @@ int IncidentGate::status_for(Context& context, const Summary& summary, int statu
         return false;
       return least_ == "low" || incident.high_confidence();
     };
-    if (std::ranges::any_of(incidents::judge(summary).list, counts)) check.failure = "an incident";
-    check.doubt = sheets::unintended_blind_spot(summary);
+    const incidents::Verdict found = incidents::judge(summary);
+    if (std::ranges::any_of(found.list, counts)) check.failure = "an incident";
+    check.doubt = incidents::check_of(summary, &found).doubt;
   }
-  return check_status(context, check, summary.run, status);
+  return check_status(context, check, status);
 }
 
 }  // namespace kparse::cli

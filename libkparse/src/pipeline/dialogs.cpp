@@ -19,7 +19,8 @@ class DialogTable final : public Dialogs, capture::Waits::Owner {
               StreamFacts& facts, StreamListener* streams, const ConnectionSplit* split, LaterStages* stages,
               bool reads_drafts)
       : split_(split),
-        follows_other_shards_(split != nullptr && options.split.shards > 1 && !options.filter.any()),
+        follows_other_shards_(split != nullptr && options.split.shards > 1 && options.filter.hosts.empty() &&
+                              options.filter.conversations.empty()),
         ports_(options.ports),
         tls_(tls),
         lanes_(std::move(lanes)),

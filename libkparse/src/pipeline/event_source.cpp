@@ -8,11 +8,12 @@
 #include "model/topic_inference.h"
 #include "pipeline/coverage.h"
 #include "pipeline/dialogs.h"
-#include "pipeline/filter.h"
 #include "pipeline/later_stages.h"
 #include "pipeline/not_seen.h"
 #include "pipeline/reading.h"
 #include "pipeline/secret_store.h"
+#include "pipeline/selected_traffic.h"
+#include "pipeline/selecting_observers.h"
 #include "session/cluster_state.h"
 
 namespace kparse::analysis {
@@ -37,17 +38,17 @@ void prepare(Cluster& cluster, const PipelineOptions& options) {
 struct EventSource::Pass {
   Pass(const EventSource& source, Observer& observer, bool selects)
       : tls(*source.secrets_),
-        coverage(selects && source.more_.as_given != nullptr ? *source.more_.as_given : source.options_,
-                 source.cluster_),
-        filter(selects && has_filters(source.options_)
-                   ? std::make_unique<Filter>(source.options_, source.cluster_, observer, true)
-                   : nullptr),
+        coverage(selects ? source.as_given() : source.options_, source.cluster_),
+        selecting(selects ? std::make_unique<SelectingObservers>(source.options_, source.as_given(), source.cluster_,
+                                                                 observer, source.more_.unselected_observer)
+                          : nullptr),
         split(selects && source.options_.split.any() ? std::make_unique<ConnectionSplit>(source.options_) : nullptr),
         stages(selects && source.more_.in_stages
-                   ? std::make_unique<LaterStages>(filter ? std::nullopt : source.more_.opens,
+                   ? std::make_unique<LaterStages>(selecting->passes_all() ? source.more_.opens : std::nullopt,
                                                    source.more_.second_observer != nullptr ? 2 : 1)
                    : nullptr),
-        dialogs(make_dialogs(source.options_, tls, coverage, lanes_of(source, filter ? *filter : observer), facts,
+        dialogs(make_dialogs(source.options_, tls, coverage,
+                             lanes_of(source, selecting ? selecting->entry() : observer), facts,
                              selects && source.can_read_twice() ? nullptr : source.options_.streams, split.get(),
                              stages.get(), source.more_.reads_drafts)),
         reading(source.options_, source.files_, *dialogs, tls, stages.get()) {
@@ -66,7 +67,7 @@ struct EventSource::Pass {
   ReadingTls tls;
   Coverage coverage;
   StreamFacts facts;
-  std::unique_ptr<Filter> filter;
+  std::unique_ptr<SelectingObservers> selecting;
   std::unique_ptr<ConnectionSplit> split;
   std::unique_ptr<LaterStages> stages;
   std::unique_ptr<Dialogs> dialogs;
@@ -150,6 +151,8 @@ void EventSource::expire(const model::Expiry& expiry) {
 void EventSource::complete(RunStats& stats) const {
   stats.memory_budget = options_.memory_budget;
   stats.streams = pass_->facts;
+  stats.selected = selected_traffic(as_given());
+  stats.skipped_records = pass_->selecting->skipped_records(more_.final_names);
   if (pass_->split) pass_->split->add_to(stats);
   stats.topic_ids.limit = cluster_.limit();
   stats.topic_ids.left_out = cluster_.left_out();
@@ -186,7 +189,8 @@ RunStats EventSource::finish() {
       diagnostics.warning("", "names longer than " + std::to_string(max_name) +
                                   " bytes may be truncated; kparse dump shows them in full");
     SelectionCheck& selection = pass_->coverage.selection();
-    const bool none_passed = pass_->filter ? !pass_->filter->passed_any() : more_.chose_any && !more_.chose_any();
+    const Filter* const filter = pass_->selecting->filter();
+    const bool none_passed = filter != nullptr ? !filter->passed_any() : more_.chose_any && !more_.chose_any();
     if (stats.unmatched.empty()) stats.unmatched = selection.unmatched(pass_->coverage.kafka_read(), none_passed);
     stats.unmatched_names = selection.unmatched_names();
     complete(stats);

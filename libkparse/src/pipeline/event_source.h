@@ -13,6 +13,7 @@
 #include "kparse/analysis/packet_source.h"
 #include "kparse/analysis/run_stats.h"
 #include "kparse/analysis/status.h"
+#include "kparse/analysis/topics.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
 #include "model/budget.h"
@@ -27,8 +28,10 @@ struct EventOptions {
   /// The observer and the Cluster may be used by other threads, one at a time, while the files are read further: see
   /// LaterStages. The observer's wants() must not depend on its events.
   bool in_stages = false;
-  /// With `in_stages`, and without a filter or names that are read first: a second observer that wants the same
-  /// events, and the Cluster for it. The two may run at the same time.
+  /// With a filter on clients, groups or topics: an observer to which only the other filters apply.
+  Observer* unselected_observer = nullptr;
+  /// With `in_stages`, and without names that are read first: a second observer that wants the same events, and the
+  /// Cluster for it. No filter applies to it. The two may run at the same time.
   Observer* second_observer = nullptr;
   Cluster* second_cluster = nullptr;
   std::optional<RecordOptions> opens = {};         ///< How it opens every record batch, if it does.
@@ -37,6 +40,8 @@ struct EventOptions {
   const PacketSource* source = nullptr;            ///< Where the packets of feed() come from.
   std::function<bool(std::int64_t)> on_tick = {};  ///< See Reading.
   std::function<bool()> chose_any = {};            ///< With `as_given`: whether the observer has selected a message.
+  /// With `as_given`, for an observer that selects topics only at the end: the names that it knows.
+  std::function<TopicNames()> final_names = {};
   bool warns_after_stop = false;  ///< Of what was not seen, also if PipelineOptions::output is no longer wanted.
 };
 
@@ -74,6 +79,9 @@ class EventSource {
   void read_ahead();
   [[nodiscard]] bool filter_fails(const Pass& pass);
   void complete(RunStats& stats) const;
+  [[nodiscard]] const PipelineOptions& as_given() const noexcept {
+    return more_.as_given != nullptr ? *more_.as_given : options_;
+  }
 
   const PipelineOptions& options_;
   const std::vector<std::string>& files_;

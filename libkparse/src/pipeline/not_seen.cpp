@@ -133,6 +133,17 @@ void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {
                     "--draft-headers PROFILE)"});
 }
 
+void add_skipped_records(const RunStats& s, std::vector<NotSeen>& list) {
+  std::uint64_t records = 0;
+  for (const auto& entry : s.skipped_records) records += entry.second;
+  if (records == 0) return;
+  const bool by_id = s.skipped_records.rbegin()->first.has_id;
+  list.push_back({std::string(unpaired_topics), records,
+                  fmt::format("{} that --topic may select, in {} known only by {} (--topic-ids FILE gives {})",
+                              plural(records, "record"), plural(s.skipped_records.size(), "topic"),
+                              by_id ? "id" : "name", by_id ? "names" : "ids")});
+}
+
 /// What there was instead of Kafka traffic.
 std::string found_instead(const RunStats& s) {
   if (s.packets == 0) return "there are no packets";
@@ -155,6 +166,7 @@ void explain(RunStats& stats) {
   stats.not_seen = stats.merged.missing;
   add_extracts(stats, stats.not_seen);
   add_connections(stats.connections, stats.not_seen);
+  add_skipped_records(stats, stats.not_seen);
   add_packets(stats, stats.not_seen);
   add_files(stats, stats.not_seen);
   stats.notes = list_capture_notes(stats);

@@ -19,6 +19,9 @@ void warn_of_not_seen(const RunStats& summary, bool expects_kafka, DiagnosticHan
 /// Begins the entry of RunStats::unmatched for a shard without connections.
 inline constexpr std::string_view empty_shard = "No connections match --shard ";
 
+/// NotSeen::what for RunStats::skipped_records.
+inline constexpr std::string_view unpaired_topics = "unpairedTopics";
+
 /// What a command prints in place of "Nothing found" and the like when RunStats::analysed_nothing().
 [[nodiscard]] std::string_view nothing_analysed_line(const RunStats& summary) noexcept;
 

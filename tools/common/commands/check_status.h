@@ -15,11 +15,12 @@ struct Check {
   std::string doubt = {};         ///< Why finding nothing would prove nothing, or "".
 };
 
+/// Adds what only the command knows about the end of a reading or a merge. Call it before the result is shown.
+void note_ending(const Context& context, RunStats& run);
+
 /// `status` is that of reading the input. A check that is in doubt gives status_input, and prints why, also with
 /// --quiet.
 [[nodiscard]] int check_status(Context& context, const Check& check, int status);
-/// For a check of traffic, which is also in doubt if it read no request, dropped packets or did not finish a file.
-[[nodiscard]] int check_status(Context& context, Check check, const RunStats& run, int status);
 
 /// Says so if `status`, which is final, hides a failed check.
 void mention_hidden_failure(const Context& context, int status);

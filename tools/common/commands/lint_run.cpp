@@ -114,6 +114,7 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
   const bool ended_by_output = streams && !live && !context.out.wanted();
   if (status == status_usage || read_nothing(summary.run)) return status;  // "nothing found" would be said of nothing
   stream.release();
+  note_ending(context, summary.run);
   if (format == Format::text && (stream.printed() || live)) context.out.write("\n");
   known_.name_topics(summary.topic_names);
   show(context, summary);
@@ -129,8 +130,8 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
   if (!fail_on_.at_least) return status;
   const Check check{
       .failure = failed ? "a finding" : "",
-      .doubt = ended_by_output ? "the output was closed before the end of the input" : skipped_batches(found)};
-  return check_status(context, check, summary.run, status);
+      .doubt = ended_by_output ? "the output was closed before the end of the input" : check_of_findings(summary).doubt};
+  return check_status(context, check, status);
 }
 
 }  // namespace kparse::cli

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "common/commands/check_status.h"
 #include "common/options/option_kinds.h"
 #include "common/options/parse.h"
 #include "common/options/suggested_options.h"
@@ -91,12 +92,15 @@ RenderOptions ReportSetup::view() const {
 }
 
 int ReportSetup::analyze(Context& context, const std::vector<std::string>& captures, Summary& summary) const {
-  return exit_status(Pipeline(report_reading(context), analyzers_).run(captures, summary));
+  const int status = exit_status(Pipeline(report_reading(context), analyzers_).run(captures, summary));
+  note_ending(context, summary.run);
+  return status;
 }
 
 int ReportSetup::analyze(Context& context, Part& part) const {
   const int status =
       exit_status(analyze_part(context.options.captures, report_reading(context), analyzers_, part, max_event_bytes_));
+  note_ending(context, part.summary.run);
   part.selection = selection();
   // A merge is about the connections of all parts.
   OptionTable of_all_parts = *table_;

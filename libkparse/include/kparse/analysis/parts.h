@@ -22,7 +22,7 @@ namespace kparse::analysis {
 
 struct Part {
   /// The version that save_part() writes. load_part() reads this version and every earlier one.
-  static constexpr int format_version = 4;
+  static constexpr int format_version = 5;
   static constexpr std::uint64_t default_max_event_bytes = std::uint64_t{64} << 20;
 
   std::string name;  ///< For error messages. It is not saved.
@@ -36,6 +36,8 @@ struct Part {
   /// or nothing if these exceeded it too.
   bool events_complete = false;
   std::vector<std::string> lint_words = {}, frames_words = {};  ///< For RenderOptions. The caller sets them.
+  std::vector<std::string> unselected_events = {};              ///< As `events`, for Summary::unselected.
+  bool unselected_events_complete = false;
 };
 
 /// Runs a Pipeline on the files, with the same results and errors, and replaces `part` unless Pipeline::run() would

@@ -27,7 +27,8 @@ namespace kparse::analysis {
 /// Which analyzers run. Whatever the pointers refer to must outlive the Pipeline. `groups` with a filter on groups, and
 /// `trace` with one on topics, must be the only analyzer, because they need messages that the filter would drop.
 /// Where `groups`, `transactions` or `trace` is the only analyzer, it sees all messages, and the filters choose its
-/// groups, producers or records without changing them.
+/// groups, producers or records without changing them. `incidents` and `lint` see the messages of all clients, groups
+/// and topics, and the filters on those choose among their results.
 struct AnalyzerOptions {
   bool report = true;         ///< Summary::traffic
   bool incidents = false;     ///< Summary::observations

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -13,6 +14,7 @@
 #include "kparse/analysis/file_info.h"
 #include "kparse/analysis/live_source.h"
 #include "kparse/analysis/paths.h"
+#include "kparse/analysis/selection.h"
 #include "kparse/analysis/table_limit.h"
 #include "kparse/tls_info.h"
 
@@ -103,6 +105,14 @@ struct RunStats {
   MergeFacts merged;
   /// PipelineOptions::memory_budget. Merging uses and keeps the larger one.
   std::uint64_t memory_budget = default_memory_budget;
+  SelectedTraffic selected = {};  ///< Empty in a summary of 0.5.0 or earlier.
+  /// The selected requests whose header `lint` or `incidents` could read. Unknown without both, and before 0.6.0.
+  std::optional<std::uint64_t> judged_requests = {};
+  /// By topic, the records that a filter on topics has skipped although they may be of a selected one, because nothing
+  /// pairs that topic's id with its name.
+  std::map<TopicKept, std::uint64_t> skipped_records = {};
+  /// The caller sets it if `stopped` is the usual end of an endless input. A check can then pass.
+  bool stop_was_expected = false;
 
   /// No Kafka message reached the command, so an empty result proves nothing.
   [[nodiscard]] bool analysed_nothing() const noexcept { return connections.kafka == 0 || !unmatched.empty(); }

@@ -46,7 +46,7 @@ using Metric = std::map<std::string, Histogram>;
 
 struct Summary {
   /// The version that serialize() writes. deserialize() reads this version and every earlier one.
-  static constexpr int format_version = 11;
+  static constexpr int format_version = 12;
 
   RunStats run;
   TopicNames topic_names;
@@ -61,6 +61,10 @@ struct Summary {
   TlsEstimates tls_estimates;                           ///< From AnalyzerOptions::timeline.
   /// Those of `topic_names` that no message stated, and that were inferred from batches or offsets.
   TopicNames inferred_names = {};
+  /// With a filter on clients, groups or topics, one summary of `incidents` and `lint` that was made without those
+  /// filters. find_incidents() and Shard::findings give those of its results that concern the selection.
+  std::vector<Summary> unselected = {};
+  ClientRelations relations = {};  ///< Only in a member of `unselected`.
 
   /// Adds the summary of other connections. If no connection is in both, the counts and percentiles are those of one
   /// run over all packets. Its inputs and connections are numbered after these, and its shards are appended.

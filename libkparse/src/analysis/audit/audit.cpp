@@ -148,8 +148,42 @@ Audit judge_all(const Seen& seen, std::size_t target, const RunStats& run) {
   return audit;
 }
 
+void add_unselected(Audit& audit, const Audit& all) {
+  std::map<std::pair<std::string_view, std::string_view>, Verdict> selected;
+  for (const JudgedClient& j : audit.clients)
+    for (const std::string& host : j.client->hosts)
+      if (Verdict& known = selected[{j.client->who.client_id, host}]; known < j.verdict) known = j.verdict;
+  std::uint64_t clients = 0;
+  for (const JudgedClient& j : all.clients) {
+    const auto looks_better = [&](const std::string& host) {
+      const auto known = selected.find({j.client->who.client_id, host});
+      return known != selected.end() && known->second < j.verdict;
+    };
+    if (j.client->who.inter_broker || std::ranges::none_of(j.client->hosts, looks_better)) continue;
+    ++clients;
+    audit.unselected = std::max(audit.unselected, j.verdict);
+  }
+  if (clients > 0)
+    audit.blind.push_back({"unselectedRequests", clients,
+                           fmt::format("Requests that the selection leaves out give {} a worse verdict, up to \"{}\". "
+                                       "Select with --client to see them.",
+                                       plural(clients, "of these clients", "of these clients"), name_of(audit.unselected))});
+}
+
+CheckResult check_of(const Audit& audit, const RunStats& run) {
+  std::uint64_t requests = 0;
+  for (const JudgedClient& j : audit.clients)
+    for (const auto& [call, judged] : j.calls) requests += j.client->who.inter_broker ? 0 : call->count;
+  const Verdict verdict = worst(audit);
+  CheckResult check = check_result(run, {.found = verdict != Verdict::ok ? name_of(verdict) : "",
+                                         .nothing = name_of(Verdict::ok),
+                                         .doubt = requests == 0 && !run.analysed_nothing() ? "there is no client's Kafka request to check" : ""});
+  check.requests = requests;
+  return check;
+}
+
 Verdict worst(const Audit& audit) noexcept {
-  Verdict v = Verdict::ok;
+  Verdict v = audit.unselected;
   for (const JudgedClient& j : audit.clients)
     if (!j.client->who.inter_broker) v = std::max(v, j.verdict);
   for (const Blind& b : audit.blind)

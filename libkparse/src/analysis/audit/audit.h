@@ -11,6 +11,7 @@
 #include "kparse/analysis/audit.h"
 #include "analysis/audit/verdict.h"
 #include "kparse/analysis/run_stats.h"
+#include "analysis/common/check_result.h"
 #include "analysis/common/describe.h"
 #include "render/page.h"
 
@@ -36,6 +37,7 @@ struct Audit {
   std::size_t target = 0;              ///< index into releases()
   std::vector<JudgedClient> clients;   ///< the refused first, then the unknown; brokers last
   std::vector<Blind> blind;
+  Verdict unselected = Verdict::ok;    ///< The worst for those requests of its clients that the filters leave out.
 };
 
 /// `span_ns`: of the capture, -1 unknown. What it returns refers to `seen`.
@@ -45,6 +47,10 @@ struct Audit {
 
 /// The worst verdict of clients; brokers among themselves don't count. At least unknown where some can't be seen.
 [[nodiscard]] Verdict worst(const Audit&) noexcept;
+
+/// Notes the clients whose verdict is worse in `all`, the audit of the same traffic without a selection by name.
+void add_unselected(Audit& audit, const Audit& all);
+[[nodiscard]] CheckResult check_of(const Audit& audit, const RunStats& run);
 
 /// The members "target", "clients" and "blind".
 void describe(Fields&, const Audit&);

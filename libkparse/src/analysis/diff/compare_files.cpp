@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <cstdio>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include <fmt/format.h>
@@ -15,6 +16,7 @@
 #include "pipeline/message_matcher.h"
 #include "pipeline/not_seen.h"
 #include "pipeline/reading.h"
+#include "pipeline/selected_traffic.h"
 #include "render/guard.h"
 #include "render/json_renderer.h"
 #include "render/text_renderer.h"
@@ -82,6 +84,24 @@ Status read_stored(const std::string& name, const PipelineOptions& pipeline, Jso
   return {Failure::unreadable_input, name + ": " + why};
 }
 
+/// The options that selected a report's traffic, each after a space. Nothing if the report is too old to say.
+std::optional<std::string> selection_of(const JsonValue& report) {
+  const auto verdict = report.FindMember("verdict");
+  if (verdict == report.MemberEnd()) return std::nullopt;
+  const auto words = verdict->value.FindMember("selection");
+  if (words == verdict->value.MemberEnd() || !words->value.IsString()) return "";
+  return ' ' + std::string(words->value.GetString(), words->value.GetStringLength());
+}
+
+/// Times do not count, because each capture has its own, and rates take them into account.
+bool selections_differ(const JsonValue& before, const JsonValue& after) {
+  const auto without_times = [](const std::string& words) {
+    return words.substr(0, std::min(words.find(" --from "), words.find(" --to ")));
+  };
+  const std::optional<std::string> one = selection_of(before), other = selection_of(after);
+  return one && other && without_times(*one) != without_times(*other);
+}
+
 struct DiffInput {
   std::string name;
   PipelineOptions pipeline;
@@ -103,7 +123,8 @@ Status compare_inputs(DiffInput before, DiffInput after, const Options& options,
     if (input->side.report.IsNull()) {
       if (Status status = analyze_capture(input->name, pipeline, options, input->side, nothing_analysed); !status.ok())
         return status;
-    } else if (has_filters(pipeline) || !pipeline.packet_filter.empty() || !pipeline.ports.empty()) {
+    } else if (const std::string wanted = as_typed(selected_traffic(pipeline));
+               !wanted.empty() && selection_of(input->side.report) != wanted) {
       diagnostics_of(pipeline).warning(
           input->name, "filters do not apply to the requests in a stored report; make it with the same filters");
       unfiltered = true;
@@ -114,7 +135,10 @@ Status compare_inputs(DiffInput before, DiffInput after, const Options& options,
     diagnostics_of(before.pipeline).warning("", "neither input has a topic that matches --topic");
   }
   comparison = compare(before.side, after.side, topics);
-  if (unfiltered)
+  if (selections_differ(before.side.report, after.side.report))
+    comparison.not_compared.push_back(
+        {"selection", "The two reports were made with different filters, which may explain the differences."});
+  else if (unfiltered)
     comparison.not_compared.push_back({"selection",
                                        "A stored report has the requests that were selected when it was made. If that "
                                        "selection was another, it may explain the differences."});

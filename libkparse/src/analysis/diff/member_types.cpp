@@ -17,7 +17,7 @@ namespace {
 /// and flag, which may be null; count and name, which may not, because that would be read as 0 or "".
 constexpr std::string_view report_members = R"(
 @report       number: schemaVersion  text: kparse notJudged  seen: seen  timeline: timeline  guarantees: guarantees
-              details: details  merged: merged  network: network  [report: shards  [name: captures  [limit: limits
+              verdict: verdict  details: details  merged: merged  network: network  [report: shards  [name: captures  [limit: limits
               {[metric: metrics  [input: inputs  [incident: incidents  [operation: operations
               [application: applications  [reader: readers  [api: apis  [topic: topics  [schema: schemas
               [client: clients consumerRacks internalClients  [broker: brokers brokerLatency  [node: nodes
@@ -34,6 +34,7 @@ constexpr std::string_view report_members = R"(
               uncompressedBytes unreadSnapshotBytes retransmittedBytes conflictingBytes strayPackets ignoredResets
               translatedConnections proxyConnections proxyRequests outOfOrder packetsNotTcp packetsUndecodable
               {count: otherConversations  [name: notes unmatched  flag: stopped  [notSeen: notSeen  [limit: limits
+@verdict      text: result coverage doubt selection start end  number: requests records leftOut
 @notSeen      text: what message
 @limit        text: table of  number: limit leftOut
 @merged       number: parts  [name: caveats

@@ -7,10 +7,11 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/common/check_result.h"
 #include "analysis/common/describe.h"
 #include "kparse/analysis/findings.h"
 #include "kparse/analysis/output.h"
-#include "kparse/analysis/run_stats.h"
+#include "kparse/analysis/summary.h"
 #include "render/page.h"
 
 namespace kparse::analysis {
@@ -49,6 +50,8 @@ template <class L>
 [[nodiscard]] std::vector<std::string> unsaid(const Findings&);
 /// Says how many batches were too large to decompress, or returns "".
 [[nodiscard]] std::string skipped_batches(const Findings& found);
+/// Lint's verdict on the findings of all shards. Its result is the worst severity.
+[[nodiscard]] CheckResult check_of_findings(const Summary& summary);
 
 void describe(Fields&, const Finding&, bool every_member = false);
 /// The member "findings".
@@ -62,7 +65,7 @@ void describe(Fields&, const AcknowledgedRecords&);
 void write_sarif(Output&, const std::vector<Found>&);
 /// For people: by severity and rule, each rule with what to do. `all`: every finding, however many there are of a rule.
 /// Without `all` or `list_infos`, info findings are only counted.
-void compose(Page&, const Found&, bool all, bool list_infos);
+void compose(Page&, const Found&, bool all, bool list_infos, const CheckResult& check = {});
 /// One line with its line feed, for a finding that has just occurred.
 [[nodiscard]] std::string finding_line(const Finding&, bool color);
 /// For a report: the first warning or error of each rule, with its time of day, except those in `explained`.

@@ -130,11 +130,15 @@ std::vector<std::string> unsaid(const Findings& found) {
   return all;
 }
 
-void compose(Page& page, const Found& found, bool all, bool list_infos) {
+void compose(Page& page, const Found& found, bool all, bool list_infos, const CheckResult& check) {
   page.section("findings");
   const auto of_baseline = found.all.known == 0 ? std::string() : fmt::format("; {} hidden by the baseline", human_count(found.all.known));
   const char* const none = found.all.left_out > 0 ? "No findings were kept" : "Nothing found";
   page.line(0, "{}{}.", found.all.findings.empty() ? none : counts(found), of_baseline);
+  if (!check.doubt.empty())
+    page.paragraph(fmt::format("{}: {}.", found.all.findings.empty() ? "The result is inconclusive" : "There may be more", check.doubt), 0);
+  if (check.unselected > 0)
+    page.line(0, "The selection leaves out {}.", plural(check.unselected, "finding"));
   for (const Severity severity : worst_first) {
     std::vector<std::pair<const RuleInfo*, std::vector<const Finding*>>> rules;
     for (const Finding& f : found.all.findings) {

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "analysis/common/phrases.h"
+#include "analysis/incidents/selected_incidents.h"
 #include "kparse/convert.h"
 #include "lint/common/error_severity.h"
 #include "lint/common/guarantee_tables.h"
@@ -239,6 +240,8 @@ std::string first_sentence(const std::string& text) {
 }
 
 void absorb(Candidate& root, Candidate& symptom, const RunStats& run) {
+  root.of_symptoms.push_back(parties_of(symptom));
+  std::ranges::move(symptom.of_symptoms, std::back_inserter(root.of_symptoms));
   root.affected.insert(root.affected.end(), symptom.affected.begin(), symptom.affected.end());
   root.more_affected = root.more_affected || symptom.more_affected;
   root.symptoms.insert(root.symptoms.end(), symptom.symptoms.begin(), symptom.symptoms.end());

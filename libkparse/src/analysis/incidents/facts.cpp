@@ -61,8 +61,11 @@ Losses losses_of(const Summary& summary) {
   return {lost / all, cut / all};
 }
 
-Facts::Facts(const Summary& summary)
-    : summary_(summary), observations_(summary.observations.value()), nodes_(summary, identities::clues(summary)) {
+Facts::Facts(const Summary& summary, std::int64_t max_lag_ns)
+    : summary_(summary),
+      observations_(summary.observations.value()),
+      max_lag_ns_(max_lag_ns > 0 ? max_lag_ns : observations_.max_lag_ns),
+      nodes_(summary, identities::clues(summary)) {
   find_captured();
   name_servers();
 }
@@ -387,6 +390,10 @@ bool lacks_traffic(Facts& facts, const Subject& client, const Period& period) {
 
 const std::string& id_or_host(const Subject& client) {
   return client.client_id.empty() ? client.host : client.client_id;
+}
+
+bool is_host(const std::string& name) {
+  return model::is_numeric(name) && name.find_first_not_of("0123456789abcdef.:") == std::string::npos;
 }
 
 void add_waiting_clients(Facts& facts, Candidate& to) {

@@ -4,6 +4,7 @@
 
 #include <any>
 
+#include "analysis/common/concern.h"
 #include "analysis/incidents/clusters.h"
 #include "analysis/incidents/fault.h"
 #include "analysis/incidents/log.h"
@@ -27,6 +28,7 @@ struct Candidate : Incident {
   std::set<std::int16_t> errors = {};       ///< The codes that it is about.
   std::set<std::string> topics = {};        ///< Likewise, by name or id.
   Faults absorbed = {};                     ///< Those of its symptoms.
+  std::vector<Parties> of_symptoms = {};    ///< Who and what these are about.
   std::string detail = {};                  ///< A sentence for the summary of the incident that absorbs it.
   std::string shared_facts = {};            ///< The part of the summary that says what its failures have in common.
   bool tolerable = false;                   ///< It is no more than a planned restart causes.
@@ -72,8 +74,8 @@ class Facts {
   /// A judge looks closely at no more than this many episodes, so that its time stays linear in their number.
   static constexpr std::size_t max_judged = 200;
 
-  /// The summary must have observations, and outlive this object.
-  explicit Facts(const Summary& summary);
+  /// The summary must have observations, and outlive this object. `max_lag_ns` replaces theirs, unless it is 0.
+  explicit Facts(const Summary& summary, std::int64_t max_lag_ns = 0);
   [[nodiscard]] const Summary& summary() const noexcept { return summary_; }
   Facts(const Facts&) = delete;
 
@@ -177,9 +179,7 @@ class Facts {
 
   [[nodiscard]] std::int64_t end_ns() const noexcept { return observations_.last.time_ns; }
   /// By default a minute, which is longer than usual commit intervals and retry delays.
-  [[nodiscard]] std::int64_t max_lag_ns() const noexcept {
-    return observations_.max_lag_ns > 0 ? observations_.max_lag_ns : 60 * second;
-  }
+  [[nodiscard]] std::int64_t max_lag_ns() const noexcept { return max_lag_ns_ > 0 ? max_lag_ns_ : 60 * second; }
   [[nodiscard]] bool drops_packets() const { return losses_.dropped >= least_telling_loss; }
   [[nodiscard]] bool cuts_packets() const { return losses_.cut >= least_telling_loss; }
   [[nodiscard]] std::vector<TableLimit> limits() const;
@@ -209,6 +209,7 @@ class Facts {
 
   const Summary& summary_;
   const Observations& observations_;
+  std::int64_t max_lag_ns_;
   Losses losses_ = losses_of(summary_);
   report::Nodes nodes_;
   Clusters clusters_{summary_, nodes_};
@@ -250,6 +251,8 @@ void add_affected(Candidate& to, const SmallSet<std::string>& clients);
 [[nodiscard]] bool lacks_traffic(Facts& facts, const Subject& client, const Period& period);
 /// The name by which a client is listed as affected.
 [[nodiscard]] const std::string& id_or_host(const Subject& client);
+/// Whether such a name is a host.
+[[nodiscard]] bool is_host(const std::string& name);
 /// Adds the clients whose requests to any server were late during the incident.
 void add_waiting_clients(Facts& facts, Candidate& to);
 /// "checkout (10.0.0.7)", or "the client at 10.0.0.7" without a client id.

@@ -11,7 +11,6 @@
 #include "analysis/incidents/applications_out.h"
 #include "analysis/incidents/signals.h"
 #include "analysis/report/text_parts.h"
-#include "capture/file/damage.h"
 #include "render/human.h"
 #include "render/text.h"
 #include "support/extract_inputs.h"
@@ -155,37 +154,56 @@ std::vector<Evidence> evidence_by_packet(const Incident& incident) {
   return joined;
 }
 
-std::string unfinished_file(const RunStats& run) {
-  for (const capture::FileInfo& file : run.inputs)
-    if (!file.error.empty() || (file.damage && !capture::is_cut_last_packet(*file.damage)))
-      return (file.name == "-" ? "standard input" : printable(file.name)) + " was not read to its end";
-  return run.unreadable ? "an input was not read to its end" : "";
+static bool lacks_most_responses(const Summary& summary) {
+  if (!summary.traffic) return false;
+  const report::Seen& seen = summary.traffic->seen;
+  return seen.matched < seen.requests / 2 - std::min(seen.requests / 2, seen.no_answer_due);
 }
 
 std::string blind_spot(const Summary& summary) {
-  const ConnectionCounts& connections = summary.run.connections;
-  if (connections.kafka == 0 && !connections.encrypted.empty())
+  const Summary& judged = judged_summary(summary);
+  const RunStats& run = summary.run;
+  if (run.connections.kafka == 0 && !run.connections.encrypted.empty())
     return "encrypted traffic hides errors, lag and rebalances, and its response times are estimates";
-  if (summary.run.analysed_nothing() || connections.with_requests == 0) return "no Kafka request was read";
-  if (std::string file = unfinished_file(summary.run); !file.empty()) return file;
-  if (extract_mark::of_inputs(summary.run).selected)
-    return "a selection by kparse extract lacks messages and the network";
-  if (summary.observations && summary.observations->filtered) return "only the selected messages were analysed";
-  if (summary.observations &&
-      coverage_count(summary, "summaries") < std::max<std::uint64_t>(summary.run.merged.parts, 1))
+  if (run.analysed_nothing() || run.connections.with_requests == 0) return "no Kafka request was read";
+  if (extract_mark::of_inputs(run).selected) return "a selection by kparse extract lacks messages and the network";
+  if (judged.observations && judged.observations->filtered && !run.merged.missing.empty())
+    return "only the selected messages were analysed";
+  if (judged.observations && coverage_count(judged, "summaries") < std::max<std::uint64_t>(run.merged.parts, 1))
     return "summaries saved by 0.2.0 show only the causes that it knew";
-  if (!summary.traffic) return {};
-  if (const report::EncryptedShare share = report::encrypted_share(*summary.traffic); share.bytes > share.read_bytes)
+  if (!judged.traffic) return {};
+  if (const report::EncryptedShare share = report::encrypted_share(*judged.traffic); share.bytes > share.read_bytes)
     return "most of the traffic stayed encrypted";
-  const Losses losses = losses_of(summary);
+  const Losses losses = losses_of(judged);
   if (losses.dropped + losses.cut >= most_missing)
     return fmt::format("the capture lacks {} of the bytes", share_text(losses.dropped + losses.cut));
-  const report::Seen& seen = summary.traffic->seen;
-  if (seen.matched < seen.requests / 2 - std::min(seen.requests / 2, seen.no_answer_due))
-    return "the capture lacks most responses";
+  if (lacks_most_responses(judged) || lacks_most_responses(summary)) return "the capture lacks most responses";
+  const report::Seen& seen = judged.traffic->seen;
   const bool damaged =
       seen.undecoded + seen.resyncs > (seen.requests + seen.responses) / 4 || seen.matched < seen.responses / 2;
   return damaged ? "much of the traffic could not be decoded" : "";
+}
+
+CheckResult check_of(const Summary& summary, const Verdict* found, bool limited) {
+  CheckOutcome outcome{.found = found != nullptr && !found->list.empty() ? "incident" : "",
+                       .nothing = found != nullptr ? "noIncident" : CheckResult::inconclusive,
+                       .doubt = blind_spot(summary),
+                       .limited = limited};
+  if (const auto& judged = judged_summary(summary).observations; judged && judged->filtered) {
+    outcome.selection_doubt = "only the selected messages were analysed";
+  } else if (found != nullptr && found->possibly_selected > 0) {
+    outcome.selection_doubt = fmt::format("the capture does not show whether {} the selection",
+                                          plural(found->possibly_selected, "incident concerns", "incidents concern"));
+  }
+  CheckResult check = check_result(summary.run, std::move(outcome));
+  check.unselected = found != nullptr ? found->unselected : 0;
+  return check;
+}
+
+std::string unselected_text(const Verdict& found) {
+  if (found.unselected == 0) return "";
+  return fmt::format("Without the selection, the report has {}.",
+                     plural(found.unselected, found.list.empty() ? "incident" : "more incident"));
 }
 
 static bool has_serious_findings(const Summary& summary) {
@@ -207,13 +225,14 @@ static std::string unjudged_sentence(const std::vector<std::string>& unjudged) {
 }
 
 static std::string coverage_text(const Verdict& found, const Summary& summary, std::vector<std::string> unjudged) {
+  const Summary& judged = judged_summary(summary);
   std::vector<std::string> checked = {"errors", "response times", "connections", "load"};
   const auto add = [&](const char* what, bool known) { (known ? checked : unjudged).emplace_back(what); };
-  const auto has = [&summary](const auto& signal) { return signal_of(summary, signal.name) != nullptr; };
+  const auto has = [&judged](const auto& signal) { return signal_of(judged, signal.name) != nullptr; };
   const bool lag = knows_consumer_lag(found);
   add("network delay", has(signals::quick_acks) || has(signals::slow_acks));
   // For a capture that is too short, shortcomings_text() says what cannot be judged.
-  if (!lag || length_of(summary) >= least_length_for_trends_s) add("lag", lag);
+  if (!lag || length_of(judged) >= least_length_for_trends_s) add("lag", lag);
   add("the progress of followers", has(signals::following));
   if (!summary.run.connections.encrypted.empty()) unjudged.emplace_back("encrypted requests");
   if (lag) unjudged.emplace_back("consumers that stopped earlier or commit elsewhere");
@@ -228,21 +247,23 @@ NoIncident no_incident(const Verdict& found, const Summary& summary) {
     text.worst_served = printable(worst_served_text(*found.applications));
     unjudged = unjudged_work(*found.applications);
   }
-  if (const std::string reason = blind_spot(summary); !reason.empty()) {
-    text.verdict = fmt::format("No incident was found, but the result is inconclusive: {}.", reason);
+  const std::string none = found.unselected > 0 ? "No incident was found for the selection" : "No incident was found";
+  if (const std::string doubt = check_of(summary, &found).doubt; !doubt.empty()) {
+    text.verdict = fmt::format("{}, but the result is inconclusive: {}.", none, doubt);
     text.coverage = unjudged_sentence(unjudged);
     return text;
   }
   const bool findings = has_serious_findings(summary);
-  text.verdict = findings ? "No incident was found, but see the findings below." : "No incident was found.";
+  text.verdict = none + (findings ? ", but see the findings below." : ".");
   text.coverage = coverage_text(found, summary, std::move(unjudged));
   text.calm = !findings && text.worst_served.empty();
   return text;
 }
 
-std::string shortcomings_text(const Summary& summary) {
+std::string shortcomings_text(const Summary& selected) {
+  const Summary& summary = judged_summary(selected);
   std::vector<std::string> sentences;
-  if (const double length = length_of(summary); length < least_length_for_trends_s && !summary.run.analysed_nothing()) {
+  if (const double length = length_of(summary); length < least_length_for_trends_s && !selected.run.analysed_nothing()) {
     const bool filtered = summary.observations && summary.observations->filtered;
     sentences.push_back(fmt::format("A {} of {} is too short to judge {}. Capture for at least a minute.",
                                     filtered ? "selection" : "capture", duration_text(length),

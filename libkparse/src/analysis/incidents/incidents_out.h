@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "analysis/common/check_result.h"
 #include "analysis/common/describe.h"
 #include "analysis/incidents/verdict.h"
 #include "analysis/report/report.h"
@@ -24,10 +25,12 @@ void compose(Page& page, const Verdict& found, const Summary& summary, const rep
 
 /// "08:02:17.2–08:02:23.3", in UTC. It has dates if the capture spans more than a day.
 [[nodiscard]] std::string period_text(const Incident& incident, const RunStats& run);
-/// Why an empty list proves little. Empty if enough was seen.
+/// Why an empty list proves little, beside the reasons of every check. Empty if enough was seen.
 [[nodiscard]] std::string blind_spot(const Summary& summary);
-/// Names the first input that damage or a limit kept from being read to its end, or returns "".
-[[nodiscard]] std::string unfinished_file(const RunStats& run);
+/// The report's verdict. `found` is null if incidents were not looked for. See CheckOutcome for `limited`.
+[[nodiscard]] CheckResult check_of(const Summary& summary, const Verdict* found, bool limited = false);
+/// Says how many incidents the selection has left out, or returns "".
+[[nodiscard]] std::string unselected_text(const Verdict& found);
 
 /// What to say if the list is empty, as printable text.
 struct NoIncident {
@@ -42,7 +45,7 @@ struct NoIncident {
 /// The evidence, with successive sentences about one packet joined.
 [[nodiscard]] std::vector<Evidence> evidence_by_packet(const Incident& incident);
 /// What a capture of this length and loss cannot judge, and how to take a better one. Empty for a good one.
-[[nodiscard]] std::string shortcomings_text(const Summary& summary);
+[[nodiscard]] std::string shortcomings_text(const Summary& selected);
 /// "packet 18975", as Wireshark takes it, with the file if there are several.
 [[nodiscard]] std::string packet_text(const report::Report& report, const Stamp& packet);
 

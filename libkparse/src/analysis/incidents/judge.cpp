@@ -8,6 +8,7 @@
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/incidents/network/addresses.h"
 #include "analysis/incidents/order.h"
+#include "analysis/incidents/selected_incidents.h"
 #include "analysis/incidents/work/work.h"
 #include "model/error_code.h"
 #include "model/offsets.h"
@@ -132,9 +133,6 @@ void list_once(std::vector<std::string>& affected, const ClientsByHost& clients)
     return ids != clients.end() && !ids->second.contains("") &&
            std::ranges::any_of(ids->second, [&](std::string_view id) { return id != host && all.contains(id); });
   });
-  const auto is_host = [](const std::string& name) {
-    return model::is_numeric(name) && name.find_first_not_of("0123456789abcdef.:") == std::string::npos;
-  };
   sort_rows(affected, {}, is_host);
 }
 
@@ -200,10 +198,10 @@ void add_applications(Facts& facts, std::string_view cluster, std::vector<Applic
   sort_rows(all, {}, [](const Application& a) { return std::pair(a.rank, -a.delay_ns.value_or(0)); });
 }
 
-}  // namespace
-
-Verdict judge(const Summary& summary, const Detector* disabled) {
-  Facts facts(summary);
+/// `parties` gets an entry for each incident, unless it is null.
+Verdict judge_all(const Summary& summary, std::int64_t max_lag_ns, const Detector* disabled,
+                  std::vector<std::vector<Parties>>* parties) {
+  Facts facts(summary, max_lag_ns);
   Verdict incidents;
   incidents.several_clusters = facts.clusters().size() > 1;
   std::vector<Candidate> all;
@@ -247,10 +245,26 @@ Verdict judge(const Summary& summary, const Detector* disabled) {
     if (const auto& found = summary.shards.front().findings) explain_findings(facts, all, *found, incidents);
   for (std::size_t i = 0; i < all.size(); ++i) adopt_finding(all[i], incidents.findings[i]);
   fit_next_steps(all, summary);
+  if (parties != nullptr)
+    for (Candidate& c : all) parties->emplace_back(std::move(c.of_symptoms)).push_back(parties_of(c));
   const ClientsByHost clients = all.empty() ? ClientsByHost() : clients_by_host(summary);
   for (Candidate& c : all) tidy(incidents.list.emplace_back(std::move(static_cast<Incident&>(c))), clients);
   incidents.limits = facts.limits();
   return incidents;
+}
+
+}  // namespace
+
+Verdict judge(const Summary& summary, const Detector* disabled) {
+  const std::int64_t max_lag_ns = summary.observations.value().max_lag_ns;
+  // The tables of applications and readers count only the selected messages.
+  Verdict verdict = judge_all(summary, max_lag_ns, disabled, nullptr);
+  if (const Summary& judged = judged_summary(summary); &judged != &summary) {
+    std::vector<std::vector<Parties>> parties;
+    Verdict all = judge_all(judged, max_lag_ns, disabled, &parties);
+    select_incidents(summary, std::move(all), parties, verdict);
+  }
+  return verdict;
 }
 
 }  // namespace incidents

@@ -21,7 +21,14 @@ struct Verdict : Incidents {
   std::optional<std::vector<Application>> applications;
   std::set<const Finding*> explained;
   bool several_clusters = false;
+  /// The incidents that were left out because of the selection, and those among them that possibly concern it.
+  std::uint64_t unselected = 0, possibly_selected = 0;
 };
+
+/// The summary whose incidents count: Summary::unselected if it has observations, and otherwise `summary` itself.
+[[nodiscard]] inline const Summary& judged_summary(const Summary& summary) noexcept {
+  return !summary.unselected.empty() && summary.unselected.front().observations ? summary.unselected.front() : summary;
+}
 
 /// The summary must have observations. Tests leave out the incidents of `disabled`. Throws std::bad_alloc.
 [[nodiscard]] Verdict judge(const Summary& summary, const Detector* disabled = nullptr);

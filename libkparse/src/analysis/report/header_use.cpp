@@ -12,6 +12,7 @@
 #include "kparse/payload.h"
 #include "kparse/schema.h"
 #include "model/header_support.h"
+#include "pipeline/not_seen.h"
 #include "render/human.h"
 #include "render/sort_rows.h"
 #include "support/extract_inputs.h"
@@ -118,7 +119,7 @@ std::string why_records_were_missed(const Report& report) {
   const Seen& seen = report.data.seen;
   for (const NotSeen& missed : report.summary.not_seen)
     if (missed.what == "lost" || missed.what == "tls" || missed.what == "selected" ||
-        (missed.what == "snaplen" && seen.cut_bytes > 0))
+        missed.what == unpaired_topics || (missed.what == "snaplen" && seen.cut_bytes > 0))
       return "not seen: " + missed.message;
   if (report.summary.connections.server_only > 0) return "some responses lack their requests, and could not be read";
   if (seen.batches_unread > 0) return plural(seen.batches_unread, "batch", "batches") + " could not be read";
@@ -253,7 +254,28 @@ RequiredHeader check_required(const Report& report, const std::string& form) {
   });
   required.doubt = unknown ? "a limit left out clients or header names" : why_records_were_missed(report);
   if (required.doubt.empty() && required.checked == 0) required.doubt = "there is no application's record to check";
+  required.doubt = check_result(report.summary, {.found = "", .nothing = "", .doubt = required.doubt}).doubt;
   return required;
+}
+
+CheckResult check_of(const Report& report, const std::vector<RequiredHeader>& required) {
+  CheckOutcome outcome{.found = "", .nothing = "present", .limited = !report.full.empty()};
+  for (const RequiredHeader& header : required) {
+    if (!header.lacks.empty()) outcome.found = "missing";
+    if (outcome.doubt.empty()) outcome.doubt = header.doubt;
+  }
+  CheckResult check = check_result(report.summary, std::move(outcome));
+  if (required.empty()) check.result = {};
+  for (const RequiredHeader& header : required)
+    check.records = std::min(check.records.value_or(UINT64_MAX), header.checked);
+  return check;
+}
+
+std::vector<RequiredHeader> check_required(const Report& report, const std::vector<std::string>& forms) {
+  std::vector<RequiredHeader> checks;
+  checks.reserve(forms.size());
+  for (const std::string& form : forms) checks.push_back(check_required(report, form));
+  return checks;
 }
 
 }  // namespace kparse::analysis::report

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/common/check_result.h"
 #include "analysis/common/describe.h"
 #include "kparse/analysis/render.h"
 #include "kparse/analysis/summary.h"
@@ -81,6 +82,9 @@ struct RequiredHeader {
   std::string doubt = {};  ///< Why no lack would prove nothing, or "".
 };
 [[nodiscard]] RequiredHeader check_required(const Report& report, const std::string& form);
+[[nodiscard]] std::vector<RequiredHeader> check_required(const Report& report, const std::vector<std::string>& forms);
+/// It has no result if no header is required.
+[[nodiscard]] CheckResult check_of(const Report& report, const std::vector<RequiredHeader>& required);
 
 [[nodiscard]] std::string_view name_of(Copy copy) noexcept;
 [[nodiscard]] std::string sentence_of(const Report& report, const HeaderNote& note);

@@ -177,9 +177,7 @@ void compose_required(Page& page, const Report& report, const RequiredHeader& re
 
 /// The worst verdict comes first. Returns whether all checks passed.
 bool compose_verdicts(Page& page, const Report& report, const RenderOptions& options) {
-  std::vector<RequiredHeader> checks;
-  checks.reserve(options.required_headers.size());
-  for (const std::string& form : options.required_headers) checks.push_back(check_required(report, form));
+  std::vector<RequiredHeader> checks = check_required(report, options.required_headers);
   sort_rows(checks, [](const RequiredHeader& a, const RequiredHeader& b) {
     return std::pair(a.lacks.empty(), a.doubt.empty()) < std::pair(b.lacks.empty(), b.doubt.empty());
   });

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "analysis/audit/audit_observer.h"
+#include "analysis/common/concern.h"
 #include "analysis/common/topic_names.h"
 #include "analysis/details/network_observer.h"
 #include "analysis/findings/findings_out.h"
@@ -18,7 +19,9 @@
 #include "analysis/report/report_observer.h"
 #include "analysis/report/schema_analyzer.h"
 #include "analysis/report/tls_estimates.h"
+#include "analysis/run/relation_tracker.h"
 #include "analysis/run/row_choice.h"
+#include "analysis/run/selected_findings.h"
 #include "analysis/timeline/timeline_analyzer.h"
 #include "analysis/trace/trace_observer.h"
 #include "analysis/transactions/txn_observer.h"
@@ -26,7 +29,9 @@
 #include "model/estimates.h"
 #include "model/routing.h"
 #include "model/topic_inference.h"
+#include "pipeline/not_seen.h"
 #include "pipeline/reading.h"
+#include "pipeline/selected_traffic.h"
 
 namespace kparse::analysis {
 namespace {
@@ -134,14 +139,13 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   for (Analyzer* analyzer : options.custom) model_.events().add(*analyzer, model::Stage::caller);
   for (Observer* observer : options.observers) model_.events().add(*observer, model::Stage::caller);
   if (options.details) stuck_fetches_.emplace(model_, options.lint.value_or(LintOptions()));
-  if (options.lint) {
-    LintOptions rules = *options.lint;
-    rules.records = options.records;
-    // Saved parts are made by many runs at once, which leave no processor free. But the details count the records
-    // that were seen again, and a shared model, which infers the names of topics, would count more than lint does.
-    const bool apart = reads_files && (!extension || options.details) && lint_runs_apart(options, pipeline);
-    linter_.emplace(apart ? add_lint_model(options) : model_, rules, options.finding_listener);
-  }
+  if (options.lint || options.incidents) model_.events().add(requests_.emplace(), model::Stage::caller);
+  if (selects_by_name(pipeline.filter) && (options.lint || options.incidents || options.audit))
+    add_unselected(options, reads_files, extension);
+  // Saved parts are made by many runs at once, which leave no processor free. But the details count the records
+  // that were seen again, and a shared model, which infers the names of topics, would count more than lint does.
+  if (options.lint)
+    add_lint(options, reads_files && (!extension || options.details) && lint_runs_apart(options, pipeline));
   if (options.incidents || options.timeline) traffic_ = &model_.part<model::Connections>();
   if (options.lint || options.incidents || options.timeline || options.details)
     model_.part<model::Brokers>().set_given_ports(pipeline.ports.ranges());
@@ -167,19 +171,78 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
         model_, selects_messages(reading_.filter) || reading_.split.shards > 1, options.max_lag_ns, reading_.from_ns);
   if (options.records.open && (options.report || (linter_ && linter_->opens_records())))
     event_options_.opens = options.records;
-  if (extension) all_.push_back(own_.emplace_back(extension(model_)).get());
+  if (extension) all_.push_back(own_.emplace_back(extension(model_, options, false)).get());
   if (lint_model_) connect_lint_model();
+  if (unselected_) connect_unselected();
   all_.insert(all_.end(), options.custom.begin(), options.custom.end());
   entry_ = choice_ ? &choice_->in_front_of(model_.events().entry()) : &model_.events().entry();
 }
 
 Analyzers::~Analyzers() = default;
 
+void Analyzers::add_unselected(const AnalyzerOptions& options, bool reads_files, const Extension& extension) {
+  AnalyzerOptions checks{.report = options.report,
+                         .incidents = options.incidents,
+                         .timeline = options.timeline && options.incidents,
+                         .audit = options.audit,
+                         .lint = options.lint,
+                         .records = options.records,
+                         .headers = options.headers,
+                         .expires_after_ns = options.expires_after_ns,
+                         .max_lag_ns = options.max_lag_ns};
+  if (!options.lint) checks.records.values = nullptr;
+  if (options.finding_listener != nullptr) {
+    selected_findings_ = std::make_unique<SelectedFindings>(reading_, model_.cluster(), *options.finding_listener);
+    checks.finding_listener = selected_findings_.get();
+  }
+  unselected_reading_ = reading_;
+  unselected_reading_.filter = without_names(reading_.filter);
+  unselected_reading_.names_first = reading_.names_first || !reading_.filter.topics.empty();
+  if (!event_options_.in_stages) unselected_reading_.threads = 1;
+  Extension of_unselected;
+  if (extension && options.incidents)
+    of_unselected = [&](Model& model, const AnalyzerOptions& running, bool) { return extension(model, running, true); };
+  unselected_ = std::make_unique<Analyzers>(checks, unselected_reading_, model_.cluster(), reads_files, of_unselected);
+  if (!options.lint && !options.incidents) return;
+  const RelationTracker& relations = unselected_->add<RelationTracker>(unselected_->model_);
+  if (selected_findings_) selected_findings_->use(relations);
+}
+
+void Analyzers::connect_unselected() {
+  const EventOptions& theirs = unselected_->event_options_;
+  event_options_.unselected_observer = &unselected_->model_.events();
+  event_options_.second_observer = theirs.second_observer;
+  event_options_.second_cluster = theirs.second_cluster;
+  if (theirs.opens) event_options_.opens = theirs.opens;
+  Wants& wanted = unselected_->all_wanted_.events;
+  wanted = wanted | model_.events().wants() | unselected_->model_.events().wants();
+}
+
+void Analyzers::add_lint(const AnalyzerOptions& options, bool apart) {
+  LintOptions rules = options.lint.value();
+  rules.records = options.records;
+  if (!unselected_) {
+    linter_.emplace(apart ? add_lint_model(options) : model_, rules, options.finding_listener);
+    return;
+  }
+  // The findings come from all the traffic. Here, only the acknowledged records of the selection are counted.
+  rules.select = {"KP-RECORDS-LOST"};
+  rules.ignore = unselected_->linter_->follows_history() ? std::vector<std::string>() : rules.select;
+  linter_.emplace(model_, rules, nullptr);
+}
+
 void Analyzers::choose_rows(const AnalyzerOptions& options, const PipelineOptions& pipeline) {
   choice_ = std::make_unique<RowChoice>(pipeline, model_, model_.budget().rows(1'000'000));
   reading_ = without_filters(pipeline);
   // The others look at the names of topics only at the end.
   event_options_.needs_names = options.report && !pipeline.filter.topics.empty();
+  if (!options.report) {
+    event_options_.final_names = [this] {
+      Summary summary;
+      set_topic_names(model_.cluster(), topics_, summary);
+      return std::move(summary.topic_names);
+    };
+  }
   if (!options.groups && !options.transactions) return;
   // Their rows are states, and --to asks what those were at that time.
   reading_.to_ns = pipeline.to_ns;
@@ -233,18 +296,32 @@ void Analyzers::add_report(const AnalyzerOptions& options) {
   add<report::CopyAnalyzer>(model_, options.records, selects, reading_.split.shards > 1);
 }
 
-void Analyzers::start_from(const model::Placement& placement) {
-  model_.part<model::Brokers>().start_from(placement);
-  if (lint_model_) lint_model_->part<model::Brokers>().start_from(placement);
+std::vector<model::Placement> Analyzers::placements() {
+  std::vector<model::Placement> all = {model::placement_of(model_)};
+  if (unselected_) all.push_back(model::placement_of(unselected_->model_));
+  return all;
+}
+
+void Analyzers::start_from(std::span<const model::Placement> placements) {
+  if (placements.empty()) return;
+  if (unselected_) unselected_->start_from(placements.subspan(1));
+  if (!placements.front().late) return;
+  model_.part<model::Brokers>().start_from(placements.front());
+  if (lint_model_) lint_model_->part<model::Brokers>().start_from(placements.front());
 }
 
 void Analyzers::tick(std::int64_t time_ns) {
+  if (unselected_) unselected_->tick(time_ns);
   if (traffic_ != nullptr) traffic_->tick(time_ns);
   if (linter_) linter_->advance(time_ns);
   for (Analyzer* analyzer : all_) analyzer->on_tick(time_ns);
 }
 
 void Analyzers::expire(std::int64_t time_ns, EventSource& events) {
+  if (unselected_) {
+    unselected_->expire(time_ns, events);
+    warned_of_expiry_ = warned_of_expiry_ || unselected_->warned_of_expiry_;
+  }
   model::Expiry& expiry = model_.expiry();
   if (!expiry.advance(time_ns)) return;
   events.expire(expiry);
@@ -259,6 +336,7 @@ void Analyzers::expire(std::int64_t time_ns, EventSource& events) {
 }
 
 bool Analyzers::has_full_table() const {
+  if (unselected_) return unselected_->has_full_table();
   if (linter_ && (linter_->findings_left_out() > 0 || !linter_->limits().empty())) return true;
   if (incidents_ == nullptr) return false;
   Summary summary;
@@ -271,6 +349,7 @@ bool Analyzers::has_full_table() const {
 Summary Analyzers::begin_summary(RunStats run) const {
   Summary summary;
   summary.run = std::move(run);
+  if (requests_) summary.run.judged_requests = requests_->count;
   set_topic_names(model_.cluster(), topics_, summary);
   Shard& shard = summary.shards.emplace_back();
   for (const capture::FileInfo& file : summary.run.inputs) shard.captures.push_back(file.name);
@@ -292,11 +371,22 @@ void Analyzers::add_findings(const lint::Engine& linter, std::vector<Finding> fi
   summary.shards.back().findings = std::move(found);
 }
 
+RunStats Analyzers::unselected_run(RunStats run) {
+  run.selected.filter = without_names(run.selected.filter);
+  run.unmatched.clear();
+  run.unmatched_names.clear();
+  run.skipped_records.clear();
+  explain(run);
+  return run;
+}
+
 Summary Analyzers::snapshot(RunStats run) const {
   Summary summary = begin_summary(std::move(run));
   if (linter_) add_findings(*linter_, linter_->findings_so_far(), summary);
   for (const Analyzer* analyzer : all_) analyzer->snapshot(summary);
   if (choice_) choice_->apply(summary);
+  if (unselected_) summary.unselected.push_back(unselected_->snapshot(unselected_run(summary.run)));
+  select_findings(summary);
   report::forget_filler(summary);
   return summary;
 }
@@ -309,6 +399,8 @@ Summary Analyzers::finish(RunStats run) {
     choice_->apply(summary);
     choice_->warn_if_empty(summary);
   }
+  if (unselected_) summary.unselected.push_back(unselected_->finish(unselected_run(summary.run)));
+  select_findings(summary);
   report::forget_filler(summary);
   return summary;
 }

@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -21,12 +22,14 @@ namespace incidents {
 class IncidentAnalyzer;
 }
 class RowChoice;
+class SelectedFindings;
 
 /// Why these analyzers cannot run with this filter. Empty if they can.
 [[nodiscard]] std::string wrong_with(const AnalyzerOptions& options, const FilterOptions& filter);
 
-/// Makes a further analyzer, which adds itself to the model that it is given.
-using Extension = std::function<std::unique_ptr<Analyzer>(Model&)>;
+/// Makes a further analyzer, which adds itself to the model that it is given, beside the analyzers of these options.
+/// `unselected`: that model is the one of Summary::unselected.
+using Extension = std::function<std::unique_ptr<Analyzer>(Model&, const AnalyzerOptions&, bool unselected)>;
 
 /// Pipeline::run() with such an analyzer. Throws std::bad_alloc.
 Status run_extended(const std::vector<std::string>& files, const PipelineOptions& options,
@@ -46,10 +49,10 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
   [[nodiscard]] const PipelineOptions& pipeline_options() const noexcept { return reading_; }
   [[nodiscard]] const EventOptions& event_options() const noexcept { return event_options_; }
 
-  /// After finish(): what a second reading must know to keep clusters apart.
-  [[nodiscard]] model::Placement placement() { return model::placement_of(model_); }
+  /// After finish(): what a second reading must know to keep clusters apart. Summary::unselected has the second entry.
+  [[nodiscard]] std::vector<model::Placement> placements();
   /// Call it before the first event.
-  void start_from(const model::Placement& placement);
+  void start_from(std::span<const model::Placement> placements);
 
   void tick(std::int64_t time_ns);
   /// Drops what is idle, if that is due. See AnalyzerOptions::expires_after_ns.
@@ -66,8 +69,16 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
     Wants events = Wants::basics;
   };
 
+  struct RequestCount final : Observer {
+    void begin_request(const ConversationInfo& /*c*/, const Request& r) override { count += r.header_whole ? 1 : 0; }
+    std::uint64_t count = 0;
+  };
+
   template <class T, class... Arguments>
   T& add(Arguments&&... arguments);
+  void add_unselected(const AnalyzerOptions& options, bool reads_files, const Extension& extension);
+  void connect_unselected();
+  void add_lint(const AnalyzerOptions& options, bool apart);
   Model& add_lint_model(const AnalyzerOptions& options);
   void connect_lint_model();
   void choose_rows(const AnalyzerOptions& options, const PipelineOptions& pipeline);
@@ -75,6 +86,7 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
   void add_report(const AnalyzerOptions& options);
   [[nodiscard]] Summary begin_summary(RunStats run) const;
   void add_findings(const lint::Engine& linter, std::vector<Finding> findings, Summary& summary) const;
+  [[nodiscard]] static RunStats unselected_run(RunStats run);
 
   PipelineOptions reading_;
   EventOptions event_options_;
@@ -91,6 +103,11 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
   std::vector<std::unique_ptr<Analyzer>> own_;
   std::vector<Analyzer*> all_;
   incidents::IncidentAnalyzer* incidents_ = nullptr;
+  std::optional<RequestCount> requests_;
+  /// With a filter on clients, groups or topics: what makes Summary::unselected.
+  PipelineOptions unselected_reading_;
+  std::unique_ptr<SelectedFindings> selected_findings_;
+  std::unique_ptr<Analyzers> unselected_;
   bool warned_of_expiry_ = false;
 };
 

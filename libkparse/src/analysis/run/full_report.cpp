@@ -33,6 +33,8 @@ FullReport::FullReport(const Summary& of) : summary(of), report(of, incidents::i
 }
 
 void describe(Fields& f, const FullReport& all) {
+  const incidents::Verdict* const found = all.incidents ? &*all.incidents : nullptr;
+  describe(f, incidents::check_of(all.summary, found, !all.report.full.empty()), all.summary.run);
   if (all.incidents) incidents::describe(f, *all.incidents);
   if (all.incidents) f.text_or_null("notJudged", incidents::shortcomings_text(all.summary));
   describe(f, all.report);
@@ -64,6 +66,7 @@ void compose_verdict(Page& page, const FullReport& all, const std::vector<std::s
   if (has_verdict && rows == 1) page.blank();
   if (has_verdict) incidents::compose(page, *all.incidents, all.summary, all.report);
   page.section("seen");
+  if (has_verdict && all.incidents->unselected > 0) page.paragraph(incidents::unselected_text(*all.incidents), 0);
   if (const std::string text = all.incidents ? incidents::shortcomings_text(all.summary) : ""; !text.empty())
     page.paragraph(text, 0);
   page.section("inputs");

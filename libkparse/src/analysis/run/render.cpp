@@ -17,6 +17,7 @@
 #include "analysis/groups/group_out.h"
 #include "analysis/html/html_report.h"
 #include "analysis/html/sections.h"
+#include "analysis/run/audit_check.h"
 #include "analysis/run/full_report.h"
 #include "analysis/trace/trace_out.h"
 #include "analysis/transactions/txn_out.h"
@@ -35,7 +36,11 @@ namespace {
 struct JudgedSummary {
   JudgedSummary(const Summary& summary, const RenderOptions& options)
       : rows(audit::consolidate(summary.audit.value())),
-        audit(audit::judge_all(rows, options.audit_target.value_or(current_release()), summary.run)) {}
+        audit(audit::judge_all(rows, options.audit_target.value_or(current_release()), summary.run)) {
+    if (summary.unselected.empty()) return;
+    if (const auto& all = summary.unselected.front().audit)
+      add_unselected(audit, audit::judge_all(audit::consolidate(*all), audit.target, summary.run));
+  }
   JudgedSummary(const JudgedSummary&) = delete;
   JudgedSummary& operator=(const JudgedSummary&) = delete;
 
@@ -121,7 +126,12 @@ void describe_view(const Summary& summary, const RenderOptions& options, FieldVi
   const std::vector<std::string> captures = captures_of(summary);
   Fields f(visitor, captures);
   const bool report = options.view == View::report;
-  if (options.view == View::audit) return describe(f, JudgedSummary(summary, options).audit);
+  if (options.view == View::audit) {
+    const JudgedSummary judged(summary, options);
+    describe(f, check_of(judged.audit, summary.run), summary.run);
+    return describe(f, judged.audit);
+  }
+  if (options.view == View::findings) describe(f, check_of_findings(summary), summary.run);
   if (options.view == View::headers)
     return report::describe_header_view(f, report::Report(summary), options.required_headers);
   if (report && summary.traffic) describe(f, FullReport(summary));
@@ -162,7 +172,8 @@ void compose_shard(Page& page, const Summary& summary, const Shard& shard, const
   if (options.view == View::transactions) compose(page, shard.transactions.value(), options.all);
   if (options.view == View::trace) compose(page, shard.trace.value(), options.trace, options.all);
   if (options.view == View::findings) {
-    compose(page, Found{shard.findings.value(), shard.captures}, options.all, options.list_infos);
+    compose(page, Found{shard.findings.value(), shard.captures}, options.all, options.list_infos,
+            check_of_findings(summary));
     if (const extract_mark::Marks marks = extract_mark::of_inputs(summary.run); marks.any())
       page.line(0, "Not all rules were applied, because the capture is {} by kparse extract.",
                 marks.selected ? "a selection" : "redacted");
@@ -211,7 +222,13 @@ void compose_metrics(Page& page, const std::map<std::string, Metric>& metrics) {
 }
 
 void compose_audit(Page& page, const Summary& summary, const audit::Audit& audit) {
-  if (!summary.run.analysed_nothing() || !audit.clients.empty()) return compose(page, audit);
+  if (!summary.run.analysed_nothing() || !audit.clients.empty()) {
+    if (const std::string doubt = check_of(audit, summary.run).doubt; !doubt.empty()) {
+      page.section("audit");
+      page.paragraph(fmt::format("The result is {}: {}.", worst(audit) == audit::Verdict::refused ? "incomplete" : "inconclusive", doubt), 0);
+    }
+    return compose(page, audit);
+  }
   compose_nothing_analysed(page, summary);
   compose_blind(page, audit);
 }
@@ -401,6 +418,10 @@ Status render_text(const Document& document, bool color, std::size_t width, Outp
     out.flush();
     return Status();
   });
+}
+
+CheckResult check_of_audit(const Summary& summary, std::size_t target) {
+  return check_of(JudgedSummary(summary, {.audit_target = target}).audit, summary.run);
 }
 
 Status audit_verdict(const Summary& summary, std::size_t target, audit::Verdict& verdict) noexcept {

@@ -11,6 +11,7 @@
 #include "analysis/run/analyzers.h"
 #include "analysis/saved/change_recorder.h"
 #include "analysis/saved/recorder.h"
+#include "pipeline/selected_traffic.h"
 #include "render/guard.h"
 #include "render/human.h"
 #include "support/url.h"
@@ -42,10 +43,7 @@ std::map<std::string, std::string> settings_of(const PipelineOptions& options, c
   list("--client", options.filter.clients);
   list("--host", options.filter.hosts);
   list("--conversation", options.filter.conversations);
-  std::vector<std::string> ports, thresholds;
-  for (const auto& [first, last] : options.ports.ranges())
-    ports.push_back(first == last ? std::to_string(first) : fmt::format("{}-{}", first, last));
-  list("--port", ports);
+  list("--port", selected_traffic(options).ports);
   if (options.from_ns) settings["--from"] = rfc3339(*options.from_ns);
   if (options.to_ns) settings["--to"] = rfc3339(*options.to_ns);
   if (!options.packet_filter.empty()) settings["--filter"] = options.packet_filter;
@@ -58,19 +56,22 @@ std::map<std::string, std::string> settings_of(const PipelineOptions& options, c
   list("--select", analyzers.lint->select);
   list("--ignore", analyzers.lint->ignore);
   list("--compacted", analyzers.lint->compacted);
+  std::vector<std::string> thresholds;
   for (const auto& [name, value] : analyzers.lint->set) thresholds.push_back(fmt::format("{}={}", name, value));
   list("--set", thresholds);
   return settings;
 }
 
-/// Sets Part::events and events_complete at the end.
+/// Sets `events` and `complete` at the end.
 class PartRecorder final : public Analyzer {
  public:
-  PartRecorder(Model& model, const AnalyzerOptions& analyzers, const Split& split, std::uint64_t max_bytes, Part& part)
+  PartRecorder(Model& model, const AnalyzerOptions& analyzers, const Split& split, std::uint64_t max_bytes,
+               std::vector<std::string>& events, bool& complete)
       : changes_(model, std::max(max_bytes, Part::default_max_event_bytes),
                  max_bytes > Part::default_max_event_bytes ? max_bytes / bytes_of_point : usual_exact_points),
-        part_(part) {
-    part.events.clear();  // The files may be read a second time.
+        saved_(events),
+        complete_(complete) {
+    events.clear();  // The files may be read a second time.
     if (parts::Recorder::is_needed(analyzers, split))
       model.events().add(events_.emplace(analyzers, split, max_bytes), model::Stage::caller);
     if (events_) model.listen(&*events_, &parts::Recorder::on_clue, &parts::Recorder::on_described);
@@ -78,8 +79,8 @@ class PartRecorder final : public Analyzer {
 
   void snapshot(Summary& /*summary*/) const override {}
   void finish(Summary& /*summary*/) override {
-    if (events_ && events_->move_to(part_.events)) return;
-    part_.events_complete = changes_.move_to(part_.events) && !events_;
+    if (events_ && events_->move_to(saved_)) return;
+    complete_ = changes_.move_to(saved_) && !events_;
   }
 
  private:
@@ -87,7 +88,8 @@ class PartRecorder final : public Analyzer {
 
   parts::ChangeRecorder changes_;
   std::optional<parts::Recorder> events_;
-  Part& part_;
+  std::vector<std::string>& saved_;
+  bool& complete_;
 };
 
 }  // namespace
@@ -98,11 +100,13 @@ Status analyze_part(const std::vector<std::string>& files, const PipelineOptions
     if (analyzers.groups || analyzers.transactions || analyzers.trace)
       return {Failure::bad_argument, "a part cannot have `groups`, `transactions` or `trace`; use `details`"};
     Part made;
-    made.events_complete = true;
+    made.events_complete = made.unselected_events_complete = true;
     Extension recorder;
     if (analyzers.incidents || analyzers.timeline || analyzers.details) {
-      recorder = [&](Model& model) {
-        return std::make_unique<PartRecorder>(model, analyzers, options.split, max_event_bytes, made);
+      recorder = [&](Model& model, const AnalyzerOptions& running, bool unselected) {
+        return std::make_unique<PartRecorder>(model, running, options.split, max_event_bytes,
+                                              unselected ? made.unselected_events : made.events,
+                                              unselected ? made.unselected_events_complete : made.events_complete);
       };
     }
     AnalyzerOptions without_expiry = analyzers;

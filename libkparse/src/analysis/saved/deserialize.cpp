@@ -58,6 +58,10 @@ class Loader {
     value = json.IsTrue();
     return json.IsBool();
   }
+  /// Summary::unselected is the only way in which the format could nest without end.
+  bool read(const JsonValue& json, Summary& summary) {
+    return ++summaries_ <= 2 && json.IsObject() && read_members(json, summary);
+  }
   template <class T>
   bool read(const JsonValue& json, std::optional<T>& value) {
     return json.IsNull() || load(json, value.emplace());
@@ -144,6 +148,7 @@ class Loader {
   void note(std::string_view name) { path_ = fmt::format(".{}{}", name, path_); }
 
   std::string path_;
+  int summaries_ = 0;
 };
 
 }  // namespace

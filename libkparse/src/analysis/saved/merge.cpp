@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "analysis/saved/stored.h"
+#include "dump/record_match.h"
 #include "pipeline/not_seen.h"
+#include "pipeline/selected_traffic.h"
 #include "render/guard.h"
 
 namespace kparse::analysis {
@@ -36,7 +38,13 @@ void merge_run(RunStats& to, RunStats& from) {
   add_up(to.packets, from.packets);
   add_up(to.not_tcp, from.not_tcp);
   add_up(to.undecodable, from.undecodable);
+  const auto ended_as_expected = [](const RunStats& run) { return !run.stopped || run.stop_was_expected; };
+  to.stop_was_expected = (to.stopped || from.stopped) && ended_as_expected(to) && ended_as_expected(from);
   add_up(to.stopped, from.stopped);
+  if (!from.judged_requests) to.judged_requests.reset();
+  if (to.judged_requests) *to.judged_requests += from.judged_requests.value_or(0);
+  add_up(to.skipped_records, from.skipped_records);
+  if (as_typed(to.selected).empty()) to.selected = std::move(from.selected);
   add_up(to.unreadable, from.unreadable);
   add_up(to.unread, from.unread);
   add_up(to.incomplete_datagrams, from.incomplete_datagrams);
@@ -49,7 +57,26 @@ void merge_run(RunStats& to, RunStats& from) {
   to.merged.parts += from.merged.parts;
   append(to.merged.caveats, from.merged.caveats);
   append(to.merged.missing, from.merged.missing);
-  explain(to);
+}
+
+/// Another summary may have named the topic of skipped records, and so shown that it is not a selected one.
+void forget_other_topics(RunStats& run, const TopicNames& names) {
+  const TopicMatcher selected(run.selected.filter.topics);
+  std::erase_if(run.skipped_records, [&](const auto& entry) {
+    const auto name = entry.first.has_id ? names.find(entry.first.id) : names.end();
+    return name != names.end() && !selected.matches(name->second, entry.first.id.data());
+  });
+}
+
+void merge_relations(ClientRelations& to, ClientRelations& from) {
+  to.incomplete = to.incomplete || from.incomplete;
+  for (auto& [client, row] : from.clients) {
+    ClientRelations::Row& sum = to.clients[client];
+    sum.servers.merge(row.servers);
+    sum.topics.merge(row.topics);
+    sum.groups.merge(row.groups);
+    sum.fetches = sum.fetches || row.fetches;
+  }
 }
 
 void renumber(timeline::Timeline& timeline, std::uint32_t files, std::uint64_t connections) {
@@ -108,6 +135,12 @@ auto analyzers_of(const Summary& summary) {
 }
 
 void merge_results(Summary& to, Summary& from) {
+  if (!to.unselected.empty() && !from.unselected.empty() && as_typed(to.run.selected) == as_typed(from.run.selected)) {
+    merge_results(to.unselected.front(), from.unselected.front());
+  } else {
+    to.unselected.clear();  // What remains counts as filtered, and cannot pass a check.
+  }
+  merge_relations(to.relations, from.relations);
   renumber(from, static_cast<std::uint32_t>(to.run.inputs.size()), to.run.tcp.conversations);
   merge_run(to.run, from.run);
   // A stated name wins over an inferred one.
@@ -116,6 +149,8 @@ void merge_results(Summary& to, Summary& from) {
   to.topic_names.merge(from.topic_names);
   to.inferred_names.merge(from.inferred_names);
   std::erase_if(to.inferred_names, [&to](const auto& entry) { return !to.topic_names.insert(entry).second; });
+  forget_other_topics(to.run, to.topic_names);
+  explain(to.run);
   if (to.traffic && from.traffic) to.traffic->merge(std::move(*from.traffic), to.run.memory_budget);
   if (to.network && from.network) to.network->merge(*from.network);
   if (to.timeline && from.timeline) to.timeline->merge(std::move(*from.timeline), to.run.memory_budget);

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/common/concern.h"
 #include "analysis/common/merge_limits.h"
 #include "analysis/common/topic_names.h"
 #include "analysis/saved/part_sets.h"
@@ -151,6 +152,72 @@ TopicNames add_topic_names(const std::vector<NamedTopicId>& topic_ids, Summary& 
   return added;
 }
 
+Status merge_all(std::vector<Part> parts, const std::vector<NamedTopicId>& topic_ids, Summary& summary,
+                 const std::atomic<bool>* stop) {
+  if (parts.empty()) return {Failure::bad_argument, "there are no saved summaries to merge"};
+  std::vector<parts::PartSet> sets;
+  if (Status status = parts::sort_into_sets(parts, sets); !status.ok()) return status;
+  MergeFacts facts = parts::judge_sets(sets);
+  Summary all;
+  std::vector<parts::EventLog> logs;
+  Lacking lacking;
+  for (const parts::PartSet& set : sets) {
+    std::vector<parts::EventLog> own;
+    for (Part* part : set) {
+      if (!part->events_complete) {
+        std::string& why = part->events.empty() ? lacking.changes : lacking.events;
+        if (why.empty()) why = printable(part->name) + " had more events than --max-events allows";
+      }
+      own.push_back({part->name, std::move(part->events)});
+    }
+    Summary of_set;
+    if (Status status = merge_shards(set, of_set); !status.ok()) return status;
+    if (Status status = complete_servers(set, own, of_set, stop); !status.ok()) return status;
+    for (parts::EventLog& log : own) {
+      log.first_file = static_cast<std::uint32_t>(all.run.inputs.size());
+      log.first_connection = all.run.tcp.conversations;
+      logs.push_back(std::move(log));
+    }
+    if (Status status = all.merge(std::move(of_set)); !status.ok()) return status;
+  }
+  // A missing host has been reported already.
+  if (std::ranges::count(facts.missing, "missingHosts", &NotSeen::what) == 0)
+    parts::judge_shared_traffic(all.run.shared, facts);
+  all.run.merged = std::move(facts);
+  const TopicNames given = add_topic_names(topic_ids, all);
+  if (parts.size() > 1 || !given.empty())
+    if (Status status = join_shards(all, logs, given, std::move(lacking), stop); !status.ok()) return status;
+  explain(all.run);
+  summary = std::move(all);
+  return {};
+}
+
+/// Moves each Summary::unselected into a part of its own. There are none unless every part has one.
+std::vector<Part> take_unselected(std::vector<Part>& parts) {
+  std::vector<Part> taken;
+  for (Part& part : parts) {
+    std::vector<Summary> unselected = std::exchange(part.summary.unselected, {});
+    if (unselected.empty()) continue;
+    Summary& all = unselected.front();
+    // The caller may have removed results that it does not want, or changed the budget.
+    all.run.memory_budget = part.summary.run.memory_budget;
+    if (!part.summary.observations) all.observations.reset();
+    if (!part.summary.timeline) all.timeline.reset();
+    if (part.summary.shards.empty() || !part.summary.shards.front().findings)
+      for (Shard& shard : all.shards) shard.findings.reset();
+    taken.push_back({.name = part.name,
+                     .summary = std::move(all),
+                     .split = part.split,
+                     .selection = {},
+                     .settings = part.settings,
+                     .events = std::move(part.unselected_events),
+                     .events_complete = part.unselected_events_complete});
+    for (const char* option : {"--client", "--group", "--topic"}) taken.back().settings.erase(option);
+  }
+  if (taken.size() < parts.size()) taken.clear();
+  return taken;
+}
+
 }  // namespace
 
 Status merge_parts(std::vector<Part> parts, Summary& summary, const std::atomic<bool>* stop) noexcept {
@@ -160,41 +227,18 @@ Status merge_parts(std::vector<Part> parts, Summary& summary, const std::atomic<
 Status merge_parts_named(std::vector<Part> parts, const std::vector<NamedTopicId>& topic_ids, Summary& summary,
                          const std::atomic<bool>* stop) noexcept {
   return guarded([&]() -> Status {
-    if (parts.empty()) return {Failure::bad_argument, "there are no saved summaries to merge"};
-    std::vector<parts::PartSet> sets;
-    if (Status status = parts::sort_into_sets(parts, sets); !status.ok()) return status;
-    MergeFacts facts = parts::judge_sets(sets);
-    Summary all;
-    std::vector<parts::EventLog> logs;
-    Lacking lacking;
-    for (const parts::PartSet& set : sets) {
-      std::vector<parts::EventLog> own;
-      for (Part* part : set) {
-        if (!part->events_complete) {
-          std::string& why = part->events.empty() ? lacking.changes : lacking.events;
-          if (why.empty()) why = printable(part->name) + " had more events than --max-events allows";
-        }
-        own.push_back({part->name, std::move(part->events)});
-      }
-      Summary of_set;
-      if (Status status = merge_shards(set, of_set); !status.ok()) return status;
-      if (Status status = complete_servers(set, own, of_set, stop); !status.ok()) return status;
-      for (parts::EventLog& log : own) {
-        log.first_file = static_cast<std::uint32_t>(all.run.inputs.size());
-        log.first_connection = all.run.tcp.conversations;
-        logs.push_back(std::move(log));
-      }
-      if (Status status = all.merge(std::move(of_set)); !status.ok()) return status;
+    std::vector<Part> unselected = take_unselected(parts);
+    Summary merged;
+    if (Status status = merge_all(std::move(parts), topic_ids, merged, stop); !status.ok()) return status;
+    if (!unselected.empty()) {
+      Summary& all = merged.unselected.emplace_back();
+      if (Status status = merge_all(std::move(unselected), topic_ids, all, stop); !status.ok()) return status;
+      std::vector<std::string>& caveats = merged.run.merged.caveats;
+      for (const std::string& caveat : all.run.merged.caveats)
+        if (std::ranges::count(caveats, caveat) == 0) caveats.push_back(caveat);
+      select_findings(merged);
     }
-    // A missing host has been reported already.
-    if (std::ranges::count(facts.missing, "missingHosts", &NotSeen::what) == 0)
-      parts::judge_shared_traffic(all.run.shared, facts);
-    all.run.merged = std::move(facts);
-    const TopicNames given = add_topic_names(topic_ids, all);
-    if (parts.size() > 1 || !given.empty())
-      if (Status status = join_shards(all, logs, given, std::move(lacking), stop); !status.ok()) return status;
-    explain(all.run);
-    summary = std::move(all);
+    summary = std::move(merged);
     return {};
   });
 }

@@ -2,7 +2,7 @@
 // The file of a saved part: the line "kparse saved summary VERSION", and sections up to its end.
 //
 // A section is its size in 8 bytes, its CRC-32C in 4, both big-endian, and a packed block. The first is the header, the
-// second the text of Summary::serialize(), and the others are Part::events.
+// second the text of Summary::serialize(), and the others are Part::events and unselected_events.
 #include <charconv>
 #include <utility>
 
@@ -42,10 +42,12 @@ std::string header_of(const Part& part) {
   for (const auto* list : {&part.split.captured_on, &part.split.captured_hosts, &part.selection,
                            &std::as_const(settings), &part.lint_words, &part.frames_words})
     header.put(Texts(std::vector<std::string_view>(list->begin(), list->end())));
+  header.put(std::uint64_t{part.unselected_events.size()});
+  header.put(part.unselected_events_complete);
   return header.take();
 }
 
-bool read_header(std::string_view block, Part& part, std::uint64_t& event_blocks) {
+bool read_header(std::string_view block, Part& part, std::uint64_t& event_blocks, std::uint64_t& unselected_blocks) {
   parts::BlockReader header(block);
   header.get(event_blocks);
   header.get(part.events_complete);
@@ -63,6 +65,10 @@ bool read_header(std::string_view block, Part& part, std::uint64_t& event_blocks
       if (text.size() > room) return false;
       room -= list->emplace_back(text).size();
     }
+  }
+  if (!header.at_end()) {  // Before version 5, it ends here.
+    header.get(unselected_blocks);
+    header.get(part.unselected_events_complete);
   }
   for (std::size_t i = 0; i + 1 < settings.size(); i += 2) part.settings[settings[i]] = settings[i + 1];
   return header.ok() && header.at_end() && part.split.shard < part.split.shards;
@@ -104,15 +110,16 @@ Status read_section(std::string_view bytes, std::size_t& position, std::string_v
 Status read_part(std::string_view bytes, Part& part) {
   std::size_t position = 0;
   std::string_view packed;
-  std::uint64_t event_blocks = 0;
+  std::uint64_t event_blocks = 0, unselected_blocks = 0;
   if (Status status = read_signature(bytes, position); !status.ok()) return status;
   if (Status status = read_section(bytes, position, packed); !status.ok()) return status;
-  if (!read_header(parts::unpack(packed).value_or(""), part, event_blocks)) return damaged("damaged in its header");
+  if (!read_header(parts::unpack(packed).value_or(""), part, event_blocks, unselected_blocks))
+    return damaged("damaged in its header");
   if (Status status = read_section(bytes, position, packed); !status.ok()) return status;
   if (Status status = part.summary.deserialize(parts::unpack(packed).value_or("")); !status.ok()) return status;
-  while (part.events.size() < event_blocks) {
+  while (part.events.size() < event_blocks || part.unselected_events.size() < unselected_blocks) {
     if (Status status = read_section(bytes, position, packed); !status.ok()) return status;
-    part.events.emplace_back(packed);
+    (part.events.size() < event_blocks ? part.events : part.unselected_events).emplace_back(packed);
   }
   if (position == bytes.size()) return {};
   return damaged(starts_part(bytes.substr(position)) ? "followed by another one; give each its own file"
@@ -132,6 +139,7 @@ Status save_part(const Part& part, Output& out) noexcept {
     write_section(out, parts::pack(header_of(part)));
     write_section(out, parts::pack(summary.text()));
     for (const std::string& block : part.events) write_section(out, block);
+    for (const std::string& block : part.unselected_events) write_section(out, block);
     out.flush();
     return status;
   });

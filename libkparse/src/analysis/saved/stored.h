@@ -24,7 +24,9 @@ namespace kparse::analysis {
   }
 
 KPARSE_STORED(Summary, run, topic_names, traffic, network, audit, metrics, shards, timeline, observations,
-              tls_estimates, inferred_names);
+              tls_estimates, inferred_names, unselected, relations);
+KPARSE_STORED(ClientRelations, clients, incomplete);
+KPARSE_STORED(ClientRelations::Row, servers, topics, groups, fetches);
 KPARSE_STORED(Shard, captures, groups, transactions, trace, delays, details, findings, header_copies);
 KPARSE_STORED(HeaderCopies, routes, unproven, not_compared, limits);
 KPARSE_STORED(HeaderCopies::Route, client, host, from, to, records, old_format, losses);
@@ -42,7 +44,10 @@ KPARSE_STORED(Person, client_id, client_id_null, address, server, software, soft
 
 KPARSE_STORED(RunStats, inputs, tcp, streams, clocks, packets, not_tcp, undecodable, stopped, unreadable, bad_filter,
               unread, incomplete_datagrams, topic_ids, names_cut, connections, not_seen, notes, unmatched,
-              unmatched_names, drops, shared, merged, memory_budget);
+              unmatched_names, drops, shared, merged, memory_budget, selected, judged_requests, skipped_records,
+              stop_was_expected);
+KPARSE_STORED(SelectedTraffic, filter, from_ns, to_ns, packet_filter, ports);
+KPARSE_STORED(FilterOptions, apis, topics, groups, clients, hosts, conversations);
 KPARSE_STORED(SharedTraffic, left, kept, foreign, left_out);
 KPARSE_STORED(MergeFacts, parts, caveats, missing);
 KPARSE_STORED(Drops, by_kernel, by_analysis);

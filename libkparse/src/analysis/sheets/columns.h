@@ -38,7 +38,12 @@ inline constexpr SheetColumn summary_columns[] = {{"verdict"},
                                                   {"lostBytes"},
                                                   {"doubt"},
                                                   {"notSeen"},
-                                                  {"notJudged"}};
+                                                  {"notJudged"},
+                                                  {"selection", "judged.selection"},
+                                                  {"judgedStart", "judged.start"},
+                                                  {"judgedEnd", "judged.end"},
+                                                  {"judgedRequests", "judged.requests"},
+                                                  {"incidentsLeftOut", "judged.leftOut"}};
 
 inline constexpr SheetColumn incident_columns[] = {{"cause"},
                                                    {"confidence"},

@@ -43,12 +43,12 @@ void add_period(FieldTree& row, const FieldTree& inputs) {
   add_duration(row);
 }
 
-void add_verdict(FieldTree& row, const FieldTree& json, const Coverage& coverage) {
-  if (!coverage.doubt.empty()) row.add("doubt", FieldType::text, coverage.doubt);
-  const std::uint64_t count = json["incidents"].items.size();
-  const char* const otherwise = json.has("incidents") && coverage.doubt.empty() ? "noIncident" : "inconclusive";
-  row.add("verdict", FieldType::text, std::string(count > 0 ? "incident" : otherwise));
-  if (json.has("incidents")) row.add("incidents", FieldType::count, count);
+void add_verdict(FieldTree& row, const FieldTree& json) {
+  const FieldTree& verdict = json["verdict"];
+  copy_as(row, "verdict", verdict["result"]);
+  copy_as(row, "doubt", verdict["doubt"]);
+  copy_as(row, "judged", verdict);
+  if (json.has("incidents")) row.add("incidents", FieldType::count, std::uint64_t{json["incidents"].items.size()});
   copy_as(row, "causes", column_of(json["incidents"], "cause"));
 }
 
@@ -99,7 +99,7 @@ void add_summary_row(const RowSource& source) {
                                            {"lostBytes"}};
   const FieldTree& json = source.json;
   FieldTree row;
-  add_verdict(row, json, source.coverage);
+  add_verdict(row, json);
   add_finding_counts(row, json);
   add_period(row, json["inputs"]);
   row.add("files", FieldType::count, std::uint64_t{json["inputs"].items.size()});

@@ -2,7 +2,6 @@
 // How the rows of each table follow from the JSON of one summary.
 #pragma once
 
-#include "analysis/sheets/coverage.h"
 #include "analysis/sheets/sheet.h"
 
 namespace kparse::analysis::sheets {
@@ -11,7 +10,6 @@ struct RowSource {
   const Sheet& sheet;
   const Description& describe;
   const FieldTree& json;  ///< The members that the table looks up.
-  const Coverage& coverage;
   std::string_view list;  ///< The path of the list that has the rows.
   /// Writes a row. `more` gives the members that `row` lacks.
   std::function<void(const FieldTree& row, const FieldTree& more)> add;

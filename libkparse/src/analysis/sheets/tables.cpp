@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/incidents/incidents_out.h"
 #include "analysis/sheets/columns.h"
 #include "analysis/sheets/rows.h"
 
@@ -44,6 +45,22 @@ std::vector<std::string> limit_warnings(const FieldTree& json) {
   return warnings;
 }
 
+struct Coverage {
+  std::string name;
+  bool in_doubt = false;
+};
+
+Coverage coverage_of(const Summary& summary, const FieldTree& json, bool limited) {
+  if (const FieldTree& verdict = json["verdict"]; json.has("verdict"))
+    return {verdict["coverage"].text(), !verdict["doubt"].is_null()};
+  // Filters choose the rows of groups and txns without changing them.
+  RunStats run = summary.run;
+  run.selected = {};
+  const CheckResult check =
+      check_result(run, {.found = "", .nothing = "", .doubt = incidents::blind_spot(summary), .limited = limited});
+  return {std::string(check.coverage), !check.doubt.empty()};
+}
+
 }  // namespace
 
 std::vector<std::string_view> table_names(View view) {
@@ -68,25 +85,25 @@ Status TableWriter::add(const Summary& summary, std::vector<std::string>& warnin
     status = analysis::describe(summary, RenderOptions{.view = kind_.view}, visitor);
   };
   std::vector<std::string> paths = kind_.lookups;
-  paths.insert(paths.end(), {"seen.limits", "limits"});
+  paths.insert(paths.end(), {"seen.limits", "limits", "verdict"});
   const FieldTree json = read_fields(description, paths);
   if (!status.ok()) return status;
   warnings = limit_warnings(json);
-  const Coverage coverage = coverage_of(summary, !warnings.empty());
+  const Coverage coverage = coverage_of(summary, json, !warnings.empty());
   if (kind_.name == "applications" && !json.has("applications") && !summary.run.analysed_nothing())
     warnings.emplace_back("applications are not measured in a selection by kparse extract, or in an old summary");
 
   FieldTree capture;
   if (summary.run.inputs.size() == 1) capture.add("capture", FieldType::text, summary.run.inputs.front().name);
-  capture.add("coverage", FieldType::text, std::string(coverage.name));
-  const Zeros zeros = coverage.doubt.empty() ? Zeros::measured : Zeros::unknown;
+  capture.add("coverage", FieldType::text, coverage.name);
+  const Zeros zeros = coverage.in_doubt && coverage.name != "selected" ? Zeros::unknown : Zeros::measured;
   bool has_rows = false;
   const auto add_row = [&](const FieldTree& row, const FieldTree& more) {
     sheet_.add_row({&capture, &row, &more}, zeros);
     has_rows = true;
   };
-  kind_.add_rows({sheet_, description, json, coverage, kind_.list, add_row});
-  if (separate_ && !has_rows && (!coverage.doubt.empty() || coverage.name == "partial")) add_row({}, {});
+  kind_.add_rows({sheet_, description, json, kind_.list, add_row});
+  if (separate_ && !has_rows && (coverage.in_doubt || coverage.name == "partial")) add_row({}, {});
   return status;
 }
 

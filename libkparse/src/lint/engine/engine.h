@@ -71,6 +71,7 @@ struct Engine final : Observer, Desk {
   [[nodiscard]] std::vector<Finding> findings_so_far() const;
   /// Between messages: removes the findings so far, and returns them.
   [[nodiscard]] std::vector<Finding> take_findings() { return findings_.take(); }
+  [[nodiscard]] bool follows_history() const noexcept { return message_trust_.history() != nullptr; }
   /// All 0 if no rule compares messages, and for a selection by `kparse extract`.
   [[nodiscard]] model::RecordCounts record_counts() const noexcept;
 

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/common/check_result.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "capture/file/damage.h"
+#include "pipeline/message_matcher.h"
+#include "pipeline/selected_traffic.h"
+#include "render/text.h"
+
+namespace kparse::analysis {
+namespace {
+
+struct HowMuch {
+  std::string_view coverage;
+  std::string doubt = {};
+};
+
+HowMuch how_much_was_seen(const RunStats& run, CheckOutcome outcome) {
+  if (run.stopped && !run.stop_was_expected) return {"insufficient", "reading was stopped before the end"};
+  std::string doubt = unfinished_file(run);
+  if (run.packets == 0 && !doubt.empty()) return {"unreadable", "no packet could be read"};
+  if (run.packets == 0) return {"empty", "there are no packets"};
+  if (doubt.empty()) doubt = std::move(outcome.doubt);
+  if (doubt.empty() && run.analysed_nothing()) doubt = "there is no Kafka traffic to check";
+  if (doubt.empty() && run.judged_requests.value_or(run.connections.with_requests) == 0)
+    doubt = "there is no Kafka request to check";
+  if (run.connections.kafka == 0 && !run.connections.encrypted.empty()) return {"encrypted", doubt};
+  if (!run.unmatched.empty()) return {"unmatched", run.unmatched.front()};
+  if (run.connections.kafka == 0) return {"noKafka", doubt};
+  if (!doubt.empty()) return {"insufficient", doubt};
+  if (run.drops.by_kernel + run.drops.by_analysis > 0) return {"insufficient", "packets were dropped"};
+  const SelectedTraffic& selected = run.selected;
+  if (selects_messages(selected.filter) || !outcome.selection_doubt.empty())
+    return {"selected", std::move(outcome.selection_doubt)};
+  if (outcome.limited || !run.not_seen.empty()) return {"partial"};
+  return {selected.filter.any() || selected.from_ns || selected.to_ns ? "selected" : "full"};
+}
+
+/// The times of the first and the last packet, narrowed by --from and --to. Nothing if no time remains.
+std::optional<std::pair<std::int64_t, std::int64_t>> judged_period(const RunStats& run) {
+  std::int64_t start = INT64_MAX, end = INT64_MIN;
+  for (const capture::FileInfo& file : run.inputs) {
+    start = std::min(start, file.first_time.value_or(start));
+    end = std::max(end, file.last_time.value_or(end));
+  }
+  start = std::max(start, run.selected.from_ns.value_or(start));
+  end = std::min(end, run.selected.to_ns.value_or(end));
+  return start <= end ? std::optional(std::pair(start, end)) : std::nullopt;
+}
+
+}  // namespace
+
+std::string unfinished_file(const RunStats& run) {
+  for (const capture::FileInfo& file : run.inputs)
+    if (!file.error.empty() || (file.damage && !capture::is_cut_last_packet(*file.damage)))
+      return (file.name == "-" ? "standard input" : printable(file.name)) + " was not read to its end";
+  return run.unreadable ? "an input was not read to its end" : "";
+}
+
+CheckResult check_result(const RunStats& run, CheckOutcome outcome) {
+  const std::string_view found = outcome.found, nothing = outcome.nothing;
+  auto [coverage, doubt] = how_much_was_seen(run, std::move(outcome));
+  const std::string_view otherwise = doubt.empty() ? nothing : CheckResult::inconclusive;
+  return {found.empty() ? otherwise : found, coverage, std::move(doubt), run.judged_requests};
+}
+
+void describe(Fields& f, const CheckResult& check, const RunStats& run) {
+  const std::string selection = as_typed(run.selected);
+  const auto period = judged_period(run);
+  f.object("verdict", [&] {
+    f.text_or_null("result", check.result);
+    f.text("coverage", check.coverage);
+    f.text_or_null("doubt", check.doubt);
+    f.text_or_null("selection", std::string_view(selection).substr(selection.empty() ? 0 : 1));
+    f.time("start", period ? period->first : 0, period.has_value());
+    f.time("end", period ? period->second : 0, period.has_value());
+    f.count("requests", check.requests.value_or(0), check.requests.has_value());
+    f.count("records", check.records.value_or(0), check.records.has_value());
+    f.count("leftOut", check.unselected);
+  });
+}
+
+}  // namespace kparse::analysis

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: MIT
+// Whether an incident or a finding concerns the clients, groups and topics that were selected.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "kparse/analysis/summary.h"
+#include "pipeline/unnamed_topics.h"
+
+namespace kparse::analysis {
+
+/// Who and what an incident or a finding is about.
+struct Parties {
+  std::vector<std::string> client_ids = {};
+  std::set<std::string> hosts_of_ids = {};  ///< If an id is in use on one of these hosts, only that client is meant.
+  std::vector<std::string> hosts = {};      ///< Of clients whose id is not known.
+  bool whole_hosts = false;                 ///< It is about every client on `hosts`, and not about one of them.
+  std::string group = {};
+  std::set<std::string> topics = {};  ///< By name, or else by id.
+  bool only_these_topics = false;     ///< The other topics of its clients are not concerned.
+  /// It is also about clients that it does not list: those of its topics, or else of its servers, or else all.
+  bool shared = false;
+  std::set<std::string> servers = {};
+};
+
+[[nodiscard]] Parties parties_of(const Finding& finding);
+
+enum class Concerns : std::uint8_t { no, possibly, yes };
+
+/// A topic or a group also stands for the clients that use it, and a client for its groups.
+class Concern {
+ public:
+  /// `relations` must outlive this object. It may grow meanwhile, but only `Parties::client_ids` and `hosts` see that.
+  Concern(const RunStats& run, const ClientRelations& relations, TopicNames names);
+  /// The summary must have `unselected`, and outlive this object.
+  explicit Concern(const Summary& summary);
+
+  /// Every option that was given must match.
+  [[nodiscard]] Concerns of(const Parties& parties) const;
+
+ private:
+  using Client = decltype(ClientRelations::clients)::value_type;
+  using Used = std::map<std::string, Concerns, std::less<>>;
+
+  /// --client, --group or --topic.
+  struct Option {
+    enum class Kind : std::uint8_t { client, group, topic } kind;
+    Used groups = {}, topics = {}, servers = {};  ///< What the clients use that it concerns.
+  };
+
+  [[nodiscard]] bool selects_group(std::string_view group) const;
+  [[nodiscard]] Concerns of_topic(const std::string& label) const;
+  [[nodiscard]] Concerns of_client(const Option& option, const Client& client) const;
+  [[nodiscard]] Concerns of_id(const Option& option, const std::string& id, const std::set<std::string>& hosts) const;
+  [[nodiscard]] Concerns of_host(const Option& option, const std::string& host, bool whole) const;
+  [[nodiscard]] Concerns of_unlisted(const Option& option, const Parties& parties) const;
+  [[nodiscard]] Concerns of_parties(const Option& option, const Parties& parties) const;
+
+  const FilterOptions filter_;
+  const ClientRelations& relations_;
+  const TopicNames names_;
+  const TopicMatcher topics_{filter_.topics};
+  const UnpairedTopics unpaired_{filter_.topics, names_};
+  std::set<std::string> selected_names_;  ///< Of the topics that were selected by id.
+  std::set<std::string> skipped_;         ///< Those of RunStats::skipped_records.
+  std::multimap<std::string_view, const Client*> by_host_;
+  bool knows_members_ = false;  ///< A member of a selected group was seen.
+  std::vector<Option> options_;
+};
+
+/// The findings of Summary::unselected that a summary does not show.
+struct UnselectedFindings {
+  std::uint64_t count = 0;
+  std::uint64_t possibly_serious = 0;  ///< The warnings and errors among them that possibly concern the selection.
+};
+[[nodiscard]] UnselectedFindings unselected_findings(const Summary& summary);
+
+/// Gives each shard those findings of Summary::unselected that concern the selection. They keep Finding::order.
+void select_findings(Summary& summary);
+
+}  // namespace kparse::analysis

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: MIT
+#include "pipeline/selecting_observers.h"
+
+#include "pipeline/selected_traffic.h"
+
+namespace kparse::analysis {
+
+void SelectingObservers::KeepsBatches::on_records(const RecordsSeen& seen) {
+  RecordsSeen alone = seen;
+  alone.also = nullptr;
+  next().on_records(alone);
+}
+
+SelectingObservers::SelectingObservers(const PipelineOptions& options, const PipelineOptions& as_given,
+                                       const Cluster& cluster, Observer& observer, Observer* unselected)
+    : cluster_(cluster), entry_(&observer) {
+  if (unselected != nullptr) entry_ = &keeps_batches_.emplace(*entry_);
+  if (has_filters(options)) entry_ = &filter_.emplace(options, cluster, *entry_, true);
+  PipelineOptions others{.filter = without_names(as_given.filter), .from_ns = as_given.from_ns, .to_ns = as_given.to_ns};
+  if (unselected != nullptr) {
+    if (has_filters(others)) unselected = &unselected_filter_.emplace(others, cluster, *unselected);
+    entry_ = &both_.emplace(std::vector{entry_, unselected});
+  }
+  if (as_given.filter.topics.empty()) return;
+  entry_ = &unnamed_.emplace(as_given.filter.topics, chosen_, *entry_);
+  others.filter.clients = as_given.filter.clients;
+  if (has_filters(others)) entry_ = &chooser_.emplace(others, cluster, *entry_, chosen_);
+}
+
+std::map<TopicKept, std::uint64_t> SelectingObservers::skipped_records(
+    const std::function<TopicNames()>& final_names) const {
+  if (!unnamed_) return {};
+  if (final_names) return unnamed_->skipped(final_names(), true);
+  TopicNames names;
+  cluster_.each_topic([&names](const auto& id, const std::string& name) { names.emplace(id, name); });
+  return unnamed_->skipped(names, false);
+}
+
+}  // namespace kparse::analysis
