@@ -60,7 +60,7 @@ def main():
     with Wireshark(options.plugin, options.tshark, options.root) as shark:
         for capture in captures(options.captures):
             expected, shown = expected_values(options.kparse, capture), shown_values(shark, capture)
-            checked += 1
+            checked += bool(expected or shown)  # with no value on either side, nothing is compared
             if expected == shown:
                 print(f'ok    {os.path.basename(capture)}  {shown.total()} values', flush=True)
                 continue
