@@ -203,6 +203,24 @@ TEST(Storage, Version11HasClusterIds) {
   EXPECT_EQ(summary.shards.at(0).groups.value().groups.at(0).cluster_id, "kparseCorpusB0000000AA");
 }
 
+// The file is the summary of `kparse report --group ledger --save FILE` on the capture of a stuck consumer.
+TEST(Storage, Version12HasTheUnselectedTraffic) {
+  const Summary summary = restored(read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v12.json"));
+  EXPECT_EQ(summary.run.selected.filter.groups, std::vector<std::string>{"ledger"});
+  Incidents incidents;
+  ASSERT_TRUE(find_incidents(summary, incidents).ok());
+  ASSERT_EQ(incidents.list.size(), 1U);
+  EXPECT_EQ(incidents.list.front().cause, "consumer-stopped");
+}
+
+TEST(Storage, UnselectedSummariesDoNotNest) {
+  Summary summary;
+  EXPECT_TRUE(summary.deserialize(R"({"kparseSummary":12,"summary":{"unselected":[{}]}})").ok());
+  for (const char* nested : {R"([{"unselected":[{}]}])", "[{},{}]"})
+    EXPECT_EQ(summary.deserialize(R"({"kparseSummary":12,"summary":{"unselected":)" + std::string(nested) + "}}").failure,
+              Failure::bad_summary);
+}
+
 TEST(Storage, TheCurrentVersionHasAFixture) {
   const std::string version = std::to_string(Summary::format_version);
   const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v" + version + ".json");

@@ -40,7 +40,7 @@ std::string what_held(const AcknowledgedRecords& records) {
   text += '.' + harm_to(records) + unknown_of(records);
   if (records.forgotten > 0)
     text += fmt::format(" For lack of room, {} not followed to the end.", count_with_verb(records.forgotten));
-  if (records.filtered) text += " Only the traffic that the filters select was compared.";
+  if (records.filtered) text += " These counts cover only the traffic that the filters select.";
   if (records.per_part) text += " Writes and fetches were compared only within each shard or saved summary.";
   return text;
 }
