@@ -81,8 +81,8 @@ class ConformCommand final : public Command {
     // CI systems like to have all results in one folder.
     if (std::error_code ignored; !junit_.empty())
       std::filesystem::create_directories(std::filesystem::path(junit_).parent_path(), ignored);
-    FileOutput junit(context.diagnostics);
-    const bool can_report = junit_.empty() || junit.open(junit_);
+    FileOutput* const junit = junit_.empty() ? nullptr : context.files->open(junit_);
+    const bool can_report = junit_.empty() || junit != nullptr;
     const conform::Run result = can_report ? conform::run(options_, context.diagnostics)
                                            : conform::not_started(options_, "cannot write the file " + junit_);
     if (context.options.format == Format::json) {
@@ -90,9 +90,9 @@ class ConformCommand final : public Command {
     } else if (result.outcomes.front().ran) {
       write_text(result, context.out, context.color());
     }
+    if (result.interrupted) context.files->mark_incomplete("the run was stopped");
     if (!can_report) return status_input;
-    if (!junit_.empty()) write_junit(result, junit);
-    if (!junit_.empty() && !junit.commit()) return status_input;
+    if (junit != nullptr) write_junit(result, *junit);
     const conform::Verdict verdict = result.verdict();
     return verdict == conform::Verdict::pass   ? status_done
            : verdict == conform::Verdict::fail ? status_findings

@@ -2,7 +2,6 @@
 // kparse craft: a capture from a script.
 #include <cerrno>
 #include <cstring>
-#include <optional>
 #include <vector>
 
 #include <fmt/format.h>
@@ -83,21 +82,15 @@ class CraftCommand final : public Command {
       script = craft::read_script(text_file_to_utf8({bytes.begin(), bytes.end()}));
     } catch (const craft::ScriptError& e) {
       context.diagnostics.error(e.line() > 0 ? fmt::format("{}:{}", name, e.line()) : name, e.reason());
-      context.out.discard();
       return status_findings;
     }
 
-    std::optional<FileOutput> own;
-    FileOutput* out = &context.out;
-    if (!named && to_ != "-") {
-      own.emplace(context.diagnostics);
-      if (!own->open(to_)) return status_input;
-      out = &*own;
-    }
+    FileOutput* const out = named || to_ == "-" ? &context.out : context.files->open(to_);
+    if (out == nullptr) return status_input;
     capture::PcapngWriter blocks([out](std::string_view block) { out->write(block); });
     const craft::Written w = craft::write_packets(script, fmt::format("kparse {}", KPARSE_VERSION_STRING), blocks);
     context.diagnostics.detail(name, fmt::format("{} packets, {} left out", human_count(w.packets), human_count(w.left_out)));
-    return !own || own->commit() ? status_done : status_input;
+    return status_done;
   }
 
  private:

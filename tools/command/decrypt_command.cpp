@@ -67,11 +67,13 @@ RunStats read_captures(PipelineOptions options, const std::vector<std::string>& 
   return stats;
 }
 
-void warn_of_unread(RunStats summary, InnerCapture& streams, Diagnostics& diagnostics) {
+void report_reading(RunStats summary, InnerCapture& streams, Diagnostics& diagnostics) {
   summary.connections = streams.counts().unread;
   explain(summary);
   if (summary.unmatched.empty()) summary.unmatched = streams.unmatched();
   warn_of_not_seen(summary, false, diagnostics);
+  summary.connections.kafka = streams.counts().opened;  // This command takes whatever is inside TLS for Kafka.
+  diagnostics.on_read(summary, true);
 }
 
 void tell(const OpenedCounts& counts, Diagnostics& diagnostics) {
@@ -125,6 +127,7 @@ class DecryptCommand final : public Command {
     return wrong.empty() || is_copy_with_secrets(options.output_file, options.captures[0]) ? "" : wrong;
   }
   bool reads_twice() const noexcept override { return embed_; }
+  ResultTraits result_traits() const noexcept override { return {.secret = true}; }
 
   int run(Context& context) override {
     const CommonOptions& options = context.options;
@@ -143,7 +146,6 @@ class DecryptCommand final : public Command {
     ReadingTls tls(secrets);
     capture::PcapngWriter blocks([out](std::string_view block) { out->write(block); });
     PacketWriter packets(blocks);
-    StreamFiles files(streams_, context.diagnostics);
     Both both;
     if (out != nullptr) {
       blocks.section(
@@ -156,18 +158,19 @@ class DecryptCommand final : public Command {
       both.all.push_back(&packets);
     }
     if (!streams_.empty()) {
-      if (!files.open()) return status_input;
+      StreamFiles& files = context.files->add(std::make_unique<StreamFiles>(streams_, context.diagnostics));
+      if (!files.open(context.feed != nullptr)) return status_input;
       both.all.push_back(&files);
     }
     InnerCapture streams(options, tls, both);
     const RunStats summary = read_captures(options, options.captures, streams, tls, out);
     if (summary.bad_filter) return status_usage;
     if (out != nullptr) packets.finish();
+    if (out != nullptr && !out->wanted()) context.files->mark_incomplete("the output failed before the end of the input");
     written_ = true;
-    warn_of_unread(summary, streams, context.diagnostics);
+    report_reading(summary, streams, context.diagnostics);
     tell(streams.counts(), context.diagnostics);
-    const bool failed = !files.finish() || !secrets.error().empty() || summary.unreadable;
-    return failed ? status_input : status_done;
+    return !secrets.error().empty() || summary.unreadable ? status_input : status_done;
   }
 
   int embed(Context& context, const CommonOptions& options, SecretStore& secrets, FileOutput& out) {
@@ -176,7 +179,7 @@ class DecryptCommand final : public Command {
     InnerCapture streams(options, tls, nobody);
     const RunStats summary = read_captures(options, options.captures, streams, tls, &out);
     if (summary.unreadable) return status_input;
-    warn_of_unread(summary, streams, context.diagnostics);
+    report_reading(summary, streams, context.diagnostics);
     KeyLog inside;
     for (const capture::Secret& s : capture::read_secrets(options.captures[0]))
       if (s.type == capture::tls_key_log) inside.add_text(s.data);

@@ -65,6 +65,7 @@ class ExtractCommand final : public Command {
     return options.output_file.empty() ? take_result_name(options) : "";
   }
   bool reads_twice() const noexcept override { return true; }
+  ResultTraits result_traits() const noexcept override { return {.cover_any_traffic = whole_}; }
 
   int run(Context& context) override {
     std::vector<PacketRange> ranges;
@@ -145,6 +146,7 @@ class ExtractCommand final : public Command {
     const RunStats second = run_quietly(context, everything(context.options), again, copier, &context.out);
     if (second.stopped || second.unreadable) return status_input;
     copier.finish();
+    if (copier.copied_secrets()) context.files->mark_secret();
     written_ = true;
     const std::uint64_t all = copier.messages().size();
     context.diagnostics.detail(

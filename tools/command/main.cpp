@@ -96,7 +96,17 @@ std::string with_other_commands(const std::string& error) {
   return owners.empty() ? error : fmt::format("unknown option '{}'; commands that have it: {}", typed, fmt::join(owners, ", "));
 }
 
-FileOutput* unfinished = nullptr;  ///< for an end without destructors
+ResultFiles* unfinished = nullptr;  ///< for an end without destructors
+
+/// Reads the pipes that must be read twice into memory, among other things.
+PreparedInputs prepare_captures(CommonOptions& options, const Command& command, Diagnostics& diagnostics) {
+  if (options.captures.empty()) return {};
+  const bool were_pipes = std::ranges::all_of(options.captures, is_pipe);
+  const PreparedInputs inputs = prepare_inputs(options, &command, diagnostics);
+  // Ctrl-C has ended the pipe, and must not end the analysis of its copy. A second one ends the process.
+  if (were_pipes && stopped_by_keyboard() && std::ranges::none_of(options.captures, is_pipe)) options.stop = nullptr;
+  return inputs;
+}
 
 int run_command(const CommandRow& row, std::vector<std::string> args) {
   const std::string name(row.name);
@@ -140,38 +150,36 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   const bool interface = !options.interface.name.empty();
   const std::vector<std::string> named(options.captures.begin(), options.captures.end() - (interface ? 1 : 0));
   const bool live = interface || (info.takes & Takes::recording);
-  if (live) handle_hangup();
+  ResultFiles files(table, options, diagnostics, command->result_traits(), live);
+  unfinished = &files;
+  const std::unique_ptr<ResultFiles, void (*)(ResultFiles*)> until_here(&files, [](ResultFiles*) { unfinished = nullptr; });
+  if (live || files.any_named()) handle_signals_for_files();
   const bool streams = !command->reads_twice() && (live || std::ranges::any_of(named, is_pipe));
   const capture::KeepArchiveIndexes keep_indexes;  // A command may read an archive many times.
-  const PreparedInputs inputs = options.captures.empty() ? PreparedInputs{} : prepare_inputs(options, command.get(), diagnostics);
-  if (!inputs.readable) return inputs.status;
-  FileOutput out(diagnostics);
+  const PreparedInputs inputs = prepare_captures(options, *command, diagnostics);
+  if (!inputs.readable) return files.finish(inputs.status);
   if (const std::string hint = format_hint(options, info.formats); !hint.empty() && !has_template(table))
     diagnostics.warning(options.output_file, hint);
   if (options.output_file == "beginning" || options.output_file == "end" || options.output_file == "stored")
     diagnostics.warning(options.output_file, "the result is written to this file; unlike in kcat, -o is --output, not --offset");
   ValueSetup values;
-  if (const int wrong = values.load(options, diagnostics)) return wrong;
+  if (const int wrong = values.load(options, diagnostics)) return files.finish(wrong);
   TopicIdFiles topic_ids(options, diagnostics);
-  if (const int wrong = topic_ids.read_lists()) return wrong;
+  if (const int wrong = topic_ids.read_lists()) return files.finish(wrong);
   LiveInput input;
-  if (const int wrong = interface ? input.open(options, diagnostics) : status_done) return wrong;
-  if (const int wrong = topic_ids.read_captures()) return wrong;
-  if (!out.open(options.output_file, live)) return status_input;
+  if (const int wrong = interface ? input.open(options, diagnostics) : status_done) return files.finish(wrong);
+  if (const int wrong = topic_ids.read_captures()) return files.finish(wrong);
+  FileOutput* const opened = files.open_main();
+  if (opened == nullptr) return files.finish(status_input);
+  FileOutput& out = *opened;
   if (is_for_reading(info) && options.format == Format::text && !options.no_pager && !streams) out.allow_pager();
   if (live) options.output = &out;
   const int captured = interface && command->reads_twice() ? input.capture_to_memory(options, diagnostics) : status_done;
-  Context context{options, out, diagnostics, input.feed()};
-  unfinished = &out;
-  const std::unique_ptr<FileOutput, void (*)(FileOutput*)> until_here(&out, [](FileOutput*) { unfinished = nullptr; });
+  Context context{options, out, diagnostics, input.feed(), &files};
   int status = command->run(context);
   if (status != status_usage && out.wanted()) values.finish(diagnostics);
   if (status != status_usage) status = std::max({status, inputs.status, captured, input.finish()});
-  if (status == status_usage) {
-    out.discard();
-    return status;
-  }
-  if (!out.closed() && !out.commit()) status = status_input;  // closed: the command had nothing to write
+  status = files.finish(status, !context.failed_check.empty());
   mention_hidden_failure(context, status);
   return status;
 }

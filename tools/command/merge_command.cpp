@@ -56,10 +56,12 @@ class MergeCommand final : public Command {
     return files_.empty() ? "missing saved summaries; kparse report --save FILE writes them" : gate_.check(files_);
   }
 
+  [[nodiscard]] ResultTraits result_traits() const noexcept override { return {.cover_any_traffic = true}; }
+
   int run(Context& context) override {
     std::vector<Part> parts;
     gate_.explain_missing_files(context, files_);
-    if (!read_parts(context, parts)) return fail(context);
+    if (!read_parts(context, parts)) return status_input;
     for (Part& part : parts)
       if (const std::string wrong = trim(part); !wrong.empty()) return usage_error(context, "merge", wrong);
     if (table_->was_given("--memory-budget"))
@@ -73,9 +75,10 @@ class MergeCommand final : public Command {
     const Status status = merge_parts_named(std::move(parts), context.options.topic_ids, summary, context.options.stop);
     if (status.failure == Failure::bad_argument || status.failure == Failure::bad_summary) {
       context.diagnostics.error("", status.message());
-      return fail(context);
+      return status_input;
     }
     (void)exit_status(status);
+    context.diagnostics.on_read(summary.run, has_decrypted_traffic(summary));
     if (summary.observations && max_lag_ns_ > 0) summary.observations->max_lag_ns = max_lag_ns_;
     warn_of_unmatched(context, summary);
     for (const NotSeen& entry : summary.run.merged.missing)
@@ -85,9 +88,9 @@ class MergeCommand final : public Command {
   }
 
  private:
-  static int fail(Context& context) {
-    context.out.discard();
-    return status_input;
+  static bool has_decrypted_traffic(const Summary& summary) {
+    return summary.traffic &&
+           std::ranges::any_of(summary.traffic->tls.by_key, [](const auto& row) { return row.second.opened > 0; });
   }
 
   /// Returns why the file cannot be used, or "".

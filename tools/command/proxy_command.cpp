@@ -102,6 +102,8 @@ class ProxyCommand final : public Command {
     return "";
   }
 
+  ResultTraits result_traits() const noexcept override { return {.secret = server_.tls.enabled}; }
+
   int run(Context& context) override {
     if (const int wrong = lint_.load(context, "proxy")) return wrong;
     // Only the connection on loopback is in plain text then.
@@ -136,8 +138,8 @@ class ProxyCommand final : public Command {
     const int status = analyze(context, feed, headers);
     const bool recorded = feed.finish();
     if (watch.gave_up()) diagnostics.warning("", "the rest of the output was dropped, because nothing read it");
-    // Committed here, because main() would take a command's status 2 for a usage error and discard the output.
-    const bool written = context.out.commit();
+    // Finished here, because main() would take the command's status for that of kparse.
+    const int final_status = context.files->finish(status, !context.failed_check.empty());
     if (child.was_ended() && deadline_ns_) {
       diagnostics.error("", "the command had not finished at its --deadline, and was ended");
       return status_findings;
@@ -150,7 +152,7 @@ class ProxyCommand final : public Command {
       diagnostics.error("", "--require-faults: a fault never applied");
       return status_findings;
     }
-    return recorded && written ? status : status_input;
+    return recorded ? final_status : status_input;
   }
 
  private:
@@ -160,7 +162,7 @@ class ProxyCommand final : public Command {
     options.live = &feed;
     options.idle_timeout_ns = 0;  // The proxy records the end of every connection.
     options.stop = nullptr;       // The feed ends when the proxy has, and its last packets still count.
-    Context context{options, outer.out, outer.diagnostics, &feed};
+    Context context{options, outer.out, outer.diagnostics, &feed, outer.files};
     context.out.stay_wanted();  // --fail-on needs the whole analysis, also if the output is closed.
     feed.on_note = [&outer](std::string_view note) {
       outer.out.flush();

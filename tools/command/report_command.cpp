@@ -56,6 +56,8 @@ class ReportCommand final : public Command {
     return "";
   }
 
+  ResultTraits result_traits() const noexcept override { return {.cover_any_traffic = true}; }
+
   int run(Context& context) override {
     if (context.options.separate && context.options.format == Format::html) {
       context.diagnostics.error("", "--format html writes one page: leave out --separate, or run kparse once for each capture");
@@ -87,16 +89,13 @@ class ReportCommand final : public Command {
   }
 
   int run_and_save(Context& context) {
-    FileOutput file(context.diagnostics);
-    if (!file.open(save_)) return status_input;
+    FileOutput* const file = context.files->open(save_);
+    if (file == nullptr) return status_input;
     Part part;
     const int of_input = setup_.analyze(context, part);
     const int status = gate_.status_for(context, part.summary, of_input);
     if (status == status_usage) return status;
-    if (!read_nothing(part.summary.run)) {
-      (void)exit_status(save_part(part, file));
-      if (!file.commit()) return status_input;
-    }
+    if (!read_nothing(part.summary.run)) (void)exit_status(save_part(part, *file));
     if (save_ == "-") return status;
     warn_of_unmatched(context, part.summary);
     if (has_result(context, part.summary)) csv_.show(context, part.summary, view());

@@ -83,6 +83,8 @@ class TopCommand final : public Command {
     return "";
   }
 
+  ResultTraits result_traits() const noexcept override { return {.cover_any_traffic = true}; }
+
   int run(Context& context) override {
     const CommonOptions& options = context.options;
     const bool on_screen =
@@ -101,6 +103,7 @@ class TopCommand final : public Command {
                                          .max_lag_ns = max_lag_ns_};
     std::unique_ptr<top::Display> display;
     if (on_screen) {
+      context.files->accept_stop();
       display = std::make_unique<top::Screen>(
           context.diagnostics,
           top::Screen::Options{arrangement_, context.color(), state(options, speed), options.stop});

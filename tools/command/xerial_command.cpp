@@ -156,7 +156,10 @@ class XerialCommand final : public Command {
     }
     if (const std::string unusual = unusual_xerial_versions(bytes); !unusual.empty()) context.diagnostics.warning(name(), unusual);
     write(context, out.data);
-    if (out.error) return failed(context, out.error);
+    if (out.error) {
+      if (!out.data.empty()) context.files->mark_incomplete("the input is damaged");
+      return failed(context, out.error);
+    }
     if (!out.xerial) {
       context.diagnostics.detail(name(), fmt::format("one raw block, {} bytes", out.data.size()));
       return status_done;

@@ -264,7 +264,8 @@ TEST(Decrypt, what_is_read_is_not_overwritten) {
 TEST(Decrypt, closed_conversations_are_told) {
   const Folder folder;
   const Result r = run({"decrypt", capture, folder / "out.pcapng"});
-  EXPECT_EQ(r.status, 0);
+  EXPECT_EQ(r.status, 3);
+  EXPECT_FALSE(fs::exists(folder / "out.pcapng"));
   EXPECT_NE(r.err.find("content of 4 TLS connections: no matching TLS secret"), std::string::npos)
       << r.err;
 }

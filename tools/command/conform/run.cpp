@@ -211,6 +211,7 @@ Run run(const RunOptions& options, cli::Diagnostics& diagnostics) {
   take_over_signals();
   Run result;
   Runner(options, diagnostics).run(result);
+  result.interrupted = interrupted && !result.errors.empty();
   return result;
 }
 

@@ -26,6 +26,7 @@ struct RunOptions {
 struct Run {
   std::vector<Outcome> outcomes;    ///< One for each scenario. Those that could not run are inconclusive.
   std::vector<std::string> errors;  ///< What stopped kparse itself, as it was printed.
+  bool interrupted = false;         ///< By a signal.
 
   [[nodiscard]] Verdict verdict() const noexcept;
 };

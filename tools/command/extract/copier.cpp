@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "schema/secrets.h"
+
 namespace kparse::cli {
 namespace {
 
@@ -52,6 +54,7 @@ void Copier::end_request(const ConversationInfo& c, const Request& r, const Erro
   if (redactor_ != nullptr) {
     redactor_->request(c.number, r, frame_);
   } else {
+    if (r.api != nullptr && may_hold_secrets(*r.api->request, r.body)) copied_secrets_ = true;
     frame_.be(static_cast<std::int32_t>(r.frame.size));
     frame_.bytes(r.frame.data);
   }
@@ -64,6 +67,7 @@ void Copier::end_response(const ConversationInfo& c, const Response& r, const Er
   if (redactor_ != nullptr) {
     redactor_->response(c.number, r, frame_);
   } else {
+    if (r.api != nullptr && may_hold_secrets(*r.api->response, r.body)) copied_secrets_ = true;
     frame_.be(static_cast<std::int32_t>(r.frame.size));
     frame_.bytes(r.frame.data);
   }
@@ -76,6 +80,7 @@ void Copier::on_sasl(const ConversationInfo& c, const SaslToken& t) {
   if (redactor_ != nullptr) {
     redactor_->token(t, frame_);
   } else {
+    copied_secrets_ = true;
     frame_.be(static_cast<std::int32_t>(t.frame.size));
     frame_.bytes(t.frame.data);
   }

@@ -31,6 +31,8 @@ class Copier final : public Observer {
   /// Of the frames as they were written.
   [[nodiscard]] const MessageTally& messages() const noexcept { return messages_; }
   [[nodiscard]] std::uint64_t conversations() const noexcept { return conversations_; }
+  /// Whether a message that can hold a secret, such as a SASL token, was written without redaction.
+  [[nodiscard]] bool copied_secrets() const noexcept { return copied_secrets_; }
 
  private:
   struct Talk {
@@ -50,6 +52,7 @@ class Copier final : public Observer {
   std::uint64_t conversations_ = 0;
   Writer frame_;
   std::int64_t last_time_ = 0;
+  bool copied_secrets_ = false;
 };
 
 }  // namespace kparse::cli

@@ -2,6 +2,8 @@
 #include "common/commands/batch.h"
 
 #include "common/commands/byte_input.h"
+#include "common/process/interrupt.h"
+#include "common/process/memory_file.h"
 
 #include <sys/stat.h>
 
@@ -126,15 +128,17 @@ void say_error(JsonWriter& out, std::string_view error) {
   (void)out.string(error);
 }
 
-void for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
+bool for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
                    const std::function<void(const Json&, JsonWriter&)>& answer) {
   JsonWriter out;
   LineReader lines(in);
   struct stat status {};
   const bool streams = ::fstat(::fileno(in), &status) != 0 || !S_ISREG(status.st_mode);
-  for (std::string_view text; to.wanted() && lines.next(text);) {
+  bool any_line = false, any_object = false;
+  for (std::string_view text; to.wanted() && !stop_flag() && lines.next(text);) {
     while (!text.empty() && (text.back() == '\n' || text.back() == '\r')) text.remove_suffix(1);
     if (text.find_first_not_of(" \t") == std::string_view::npos) continue;
+    any_line = true;
     out.clear();
     out.begin_object();
     rapidjson::Document d;
@@ -143,6 +147,7 @@ void for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
     } else if (!d.IsObject()) {
       say_error(out, "not a JSON object");
     } else {
+      any_object = true;
       pass_through(d, input, out);
       answer(d, out);
     }
@@ -151,6 +156,13 @@ void for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
     to.write(out.view());
     if (streams) to.flush();
   }
+  return any_object || !any_line;
+}
+
+void end_batch(Context& context, const std::string& input, bool understood) {
+  if (context.files == nullptr) return;
+  if (stopped_by_keyboard() && is_pipe(input)) context.files->accept_stop();
+  if (!understood) context.files->mark_incomplete("no line of the input is a JSON object");
 }
 
 }  // namespace kparse::cli

@@ -10,7 +10,7 @@
 #include <rapidjson/document.h>
 
 #include "kparse/json.h"
-#include "common/process/file_output.h"
+#include "common/options/command.h"
 
 namespace kparse::cli {
 
@@ -29,8 +29,12 @@ using Json = rapidjson::Value;
 void say_error(JsonWriter& out, std::string_view error);
 
 /// For each line: its members but `input` to the answer, then what `answer` adds, which is called with the line only
-/// if that is an object. Blank lines are skipped. Ends early when nobody reads any more.
-void for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
+/// if that is an object. Blank lines are skipped. Ends early after a signal, or when nobody reads any more.
+/// False if there were lines, but none was a JSON object.
+bool for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
                    const std::function<void(const Json& line, JsonWriter& out)>& answer);
+
+/// Says how the input ended, for the rule on output files. `understood` is the result of for_each_line().
+void end_batch(Context& context, const std::string& input, bool understood);
 
 }  // namespace kparse::cli

@@ -50,8 +50,9 @@ void decode_line(const Json& line, DecodeJob job, JobDecoder& decoder, DecodeFin
 
 }  // namespace
 
-void decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder& decoder, DecodeFindings& findings, FileOutput& to) {
-  for_each_line(in, "hex", to, [&](const Json& line, JsonWriter& out) { decode_line(line, base, decoder, findings, out); });
+bool decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder& decoder, DecodeFindings& findings, FileOutput& to) {
+  return for_each_line(in, "hex", to,
+                       [&](const Json& line, JsonWriter& out) { decode_line(line, base, decoder, findings, out); });
 }
 
 }  // namespace kparse::cli

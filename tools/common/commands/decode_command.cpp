@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include "capture/file/log_segment.h"
+#include "common/commands/batch.h"
 #include "common/commands/byte_input.h"
 #include "common/commands/check_status.h"
 #include "common/options/command.h"
@@ -135,7 +136,7 @@ class Decode final : public Command {
   int many(Context& context, JobDecoder& decoder, DecodeFindings& findings) {
     const std::string name = inputs_.empty() ? "-" : inputs_[0];
     const InputFile in = open_input(name);
-    if (in) decode_batch(in.get(), job_, decoder, findings, context.out);
+    if (in) end_batch(context, name, decode_batch(in.get(), job_, decoder, findings, context.out));
     if (in && std::ferror(in.get()) == 0) return status_done;
     context.diagnostics.error(name == "-" ? "standard input" : name, std::strerror(errno));
     return status_input;

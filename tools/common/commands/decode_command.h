@@ -60,7 +60,7 @@ class JobDecoder {
   std::vector<Note> notes_;
 };
 
-/// ndjson in, ndjson out, line by line in order. `base` fills what a line leaves unsaid.
-void decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder&, DecodeFindings&, FileOutput&);
+/// ndjson in, ndjson out, line by line in order. `base` fills what a line leaves unsaid. Returns what for_each_line() does.
+bool decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder&, DecodeFindings&, FileOutput&);
 
 }  // namespace kparse::cli

@@ -54,10 +54,10 @@ void encode_line(const Json& line, EncodeJob job, JobEncoder& encoder, Writer& b
 
 }  // namespace
 
-void encode_batch(std::FILE* in, const EncodeJob& base, JobEncoder& encoder, FileOutput& to) {
+bool encode_batch(std::FILE* in, const EncodeJob& base, JobEncoder& encoder, FileOutput& to) {
   Writer bytes;
-  for_each_line(in, "json", to,
-                [&](const Json& line, JsonWriter& out) { encode_line(line, base, encoder, bytes, out); });
+  return for_each_line(in, "json", to,
+                       [&](const Json& line, JsonWriter& out) { encode_line(line, base, encoder, bytes, out); });
 }
 
 }  // namespace kparse::cli

@@ -69,7 +69,7 @@ class Encode final : public Command {
     if (input_.empty()) input_ = "-";
     const InputFile in = open_input(input_);
     if (!in) return unreadable(context);
-    encode_batch(in.get(), job_, encoder, context.out);
+    end_batch(context, input_, encode_batch(in.get(), job_, encoder, context.out));
     return std::ferror(in.get()) == 0 ? status_done : unreadable(context);
   }
 

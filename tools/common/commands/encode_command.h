@@ -53,7 +53,7 @@ class JobEncoder {
   std::vector<Note> notes_;
 };
 
-/// ndjson in, ndjson out, line by line in order. `base` fills what a line leaves unsaid.
-void encode_batch(std::FILE* in, const EncodeJob& base, JobEncoder&, FileOutput&);
+/// ndjson in, ndjson out, line by line in order. `base` fills what a line leaves unsaid. Returns what for_each_line() does.
+bool encode_batch(std::FILE* in, const EncodeJob& base, JobEncoder&, FileOutput&);
 
 }  // namespace kparse::cli

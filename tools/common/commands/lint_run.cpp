@@ -90,8 +90,8 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
       context.rows == nullptr && (format == Format::text || format == Format::ndjson) &&
       (live || (context.options.output_file.empty() && std::ranges::any_of(context.options.captures, is_pipe)));
   // Opened now, because a live capture drops the right to create it.
-  FileOutput baseline(context.diagnostics);
-  if (live && !write_baseline_.empty() && !baseline.open(write_baseline_, true)) return status_input;
+  FileOutput* const baseline = write_baseline_.empty() ? nullptr : context.files->open(write_baseline_, live);
+  if (live && !write_baseline_.empty() && baseline == nullptr) return status_input;
 
   const auto needs_schemas = [](const std::string& id) { return find_rule(id) == find_rule("KP-SR-MISMATCH"); };
   if (records.values == nullptr && std::ranges::any_of(options_.select, needs_schemas))
@@ -110,7 +110,7 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
     options.cluster = &cluster;
     options.output = &context.out;
   }
-  int status = exit_status(analyze(options, analyzers, summary));
+  const int status = exit_status(analyze(options, analyzers, summary));
   const bool ended_by_output = streams && !live && !context.out.wanted();
   if (status == status_usage || read_nothing(summary.run)) return status;  // "nothing found" would be said of nothing
   stream.release();
@@ -122,10 +122,9 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
   // A finding that was printed counts even if it has expired since.
   const bool failed = fails(found) || (found.left_out > 0 && stream.worst(!allow_injected_) >= fail_on_.at_least);
 
-  if (!write_baseline_.empty()) {
-    const bool opened = live || baseline.open(write_baseline_);
-    if (opened) baseline.write(findings::baseline_text(found.findings));
-    if (!opened || !baseline.commit()) status = status_input;
+  if (baseline != nullptr) {
+    baseline->write(findings::baseline_text(found.findings));
+    if (ended_by_output) context.files->mark_incomplete("the output was closed before the end of the input");
   }
   if (!fail_on_.at_least) return status;
   const Check check{

@@ -15,6 +15,7 @@
 #include <fmt/format.h>
 
 #include "common/live/privileges.h"
+#include "common/process/named_descriptor.h"
 #include "kparse/version.h"
 #include "render/human.h"
 
@@ -74,6 +75,16 @@ bool Recorder::open(std::string header) {
   for (std::uint32_t i = 0; i < std::max(options_.files, 1U); ++i) {
     File& file = files_.emplace_back();
     file.path = options_.files == 0 ? options_.path : ring_file(options_.path, i);
+    // A pipe is opened again, so that making it non-blocking does not affect the caller.
+    std::error_code ignored;
+    const std::optional<int> given =
+        std::filesystem::is_regular_file(file.path, ignored) ? named_descriptor(file.path) : std::nullopt;
+    if (given) {
+      file.descriptor = is_inherited_for_writing(*given) ? ::fcntl(*given, F_DUPFD_CLOEXEC, 0) : -1;
+      if (write_some(file, header_) == header_.size()) continue;
+      diagnostics_.error(file.path, "cannot be written: " + error_);
+      return false;
+    }
     file.descriptor = ::open(file.path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     const bool existed = file.descriptor < 0 && errno == EEXIST;
     if (existed) file.descriptor = ::open(file.path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
@@ -180,7 +191,7 @@ bool Recorder::finish() {
   for (File& file : files_) {
     // Some file systems report a full disk only now.
     if (::close(std::exchange(file.descriptor, -1)) != 0) error_ = std::strerror(errno);
-    if (!file.used && file.size > 0) ::unlink(file.path.c_str());
+    if (file.regular && !file.used && file.size > 0) ::unlink(file.path.c_str());
   }
   if (missing_ == 0 && error_.empty()) return true;
   diagnostics_.error(options_.path,

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "common/options/options.h"
+#include "common/options/result_files.h"
 #include "common/process/diagnostics.h"
 #include "common/process/file_output.h"
 
@@ -32,9 +33,10 @@ struct CommandInfo {
 
 struct Context {
   const CommonOptions& options;
-  FileOutput& out;  ///< committed after run(), unless run() discarded it or returned status_usage
+  FileOutput& out;  ///< After run(), ResultFiles commits or discards it, unless run() has.
   Diagnostics& diagnostics;
   LiveFeed* feed = nullptr;  ///< With -i. It is also `options.live`.
+  ResultFiles* files = nullptr;  ///< For further results. Null inside another program, where no option names a file.
   // For a command that runs inside another program.
   std::optional<std::string_view> input = {};  ///< What decode and encode read, in place of their arguments.
   FieldVisitor* rows = nullptr;                ///< Gets the rows of records, frames and lint, in place of `out`.
@@ -70,6 +72,8 @@ class Command {
   [[nodiscard]] virtual bool runs_without_capture() const noexcept { return false; }
   /// How many captures are named beside -i, which is then the last input.
   [[nodiscard]] virtual std::size_t captures_beside_interface() const noexcept { return 0; }
+  /// Called after check_arguments().
+  [[nodiscard]] virtual ResultTraits result_traits() const noexcept { return {}; }
   /// Returns a ExitStatus. Write problems are no concern of it: they make the status 3 by themselves. Long jobs should
   /// end early when `out.wanted()` is false (closed pipe, full disk).
   virtual int run(Context&) = 0;

@@ -123,6 +123,8 @@ struct Option : OptionText {
     for_bindings = false;
     return *this;
   }
+  /// The files of an input or output.
+  [[nodiscard]] Paths paths() const { return files ? files() : given; }
   [[nodiscard]] bool is_argument() const noexcept { return !names.starts_with('-'); }
   /// The first of its names.
   [[nodiscard]] std::string_view name() const noexcept { return std::string_view(names).substr(0, names.find(',')); }

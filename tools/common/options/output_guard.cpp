@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "common/options/output_guard.h"
 
+#include <fcntl.h>
 #include <fnmatch.h>
 #include <glob.h>
 #include <sys/stat.h>
@@ -18,6 +19,7 @@
 #include "capture/file/source.h"
 #include "capture/file/unwrap.h"
 #include "common/process/key_files.h"
+#include "common/process/named_descriptor.h"
 #include "common/process/words.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/convert.h"
@@ -27,8 +29,6 @@ namespace kparse::cli {
 namespace {
 
 using FileId = std::pair<dev_t, ino_t>;
-
-Paths files_of(const Option& row) { return row.files ? row.files() : row.given; }
 
 /// Of a regular file, through any links.
 std::optional<FileId> file_id(const std::string& name) {
@@ -50,7 +50,7 @@ std::set<FileId> inputs_except(const OptionTable& table, std::string_view option
   };
   for (const Option& row : table.rows) {
     if (row.access != Option::Access::input || row.name() == option) continue;
-    for (const std::string& name : files_of(row)) {
+    for (const std::string& name : row.paths()) {
       glob_t matches{};
       const std::unique_ptr<glob_t, void (*)(glob_t*)> owner(&matches, globfree);
       if (add(name) || ::glob(name.c_str(), 0, nullptr, &matches) != 0) continue;
@@ -104,6 +104,13 @@ std::string_view protected_kind(const std::string& name, Content content) {
   return keys.empty() ? "" : "a TLS key log";
 }
 
+/// Renaming a new file over it would need no permission. A file that nobody may write is protected from root too.
+bool is_write_protected(const std::string& name) {
+  struct stat status {};
+  if (::stat(name.c_str(), &status) == 0 && (status.st_mode & (S_IWUSR | S_IWGRP | S_IWOTH)) == 0) return true;
+  return ::faccessat(AT_FDCWD, name.c_str(), W_OK, AT_EACCESS) != 0 && errno == EACCES;
+}
+
 /// The same for all names of one file, also if it does not exist yet.
 std::string identity_of(const std::string& name) {
   if (const std::optional<FileId> id = file_id(name)) return fmt::format("{}:{}", id->first, id->second);
@@ -119,7 +126,7 @@ std::string check_outputs(const OptionTable& table) {
   for (const Option& row : table.rows) {
     if (row.access != Option::Access::output) continue;
     std::optional<std::set<FileId>> inputs;
-    for (const std::string& name : files_of(row)) {
+    for (const std::string& name : row.paths()) {
       std::error_code ignored;
       if (name.empty() || name == "-" || std::filesystem::is_character_file(name, ignored)) continue;
       const std::string_view other = written.emplace(identity_of(name), row.name()).first->second;
@@ -128,11 +135,16 @@ std::string check_outputs(const OptionTable& table) {
       if (!id || !std::filesystem::exists(name, ignored)) continue;
       if (!inputs) inputs = inputs_except(table, row.updates);
       if (inputs->contains(*id)) return name + ": is also an input; the result needs another name";
+      // Whoever opened a descriptor had the permission, which this process may lack.
+      const bool is_descriptor = named_descriptor(name).has_value();
+      if (is_descriptor && ::access(name.c_str(), R_OK) != 0) continue;
       if (const std::string_view kind = protected_kind(name, row.content); !kind.empty())
         return fmt::format(
             "{}: is {}, and would be replaced; the result needs another name. To replace it on purpose, delete it "
             "first",
             name, kind);
+      if (!is_descriptor && is_write_protected(name))
+        return name + ": is write-protected; the result needs another name. To replace it on purpose, delete it first";
     }
   }
   return "";

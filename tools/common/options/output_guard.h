@@ -9,8 +9,8 @@
 namespace kparse::cli {
 
 /// Why an output must not be written, beginning with its name, or "". No output may replace an input or another
-/// output, a private key, a key store or a key log, nor a capture, saved summary or log segment with another kind of
-/// file. It consumes nothing of a pipe.
+/// output, a write-protected file, a private key, a key store or a key log, nor a capture, saved summary or log segment
+/// with another kind of file. It consumes nothing of a pipe.
 [[nodiscard]] std::string check_outputs(const OptionTable& table);
 
 /// The paths in `folder` whose names match a shell pattern. Empty if it is no folder.

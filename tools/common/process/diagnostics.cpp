@@ -35,6 +35,15 @@ void Diagnostics::detail(std::string_view file, std::string_view message) {
   if (verbose_) print(file, message);
 }
 
+void Diagnostics::on_read(const RunStats& run, bool had_tls_secrets) noexcept {
+  readings_.any = true;
+  readings_.stopped = readings_.stopped || run.stopped;
+  readings_.had_tls_secrets = readings_.had_tls_secrets || had_tls_secrets;
+  if (read_nothing(run)) return;
+  readings_.any_readable = true;
+  readings_.any_result = readings_.any_result || run.connections.kafka > 0 || !run.unmatched.empty();
+}
+
 void Diagnostics::hold() {
   const std::lock_guard lock(mutex_);
   holding_ = true;

@@ -13,11 +13,21 @@
 #include "common/process/library.h"
 #include "common/process/progress.h"
 #include "kparse/analysis/options.h"
+#include "kparse/analysis/run_stats.h"
 
 namespace kparse::cli {
 
 /// Adds the line feed, and breaks the line if standard error is a terminal.
 [[nodiscard]] std::string fit_to_standard_error(const std::string& line);
+
+/// What all readings of captures in a run came to.
+struct Readings {
+  bool any = false;
+  bool any_readable = false;
+  bool any_result = false;  ///< One had Kafka traffic, or a selection that is known to match nothing.
+  bool stopped = false;
+  bool had_tls_secrets = false;
+};
 
 /// Thread-safe. Control characters in what is printed are shown as escapes (file names, text from captures),
 /// and URLs lose their credentials and queries.
@@ -48,6 +58,11 @@ class Diagnostics final : public DiagnosticHandler {
   /// Errors so far. A reader of many captures can tell from it whether all could be read.
   [[nodiscard]] std::uint64_t errors() const noexcept { return errors_; }
 
+  /// These three are only for the thread that runs the command.
+  void on_read(const RunStats& run, bool had_tls_secrets) noexcept;
+  [[nodiscard]] const Readings& readings() const noexcept { return readings_; }
+  void forget_readings() noexcept { readings_ = {}; }
+
   /// While a pager has the terminal, messages wait and the progress bar is hidden.
   void hold();
   void release() noexcept;
@@ -70,6 +85,7 @@ class Diagnostics final : public DiagnosticHandler {
   When when_ = When::never;
   std::optional<Progress> progress_;
   std::atomic<std::uint64_t> errors_{0};
+  Readings readings_;
   bool quiet_ = false;
   bool verbose_ = false;
 };

@@ -12,18 +12,9 @@
 #include <cstring>
 
 #include "common/process/diagnostics.h"
+#include "common/process/named_descriptor.h"
 
 namespace kparse::cli {
-namespace {
-
-mode_t wanted_mode(const struct stat* former) {
-  if (former != nullptr) return former->st_mode & 07777;
-  const mode_t mask = ::umask(0);
-  ::umask(mask);
-  return 0666 & ~mask;
-}
-
-}  // namespace
 
 FileOutput::FileOutput(Diagnostics& diagnostics) : diagnostics_(diagnostics) { reset(false); }
 
@@ -32,41 +23,48 @@ FileOutput::~FileOutput() { discard(); }
 bool FileOutput::open(const std::string& path, bool in_place) {
   reset(true);
   path_ = path == "-" ? "" : path;
-  if (path_.empty()) {
-    fd_ = STDOUT_FILENO;
-    state_ = State::open;
-    return true;
+  if (const std::optional<int> descriptor = path_.empty() ? STDOUT_FILENO : named_descriptor(path)) {
+    is_inherited_ = true;
+    if (path_.empty() || is_inherited_for_writing(*descriptor)) fd_ = *descriptor;
+    return opened("cannot be opened for writing");
   }
   struct stat former {};
-  const bool exists = ::stat(path.c_str(), &former) == 0;
-  if (in_place || (exists && !S_ISREG(former.st_mode))) {
-    fd_ = ::open(path.c_str(), O_WRONLY | O_CLOEXEC | (in_place ? O_CREAT : 0), 0666);
-    has_former_content_ = exists && S_ISREG(former.st_mode);
-    if (fd_ < 0) {
-      fail("cannot be opened for writing", errno);
-      return false;
-    }
-    state_ = State::open;
-    return true;
+  is_new_ = ::stat(path.c_str(), &former) != 0;
+  is_regular_ = is_new_ || S_ISREG(former.st_mode);
+  would_replace_ = is_regular_ && !is_new_ && former.st_size > 0;
+  // Both ways create a file with mode 0600, since only later is it known whether it holds secrets.
+  if (in_place || !is_regular_) {
+    fd_ = ::open(path.c_str(), O_WRONLY | O_CLOEXEC | (in_place ? O_CREAT : 0), 0600);
+    has_former_content_ = is_regular_ && !is_new_;
+    return opened("cannot be opened for writing");
   }
   target_ = path;
-  if (exists) {
-    char resolved[PATH_MAX];
-    if (::realpath(path.c_str(), resolved) != nullptr) target_ = resolved;
-  }
+  if (char resolved[PATH_MAX]; !is_new_ && ::realpath(path.c_str(), resolved) != nullptr) target_ = resolved;
   const auto slash = target_.rfind('/');
   const std::size_t name = slash == std::string::npos ? 0 : slash + 1;
   temporary_ = target_.substr(0, name) + ".kparse-XXXXXX";
   fd_ = ::mkostemp(temporary_.data(), O_CLOEXEC);
-  if (fd_ < 0) {
-    const int why = errno;
-    temporary_.clear();
-    fail("cannot be created", why);
-    return false;
-  }
-  ::fchmod(fd_, wanted_mode(exists ? &former : nullptr));
+  if (fd_ < 0) temporary_.clear();
+  if (fd_ >= 0 && !is_new_) ::fchmod(fd_, former.st_mode & 07777);
+  return opened("cannot be created");
+}
+
+bool FileOutput::opened(const char* otherwise) {
   state_ = State::open;
-  return true;
+  if (fd_ < 0) fail(otherwise, errno);
+  return fd_ >= 0;
+}
+
+void FileOutput::set_mode(bool owner_only) noexcept {
+  if (new_file() < 0 || std::exchange(has_mode_, true) || owner_only) return;
+  const mode_t mask = ::umask(0);
+  ::umask(mask);
+  ::fchmod(fd_, 0666 & ~mask);
+}
+
+bool FileOutput::is_empty() {
+  flush();
+  return !has_text_;
 }
 
 void FileOutput::drop_former_content() {
@@ -78,6 +76,8 @@ bool FileOutput::deliver(std::string_view text) {
     string_->append(text);
     return true;
   }
+  if (text.empty()) return state_ == State::open || stays_wanted_;
+  has_text_ = true;
   drop_former_content();
   if (std::exchange(may_page_, false) && is_terminal()) {
     diagnostics_.hold();
@@ -113,6 +113,8 @@ void FileOutput::fail(const char* what, int error_number) {
 }
 
 bool FileOutput::commit() {
+  if (state_ == State::closed) return true;
+  set_mode(false);
   if (state_ == State::open) drop_former_content();
   if (state_ == State::open) flush();
   if (!temporary_.empty() && state_ == State::open) {
@@ -125,18 +127,23 @@ bool FileOutput::commit() {
     if (state_ == State::open) temporary_.clear();
   }
   const bool good = state_ == State::open || state_ == State::pipe_closed;
+  if (good) is_new_ = false;
   discard();
   return good;
 }
 
 void FileOutput::discard() noexcept {
-  if (state_ == State::open && path_.empty()) flush();
+  if (state_ == State::open && is_inherited_) flush();
   reset(false);
   if (std::exchange(pager_fd_, -1) >= 0) {
     pager_.finish();
     diagnostics_.release();
   }
-  if (fd_ > STDERR_FILENO) ::close(fd_);
+  // A file that was created in place, and never got a result.
+  if (struct stat named {}; new_file() >= 0 && temporary_.empty() && !has_text_ &&
+                            ::lstat(path_.c_str(), &named) == 0 && S_ISREG(named.st_mode))
+    ::unlink(path_.c_str());
+  if (fd_ >= 0 && !is_inherited_) ::close(fd_);
   fd_ = -1;
   if (!temporary_.empty()) ::unlink(temporary_.c_str());
   temporary_.clear();

@@ -8,6 +8,7 @@
 
 #include "common/process/library.h"
 #include "common/process/pager.h"
+#include "common/process/pending_result.h"
 #include "kparse/analysis/output.h"
 #include "render/print.h"
 
@@ -16,8 +17,8 @@ namespace kparse::cli {
 class Diagnostics;
 
 /// Buffered; not thread-safe. A file is written beside its name and renamed into place by commit(); what isn't a
-/// regular file (/dev/null, a named pipe) is written directly.
-class FileOutput final : public Output {
+/// regular file (/dev/null, a named pipe) is written directly, and so is a descriptor such as /dev/stdout.
+class FileOutput final : public Output, public PendingResult {
  public:
   explicit FileOutput(Diagnostics&);
   /// Discards what was not committed.
@@ -45,19 +46,25 @@ class FileOutput final : public Output {
 
   /// Is standard output, and that is a terminal.
   [[nodiscard]] bool is_terminal() const noexcept override;
+  [[nodiscard]] bool is_paged() const noexcept { return pager_fd_ >= 0; }
+  /// The descriptor of a file that did not exist before, or -1.
+  [[nodiscard]] int new_file() const noexcept { return is_new_ ? fd_ : -1; }
 
+  [[nodiscard]] bool can_be_withheld() const noexcept override { return state_ == State::open && is_regular_; }
+  [[nodiscard]] bool would_replace() const noexcept override { return would_replace_; }
+  [[nodiscard]] bool is_empty() override;
+  void set_mode(bool owner_only) noexcept override;
   /// Flushes, and puts the file in its place. False: it could not be written (the error has been printed).
   /// A closed pipe is no error.
-  [[nodiscard]] bool commit();
+  [[nodiscard]] bool commit() override;
   /// A file keeps its former content. Standard output keeps what was written.
-  void discard() noexcept;
-  /// Committed or discarded.
-  [[nodiscard]] bool closed() const noexcept { return state_ == State::closed; }
+  void discard() noexcept override;
 
  private:
   enum class State { closed, open, pipe_closed, failed };
 
   bool deliver(std::string_view) override;
+  bool opened(const char* otherwise);
   void drop_former_content();
   void fail(const char* what, int error_number);
 
@@ -72,6 +79,8 @@ class FileOutput final : public Output {
   bool may_page_ = false;
   bool has_former_content_ = false;  ///< A file that is written in place keeps it until there is a result.
   bool stays_wanted_ = false;
+  bool is_inherited_ = false;  ///< `fd_` belongs to the caller.
+  bool is_regular_ = false, is_new_ = false, would_replace_ = false, has_mode_ = false, has_text_ = false;
   State state_ = State::closed;
 };
 

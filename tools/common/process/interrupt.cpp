@@ -30,8 +30,13 @@ void handle_interrupts() noexcept {
   sigaction(SIGPIPE, &action, nullptr);
 }
 
-void handle_hangup() noexcept {
-  if (std::signal(SIGHUP, stop) == SIG_IGN) (void)std::signal(SIGHUP, SIG_IGN);
+void handle_signals_for_files() noexcept {
+  (void)std::signal(SIGXFSZ, SIG_IGN);
+  if (std::signal(SIGHUP, SIG_IGN) == SIG_IGN) return;
+  struct sigaction action {};  // It stays installed, because a terminal and its shell may both send the signal.
+  action.sa_handler = stop;
+  sigemptyset(&action.sa_mask);
+  sigaction(SIGHUP, &action, nullptr);
 }
 
 const std::atomic<bool>& stop_flag() noexcept { return stopped; }

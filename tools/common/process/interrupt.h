@@ -10,8 +10,9 @@ namespace kparse::cli {
 /// EPIPE by Output. System calls are not restarted.
 void handle_interrupts() noexcept;
 
-/// Treats SIGHUP like SIGTERM, unless it is ignored: a live capture then completes its recording.
-void handle_hangup() noexcept;
+/// For a run that has files to complete or remove. Treats SIGHUP like SIGTERM, unless it is ignored, and makes a file
+/// size limit an error like a full disk.
+void handle_signals_for_files() noexcept;
 
 /// True once a signal came: for PipelineOptions::stop.
 [[nodiscard]] const std::atomic<bool>& stop_flag() noexcept;

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: MIT
+#include "common/options/result_files.h"
+
+#include <sys/stat.h>
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "common/live/privileges.h"
+#include "common/options/command.h"
+#include "common/process/interrupt.h"
+#include "common/process/memory_file.h"
+#include "common/process/named_descriptor.h"
+#include "render/human.h"
+
+namespace kparse::cli {
+
+ResultFiles::ResultFiles(const OptionTable& table, const CommonOptions& options, Diagnostics& diagnostics,
+                         ResultTraits traits, bool live)
+    : options_(options), diagnostics_(diagnostics), traits_(traits), live_(live) {
+  any_named_ = !options.output_file.empty();  // It may come from the last argument.
+  for (const Option& row : table.rows) {
+    if (row.access != Option::Access::output) continue;
+    any_named_ = any_named_ || !row.given.empty();
+    for (const std::string& name : row.paths())
+      if (std::optional<EarlierFile> file = look_at(name)) earlier_.push_back(std::move(*file));
+  }
+}
+
+std::optional<ResultFiles::EarlierFile> ResultFiles::look_at(const std::string& name) {
+  struct stat status {};
+  if (name == "-" || ::stat(name.c_str(), &status) != 0) return std::nullopt;
+  if (!S_ISREG(status.st_mode) || status.st_size == 0 || named_descriptor(name)) return std::nullopt;
+  std::error_code ignored;
+  return EarlierFile{name, status.st_ino, std::filesystem::last_write_time(name, ignored)};
+}
+
+FileOutput* ResultFiles::open_main() {
+  // What --topic-ids and the like have read is not the command's input.
+  diagnostics_.forget_readings();
+  main_ = open(options_.output_file, live_);
+  return main_;
+}
+
+FileOutput* ResultFiles::open(const std::string& path, bool in_place) {
+  FileOutput& file = add(std::make_unique<FileOutput>(diagnostics_));
+  if (!file.open(path, in_place)) return nullptr;
+  if (!live_) return &file;
+  // Others may read the file while it grows, and after privileges are dropped its mode can no longer be changed.
+  const bool owner_only = is_secret() || !options_.key_logs.empty() || !options_.fallback_key_log.empty();
+  if (owner_only && file.new_file() >= 0) give_to_invoking_user(file.new_file());
+  file.set_mode(owner_only);
+  return &file;
+}
+
+bool ResultFiles::is_secret() const noexcept {
+  return traits_.secret || options_.show_secrets || diagnostics_.readings().had_tls_secrets;
+}
+
+bool ResultFiles::was_stopped() const noexcept {
+  // Ctrl-C in a pager reaches kparse too, and does no harm to a file once the captures have been read.
+  const bool for_pager = main_ != nullptr && main_->is_paged() && !(any_named_ && diagnostics_.readings().stopped);
+  return !live_ && !accepts_stop_ && !for_pager && options_.stop != nullptr && *options_.stop;
+}
+
+bool ResultFiles::reads_only_pipes() const {
+  return !options_.captures.empty() && std::ranges::all_of(options_.captures, is_pipe);
+}
+
+ResultFiles::Objection ResultFiles::objection(bool check_failed) const {
+  constexpr const char* stopped = "the run was stopped before the end of its input";
+  const Readings& read = diagnostics_.readings();
+  if (was_stopped() && !reads_only_pipes()) return {stopped};
+  // With --separate, the result says what is wrong with each capture.
+  if (read.any && !read.any_readable) return {"the input could not be read", options_.separate};
+  // Ctrl-C is the usual end of `tcpdump -w - | kparse`. Other signals also end `zcat big.gz | kparse` too early.
+  if (was_stopped() && !stopped_by_keyboard()) return {stopped, true};
+  // A part of split work must be saved even if all Kafka traffic belongs to the other parts.
+  if (read.any && !read.any_result && !check_failed && !options_.split.any())
+    return {"no Kafka traffic was read", traits_.cover_any_traffic, !traits_.cover_any_traffic};
+  return {incomplete_, true};
+}
+
+int ResultFiles::finish(int status, bool check_failed) {
+  if (std::exchange(finished_, true)) return status;
+  if (status == status_usage) {
+    discard();
+    return status;
+  }
+  const Objection against = objection(check_failed);
+  bool incomplete = was_stopped() && !reads_only_pipes();
+  bool withheld = false, written = true;
+  for (const std::unique_ptr<PendingResult>& result : results_) {
+    // The output of a live run has been visible all along, and silence on an interface is a result.
+    const bool objected = !against.reason.empty() && result->can_be_withheld() && !(live_ && result.get() == main_);
+    if (objected && (result->would_replace() || !against.allows_new || result->is_empty())) {
+      withheld = true;
+      result->discard();
+    } else if (status != status_done && result->can_be_withheld() && result->is_empty()) {
+      result->discard();  // The command has failed before it had a result.
+    } else {
+      incomplete = incomplete || (objected && against.fails_if_new);
+      result->set_mode(is_secret());
+      written = result->commit() && written;
+    }
+  }
+  if (status == status_done && written && !withheld && !incomplete) return status;
+
+  const char* const otherwise = written ? "the run failed" : "the new one could not be written";
+  const bool said = report_kept(against.reason.empty() ? otherwise : against.reason);
+  if (!written) return status_input;
+  if (!withheld && status != status_done) return status;
+  if (!said && status != status_input) {
+    const char* const outcome = withheld ? "no file was written" : "the result is incomplete";
+    diagnostics_.error("", fmt::format("{}, because {}", outcome, against.reason));
+  }
+  return status_input;
+}
+
+bool ResultFiles::report_kept(const std::string& reason) const {
+  std::vector<std::string> kept;
+  for (const EarlierFile& file : earlier_)
+    if (look_at(file.name) == file) kept.push_back(file.name);
+  if (kept.empty()) return false;
+  const std::string others =
+      kept.size() == 1 ? "" : fmt::format(" (and {})", plural(kept.size() - 1, "other", "others"));
+  diagnostics_.error(kept.front(), fmt::format("the earlier file{} was kept, because {}", others, reason));
+  return true;
+}
+
+void ResultFiles::discard() noexcept {
+  for (const std::unique_ptr<PendingResult>& result : results_) result->discard();
+}
+
+}  // namespace kparse::cli

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: MIT
+// The rule for the files that a run writes (docs/commands/README.md, "Output files"): a result takes the place of an
+// earlier one only if the run read something and was not stopped, and a new file with secrets is private.
+#pragma once
+
+#include <sys/types.h>
+
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "common/options/options.h"
+#include "common/process/diagnostics.h"
+#include "common/process/file_output.h"
+
+namespace kparse::cli {
+
+/// What a command says about its results.
+struct ResultTraits {
+  /// They also describe traffic that is encrypted or is not Kafka, so they are worth a new file without any Kafka.
+  bool cover_any_traffic = false;
+  /// They hold secrets or decrypted traffic, whatever the common options are.
+  bool secret = false;
+};
+
+/// Owns the results of one run of the command.
+class ResultFiles {
+ public:
+  /// Call it before anything is written. `options` and `diagnostics` must outlive this object.
+  ResultFiles(const OptionTable& table, const CommonOptions& options, Diagnostics& diagnostics, ResultTraits traits,
+              bool live);
+
+  /// Whether the options name any output.
+  [[nodiscard]] bool any_named() const noexcept { return any_named_; }
+
+  /// Opens --output, just before the command runs. Null if that failed; the error has been printed.
+  [[nodiscard]] FileOutput* open_main();
+  /// Opens the file of another option. In a live run, call it before the first packet, when privileges are dropped.
+  [[nodiscard]] FileOutput* open(const std::string& path, bool in_place = false);
+  template <class Result>
+  Result& add(std::unique_ptr<Result> result) {
+    Result& added = *result;
+    // The main output stays last, because committing it may wait for a pager.
+    results_.insert(results_.begin(), std::move(result));
+    return added;
+  }
+
+  /// The command has found that its results hold secrets.
+  void mark_secret() noexcept { traits_.secret = true; }
+  /// The results may be written to new files, but must not replace earlier ones. `reason` follows "because".
+  void mark_incomplete(std::string reason) { incomplete_ = std::move(reason); }
+  /// A signal is the usual end of this run, although it reads no capture from an interface or a pipe.
+  void accept_stop() noexcept { accepts_stop_ = true; }
+
+  /// Commits or discards each result, and says which earlier files were kept. It takes and returns an ExitStatus.
+  /// A check that has failed counts as a result. Further calls only return `status`.
+  [[nodiscard]] int finish(int status, bool check_failed = false);
+  void discard() noexcept;
+
+ private:
+  /// Why a result must not replace an earlier one.
+  struct Objection {
+    std::string reason = {};   ///< Empty if there is none.
+    bool allows_new = false;   ///< It is written if there is no earlier file.
+    bool fails_if_new = true;  ///< The status is then not 0 all the same.
+  };
+  struct EarlierFile {
+    std::string name;
+    ino_t inode;
+    std::filesystem::file_time_type written;
+
+    bool operator==(const EarlierFile&) const = default;
+  };
+
+  /// Nothing unless it is a regular file with content.
+  [[nodiscard]] static std::optional<EarlierFile> look_at(const std::string& name);
+  [[nodiscard]] bool is_secret() const noexcept;
+  [[nodiscard]] bool was_stopped() const noexcept;
+  [[nodiscard]] bool reads_only_pipes() const;
+  [[nodiscard]] Objection objection(bool check_failed) const;
+  /// Returns false if no earlier file is unchanged.
+  [[nodiscard]] bool report_kept(const std::string& reason) const;
+
+  const CommonOptions& options_;
+  Diagnostics& diagnostics_;
+  ResultTraits traits_;
+  bool live_;
+  std::vector<EarlierFile> earlier_;
+  std::vector<std::unique_ptr<PendingResult>> results_;
+  FileOutput* main_ = nullptr;
+  std::string incomplete_;
+  bool any_named_ = false, accepts_stop_ = false, finished_ = false;
+};
+
+}  // namespace kparse::cli
