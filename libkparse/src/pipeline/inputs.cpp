@@ -46,13 +46,24 @@ class InputExpander {
     if (status.ok()) status = {Failure::unreadable_input, name + ": " + why};
   }
 
+  static std::string first_names(const std::vector<std::string>& all) {
+    const auto shown = static_cast<std::ptrdiff_t>(std::min<std::size_t>(all.size(), 5));
+    return fmt::format("{}{}", fmt::join(all.begin(), all.begin() + shown, ", "), all.size() > 5 ? ", ..." : "");
+  }
+
   void warn_of_others(const std::string& name, const std::vector<std::string>& others) {
     if (others.empty()) return;
-    const auto shown = static_cast<std::ptrdiff_t>(std::min<std::size_t>(others.size(), 5));
     diagnostics_.warning(
-        name, fmt::format("skipped {}: {}{}",
+        name, fmt::format("skipped {}: {}",
                           plural(others.size(), "file that is not a capture", "files that are not captures"),
-                          fmt::join(others.begin(), others.begin() + shown, ", "), others.size() > 5 ? ", ..." : ""));
+                          first_names(others)));
+  }
+
+  void warn_of_subdirectories(const std::string& name, const std::vector<std::string>& subdirectories) {
+    if (subdirectories.empty()) return;
+    diagnostics_.warning(name, fmt::format("did not search {}: {}. To read the captures in one, name it too",
+                                           plural(subdirectories.size(), "subdirectory", "subdirectories"),
+                                           first_names(subdirectories)));
   }
 
   bool add_matches(const std::string& pattern) {
@@ -93,22 +104,26 @@ class InputExpander {
 
   void add_directory(const std::string& name) {
     std::error_code error;
-    std::vector<std::string> captures, others;
+    std::vector<std::string> captures, others, subdirectories;
     for (std::filesystem::directory_iterator it(name, error), end; !error && it != end; it.increment(error)) {
       std::error_code ignored;
       if (it->path().filename().string().starts_with('.')) continue;
       const bool broken_link = !std::filesystem::exists(it->path(), ignored) && has_capture_name(it->path().native());
       if (broken_link || (it->is_regular_file(ignored) && holds_capture(it->path().string())))
         captures.push_back(it->path().string());
+      else if (it->is_directory(ignored))
+        subdirectories.push_back(it->path().filename().string() + "/");
       else
-        others.push_back(it->path().filename().string() + (it->is_directory(ignored) ? "/" : ""));
+        others.push_back(it->path().filename().string());
     }
     if (error) return refuse(name, error.message());
     if (captures.empty() && names_log_segments({name}))
       return refuse(name, "has Kafka log segments, not captures. Read it on its own with kparse records");
     std::sort(captures.begin(), captures.end());
     std::sort(others.begin(), others.end());
+    std::sort(subdirectories.begin(), subdirectories.end());
     warn_of_others(name, others);
+    warn_of_subdirectories(name, subdirectories);
     if (captures.empty())
       refuse(name,
              "is a directory without captures (subdirectories are not searched)" + advice_for_first(name, others));
