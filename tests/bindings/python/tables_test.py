@@ -151,6 +151,27 @@ class Tables(PythonCase):
         self.assertEqual(pyarrow.parquet.read_table(file), pyarrow.table(records))
         self.assertEqual(duckdb.sql("select count(*) from records a, records b").fetchall(), [(rows * rows,)])
 
+    def test_files_follow_the_rule_of_the_command(self):
+        tls, keys = SAMPLES / "../tls/tls13.pcap", SAMPLES / "../tls/tls13.keylog.txt"
+        writers = {"saved": kparse.save, "rows": lambda path, file, **how: kparse.frames(path, **how).to_parquet(file)}
+        for name, write in writers.items():
+            file = self.folder / name
+            write(tls, file, keylog=keys)
+            earlier = file.read_bytes()
+            self.assertEqual(file.stat().st_mode & 0o777, 0o600)
+            self.assertRaises(kparse.InputError, write, self.folder / "missing.pcap", file)
+            self.assertRaisesRegex(kparse.InputError, "was kept, because no Kafka", write, tls, file)
+            file.chmod(0o444)
+            self.assertRaisesRegex(kparse.UsageError, "write-protected", write, JAVA, file)
+            self.assertEqual(file.read_bytes(), earlier)
+            file.chmod(0o640)
+            write(JAVA, file)
+            self.assertEqual(file.stat().st_mode & 0o777, 0o640)
+            with open(self.folder / "log", "wb", buffering=0) as log:
+                log.write(b"before")
+                write(JAVA, f"/dev/fd/{log.fileno()}")
+            self.assertEqual((self.folder / "log").read_bytes(), b"before" + file.read_bytes())
+
 
 if __name__ == "__main__":
     unittest.main()

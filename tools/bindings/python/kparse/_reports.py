@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any, Unpack
 
 from . import _native
-from ._files import replaced
+from ._files import has_earlier_result, kept_error, replaced, shows_no_kafka
 from ._options import Path, Paths, option_words, path_list, path_words
 from ._results import Status, checked, exception, warn
 from ._urls import shown_argument
@@ -79,11 +79,18 @@ def report(paths: Paths, **options: Unpack[ReportOptions]) -> Report:
 def save(paths: Paths, file: Path, **options: Unpack[ReportOptions]) -> None:
     """Analyses captures and saves the summary for merge(), as ``kparse report --save`` does.
 
-    Raises InputError, and writes nothing, if a capture cannot be read.
+    Raises InputError, and writes nothing, if a capture cannot be read, or if a summary without Kafka traffic would
+    replace an earlier file.
     """
     captures, words = path_words(paths), option_words(options)
     with replaced(file, captures, words) as output:
-        output.write(checked(_native.save(captures, words)))
+        saved = checked(_native.save(captures, words))
+        # A part of split work must be saved even if all Kafka traffic belongs to the other parts.
+        if has_earlier_result(file) and not {b"--shard", b"--captured-on"} & set(words):
+            summary = _native.Summary()
+            if summary.merge([(b"summary", saved)], [])[0] == Status.OK and shows_no_kafka(Report(summary)):
+                raise kept_error(file)
+        output.write(saved)
 
 
 def _expanded(names: list[str]) -> Iterator[str]:

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, BinaryIO, Unpack
 
 from . import _native
-from ._files import replaced
+from ._files import has_earlier_result, kept_error, replaced, warns_of_no_kafka
 from ._options import Path, Paths, option_words, path_words
 from ._results import InputError, Status, checked, exception
 from .keywords import FindingsOptions, FramesOptions, RecordsOptions, ReportOptions
@@ -112,7 +112,7 @@ class Table:
         """Writes a Parquet file through pyarrow's ParquetWriter, which gets the options. Returns the number of rows.
 
         The file is replaced only when it is complete. If some captures cannot be read, it gets the rows of the others,
-        and InputError is raised afterwards.
+        and InputError is raised afterwards. Captures without Kafka traffic leave an earlier file, and raise it too.
         """
         batches = Batches(self)
         captures = [os.path.join(self._folder, name) for name in self._paths]
@@ -120,6 +120,8 @@ class Table:
             rows = write_parquet(file, batches.schema, batches, parquet_options)
             if batches.unreadable and rows == 0:
                 raise batches.unreadable
+            if warns_of_no_kafka(self.warnings) and has_earlier_result(path):
+                raise kept_error(path)
         if batches.unreadable:
             raise batches.unreadable
         return rows

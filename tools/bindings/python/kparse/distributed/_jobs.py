@@ -12,7 +12,7 @@ from datetime import datetime
 from typing import Any, Literal, TypeAlias
 
 from .. import _native
-from .._files import check_output
+from .._files import check_output, kept_error, may_hold_secrets, warns_of_no_kafka
 from .._options import Path, Paths, local, option_words, path_list, path_text
 from .._reports import Report
 from .._results import Status, UsageError, checked, exception, warn
@@ -255,7 +255,10 @@ def export(
         job = _Job(Runner(cluster, progress), storage_options)
         job.plan(paths, shards)
         options, counts = job.with_topic_names(options)
+        private = not is_url(given) and may_hold_secrets(option_words(options))
         with redacting_errors(url):
+            if private:
+                os.makedirs(folder, 0o700, exist_ok=True)
             system.makedirs(folder, exist_ok=True)
         files = [f"part-{index:05}.parquet" for index in range(len(job.tasks))]
         try:
@@ -263,10 +266,14 @@ def export(
             has_rows = any(outcome.rows for outcome in outcomes)
             if earlier or not has_rows:
                 job.raise_unreadable(None)
+            if earlier and not has_rows and any(warns_of_no_kafka(outcome.warnings) for outcome in outcomes):
+                raise kept_error(shown)
             with redacting_errors(url):
                 for name in sorted(earlier):
                     system.rm_file(name)
                 for outcome, name in zip(outcomes, files, strict=True):
+                    if private:
+                        os.chmod(outcome.file, 0o600)
                     system.mv(outcome.file, posixpath.join(folder, name))
         finally:
             with redacting_errors(url):
