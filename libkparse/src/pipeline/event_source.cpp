@@ -11,6 +11,7 @@
 #include "pipeline/later_stages.h"
 #include "pipeline/not_seen.h"
 #include "pipeline/reading.h"
+#include "pipeline/reading_listener.h"
 #include "pipeline/secret_store.h"
 #include "pipeline/selected_traffic.h"
 #include "pipeline/selecting_observers.h"
@@ -206,6 +207,8 @@ RunStats EventSource::finish() {
                                         : Status{Failure::unreadable_input, secrets_->error()};
   }
   secrets_->finish();
+  if (auto* const listener = dynamic_cast<ReadingListener*>(&diagnostics))
+    listener->on_read(stats, !secrets_->log().empty());
   pass_.reset();
   // Results take large blocks, which do not fit into the holes that connections leave.
   constexpr std::uint64_t many_conversations = 8'192;  // Each has taken more than a kilobyte.

@@ -16,6 +16,7 @@ TLS = SAMPLES.parent / "tls/tls13.pcap"
 
 class Sheets(KparseCase):
     def rows(self, *words, status=0):
+        (self.folder / "out.csv").unlink(missing_ok=True)  # A table without Kafka traffic would not replace it.
         self.run_kparse(*words, "-o", "out.csv", status=status)
         text = (self.folder / "out.csv").read_bytes().decode()
         header, *lines = csv.reader(io.StringIO(text, newline=""), strict=True)
@@ -73,7 +74,8 @@ class Sheets(KparseCase):
     def test_an_empty_table_has_its_header(self):
         self.assertEqual(self.rows("report", "--separate", "--table", "incidents", HEALTHY), [])
         for words in (["report", "--table", "topics"], ["groups"], ["txns"]):
-            self.assertEqual(self.rows(*words, "--format", "csv", TLS), [])
+            (header,) = self.run_kparse(*words, "--format", "csv", TLS).splitlines()
+            self.assertIn("capture", header.split(","))
             self.assertIn("encrypted", self.said)
 
     def test_names_stay_text(self):

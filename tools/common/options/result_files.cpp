@@ -39,6 +39,7 @@ std::optional<ResultFiles::EarlierFile> ResultFiles::look_at(const std::string& 
 FileOutput* ResultFiles::open_main() {
   // What --topic-ids and the like have read is not the command's input.
   diagnostics_.forget_readings();
+  errors_before_ = diagnostics_.errors();
   main_ = open(options_.output_file, live_);
   return main_;
 }
@@ -68,10 +69,14 @@ bool ResultFiles::reads_only_pipes() const {
   return !options_.captures.empty() && std::ranges::all_of(options_.captures, is_pipe);
 }
 
-ResultFiles::Objection ResultFiles::objection(bool check_failed) const {
+ResultFiles::Objection ResultFiles::objection(int status, bool check_failed) const {
   constexpr const char* stopped = "the run was stopped before the end of its input";
   const Readings& read = diagnostics_.readings();
   if (was_stopped() && !reads_only_pipes()) return {stopped};
+  // Log segments are not counted among the readings, but each one that cannot be read gives an error.
+  if (!read.any && status == status_input && !options_.captures.empty() &&
+      diagnostics_.errors() - errors_before_ >= options_.captures.size())
+    return {"the run failed"};
   // With --separate, the result says what is wrong with each capture.
   if (read.any && !read.any_readable) return {"the input could not be read", options_.separate};
   // Ctrl-C is the usual end of `tcpdump -w - | kparse`. Other signals also end `zcat big.gz | kparse` too early.
@@ -88,7 +93,7 @@ int ResultFiles::finish(int status, bool check_failed) {
     discard();
     return status;
   }
-  const Objection against = objection(check_failed);
+  const Objection against = objection(status, check_failed);
   bool incomplete = was_stopped() && !reads_only_pipes();
   bool withheld = false, written = true;
   for (const std::unique_ptr<PendingResult>& result : results_) {

@@ -81,7 +81,7 @@ class ResultFiles {
   [[nodiscard]] bool is_secret() const noexcept;
   [[nodiscard]] bool was_stopped() const noexcept;
   [[nodiscard]] bool reads_only_pipes() const;
-  [[nodiscard]] Objection objection(bool check_failed) const;
+  [[nodiscard]] Objection objection(int status, bool check_failed) const;
   /// Returns false if no earlier file is unchanged.
   [[nodiscard]] bool report_kept(const std::string& reason) const;
 
@@ -93,6 +93,7 @@ class ResultFiles {
   std::vector<std::unique_ptr<PendingResult>> results_;
   FileOutput* main_ = nullptr;
   std::string incomplete_;
+  std::uint64_t errors_before_ = 0;
   bool any_named_ = false, accepts_stop_ = false, finished_ = false;
 };
 

@@ -13,7 +13,7 @@
 #include "common/process/library.h"
 #include "common/process/progress.h"
 #include "kparse/analysis/options.h"
-#include "kparse/analysis/run_stats.h"
+#include "pipeline/reading_listener.h"
 
 namespace kparse::cli {
 
@@ -31,7 +31,7 @@ struct Readings {
 
 /// Thread-safe. Control characters in what is printed are shown as escapes (file names, text from captures),
 /// and URLs lose their credentials and queries.
-class Diagnostics final : public DiagnosticHandler {
+class Diagnostics final : public DiagnosticHandler, public ReadingListener {
  public:
   Diagnostics() = default;
   Diagnostics(const Diagnostics&) = delete;
@@ -59,7 +59,7 @@ class Diagnostics final : public DiagnosticHandler {
   [[nodiscard]] std::uint64_t errors() const noexcept { return errors_; }
 
   /// These three are only for the thread that runs the command.
-  void on_read(const RunStats& run, bool had_tls_secrets) noexcept;
+  void on_read(const RunStats& run, bool had_tls_secrets) noexcept override;
   [[nodiscard]] const Readings& readings() const noexcept { return readings_; }
   void forget_readings() noexcept { readings_ = {}; }
 
