@@ -70,8 +70,12 @@ class Formats(CheckCase):
         verdict = self.assert_verdict("noIncident", "selected", "--from", "08:02:00", "--to", "08:02:10", STALL)
         self.assertEqual([verdict[end][11:19] for end in ("start", "end")], ["08:02:00", "08:02:10"])
 
-    def test_detectors_that_see_one_api_prove_nothing(self):
-        self.assert_verdict("inconclusive", "selected", "--api", "Metadata", HEALTHY)
+    def test_one_api(self):
+        self.assert_verdict("noIncident", "selected", "--api", "Metadata", HEALTHY)
+        self.assert_verdict("incident", "selected", "--api", "Heartbeat", STALL)
+
+    def test_one_shard_proves_nothing(self):
+        self.assert_verdict("inconclusive", "selected", "--shard", "0/2", "--to", "08:02:10", STALL)
 
     def test_encrypted_traffic(self):
         self.assert_verdict("inconclusive", "encrypted", SAMPLES.parent / "tls" / "tls13.pcap")
@@ -116,6 +120,14 @@ class Selection(CheckCase):
                 self.assertEqual(report["verdict"]["leftOut"], 2 - status)
                 self.assertEqual(report["seen"]["requests"], 39)
                 self.run_kparse("lint", "--fail-on", "error", option, name, capture, status=status)
+
+    def test_an_api_stands_for_its_clients_and_lint_sees_no_other(self):
+        capture = self.shop()
+        for api, affected, failed in (("Produce", "denied", ["Produce"]), ("OffsetCommit", "reader", [])):
+            report = self.result("report", "--api", api, capture)
+            self.assertEqual([incident["affected"] for incident in report["incidents"]], [[affected]])
+            self.assertEqual([f["api"] for f in report["findings"] if f["severity"] == "error"], failed)
+            self.assertEqual(report["findings"], self.result("lint", "--api", api, capture)["findings"])
 
     def test_a_topic_stands_for_its_readers(self):
         lint = self.result("lint", "--fail-on", "error", "--topic", "invoices", self.shop(), status=1)
@@ -227,7 +239,9 @@ class NothingToJudge(CheckCase):
 
     def test_a_snapshot_length_that_cuts_every_header(self):
         steps = [produce(second, "orders") for second in range(1, 9)]
-        self.assert_inconclusive(self.craft("cut.pcapng", {"snaplen": 64, "clientId": "a-long-client-id", "steps": steps}))
+        self.assert_inconclusive(
+            self.craft("cut.pcapng", {"snaplen": 64, "clientId": "a-long-client-id", "steps": steps})
+        )
 
     def test_a_window_that_has_only_a_response(self):
         self.assert_inconclusive("--from", "+2s", self.capture(connection("app", [produce(1, "orders", took="5s")])))

@@ -12,6 +12,7 @@
 #include "command/incident_gate.h"
 #include "command/table_option.h"
 #include "common/commands/byte_input.h"
+#include "common/commands/check_status.h"
 #include "common/options/option_kinds.h"
 #include "common/options/output_guard.h"
 #include "common/options/report_setup.h"
@@ -78,6 +79,7 @@ class MergeCommand final : public Command {
       return status_input;
     }
     (void)exit_status(status);
+    note_ending(context, summary.run);
     context.diagnostics.on_read(summary.run, has_decrypted_traffic(summary));
     if (summary.observations && max_lag_ns_ > 0) summary.observations->max_lag_ns = max_lag_ns_;
     warn_of_unmatched(context, summary);

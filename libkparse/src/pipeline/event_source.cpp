@@ -41,7 +41,8 @@ struct EventSource::Pass {
       : tls(*source.secrets_),
         coverage(selects ? source.as_given() : source.options_, source.cluster_),
         selecting(selects ? std::make_unique<SelectingObservers>(source.options_, source.as_given(), source.cluster_,
-                                                                 observer, source.more_.unselected_observer)
+                                                                 observer, source.more_.unselected_observer,
+                                                                 source.more_.unselected_options)
                           : nullptr),
         split(selects && source.options_.split.any() ? std::make_unique<ConnectionSplit>(source.options_) : nullptr),
         stages(selects && source.more_.in_stages

@@ -28,8 +28,9 @@ struct EventOptions {
   /// The observer and the Cluster may be used by other threads, one at a time, while the files are read further: see
   /// LaterStages. The observer's wants() must not depend on its events.
   bool in_stages = false;
-  /// With a filter on clients, groups or topics: an observer to which only the other filters apply.
+  /// An observer to which only the fewer filters of `unselected_options` apply.
   Observer* unselected_observer = nullptr;
+  const PipelineOptions* unselected_options = nullptr;
   /// With `in_stages`, and without names that are read first: a second observer that wants the same events, and the
   /// Cluster for it. No filter applies to it. The two may run at the same time.
   Observer* second_observer = nullptr;

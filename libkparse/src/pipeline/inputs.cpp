@@ -53,10 +53,10 @@ class InputExpander {
 
   void warn_of_others(const std::string& name, const std::vector<std::string>& others) {
     if (others.empty()) return;
-    diagnostics_.warning(
-        name, fmt::format("skipped {}: {}",
-                          plural(others.size(), "file that is not a capture", "files that are not captures"),
-                          first_names(others)));
+    diagnostics_.warning(name,
+                         fmt::format("skipped {}: {}",
+                                     plural(others.size(), "file that is not a capture", "files that are not captures"),
+                                     first_names(others)));
   }
 
   void warn_of_subdirectories(const std::string& name, const std::vector<std::string>& subdirectories) {

@@ -61,9 +61,11 @@ bool Criteria::host(const ConversationInfo& connection) const {
          });
 }
 
-bool Criteria::api(const Api* api, int key) const {
-  return options_.apis.empty() || (api && lists(options_.apis, api->name)) || lists(options_.apis, std::to_string(key));
+bool matches_api(const std::vector<std::string>& values, const Api* api, int key) {
+  return values.empty() || (api && lists(values, api->name)) || lists(values, std::to_string(key));
 }
+
+bool Criteria::api(const Api* api, int key) const { return matches_api(options_.apis, api, key); }
 
 bool Criteria::client(std::string_view client_id) const {
   return matches_name(options_.clients, client_id) || lists_long_name(options_.clients, client_id);

@@ -18,6 +18,9 @@ namespace kparse::analysis {
 /// The options as they could be typed, each after a space.
 [[nodiscard]] std::string filters_as_typed(const PipelineOptions& options);
 
+/// Whether the values of --api select this API, which is null if it is unknown. No values select every one.
+[[nodiscard]] bool matches_api(const std::vector<std::string>& values, const Api* api, int key);
+
 /// Each test is true when its option was not given.
 class Criteria {
  public:

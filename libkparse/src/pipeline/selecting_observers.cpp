@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "pipeline/selecting_observers.h"
 
-#include "pipeline/selected_traffic.h"
-
 namespace kparse::analysis {
 
 void SelectingObservers::KeepsBatches::on_records(const RecordsSeen& seen) {
@@ -12,18 +10,21 @@ void SelectingObservers::KeepsBatches::on_records(const RecordsSeen& seen) {
 }
 
 SelectingObservers::SelectingObservers(const PipelineOptions& options, const PipelineOptions& as_given,
-                                       const Cluster& cluster, Observer& observer, Observer* unselected)
+                                       const Cluster& cluster, Observer& observer, Observer* unselected,
+                                       const PipelineOptions* unselected_options)
     : cluster_(cluster), entry_(&observer) {
   if (unselected != nullptr) entry_ = &keeps_batches_.emplace(*entry_);
   if (has_filters(options)) entry_ = &filter_.emplace(options, cluster, *entry_, true);
-  PipelineOptions others{.filter = without_names(as_given.filter), .from_ns = as_given.from_ns, .to_ns = as_given.to_ns};
   if (unselected != nullptr) {
-    if (has_filters(others)) unselected = &unselected_filter_.emplace(others, cluster, *unselected);
+    if (has_filters(*unselected_options))
+      unselected = &unselected_filter_.emplace(*unselected_options, cluster, *unselected);
     entry_ = &both_.emplace(std::vector{entry_, unselected});
   }
   if (as_given.filter.topics.empty()) return;
   entry_ = &unnamed_.emplace(as_given.filter.topics, chosen_, *entry_);
-  others.filter.clients = as_given.filter.clients;
+  PipelineOptions others{.filter = as_given.filter, .from_ns = as_given.from_ns, .to_ns = as_given.to_ns};
+  others.filter.topics.clear();
+  others.filter.groups.clear();
   if (has_filters(others)) entry_ = &chooser_.emplace(others, cluster, *entry_, chosen_);
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // What the filters put between the messages and the observers of a reading:
 //
-//     messages -> UnnamedTopics -+-> Filter with all options -----------------------------> observer
-//                                +-> Filter without --client, --group and --topic -> unselected observer
+//     messages -> UnnamedTopics -+-> Filter with all options ----------> observer
+//                                +-> Filter of connections and times -> unselected observer
 //
 // Each step is there only if an option needs it.
 #pragma once
@@ -20,9 +20,9 @@ namespace kparse::analysis {
 
 class SelectingObservers {
  public:
-  /// For `as_given` and `unselected`, see EventOptions. The cluster and the observers must outlive this object.
+  /// For `as_given` and the last two, see EventOptions. The cluster and the observers must outlive this object.
   SelectingObservers(const PipelineOptions& options, const PipelineOptions& as_given, const Cluster& cluster,
-                     Observer& observer, Observer* unselected);
+                     Observer& observer, Observer* unselected, const PipelineOptions* unselected_options);
   SelectingObservers(const SelectingObservers&) = delete;
   SelectingObservers& operator=(const SelectingObservers&) = delete;
 

@@ -217,8 +217,9 @@ TEST(Storage, UnselectedSummariesDoNotNest) {
   Summary summary;
   EXPECT_TRUE(summary.deserialize(R"({"kparseSummary":12,"summary":{"unselected":[{}]}})").ok());
   for (const char* nested : {R"([{"unselected":[{}]}])", "[{},{}]"})
-    EXPECT_EQ(summary.deserialize(R"({"kparseSummary":12,"summary":{"unselected":)" + std::string(nested) + "}}").failure,
-              Failure::bad_summary);
+    EXPECT_EQ(
+        summary.deserialize(R"({"kparseSummary":12,"summary":{"unselected":)" + std::string(nested) + "}}").failure,
+        Failure::bad_summary);
 }
 
 TEST(Storage, TheCurrentVersionHasAFixture) {

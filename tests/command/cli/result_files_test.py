@@ -227,14 +227,16 @@ class Results(KparseCase):
         for writer in OF_CAPTURES:
             for source in TLS, self.file("no-packets", CAPTURE.read_bytes()[:24]):
                 with self.subTest(writer.call, source=source):
-                    self.put_earlier(writer)
+                    # The mode of a result that was made with the key log.
+                    self.put_earlier(writer).chmod(0o600 if source == TLS else 0o644)
                     self.assertIn(self.end(self.start(writer.words(source))), (1, 3), self.said)
                     self.assert_kept(writer, "no Kafka traffic")
 
-    def test_only_a_report_of_encrypted_traffic_is_worth_a_new_file(self):
+    def test_only_a_report_of_encrypted_traffic_is_a_result(self):
         self.expect(3, ["records", TLS, "--format", "csv", "-o", "out"])
         self.assertIn("no file was written, because no Kafka traffic was read", self.said)
         self.assertFalse((self.folder / "out").exists())
+        self.expect(0, ["report", TLS, "-o", "out"])
         self.expect(0, ["report", TLS, "--format", "json", "-o", "out"])
         self.assertIn(
             "tls", [entry["what"] for entry in json.loads((self.folder / "out").read_text())["seen"]["notSeen"]]

@@ -127,9 +127,9 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
     if (ended_by_output) context.files->mark_incomplete("the output was closed before the end of the input");
   }
   if (!fail_on_.at_least) return status;
-  const Check check{
-      .failure = failed ? "a finding" : "",
-      .doubt = ended_by_output ? "the output was closed before the end of the input" : check_of_findings(summary).doubt};
+  const Check check{.failure = failed ? "a finding" : "",
+                    .doubt = ended_by_output ? "the output was closed before the end of the input"
+                                             : check_of_findings(summary).doubt};
   return check_status(context, check, status);
 }
 

@@ -33,7 +33,9 @@ std::optional<ResultFiles::EarlierFile> ResultFiles::look_at(const std::string& 
   if (name == "-" || ::stat(name.c_str(), &status) != 0) return std::nullopt;
   if (!S_ISREG(status.st_mode) || status.st_size == 0 || named_descriptor(name)) return std::nullopt;
   std::error_code ignored;
-  return EarlierFile{name, status.st_ino, std::filesystem::last_write_time(name, ignored)};
+  constexpr mode_t read_by_others = S_IRGRP | S_IROTH;
+  const bool is_private = (status.st_mode & read_by_others) == 0 && (usual_file_mode() & read_by_others) != 0;
+  return EarlierFile{name, status.st_ino, std::filesystem::last_write_time(name, ignored), is_private};
 }
 
 FileOutput* ResultFiles::open_main() {
@@ -81,8 +83,11 @@ ResultFiles::Objection ResultFiles::objection(int status, bool check_failed) con
   if (read.any && !read.any_readable) return {"the input could not be read", options_.separate};
   // Ctrl-C is the usual end of `tcpdump -w - | kparse`. Other signals also end `zcat big.gz | kparse` too early.
   if (was_stopped() && !stopped_by_keyboard()) return {stopped, true};
+  // A report on encrypted traffic has estimates. But a private one was made with a key log that is now missing.
+  const bool estimated =
+      traits_.cover_any_traffic && read.any_encrypted && std::ranges::none_of(earlier_, &EarlierFile::is_private);
   // A part of split work must be saved even if all Kafka traffic belongs to the other parts.
-  if (read.any && !read.any_result && !check_failed && !options_.split.any())
+  if (read.any && !read.any_result && !estimated && !check_failed && !options_.split.any())
     return {"no Kafka traffic was read", traits_.cover_any_traffic, !traits_.cover_any_traffic};
   return {incomplete_, true};
 }

@@ -21,7 +21,7 @@ namespace kparse::cli {
 
 /// What a command says about its results.
 struct ResultTraits {
-  /// They also describe traffic that is encrypted or is not Kafka, so they are worth a new file without any Kafka.
+  /// They also describe traffic that is encrypted or is not Kafka, so they are a result without any Kafka.
   bool cover_any_traffic = false;
   /// They hold secrets or decrypted traffic, whatever the common options are.
   bool secret = false;
@@ -72,6 +72,7 @@ class ResultFiles {
     std::string name;
     ino_t inode;
     std::filesystem::file_time_type written;
+    bool is_private;  ///< Only its owner can read it, although the umask would let others.
 
     bool operator==(const EarlierFile&) const = default;
   };

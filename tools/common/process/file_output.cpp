@@ -16,6 +16,12 @@
 
 namespace kparse::cli {
 
+mode_t usual_file_mode() noexcept {
+  const mode_t mask = ::umask(0);
+  ::umask(mask);
+  return 0666 & ~mask;
+}
+
 FileOutput::FileOutput(Diagnostics& diagnostics) : diagnostics_(diagnostics) { reset(false); }
 
 FileOutput::~FileOutput() { discard(); }
@@ -57,9 +63,7 @@ bool FileOutput::opened(const char* otherwise) {
 
 void FileOutput::set_mode(bool owner_only) noexcept {
   if (new_file() < 0 || std::exchange(has_mode_, true) || owner_only) return;
-  const mode_t mask = ::umask(0);
-  ::umask(mask);
-  ::fchmod(fd_, 0666 & ~mask);
+  ::fchmod(fd_, usual_file_mode());
 }
 
 bool FileOutput::is_empty() {
@@ -140,8 +144,8 @@ void FileOutput::discard() noexcept {
     diagnostics_.release();
   }
   // A file that was created in place, and never got a result.
-  if (struct stat named {}; new_file() >= 0 && temporary_.empty() && !has_text_ &&
-                            ::lstat(path_.c_str(), &named) == 0 && S_ISREG(named.st_mode))
+  if (struct stat named{}; new_file() >= 0 && temporary_.empty() && !has_text_ && ::lstat(path_.c_str(), &named) == 0 &&
+                           S_ISREG(named.st_mode))
     ::unlink(path_.c_str());
   if (fd_ >= 0 && !is_inherited_) ::close(fd_);
   fd_ = -1;

@@ -65,7 +65,7 @@ struct Incidents {
   std::vector<TableLimit> limits;  ///< The limits that were reached, and may have hidden an incident.
 };
 
-/// With a filter on clients, groups or topics, it gives only the incidents that concern those.
+/// With a filter on clients, groups, topics or APIs, it gives only the incidents that concern those.
 /// Returns bad_argument if the summary was made without AnalyzerOptions::incidents.
 Status find_incidents(const Summary& summary, Incidents& incidents) noexcept;
 

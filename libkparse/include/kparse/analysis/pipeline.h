@@ -28,7 +28,7 @@ namespace kparse::analysis {
 /// `trace` with one on topics, must be the only analyzer, because they need messages that the filter would drop.
 /// Where `groups`, `transactions` or `trace` is the only analyzer, it sees all messages, and the filters choose its
 /// groups, producers or records without changing them. `incidents` and `lint` see the messages of all clients, groups
-/// and topics, and the filters on those choose among their results.
+/// and topics, `incidents` also those of all APIs, and the filters on those choose among their results.
 struct AnalyzerOptions {
   bool report = true;         ///< Summary::traffic
   bool incidents = false;     ///< Summary::observations

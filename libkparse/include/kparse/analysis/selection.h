@@ -24,7 +24,7 @@ struct SelectedTraffic {
   std::vector<std::string> ports = {};  ///< Such as "9092" and "19092-19094".
 };
 
-/// The servers, topics and groups that each client has used.
+/// The servers, topics, groups and APIs that each client has used.
 struct ClientRelations {
   /// Clients and their relations together, under the default memory budget.
   static constexpr std::size_t max_entries = 500'000;
@@ -33,6 +33,7 @@ struct ClientRelations {
     std::set<std::string, std::less<>> servers;  ///< "ip:port"
     std::set<TopicKept, TopicOrder> topics;      ///< Those that its requests name, or that it has fetched.
     std::set<std::string, std::less<>> groups;   ///< Those that it is a member of, or commits for.
+    std::set<std::int16_t> apis;                 ///< The keys of its requests.
     bool fetches = false;                        ///< It is a consumer.
   };
   std::map<std::pair<std::string, std::string>, Row> clients;  ///< By client id and host.

@@ -61,8 +61,8 @@ struct Summary {
   TlsEstimates tls_estimates;                           ///< From AnalyzerOptions::timeline.
   /// Those of `topic_names` that no message stated, and that were inferred from batches or offsets.
   TopicNames inferred_names = {};
-  /// With a filter on clients, groups or topics, one summary of `incidents` and `lint` that was made without those
-  /// filters. find_incidents() and Shard::findings give those of its results that concern the selection.
+  /// With a filter on clients, groups, topics or APIs, one summary of `incidents`, `lint` and `audit` that was made
+  /// without it. find_incidents() and Shard::findings give those of its results that concern the selection.
   std::vector<Summary> unselected = {};
   ClientRelations relations = {};  ///< Only in a member of `unselected`.
 

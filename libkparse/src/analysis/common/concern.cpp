@@ -6,6 +6,7 @@
 
 #include "analysis/common/topic_index.h"
 #include "kparse/convert.h"
+#include "pipeline/matching.h"
 #include "support/url.h"
 
 namespace kparse::analysis {
@@ -31,7 +32,8 @@ Concerns look_up(const std::map<std::string, Concerns, std::less<>>& used, std::
 Parties parties_of(const Finding& finding) {
   Parties parties{.group = finding.group,
                   .only_these_topics = true,
-                  .shared = finding.folding.any_client || !finding.in_conversation};
+                  .shared = finding.folding.any_client || !finding.in_conversation,
+                  .of_selected_api = true};
   if (!finding.topic.empty()) parties.topics = {finding.topic};
   if (!finding.in_conversation) return parties;
   const std::string host(host_of(finding.proxied.empty() ? finding.client : finding.proxied));
@@ -59,6 +61,7 @@ Concern::Concern(const RunStats& run, const ClientRelations& relations, TopicNam
   if (!filter_.clients.empty()) options_.push_back({Option::Kind::client});
   if (!filter_.groups.empty()) options_.push_back({Option::Kind::group});
   if (!filter_.topics.empty()) options_.push_back({Option::Kind::topic});
+  if (!filter_.apis.empty()) options_.push_back({Option::Kind::api});
   for (Option& option : options_) {
     for (const Client& client : relations.clients) {
       const Concerns concerns = of_client(option, client);
@@ -73,6 +76,8 @@ Concern::Concern(const RunStats& run, const ClientRelations& relations, TopicNam
 
 bool Concern::selects_group(std::string_view group) const { return selects(filter_.groups, group); }
 
+bool Concern::selects_api(std::int16_t key) const { return matches_api(filter_.apis, find_api(key), key); }
+
 Concerns Concern::of_topic(const std::string& label) const {
   if (topics_.matches_label(label, label) || selected_names_.contains(label) || selects(filter_.topics, label))
     return Concerns::yes;
@@ -85,6 +90,10 @@ Concerns Concern::of_topic(const std::string& label) const {
 Concerns Concern::of_client(const Option& option, const Client& client) const {
   const ClientRelations::Row& row = client.second;
   if (option.kind == Option::Kind::client) return when(selects(filter_.clients, client.first.first));
+  if (option.kind == Option::Kind::api) {
+    const bool uses = std::ranges::any_of(row.apis, [this](std::int16_t key) { return selects_api(key); });
+    return uses ? Concerns::yes : when(relations_.incomplete, Concerns::possibly);
+  }
   // A Fetch request names no group, and in a session that began before the capture no topic either.
   const bool unknown = option.kind == Option::Kind::group ? row.fetches && row.groups.empty() && !knows_members_
                                                           : (row.fetches || !row.groups.empty()) && row.topics.empty();
@@ -135,6 +144,7 @@ Concerns Concern::of_unlisted(const Option& option, const Parties& parties) cons
 }
 
 Concerns Concern::of_parties(const Option& option, const Parties& parties) const {
+  if (option.kind == Option::Kind::api && parties.of_selected_api) return Concerns::yes;
   if (option.kind == Option::Kind::group && !parties.group.empty()) return when(selects_group(parties.group));
   Concerns concerns = Concerns::no;
   if (option.kind == Option::Kind::topic) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Whether an incident or a finding concerns the clients, groups and topics that were selected.
+// Whether an incident or a finding concerns the clients, groups, topics and APIs that were selected.
 #pragma once
 
 #include <array>
@@ -25,6 +25,7 @@ struct Parties {
   bool only_these_topics = false;     ///< The other topics of its clients are not concerned.
   /// It is also about clients that it does not list: those of its topics, or else of its servers, or else all.
   bool shared = false;
+  bool of_selected_api = false;  ///< It was found among the messages that --api selects.
   std::set<std::string> servers = {};
 };
 
@@ -47,13 +48,14 @@ class Concern {
   using Client = decltype(ClientRelations::clients)::value_type;
   using Used = std::map<std::string, Concerns, std::less<>>;
 
-  /// --client, --group or --topic.
+  /// --client, --group, --topic or --api.
   struct Option {
-    enum class Kind : std::uint8_t { client, group, topic } kind;
+    enum class Kind : std::uint8_t { client, group, topic, api } kind;
     Used groups = {}, topics = {}, servers = {};  ///< What the clients use that it concerns.
   };
 
   [[nodiscard]] bool selects_group(std::string_view group) const;
+  [[nodiscard]] bool selects_api(std::int16_t key) const;
   [[nodiscard]] Concerns of_topic(const std::string& label) const;
   [[nodiscard]] Concerns of_client(const Option& option, const Client& client) const;
   [[nodiscard]] Concerns of_id(const Option& option, const std::string& id, const std::set<std::string>& hosts) const;

@@ -263,7 +263,8 @@ NoIncident no_incident(const Verdict& found, const Summary& summary) {
 std::string shortcomings_text(const Summary& selected) {
   const Summary& summary = judged_summary(selected);
   std::vector<std::string> sentences;
-  if (const double length = length_of(summary); length < least_length_for_trends_s && !selected.run.analysed_nothing()) {
+  if (const double length = length_of(summary);
+      length < least_length_for_trends_s && !selected.run.analysed_nothing()) {
     const bool filtered = summary.observations && summary.observations->filtered;
     sentences.push_back(fmt::format("A {} of {} is too short to judge {}. Capture for at least a minute.",
                                     filtered ? "selection" : "capture", duration_text(length),

@@ -52,7 +52,8 @@ Parties parties_of(const Candidate& incident) {
                   .topics = incident.topics,
                   .only_these_topics = !incident.topics.empty() || incident.fault == Fault::hot_partition,
                   .servers = incident.servers};
-  for (const std::string& name : incident.affected) (is_host(name) ? parties.hosts : parties.client_ids).push_back(name);
+  for (const std::string& name : incident.affected)
+    (is_host(name) ? parties.hosts : parties.client_ids).push_back(name);
   if (!culprit.client_id.empty()) parties.client_ids.push_back(culprit.client_id);
   if (!culprit.topic.empty()) parties.topics.insert(culprit.topic);
   parties.shared = incident.more_affected || !culprit.group.empty() ||

@@ -118,8 +118,8 @@ bool has_unknown_version(const Traffic& traffic, std::int16_t key) {
 std::string why_records_were_missed(const Report& report) {
   const Seen& seen = report.data.seen;
   for (const NotSeen& missed : report.summary.not_seen)
-    if (missed.what == "lost" || missed.what == "tls" || missed.what == "selected" ||
-        missed.what == unpaired_topics || (missed.what == "snaplen" && seen.cut_bytes > 0))
+    if (missed.what == "lost" || missed.what == "tls" || missed.what == "selected" || missed.what == unpaired_topics ||
+        (missed.what == "snaplen" && seen.cut_bytes > 0))
       return "not seen: " + missed.message;
   if (report.summary.connections.server_only > 0) return "some responses lack their requests, and could not be read";
   if (seen.batches_unread > 0) return plural(seen.batches_unread, "batch", "batches") + " could not be read";

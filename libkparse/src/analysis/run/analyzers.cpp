@@ -68,6 +68,12 @@ bool lint_runs_apart(const AnalyzerOptions& o, const PipelineOptions& pipeline) 
          !has_filters(pipeline) && !pipeline.names_first;
 }
 
+/// Whether a check needs messages that the filter drops. Lint and the audit judge just the APIs that are selected.
+bool hides_evidence(const AnalyzerOptions& o, const FilterOptions& filter) noexcept {
+  const bool by_name = !filter.clients.empty() || !filter.groups.empty() || !filter.topics.empty();
+  return (o.incidents && selects_messages(filter)) || ((o.lint || o.audit) && by_name);
+}
+
 bool chooses_rows(const AnalyzerOptions& o, const PipelineOptions& pipeline) {
   if (!has_filters(pipeline) || count_analyzers(o) != 1) return false;
   if (o.trace) return o.trace->topics.empty() || pipeline.filter.topics.empty();
@@ -125,7 +131,7 @@ T& Analyzers::add(Arguments&&... arguments) {
 }
 
 Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster,
-                     bool reads_files, const Extension& extension)
+                     bool reads_files, const Extension& extension, const std::vector<std::string>& lint_apis)
     : reading_(pipeline), model_(cluster, model::Budget::of_bytes(pipeline.memory_budget)) {
   model_.expiry().idle_ns = options.expires_after_ns;
   event_options_.as_given = &pipeline;
@@ -140,12 +146,15 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   for (Observer* observer : options.observers) model_.events().add(*observer, model::Stage::caller);
   if (options.details) stuck_fetches_.emplace(model_, options.lint.value_or(LintOptions()));
   if (options.lint || options.incidents) model_.events().add(requests_.emplace(), model::Stage::caller);
-  if (selects_by_name(pipeline.filter) && (options.lint || options.incidents || options.audit))
-    add_unselected(options, reads_files, extension);
+  if (hides_evidence(options, pipeline.filter)) add_unselected(options, reads_files, extension);
+  const bool filters_lint = options.lint && !lint_apis.empty();
   // Saved parts are made by many runs at once, which leave no processor free. But the details count the records
   // that were seen again, and a shared model, which infers the names of topics, would count more than lint does.
   if (options.lint)
-    add_lint(options, reads_files && (!extension || options.details) && lint_runs_apart(options, pipeline));
+    add_lint(options,
+             filters_lint || (reads_files && (!extension || options.details) && lint_runs_apart(options, pipeline)));
+  if (filters_lint)
+    lint_filter_.emplace(PipelineOptions{.filter = {.apis = lint_apis}}, cluster, lint_model_->events());
   if (options.incidents || options.timeline) traffic_ = &model_.part<model::Connections>();
   if (options.lint || options.incidents || options.timeline || options.details)
     model_.part<model::Brokers>().set_given_ports(pipeline.ports.ranges());
@@ -196,13 +205,17 @@ void Analyzers::add_unselected(const AnalyzerOptions& options, bool reads_files,
     checks.finding_listener = selected_findings_.get();
   }
   unselected_reading_ = reading_;
-  unselected_reading_.filter = without_names(reading_.filter);
-  unselected_reading_.names_first = reading_.names_first || !reading_.filter.topics.empty();
-  if (!event_options_.in_stages) unselected_reading_.threads = 1;
+  const FilterOptions& filter = reading_.filter;
+  unselected_reading_.filter = {.hosts = filter.hosts, .conversations = filter.conversations};
+  if (options.audit) unselected_reading_.filter.apis = filter.apis;
+  unselected_reading_.names_first = reading_.names_first || !filter.topics.empty();
+  // A lane of its own would take lint past its filter.
+  if (!event_options_.in_stages || !filter.apis.empty()) unselected_reading_.threads = 1;
   Extension of_unselected;
   if (extension && options.incidents)
     of_unselected = [&](Model& model, const AnalyzerOptions& running, bool) { return extension(model, running, true); };
-  unselected_ = std::make_unique<Analyzers>(checks, unselected_reading_, model_.cluster(), reads_files, of_unselected);
+  unselected_ = std::make_unique<Analyzers>(checks, unselected_reading_, model_.cluster(), reads_files, of_unselected,
+                                            filter.apis);
   if (!options.lint && !options.incidents) return;
   const RelationTracker& relations = unselected_->add<RelationTracker>(unselected_->model_);
   if (selected_findings_) selected_findings_->use(relations);
@@ -211,6 +224,7 @@ void Analyzers::add_unselected(const AnalyzerOptions& options, bool reads_files,
 void Analyzers::connect_unselected() {
   const EventOptions& theirs = unselected_->event_options_;
   event_options_.unselected_observer = &unselected_->model_.events();
+  event_options_.unselected_options = &unselected_reading_;
   event_options_.second_observer = theirs.second_observer;
   event_options_.second_cluster = theirs.second_cluster;
   if (theirs.opens) event_options_.opens = theirs.opens;
@@ -273,6 +287,7 @@ Model& Analyzers::add_lint_model(const AnalyzerOptions& options) {
 
 void Analyzers::connect_lint_model() {
   model::ObserverSet& events = lint_model_->events();
+  if (lint_filter_) return model_.events().add(*lint_filter_, model::Stage::caller);
   if (!lint_cluster_) return model_.events().add(events, model::Stage::caller);
   all_wanted_.events = model_.events().wants() | events.wants();
   model_.events().add(all_wanted_);
@@ -286,7 +301,8 @@ void Analyzers::add_report(const AnalyzerOptions& options) {
                                              options.headers != nullptr ? *options.headers : report::no_register(),
                                              reading_.short_cuts, model_.budget());
   report.match_headers(options.required_headers);
-  if (RecordListener* const listener = linter_ && !lint_cluster_ ? linter_->record_listener() : nullptr)
+  if (RecordListener* const listener =
+          linter_ && !lint_cluster_ && !lint_filter_ ? linter_->record_listener() : nullptr)
     report.share_records(*listener);
   if (options.records.values != nullptr) add<report::SchemaAnalyzer>(options.records, model_.budget());
   if (options.timeline) add<timeline::TimelineAnalyzer>(model_, report.seen());
@@ -371,8 +387,8 @@ void Analyzers::add_findings(const lint::Engine& linter, std::vector<Finding> fi
   summary.shards.back().findings = std::move(found);
 }
 
-RunStats Analyzers::unselected_run(RunStats run) {
-  run.selected.filter = without_names(run.selected.filter);
+RunStats Analyzers::unselected_run(RunStats run) const {
+  run.selected = selected_traffic(unselected_reading_);
   run.unmatched.clear();
   run.unmatched_names.clear();
   run.skipped_records.clear();

@@ -15,6 +15,7 @@
 #include "lint/engine/engine.h"
 #include "model/placement.h"
 #include "pipeline/event_source.h"
+#include "pipeline/filter.h"
 
 namespace kparse::analysis {
 
@@ -38,8 +39,9 @@ Status run_extended(const std::vector<std::string>& files, const PipelineOptions
 class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later members are built from earlier ones
  public:
   /// `pipeline` and `cluster` must outlive this object. `reads_files`: the packets are neither live nor fed.
+  /// `lint_apis`: a filter on APIs for lint alone.
   Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster, bool reads_files,
-            const Extension& extension = {});
+            const Extension& extension = {}, const std::vector<std::string>& lint_apis = {});
   Analyzers(const Analyzers&) = delete;
   Analyzers& operator=(const Analyzers&) = delete;
   ~Analyzers();
@@ -86,7 +88,7 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
   void add_report(const AnalyzerOptions& options);
   [[nodiscard]] Summary begin_summary(RunStats run) const;
   void add_findings(const lint::Engine& linter, std::vector<Finding> findings, Summary& summary) const;
-  [[nodiscard]] static RunStats unselected_run(RunStats run);
+  [[nodiscard]] RunStats unselected_run(RunStats run) const;
 
   PipelineOptions reading_;
   EventOptions event_options_;
@@ -95,6 +97,7 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
   Observer* entry_ = nullptr;
   std::optional<Cluster> lint_cluster_;  ///< If lint has a lane of its own.
   std::optional<Model> lint_model_;      ///< If it could have one, given more threads.
+  std::optional<Filter> lint_filter_;    ///< In front of that model.
   Wanting all_wanted_;
   model::Connections* traffic_ = nullptr;  ///< Only for analyzers that follow the clock.
   std::optional<lint::Engine> linter_;
@@ -104,7 +107,7 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
   std::vector<Analyzer*> all_;
   incidents::IncidentAnalyzer* incidents_ = nullptr;
   std::optional<RequestCount> requests_;
-  /// With a filter on clients, groups or topics: what makes Summary::unselected.
+  /// These make Summary::unselected.
   PipelineOptions unselected_reading_;
   std::unique_ptr<SelectedFindings> selected_findings_;
   std::unique_ptr<Analyzers> unselected_;

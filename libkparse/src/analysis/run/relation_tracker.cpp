@@ -65,6 +65,7 @@ void RelationTracker::begin_request(const ConversationInfo& /*connection*/, cons
     return;
   }
   add(row->servers, traffic_.connection->server());
+  if (!row->apis.contains(request.api_key) && take_room()) row->apis.insert(request.api_key);
   row->fetches = row->fetches || (is_fetch(request.api_key) && !traffic_.connection->inter_broker);
 }
 

@@ -225,7 +225,9 @@ void compose_audit(Page& page, const Summary& summary, const audit::Audit& audit
   if (!summary.run.analysed_nothing() || !audit.clients.empty()) {
     if (const std::string doubt = check_of(audit, summary.run).doubt; !doubt.empty()) {
       page.section("audit");
-      page.paragraph(fmt::format("The result is {}: {}.", worst(audit) == audit::Verdict::refused ? "incomplete" : "inconclusive", doubt), 0);
+      page.paragraph(fmt::format("The result is {}: {}.",
+                                 worst(audit) == audit::Verdict::refused ? "incomplete" : "inconclusive", doubt),
+                     0);
     }
     return compose(page, audit);
   }

@@ -75,6 +75,7 @@ void merge_relations(ClientRelations& to, ClientRelations& from) {
     sum.servers.merge(row.servers);
     sum.topics.merge(row.topics);
     sum.groups.merge(row.groups);
+    sum.apis.merge(row.apis);
     sum.fetches = sum.fetches || row.fetches;
   }
 }

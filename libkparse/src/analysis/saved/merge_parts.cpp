@@ -212,7 +212,7 @@ std::vector<Part> take_unselected(std::vector<Part>& parts) {
                      .settings = part.settings,
                      .events = std::move(part.unselected_events),
                      .events_complete = part.unselected_events_complete});
-    for (const char* option : {"--client", "--group", "--topic"}) taken.back().settings.erase(option);
+    for (const char* option : {"--api", "--client", "--group", "--topic"}) taken.back().settings.erase(option);
   }
   if (taken.size() < parts.size()) taken.clear();
   return taken;

@@ -26,7 +26,7 @@ namespace kparse::analysis {
 KPARSE_STORED(Summary, run, topic_names, traffic, network, audit, metrics, shards, timeline, observations,
               tls_estimates, inferred_names, unselected, relations);
 KPARSE_STORED(ClientRelations, clients, incomplete);
-KPARSE_STORED(ClientRelations::Row, servers, topics, groups, fetches);
+KPARSE_STORED(ClientRelations::Row, servers, topics, groups, apis, fetches);
 KPARSE_STORED(Shard, captures, groups, transactions, trace, delays, details, findings, header_copies);
 KPARSE_STORED(HeaderCopies, routes, unproven, not_compared, limits);
 KPARSE_STORED(HeaderCopies::Route, client, host, from, to, records, old_format, losses);

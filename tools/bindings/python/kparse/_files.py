@@ -44,9 +44,16 @@ def warns_of_no_kafka(warnings: Iterable[str]) -> bool:
     return any("No Kafka traffic was read: " in warning for warning in warnings)
 
 
-def shows_no_kafka(report: Mapping[str, Any]) -> bool:
-    """A selection that matches nothing does not count."""
-    return report["seen"]["kafkaConversations"] == 0 and not report["seen"]["unmatched"]
+def is_no_result(report: Mapping[str, Any], earlier: Path) -> bool:
+    """Whether the report has no Kafka traffic, and so must not replace the earlier file.
+
+    A selection that matches nothing is a result. So is encrypted traffic, unless the earlier file is private, and so
+    was made with a key log that is now missing.
+    """
+    seen = report["seen"]
+    if seen["kafkaConversations"] > 0 or seen["unmatched"]:
+        return False
+    return bool(seen["tlsConversations"] == 0 or os.stat(earlier).st_mode & 0o044 == 0)
 
 
 def kept_error(path: Path) -> Exception:

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any, Unpack
 
 from . import _native
-from ._files import has_earlier_result, kept_error, replaced, shows_no_kafka
+from ._files import has_earlier_result, is_no_result, kept_error, replaced
 from ._options import Path, Paths, option_words, path_list, path_words
 from ._results import Status, checked, exception, warn
 from ._urls import shown_argument
@@ -88,7 +88,7 @@ def save(paths: Paths, file: Path, **options: Unpack[ReportOptions]) -> None:
         # A part of split work must be saved even if all Kafka traffic belongs to the other parts.
         if has_earlier_result(file) and not {b"--shard", b"--captured-on"} & set(words):
             summary = _native.Summary()
-            if summary.merge([(b"summary", saved)], [])[0] == Status.OK and shows_no_kafka(Report(summary)):
+            if summary.merge([(b"summary", saved)], [])[0] == Status.OK and is_no_result(Report(summary), file):
                 raise kept_error(file)
         output.write(saved)
 

@@ -10,7 +10,7 @@ import warnings
 from collections.abc import Sequence
 from typing import Any, NoReturn
 
-from .._files import has_earlier_result, kept_error, replaced, shows_no_kafka
+from .._files import has_earlier_result, is_no_result, kept_error, replaced
 from .._options import option_words
 from .._reports import Report
 from .._results import Error, InputError, UsageError
@@ -121,7 +121,7 @@ def _report(parsed: argparse.Namespace, options: dict[str, Any]) -> None:
             if error.result is None:
                 raise
             result, failure = error.result, error
-        if parsed.output and shows_no_kafka(result) and has_earlier_result(parsed.output):
+        if parsed.output and has_earlier_result(parsed.output) and is_no_result(result, parsed.output):
             raise failure or kept_error(parsed.output)
         output.write(_render(result, parsed.format))
     if failure:
