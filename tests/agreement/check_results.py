@@ -157,6 +157,24 @@ class Selection(CheckCase):
         self.run_kparse("lint", "--fail-on", "warning", capture, status=1)
         self.run_kparse("lint", "--fail-on", "warning", "--client", "one", capture, status=3)
         self.run_kparse("lint", "--fail-on", "warning", "--client", "far", capture, status=0)
+        self.run_kparse("lint", "--client", "one", "--write-baseline", "known", capture)
+        self.run_kparse("lint", "--fail-on", "warning", "--client", "one", "--baseline", "known", capture, status=0)
+
+    def test_a_malformed_request_belongs_to_the_topic_that_it_names(self):
+        # Produce v3 for "orders", whose list of partitions ends after its count.
+        broken = {"frame": "0000 0003 00000001 0003 617070 ffff 0001 00007530 00000001 0006 6f7264657273 00000001"}
+        capture = self.capture(connection("app", [{"request": "ApiVersions", "version": 0, "answer": {}}, broken]))
+        self.run_kparse("lint", "--fail-on", "error", "--topic", "orders", capture, status=1)
+
+    def test_the_text_names_the_selection(self):
+        capture = self.shop()
+        for command, amount in (
+            ("lint", "39 requests"),
+            ("audit", "39 requests"),
+            ("headers --require a", "39 records"),
+        ):
+            text = self.run_kparse(*command.split(), "--client", "healthy", capture, status=(0, 1))
+            self.assertIn(f"Only the traffic selected by --client healthy: {amount} judged", text)
 
     def test_the_audit_counts_a_refused_request_that_names_no_topic(self):
         old = {"request": "DescribeConfigs", "version": 0, "answer": {}}
@@ -165,6 +183,7 @@ class Selection(CheckCase):
             connection("new", [produce(1, "audit")], client="10.0.0.2:50000"),
         )
         audit = self.result("audit", "--fail-on", "refused", "--topic", "orders", capture, status=1)
+        self.assertEqual([(c["clientId"], c["verdict"]) for c in audit["clients"]], [("old", "refused")])
         self.assertIn("unselectedRequests", [entry["what"] for entry in audit["blind"]])
         self.run_kparse("audit", "--fail-on", "refused", "--topic", "audit", capture, status=0)
 
@@ -245,6 +264,13 @@ class NothingToJudge(CheckCase):
 
     def test_a_window_that_has_only_a_response(self):
         self.assert_inconclusive("--from", "+2s", self.capture(connection("app", [produce(1, "orders", took="5s")])))
+
+    def test_a_topic_whose_records_may_all_have_been_skipped(self):
+        capture = self.capture(connection("app", [commit(1, "g", "payments", 5), fetch_by_id(PAYMENTS, 3)]))
+        for check in self.CHECKS:
+            self.assertIn(
+                "--topic-ids", self.result(*check, "--topic", "payments", capture, status=3)["verdict"]["doubt"]
+            )
 
     def test_a_mistyped_client(self):
         self.assert_inconclusive("--client", "nobody", HEALTHY)

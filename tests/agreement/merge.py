@@ -92,7 +92,7 @@ def check(kparse, captures, alone, wrong):
         if name == "inputs":
             if sorted(map(json.dumps, value)) != sorted(json.dumps(i) for p in parts for i in p["inputs"]):
                 wrong.append("inputs")
-        elif name not in ("schemaVersion", "kparse", "slowest"):
+        elif name not in ("schemaVersion", "kparse", "slowest", "verdict"):
             compare(name, value, [p[name] for p in parts], wrong, name)
     latencies = sorted((s["latencyMs"] for p in parts for s in p["slowest"]), reverse=True)
     if [s["latencyMs"] for s in whole["slowest"]] != latencies[:len(whole["slowest"])]:

@@ -75,7 +75,7 @@ std::string written(F write) {
 
 std::string rendered(const Findings& found, Format format, bool all = false) {
   Summary summary;
-  summary.run.connections.kafka = 1;
+  summary.run.packets = summary.run.connections.kafka = summary.run.connections.with_requests = 1;
   summary.shards.push_back({.captures = captures, .findings = found});
   StringOutput out;
   EXPECT_TRUE(render(summary, {.view = View::findings, .format = format, .all = all}, out).ok());

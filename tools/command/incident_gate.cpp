@@ -46,6 +46,7 @@ std::string IncidentGate::check(const std::vector<std::string>& inputs) const {
 int IncidentGate::status_for(Context& context, const Summary& summary, int status) const {
   if (!given() || status == status_usage) return status;
   Check check{.option = "--fail-on-incident", .doubt = "the summaries were saved with --brief"};
+  if (context.options.separate && summary.run.inputs.size() == 1) check.file = summary.run.inputs.front().name;
   if (summary.observations) {
     const auto counts = [this](const Incident& incident) {
       // A symptom may be the client's own mistake.

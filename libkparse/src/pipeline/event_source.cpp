@@ -154,7 +154,7 @@ void EventSource::complete(RunStats& stats) const {
   stats.memory_budget = options_.memory_budget;
   stats.streams = pass_->facts;
   stats.selected = selected_traffic(as_given());
-  stats.skipped_records = pass_->selecting->skipped_records(more_.final_names);
+  pass_->selecting->add_to(stats, more_.final_names);
   if (pass_->split) pass_->split->add_to(stats);
   stats.topic_ids.limit = cluster_.limit();
   stats.topic_ids.left_out = cluster_.left_out();

@@ -28,13 +28,16 @@ SelectingObservers::SelectingObservers(const PipelineOptions& options, const Pip
   if (has_filters(others)) entry_ = &chooser_.emplace(others, cluster, *entry_, chosen_);
 }
 
-std::map<TopicKept, std::uint64_t> SelectingObservers::skipped_records(
-    const std::function<TopicNames()>& final_names) const {
-  if (!unnamed_) return {};
-  if (final_names) return unnamed_->skipped(final_names(), true);
+void SelectingObservers::add_to(RunStats& stats, const std::function<TopicNames()>& final_names) const {
+  if (!unnamed_) return;
   TopicNames names;
-  cluster_.each_topic([&names](const auto& id, const std::string& name) { names.emplace(id, name); });
-  return unnamed_->skipped(names, false);
+  if (final_names) {
+    names = final_names();
+  } else {
+    cluster_.each_topic([&names](const auto& id, const std::string& name) { names.emplace(id, name); });
+  }
+  stats.skipped_records = unnamed_->skipped(names, final_names != nullptr);
+  stats.saw_selected_records = unnamed_->saw_selected_records();
 }
 
 }  // namespace kparse::analysis

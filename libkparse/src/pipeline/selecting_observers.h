@@ -8,9 +8,9 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <optional>
 
+#include "kparse/analysis/run_stats.h"
 #include "kparse/tee.h"
 #include "pipeline/chooser.h"
 #include "pipeline/filter.h"
@@ -31,9 +31,8 @@ class SelectingObservers {
   [[nodiscard]] const Filter* filter() const noexcept { return filter_ ? &*filter_ : nullptr; }
   /// Whether one of the observers gets every message.
   [[nodiscard]] bool passes_all() const noexcept { return !filter_ || (both_ && !unselected_filter_); }
-  /// For RunStats::skipped_records. See EventOptions::final_names.
-  [[nodiscard]] std::map<TopicKept, std::uint64_t> skipped_records(
-      const std::function<TopicNames()>& final_names) const;
+  /// Sets RunStats::skipped_records and saw_selected_records. See EventOptions::final_names.
+  void add_to(RunStats& stats, const std::function<TopicNames()>& final_names) const;
 
  private:
   /// Keeps an observer from passing on the batches that it reads. Their events would otherwise reach the other

@@ -54,6 +54,8 @@ void UnnamedTopics::on_topic_id(const TopicIdSeen& seen) {
 }
 
 void UnnamedTopics::on_records(const RecordsSeen& seen) {
+  if (!saw_selected_ && chosen_ && !seen.records.empty())
+    saw_selected_ = matcher_.matches(seen.topic.name, seen.topic.id);
   const bool has_id = seen.topic.id != nullptr;
   if (has_id && !seen.topic.name.empty()) {
     note_named_id(seen.topic.name, seen.topic.id);

@@ -47,6 +47,7 @@ class UnnamedTopics final : public ForwardingObserver {
 
   /// For RunStats::skipped_records. `named_late`: the observer applies `names` to records that came before them.
   [[nodiscard]] std::map<TopicKept, std::uint64_t> skipped(const TopicNames& names, bool named_late) const;
+  [[nodiscard]] bool saw_selected_records() const noexcept { return saw_selected_; }
 
  private:
   struct Skipped {
@@ -65,6 +66,7 @@ class UnnamedTopics final : public ForwardingObserver {
   std::set<std::string, std::less<>> seen_as_names_;  ///< The values that read as ids, but were seen as names.
   std::array<std::uint8_t, 16> last_id_{};
   std::size_t selected_ids_ = 0;
+  bool saw_selected_ = false;
   Scratch scratch_;
 };
 

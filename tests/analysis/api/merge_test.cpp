@@ -120,10 +120,12 @@ TEST(Merge, CorrelatedResultsStaySideBySide) {
     for (const Summary* part : {&a, &b}) {
       expected += "shards//captures/ = " + part->run.inputs[0].name + "\n";
       std::istringstream lines(field_lines(*part, view));
-      for (std::string line; std::getline(lines, line);) expected += "shards//" + line + "\n";
+      for (std::string line; std::getline(lines, line);)
+        if (!line.starts_with("verdict/")) expected += "shards//" + line + "\n";
       EXPECT_NE(rendered(merged, {.view = view}).find(rendered(*part, {.view = view})), std::string::npos);
     }
-    EXPECT_TRUE(same_text(field_lines(merged, view), expected));
+    const std::string fields = field_lines(merged, view);  // One verdict covers all shards.
+    EXPECT_TRUE(same_text(fields.substr(0, fields.find("verdict/result")), expected));
     EXPECT_NE(rendered(merged, {.view = view}).find("Shard 2 of 2: " + java_sample()), std::string::npos);
   }
   const RenderOptions ndjson{.view = View::findings, .format = Format::ndjson};

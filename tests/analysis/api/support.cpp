@@ -245,6 +245,7 @@ std::string field_lines(const Summary& summary, View view, const std::set<std::s
 void name_inputs_like(Summary& summary, const Summary& like) {
   summary.run.inputs.at(0).name = summary.shards.at(0).captures.at(0) = like.run.inputs.at(0).name;
   summary.run.inputs.at(0).format = like.run.inputs.at(0).format;
+  for (Summary& unselected : summary.unselected) name_inputs_like(unselected, like);
 }
 
 }  // namespace api_test

@@ -59,8 +59,8 @@ for limit, wanted in ("1m", ["consumer-lag"]), ("10m", []):
 
 for options, wanted in (
     (["--from", "+10s"], ""),
-    (["--from", "+20s"], "A capture of 20.2 s"),
-    (["--from", "+30s", "--to", "+34.5s"], "A capture of 4.0 s"),
+    (["--from", "+20s"], "A selection of 20.2 s"),
+    (["--from", "+30s", "--to", "+34.5s"], "A selection of 4.0 s"),
     (["--from", "+20s", "--client", "app"], "A selection of 20.2 s"),
 ):
     result = run.json("report", "--no-lint", *options, capture)

@@ -263,7 +263,7 @@ def check_doubts(captures):
     run.equal("a producer cannot name the follower", brief(found), [("slow-replication", "low", {})])
     run.expect("it says which capture can", "capture on the leader" in found[0]["doubt"], found[0]["doubt"])
     found = run.incidents("--api", "Fetch", captures["stall"])
-    run.equal("selected messages: confidence", {i["confidence"] for i in found}, {"low"})
+    run.equal("a filter hides no evidence", brief(found), brief(run.incidents(captures["stall"])))
     found = run.incidents(captures["restart loop"], attempts("stale.pcap", [1, 2], [HOSTS["writer"]], True, broker=9))
     wanted = [("rebalance-storm", "high"), ("broker-down", "low")]
     run.equal("a stale bootstrap address explains nothing", [entry[:2] for entry in brief(found)], wanted)

@@ -358,11 +358,22 @@ class Results(KparseCase):
                 self.assertEqual(self.mode(), 0o700 if "--streams" in words else 0o600)
 
     def test_an_empty_selection_is_a_result(self):
-        for selection in ["--topic", "absent"], ["--port", "1"], ["--filter", "port 1"], ["--from", "+1h"]:
+        for selection in ["--topic", "absent"], ["--from", "+1h"]:
             with self.subTest(selection):
                 file = self.file("out", EARLIER)
                 self.expect(0, ["records", CAPTURE, *selection, "--format", "ndjson", "-o", "out"])
                 self.assertEqual(file.read_bytes(), b"")
+        file.write_bytes(EARLIER)
+        self.expect(3, ["records", CAPTURE, "missing.pcap", "--topic", "absent", "--format", "ndjson", "-o", "out"])
+        self.assertEqual(file.read_bytes(), b"")
+
+    def test_a_filter_that_leaves_no_kafka_connection_reads_nothing(self):
+        for selection in ["--port", "1"], ["--filter", "port 1"], ["--host", "192.0.2.1"]:
+            with self.subTest(selection):
+                writer = Writer("records IN -o OUT")
+                self.put_earlier(writer)
+                self.expect(3, [*writer.words(CAPTURE), *selection])
+                self.assert_kept(writer, "no Kafka traffic")
 
     def test_a_sheet_is_written_if_some_captures_are_bad(self):
         file = self.file("out", EARLIER)

@@ -29,11 +29,13 @@ void note_ending(const Context& context, RunStats& run) {
 }
 
 int check_status(Context& context, const Check& check, int status) {
-  if (!check.failure.empty()) context.failed_check = fmt::format("{}: there is {}", check.option, check.failure);
+  if (!check.failure.empty())
+    context.failed_check =
+        fmt::format("{}: there is {}{}{}", check.option, check.failure, check.file.empty() ? "" : " in ", check.file);
   if (status != status_done) return status;
   if (!check.failure.empty()) return status_findings;
   if (check.doubt.empty()) return status_done;
-  context.diagnostics.error("", fmt::format("{}: the result is inconclusive: {}", check.option, check.doubt));
+  context.diagnostics.error(check.file, fmt::format("{}: the result is inconclusive: {}", check.option, check.doubt));
   return status_input;
 }
 

@@ -13,6 +13,7 @@ struct Check {
   std::string_view option = "--fail-on";
   std::string_view failure = {};  ///< What reached the threshold, such as "a finding". Empty if nothing did.
   std::string doubt = {};         ///< Why finding nothing would prove nothing, or "".
+  std::string file = {};          ///< With --separate, the capture that was checked.
 };
 
 /// Adds what only the command knows about the end of a reading or a merge. Call it before the result is shown.

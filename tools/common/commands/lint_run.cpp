@@ -77,6 +77,10 @@ bool LintRun::fails(const Findings& found) const {
 void LintRun::show(Context& context, Summary& summary) const {
   Findings& found = summary.shards.front().findings.value();
   found.known = std::erase_if(found.findings, [this](const Finding& f) { return known_.has(f); });
+  const Severity least = fail_on_.at_least.value_or(Severity::warning);
+  std::erase_if(found.undecided, [&](const Finding& f) {
+    return known_.has(f) || f.severity() < least || (f.injected && allow_injected_);
+  });
   if (context.options.format == Format::ndjson || context.rows != nullptr)
     for (const std::string& what : unsaid(found)) context.diagnostics.warning("", what);
   if (context.rows != nullptr) return (void)exit_status(describe_rows(summary, RowKind::findings, *context.rows));
@@ -123,7 +127,9 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
   const bool failed = fails(found) || (found.left_out > 0 && stream.worst(!allow_injected_) >= fail_on_.at_least);
 
   if (baseline != nullptr) {
-    baseline->write(findings::baseline_text(found.findings));
+    std::vector<Finding> accepted = found.findings;
+    accepted.insert(accepted.end(), found.undecided.begin(), found.undecided.end());
+    baseline->write(findings::baseline_text(accepted));
     if (ended_by_output) context.files->mark_incomplete("the output was closed before the end of the input");
   }
   if (!fail_on_.at_least) return status;

@@ -33,8 +33,7 @@ std::optional<ResultFiles::EarlierFile> ResultFiles::look_at(const std::string& 
   if (name == "-" || ::stat(name.c_str(), &status) != 0) return std::nullopt;
   if (!S_ISREG(status.st_mode) || status.st_size == 0 || named_descriptor(name)) return std::nullopt;
   std::error_code ignored;
-  constexpr mode_t read_by_others = S_IRGRP | S_IROTH;
-  const bool is_private = (status.st_mode & read_by_others) == 0 && (usual_file_mode() & read_by_others) != 0;
+  const bool is_private = (status.st_mode & (S_IRGRP | S_IROTH)) == 0;
   return EarlierFile{name, status.st_ino, std::filesystem::last_write_time(name, ignored), is_private};
 }
 
@@ -87,7 +86,7 @@ ResultFiles::Objection ResultFiles::objection(int status, bool check_failed) con
   const bool estimated =
       traits_.cover_any_traffic && read.any_encrypted && std::ranges::none_of(earlier_, &EarlierFile::is_private);
   // A part of split work must be saved even if all Kafka traffic belongs to the other parts.
-  if (read.any && !read.any_result && !estimated && !check_failed && !options_.split.any())
+  if (read.any && !read.any_kafka && !estimated && !check_failed && !options_.split.any())
     return {"no Kafka traffic was read", traits_.cover_any_traffic, !traits_.cover_any_traffic};
   return {incomplete_, true};
 }
@@ -107,7 +106,8 @@ int ResultFiles::finish(int status, bool check_failed) {
     if (objected && (result->would_replace() || !against.allows_new || result->is_empty())) {
       withheld = true;
       result->discard();
-    } else if (status != status_done && result->can_be_withheld() && result->is_empty()) {
+    } else if (status != status_done && !diagnostics_.readings().any_kafka && result->can_be_withheld() &&
+               result->is_empty()) {
       result->discard();  // The command has failed before it had a result.
     } else {
       incomplete = incomplete || (objected && against.fails_if_new);

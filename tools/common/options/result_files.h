@@ -72,7 +72,7 @@ class ResultFiles {
     std::string name;
     ino_t inode;
     std::filesystem::file_time_type written;
-    bool is_private;  ///< Only its owner can read it, although the umask would let others.
+    bool is_private;  ///< Only its owner can read it.
 
     bool operator==(const EarlierFile&) const = default;
   };

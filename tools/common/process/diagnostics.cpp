@@ -42,7 +42,7 @@ void Diagnostics::on_read(const RunStats& run, bool had_tls_secrets) noexcept {
   if (read_nothing(run)) return;
   readings_.any_readable = true;
   readings_.any_encrypted = readings_.any_encrypted || !run.connections.encrypted.empty();
-  readings_.any_result = readings_.any_result || run.connections.kafka > 0 || !run.unmatched.empty();
+  readings_.any_kafka = readings_.any_kafka || run.connections.kafka > 0;
 }
 
 void Diagnostics::hold() {

@@ -24,7 +24,7 @@ namespace kparse::cli {
 struct Readings {
   bool any = false;
   bool any_readable = false;
-  bool any_result = false;  ///< One had Kafka traffic, or a selection that is known to match nothing.
+  bool any_kafka = false;
   bool any_encrypted = false;
   bool stopped = false;
   bool had_tls_secrets = false;

@@ -16,12 +16,6 @@
 
 namespace kparse::cli {
 
-mode_t usual_file_mode() noexcept {
-  const mode_t mask = ::umask(0);
-  ::umask(mask);
-  return 0666 & ~mask;
-}
-
 FileOutput::FileOutput(Diagnostics& diagnostics) : diagnostics_(diagnostics) { reset(false); }
 
 FileOutput::~FileOutput() { discard(); }
@@ -63,7 +57,9 @@ bool FileOutput::opened(const char* otherwise) {
 
 void FileOutput::set_mode(bool owner_only) noexcept {
   if (new_file() < 0 || std::exchange(has_mode_, true) || owner_only) return;
-  ::fchmod(fd_, usual_file_mode());
+  const mode_t mask = ::umask(0);
+  ::umask(mask);
+  ::fchmod(fd_, 0666 & ~mask);
 }
 
 bool FileOutput::is_empty() {

@@ -2,8 +2,6 @@
 // Where a command's result goes: standard output, or a file that is written whole or not at all.
 #pragma once
 
-#include <sys/types.h>
-
 #include <string>
 #include <string_view>
 #include <utility>
@@ -17,9 +15,6 @@
 namespace kparse::cli {
 
 class Diagnostics;
-
-/// The mode that the umask gives a new file.
-[[nodiscard]] mode_t usual_file_mode() noexcept;
 
 /// Buffered; not thread-safe. A file is written beside its name and renamed into place by commit(); what isn't a
 /// regular file (/dev/null, a named pipe) is written directly, and so is a descriptor such as /dev/stdout.

@@ -28,6 +28,10 @@ struct Findings {
   std::uint64_t left_out = 0;      ///< Occurrences beyond LintOptions::max_findings, and of expired findings.
   std::vector<TableLimit> limits;  ///< Tables of rules that were full, named as in "KP-THROTTLE: clients of an API".
   AcknowledgedRecords acknowledged{};
+  std::uint64_t unselected = 0;  ///< How many a filter on clients, groups or topics has left out.
+  /// Those of them, apart from infos, that may concern the selection after all. While there is one, the verdict has a
+  /// doubt. The caller removes those that a baseline lists, or that are too mild for its check.
+  std::vector<Finding> undecided = {};
 };
 
 /// Identifies a finding across captures: its rule, client id (or host), API, topic, group, error code and cause.

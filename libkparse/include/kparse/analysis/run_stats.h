@@ -111,6 +111,7 @@ struct RunStats {
   /// By topic, the records that a filter on topics has skipped although they may be of a selected one, because nothing
   /// pairs that topic's id with its name.
   std::map<TopicKept, std::uint64_t> skipped_records = {};
+  bool saw_selected_records = false;  ///< With such a filter: it has also selected a record.
   /// The caller sets it if `stopped` is the usual end of an endless input. A check can then pass.
   bool stop_was_expected = false;
 

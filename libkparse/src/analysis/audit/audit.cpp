@@ -106,6 +106,13 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
   return blind;
 }
 
+void put_in_order(std::vector<JudgedClient>& clients) {
+  sort_rows(clients, [](const JudgedClient& a, const JudgedClient& b) {
+    const bool a_broker = a.client->who.inter_broker, b_broker = b.client->who.inter_broker;
+    return a_broker != b_broker ? b_broker : a.verdict > b.verdict;
+  });
+}
+
 std::int64_t span_of(const RunStats& summary) {
   std::int64_t first = 0, last = -1;
   for (const capture::FileInfo& file : summary.inputs) {
@@ -134,10 +141,7 @@ Audit judge_all(const Seen& seen, std::size_t target, std::int64_t span_ns) {
   Audit audit;
   audit.target = target;
   for (const Client& client : seen.clients) audit.clients.push_back(judge_one(client, target));
-  sort_rows(audit.clients, [](const JudgedClient& a, const JudgedClient& b) {
-    const bool a_broker = a.client->who.inter_broker, b_broker = b.client->who.inter_broker;
-    return a_broker != b_broker ? b_broker : a.verdict > b.verdict;
-  });
+  put_in_order(audit.clients);
   audit.blind = blind_spots(audit, seen, span_ns);
   return audit;
 }
@@ -148,26 +152,33 @@ Audit judge_all(const Seen& seen, std::size_t target, const RunStats& run) {
   return audit;
 }
 
-void add_unselected(Audit& audit, const Audit& all) {
-  std::map<std::pair<std::string_view, std::string_view>, Verdict> selected;
+void add_unselected(Audit& audit, const Audit& all, const RunStats& run) {
+  using ClientOnHost = std::pair<std::string_view, std::string_view>;
+  std::map<ClientOnHost, Verdict> selected;
   for (const JudgedClient& j : audit.clients)
     for (const std::string& host : j.client->hosts)
       if (Verdict& known = selected[{j.client->who.client_id, host}]; known < j.verdict) known = j.verdict;
-  std::uint64_t clients = 0;
+  std::vector<JudgedClient> worse;
+  std::set<ClientOnHost> replaced;
   for (const JudgedClient& j : all.clients) {
     const auto looks_better = [&](const std::string& host) {
       const auto known = selected.find({j.client->who.client_id, host});
       return known != selected.end() && known->second < j.verdict;
     };
     if (j.client->who.inter_broker || std::ranges::none_of(j.client->hosts, looks_better)) continue;
-    ++clients;
-    audit.unselected = std::max(audit.unselected, j.verdict);
+    worse.push_back(j);
+    for (const std::string& host : j.client->hosts) replaced.emplace(j.client->who.client_id, host);
   }
-  if (clients > 0)
-    audit.blind.push_back({"unselectedRequests", clients,
-                           fmt::format("Requests that the selection leaves out give {} a worse verdict, up to \"{}\". "
-                                       "Select with --client to see them.",
-                                       plural(clients, "of these clients", "of these clients"), name_of(audit.unselected))});
+  std::erase_if(audit.clients, [&](const JudgedClient& j) {
+    return std::ranges::all_of(j.client->hosts, [&](const std::string& host) { return replaced.contains({j.client->who.client_id, host}); });
+  });
+  audit.clients.insert(audit.clients.end(), worse.begin(), worse.end());
+  put_in_order(audit.clients);
+  if (!worse.empty())
+    audit.blind.push_back({"unselectedRequests", worse.size(),
+                           fmt::format("All requests of {} are listed, because those outside the selection get a worse verdict.",
+                                       plural(worse.size(), "client"))});
+  audit.may_lack_clients = !run.skipped_records.empty() && worst(all) > worst(audit);
 }
 
 CheckResult check_of(const Audit& audit, const RunStats& run) {
@@ -177,13 +188,14 @@ CheckResult check_of(const Audit& audit, const RunStats& run) {
   const Verdict verdict = worst(audit);
   CheckResult check = check_result(run, {.found = verdict != Verdict::ok ? name_of(verdict) : "",
                                          .nothing = name_of(Verdict::ok),
-                                         .doubt = requests == 0 && !run.analysed_nothing() ? "there is no client's Kafka request to check" : ""});
+                                         .doubt = requests == 0 && !run.analysed_nothing() ? "there is no client's Kafka request to check" : "",
+                                         .selection_doubt = audit.may_lack_clients ? "a client with a worse verdict may use the topic by its id" : ""});
   check.requests = requests;
   return check;
 }
 
 Verdict worst(const Audit& audit) noexcept {
-  Verdict v = audit.unselected;
+  Verdict v = Verdict::ok;
   for (const JudgedClient& j : audit.clients)
     if (!j.client->who.inter_broker) v = std::max(v, j.verdict);
   for (const Blind& b : audit.blind)

@@ -37,7 +37,7 @@ struct Audit {
   std::size_t target = 0;              ///< index into releases()
   std::vector<JudgedClient> clients;   ///< the refused first, then the unknown; brokers last
   std::vector<Blind> blind;
-  Verdict unselected = Verdict::ok;    ///< The worst for those requests of its clients that the filters leave out.
+  bool may_lack_clients = false;       ///< A client with a worse verdict may use the selected topic by its id.
 };
 
 /// `span_ns`: of the capture, -1 unknown. What it returns refers to `seen`.
@@ -48,8 +48,9 @@ struct Audit {
 /// The worst verdict of clients; brokers among themselves don't count. At least unknown where some can't be seen.
 [[nodiscard]] Verdict worst(const Audit&) noexcept;
 
-/// Notes the clients whose verdict is worse in `all`, the audit of the same traffic without a selection by name.
-void add_unselected(Audit& audit, const Audit& all);
+/// Replaces the clients whose verdict is worse in `all`, the audit of the same traffic without a selection by name.
+/// Afterwards it also refers to what `all` does.
+void add_unselected(Audit& audit, const Audit& all, const RunStats& run);
 [[nodiscard]] CheckResult check_of(const Audit& audit, const RunStats& run);
 
 /// The members "target", "clients" and "blind".

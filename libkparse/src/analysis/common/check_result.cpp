@@ -7,6 +7,7 @@
 #include "capture/file/damage.h"
 #include "pipeline/message_matcher.h"
 #include "pipeline/selected_traffic.h"
+#include "render/human.h"
 #include "render/text.h"
 
 namespace kparse::analysis {
@@ -31,6 +32,12 @@ HowMuch how_much_was_seen(const RunStats& run, CheckOutcome outcome) {
   if (run.connections.kafka == 0) return {"noKafka", doubt};
   if (!doubt.empty()) return {"insufficient", doubt};
   if (run.drops.by_kernel + run.drops.by_analysis > 0) return {"insufficient", "packets were dropped"};
+  if (!run.skipped_records.empty()) {
+    if (outcome.selection_doubt.empty() && !run.saw_selected_records)
+      outcome.selection_doubt =
+          "--topic selects no record, and skips some that may be its own (--topic-ids FILE names their topics)";
+    return {"partial", std::move(outcome.selection_doubt)};
+  }
   const SelectedTraffic& selected = run.selected;
   if (selects_messages(selected.filter) || !outcome.selection_doubt.empty())
     return {"selected", std::move(outcome.selection_doubt)};
@@ -64,6 +71,15 @@ CheckResult check_result(const RunStats& run, CheckOutcome outcome) {
   auto [coverage, doubt] = how_much_was_seen(run, std::move(outcome));
   const std::string_view otherwise = doubt.empty() ? nothing : CheckResult::inconclusive;
   return {found.empty() ? otherwise : found, coverage, std::move(doubt), run.judged_requests};
+}
+
+std::string selection_sentence(const CheckResult& check, const RunStats& run) {
+  const std::string selection = as_typed(run.selected);
+  if (selection.empty()) return "";
+  const std::string amount = check.records    ? plural(*check.records, "record")
+                             : check.requests ? plural(*check.requests, "request")
+                                              : "";
+  return "Only the traffic selected by" + printable(selection) + (amount.empty() ? "" : ": " + amount + " judged");
 }
 
 void describe(Fields& f, const CheckResult& check, const RunStats& run) {

@@ -37,6 +37,8 @@ struct CheckOutcome {
 /// Names the first input that damage or a limit kept from being read to its end, or returns "".
 [[nodiscard]] std::string unfinished_file(const RunStats& run);
 
+/// Names the selection and how much was judged, as printable text. Empty without a selection.
+[[nodiscard]] std::string selection_sentence(const CheckResult& check, const RunStats& run);
 /// The member "verdict".
 void describe(Fields& f, const CheckResult& check, const RunStats& run);
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "analysis/common/topic_index.h"
+#include "kparse/api_key.h"
 #include "kparse/convert.h"
 #include "pipeline/matching.h"
 #include "support/url.h"
@@ -20,6 +21,17 @@ bool selects(const std::vector<std::string>& values, std::string_view name) {
          std::ranges::find(values, kept_name(name), kept_name) != values.end();
 }
 
+/// Whether a value, or each item of it, selects one of the names.
+bool each_is_in(std::string_view value, const std::set<std::string_view>& names) {
+  if (names.contains(value)) return true;
+  while (!value.empty()) {
+    const std::string_view item = take_item(value);
+    const auto matches = [item](std::string_view name) { return matches_pattern(item, name); };
+    if (!item.empty() && std::ranges::none_of(names, matches)) return false;
+  }
+  return true;
+}
+
 void raise_to(Concerns& known, Concerns more) { known = std::max(known, more); }
 
 Concerns look_up(const std::map<std::string, Concerns, std::less<>>& used, std::string_view name) {
@@ -32,7 +44,8 @@ Concerns look_up(const std::map<std::string, Concerns, std::less<>>& used, std::
 Parties parties_of(const Finding& finding) {
   Parties parties{.group = finding.group,
                   .only_these_topics = true,
-                  .shared = finding.folding.any_client || !finding.in_conversation,
+                  .shared = finding.folding.any_client || !finding.in_conversation ||
+                            (finding.rule->scope == RuleScope::group && !finding.group.empty()),
                   .of_selected_api = true};
   if (!finding.topic.empty()) parties.topics = {finding.topic};
   if (!finding.in_conversation) return parties;
@@ -54,10 +67,13 @@ Concern::Concern(const RunStats& run, const ClientRelations& relations, TopicNam
   for (const auto& [id, name] : names_)
     if (topics_.matches({}, id.data())) selected_names_.insert(name);
   for (const auto& entry : run.skipped_records) skipped_.insert(label_of(entry.first, names_).shown());
+  std::set<std::string_view> groups;
   for (const Client& client : relations.clients) {
     by_host_.emplace(client.first.second, &client);
-    for (const std::string& group : client.second.groups) knows_members_ = knows_members_ || selects_group(group);
+    groups.insert(client.second.groups.begin(), client.second.groups.end());
   }
+  knows_members_ =
+      std::ranges::all_of(filter_.groups, [&](const std::string& value) { return each_is_in(value, groups); });
   if (!filter_.clients.empty()) options_.push_back({Option::Kind::client});
   if (!filter_.groups.empty()) options_.push_back({Option::Kind::group});
   if (!filter_.topics.empty()) options_.push_back({Option::Kind::topic});
@@ -95,8 +111,9 @@ Concerns Concern::of_client(const Option& option, const Client& client) const {
     return uses ? Concerns::yes : when(relations_.incomplete, Concerns::possibly);
   }
   // A Fetch request names no group, and in a session that began before the capture no topic either.
+  const bool has_topics = row.fetches || !row.groups.empty() || row.apis.contains(api_key::produce);
   const bool unknown = option.kind == Option::Kind::group ? row.fetches && row.groups.empty() && !knows_members_
-                                                          : (row.fetches || !row.groups.empty()) && row.topics.empty();
+                                                          : has_topics && row.topics.empty();
   Concerns concerns = when(unknown || relations_.incomplete, Concerns::possibly);
   if (option.kind == Option::Kind::group) {
     for (const std::string& group : row.groups) raise_to(concerns, when(selects_group(group)));
@@ -165,21 +182,6 @@ Concerns Concern::of(const Parties& parties) const {
   return concerns;
 }
 
-UnselectedFindings unselected_findings(const Summary& summary) {
-  UnselectedFindings left_out;
-  if (summary.unselected.empty()) return left_out;
-  const Concern concern(summary);
-  for (const Shard& shard : summary.unselected.front().shards) {
-    if (!shard.findings) continue;
-    for (const Finding& finding : shard.findings->findings) {
-      const Concerns concerns = concern.of(parties_of(finding));
-      if (concerns != Concerns::yes) ++left_out.count;
-      if (concerns == Concerns::possibly && finding.severity() >= Severity::warning) ++left_out.possibly_serious;
-    }
-  }
-  return left_out;
-}
-
 void select_findings(Summary& summary) {
   // A merge that could not join the details lists the findings that each part has selected.
   if (summary.unselected.empty() || summary.unselected.front().shards.size() != summary.shards.size()) return;
@@ -189,10 +191,15 @@ void select_findings(Summary& summary) {
     std::optional<Findings>& selected = (shard++)->findings;
     if (!selected || !unselected.findings) continue;
     selected->findings.clear();
+    selected->undecided.clear();
     selected->left_out = unselected.findings->left_out;
     selected->limits = unselected.findings->limits;
-    for (const Finding& finding : unselected.findings->findings)
-      if (concern.of(parties_of(finding)) == Concerns::yes) selected->findings.push_back(finding);
+    for (const Finding& finding : unselected.findings->findings) {
+      const Concerns concerns = concern.of(parties_of(finding));
+      if (concerns == Concerns::yes) selected->findings.push_back(finding);
+      if (concerns == Concerns::possibly && finding.severity() > Severity::info) selected->undecided.push_back(finding);
+    }
+    selected->unselected = unselected.findings->findings.size() - selected->findings.size();
   }
 }
 

@@ -71,16 +71,9 @@ class Concern {
   std::set<std::string> selected_names_;  ///< Of the topics that were selected by id.
   std::set<std::string> skipped_;         ///< Those of RunStats::skipped_records.
   std::multimap<std::string_view, const Client*> by_host_;
-  bool knows_members_ = false;  ///< A member of a selected group was seen.
+  bool knows_members_ = false;  ///< Each value of --group has selected a group of which a member was seen.
   std::vector<Option> options_;
 };
-
-/// The findings of Summary::unselected that a summary does not show.
-struct UnselectedFindings {
-  std::uint64_t count = 0;
-  std::uint64_t possibly_serious = 0;  ///< The warnings and errors among them that possibly concern the selection.
-};
-[[nodiscard]] UnselectedFindings unselected_findings(const Summary& summary);
 
 /// Gives each shard those findings of Summary::unselected that concern the selection. They keep Finding::order.
 void select_findings(Summary& summary);

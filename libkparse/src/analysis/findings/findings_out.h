@@ -61,8 +61,8 @@ void describe(Fields&, const Findings&);
 /// The member "guarantees", and the same in sentences. Both are empty if no record was acknowledged.
 void describe(Fields&, const AcknowledgedRecords&);
 [[nodiscard]] std::string what_held(const AcknowledgedRecords&);
-/// SARIF 2.1.0, with one run for each; unsaid() as notifications.
-void write_sarif(Output&, const std::vector<Found>&);
+/// SARIF 2.1.0, with one run for each; unsaid() and the doubt as notifications.
+void write_sarif(Output&, const std::vector<Found>&, const CheckResult& check = {});
 /// For people: by severity and rule, each rule with what to do. `all`: every finding, however many there are of a rule.
 /// Without `all` or `list_infos`, info findings are only counted.
 void compose(Page&, const Found&, bool all, bool list_infos, const CheckResult& check = {});

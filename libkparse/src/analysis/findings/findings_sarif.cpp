@@ -199,7 +199,7 @@ void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Fo
   json.end_object();
 }
 
-void write_run(JsonWriter& json, const Found& found) {
+void write_run(JsonWriter& json, const Found& found, const CheckResult& check) {
   // The rules that speak, by id.
   const auto by_id = [](const RuleInfo* a, const RuleInfo* b) { return a->id < b->id; };
   std::vector<const RuleInfo*> rules;
@@ -241,7 +241,10 @@ void write_run(JsonWriter& json, const Found& found) {
     result(json, f, static_cast<std::size_t>(at - rules.begin()), found, artifacts, hashes);
   }
   json.end_array();
-  if (const std::vector<std::string> more = unsaid(found.all); !more.empty()) {
+  std::vector<std::string> more = unsaid(found.all);
+  if (!check.doubt.empty() && !skipped_batches(found.all).starts_with(check.doubt))
+    more.push_back("The result is inconclusive: " + check.doubt + ".");
+  if (!more.empty()) {
     json.key("invocations");
     json.begin_array();
     json.begin_object();
@@ -265,14 +268,14 @@ void write_run(JsonWriter& json, const Found& found) {
 
 }  // namespace
 
-void write_sarif(Output& out, const std::vector<Found>& runs) {
+void write_sarif(Output& out, const std::vector<Found>& runs, const CheckResult& check) {
   JsonWriter json;
   json.begin_object();
   text(json, "$schema", "https://json.schemastore.org/sarif-2.1.0.json");
   text(json, "version", "2.1.0");
   json.key("runs");
   json.begin_array();
-  for (const Found& found : runs) write_run(json, found);
+  for (const Found& found : runs) write_run(json, found, check);
   json.end_array();
   json.end_object();
   json.newline();

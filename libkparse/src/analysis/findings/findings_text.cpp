@@ -136,7 +136,8 @@ void compose(Page& page, const Found& found, bool all, bool list_infos, const Ch
   const char* const none = found.all.left_out > 0 ? "No findings were kept" : "Nothing found";
   page.line(0, "{}{}.", found.all.findings.empty() ? none : counts(found), of_baseline);
   if (!check.doubt.empty())
-    page.paragraph(fmt::format("{}: {}.", found.all.findings.empty() ? "The result is inconclusive" : "There may be more", check.doubt), 0);
+    page.paragraph(fmt::format("{}: {}.", found.all.findings.empty() || found.all.findings.front().severity() < Severity::warning
+                                                ? "The result is inconclusive" : "There may be more", check.doubt), 0);
   if (check.unselected > 0)
     page.line(0, "The selection leaves out {}.", plural(check.unselected, "finding"));
   for (const Severity severity : worst_first) {

@@ -197,6 +197,7 @@ CheckResult check_of(const Summary& summary, const Verdict* found, bool limited)
   }
   CheckResult check = check_result(summary.run, std::move(outcome));
   check.unselected = found != nullptr ? found->unselected : 0;
+  if (found == nullptr) check.requests.reset();
   return check;
 }
 
@@ -214,7 +215,8 @@ static bool has_serious_findings(const Summary& summary) {
 }
 
 static bool knows_consumer_lag(const Verdict& found) {
-  return found.readers && std::ranges::any_of(*found.readers, [](const ReaderState& reader) {
+  const auto& readers = found.judged_readers ? found.judged_readers : found.readers;
+  return readers && std::ranges::any_of(*readers, [](const ReaderState& reader) {
            const bool follower = reader.who.broker && reader.who.group.empty();
            return !follower && (reader.lag || reader.behind_ns);
          });
@@ -243,9 +245,9 @@ static std::string coverage_text(const Verdict& found, const Summary& summary, s
 NoIncident no_incident(const Verdict& found, const Summary& summary) {
   NoIncident text;
   std::vector<std::string> unjudged;
-  if (found.applications) {
-    text.worst_served = printable(worst_served_text(*found.applications));
-    unjudged = unjudged_work(*found.applications);
+  if (const auto& applications = found.judged_applications ? found.judged_applications : found.applications) {
+    text.worst_served = printable(worst_served_text(*applications));
+    unjudged = unjudged_work(*applications);
   }
   const std::string none = found.unselected > 0 ? "No incident was found for the selection" : "No incident was found";
   if (const std::string doubt = check_of(summary, &found).doubt; !doubt.empty()) {
@@ -265,7 +267,8 @@ std::string shortcomings_text(const Summary& selected) {
   std::vector<std::string> sentences;
   if (const double length = length_of(summary);
       length < least_length_for_trends_s && !selected.run.analysed_nothing()) {
-    const bool filtered = summary.observations && summary.observations->filtered;
+    const SelectedTraffic& given = summary.run.selected;
+    const bool filtered = given.from_ns || given.to_ns || (summary.observations && summary.observations->filtered);
     sentences.push_back(fmt::format("A {} of {} is too short to judge {}. Capture for at least a minute.",
                                     filtered ? "selection" : "capture", duration_text(length),
                                     length < least_length_for_delays_s

@@ -22,14 +22,35 @@ Concerns concerns_of(const Concern& concern, const std::vector<Parties>& parties
   return most;
 }
 
+bool is_cause(const Incident& cause, const Incident& effect) {
+  constexpr std::int64_t longest_recovery = 60 * second;
+  const Period reach{cause.start_ns, cause.ongoing ? std::max(cause.end_ns, effect.start_ns) : cause.end_ns};
+  return cause.cause == effect.caused_by && cause.cluster_id == effect.cluster_id &&
+         reach.widened(longest_recovery, longest_recovery).touches({effect.start_ns, effect.end_ns});
+}
+
+Parties of_application(const Application& application) {
+  const bool is_group = application.kind == Application::Kind::group;
+  return {.client_ids = {application.client_ids.begin(), application.client_ids.end()},
+          .hosts_of_ids = application.hosts,
+          .group = std::string(is_group ? model::name_in_label(application.name) : ""),
+          .shared = is_group};
+}
+
+Parties of_reader(const ReaderState& reader) {
+  return {.client_ids = {reader.who.client_id},
+          .hosts_of_ids = {reader.who.address},
+          .group = std::string(model::name_in_label(reader.who.group)),
+          .shared = !reader.who.group.empty()};
+}
+
 /// Incident::caused_by must name an incident in the list.
 void keep_causes(const std::vector<Incident>& list, std::vector<Concerns>& concerns) {
   // Causes come before their effects.
   for (std::size_t effect = list.size(); effect-- > 0;) {
     if (concerns[effect] != Concerns::yes || list[effect].caused_by.empty()) continue;
     for (std::size_t cause = 0; cause < list.size(); ++cause)
-      if (list[cause].cause == list[effect].caused_by && list[cause].cluster_id == list[effect].cluster_id)
-        concerns[cause] = Concerns::yes;
+      if (is_cause(list[cause], list[effect])) concerns[cause] = Concerns::yes;
   }
 }
 
@@ -92,6 +113,13 @@ void select_incidents(const Summary& summary, Verdict all, const std::vector<std
     const Parties of_group{.group = std::string(model::name_in_label(operation.group)), .shared = true};
     return concern.of(of_group) != Concerns::yes;
   });
+  if (all.applications)
+    std::erase_if(*all.applications,
+                  [&](const Application& row) { return concern.of(of_application(row)) != Concerns::yes; });
+  if (all.readers)
+    std::erase_if(*all.readers, [&](const ReaderState& row) { return concern.of(of_reader(row)) != Concerns::yes; });
+  verdict.judged_applications = std::move(all.applications);
+  verdict.judged_readers = std::move(all.readers);
   verdict.limits = std::move(all.limits);
   verdict.several_clusters = all.several_clusters;
 }

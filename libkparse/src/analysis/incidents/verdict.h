@@ -23,6 +23,10 @@ struct Verdict : Incidents {
   bool several_clusters = false;
   /// The incidents that were left out because of the selection, and those among them that possibly concern it.
   std::uint64_t unselected = 0, possibly_selected = 0;
+  /// Under a selection, `applications` and `readers` count only its messages. These rows are what was judged: those of
+  /// all the traffic that concern the selection.
+  std::optional<std::vector<Application>> judged_applications;
+  std::optional<std::vector<ReaderState>> judged_readers;
 };
 
 /// The summary whose incidents count: Summary::unselected if it has observations, and otherwise `summary` itself.

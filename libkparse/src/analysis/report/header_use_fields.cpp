@@ -110,13 +110,13 @@ void describe_header_use(Fields& f, const Report& report) {
 
 void describe_header_view(Fields& f, const Report& report, const std::vector<std::string>& required) {
   const std::vector<RequiredHeader> checks = check_required(report, required);
-  analysis::describe(f, check_of(report, checks), report.summary);
   describe_inputs(f, report);
   describe_seen(f, report);
   describe_headers(f, report);
   describe_header_use(f, report);
   describe_copies(f, report);
   f.rows("required", checks, [&](const RequiredHeader& header) { describe_required(f, header); });
+  analysis::describe(f, check_of(report, checks), report.summary);
 }
 
 void describe_header_lines(Fields& f, const Report& report) {

@@ -193,7 +193,7 @@ void Analyzers::add_unselected(const AnalyzerOptions& options, bool reads_files,
   AnalyzerOptions checks{.report = options.report,
                          .incidents = options.incidents,
                          .timeline = options.timeline && options.incidents,
-                         .audit = options.audit,
+                         .audit = options.audit && (!options.incidents || reading_.filter.apis.empty()),
                          .lint = options.lint,
                          .records = options.records,
                          .headers = options.headers,
@@ -207,7 +207,7 @@ void Analyzers::add_unselected(const AnalyzerOptions& options, bool reads_files,
   unselected_reading_ = reading_;
   const FilterOptions& filter = reading_.filter;
   unselected_reading_.filter = {.hosts = filter.hosts, .conversations = filter.conversations};
-  if (options.audit) unselected_reading_.filter.apis = filter.apis;
+  if (checks.audit) unselected_reading_.filter.apis = filter.apis;
   unselected_reading_.names_first = reading_.names_first || !filter.topics.empty();
   // A lane of its own would take lint past its filter.
   if (!event_options_.in_stages || !filter.apis.empty()) unselected_reading_.threads = 1;
@@ -392,6 +392,7 @@ RunStats Analyzers::unselected_run(RunStats run) const {
   run.unmatched.clear();
   run.unmatched_names.clear();
   run.skipped_records.clear();
+  run.saw_selected_records = false;
   explain(run);
   return run;
 }

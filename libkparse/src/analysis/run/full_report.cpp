@@ -33,14 +33,14 @@ FullReport::FullReport(const Summary& of) : summary(of), report(of, incidents::i
 }
 
 void describe(Fields& f, const FullReport& all) {
-  const incidents::Verdict* const found = all.incidents ? &*all.incidents : nullptr;
-  describe(f, incidents::check_of(all.summary, found, !all.report.full.empty()), all.summary.run);
   if (all.incidents) incidents::describe(f, *all.incidents);
   if (all.incidents) f.text_or_null("notJudged", incidents::shortcomings_text(all.summary));
   describe(f, all.report);
   if (all.summary.network) details::describe_client_hosts(f, *all.summary.network);
   if (all.timeline) describe(f, *all.timeline);
   if (all.timeline) report::describe(f, all.summary.tls_estimates);
+  const incidents::Verdict* const found = all.incidents ? &*all.incidents : nullptr;
+  describe(f, incidents::check_of(all.summary, found, !all.report.full.empty()), all.summary.run);
 }
 
 /// The rows that a Line takes on a terminal, which itself breaks a word that is too long.
@@ -73,6 +73,8 @@ void compose_verdict(Page& page, const FullReport& all, const std::vector<std::s
   if (has_verdict && all.incidents->list.empty()) page.blank();
   if (!inputs_first) page.line(0, Style::plain, inputs);
   report::text_totals(page, all.report);
+  if (all.incidents && !has_verdict && !run.unmatched.empty())
+    page.line(0, Style::yellow, "Nothing was judged, so the result is inconclusive.");
   if (!selection.empty()) page.line(0, "Only the traffic selected by{}", printable(shell_words(selection)));
   page.section("seen");
   report::text_seen(page, all.report);

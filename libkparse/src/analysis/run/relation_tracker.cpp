@@ -69,6 +69,17 @@ void RelationTracker::begin_request(const ConversationInfo& /*connection*/, cons
   row->fetches = row->fetches || (is_fetch(request.api_key) && !traffic_.connection->inter_broker);
 }
 
+// The events of a malformed request end at its mistake, and may lack the names before it.
+void RelationTracker::end_request(const ConversationInfo& /*connection*/, const Request& request, const Error& error) {
+  if (!error || !request.known) return;
+  names_.each(
+      *request.api->request, request.body_version(), request.body,
+      [this](const TopicRef& topic) {
+        on_partition({.topic = {kept_name(topic.name), topic.id}, .partition = -1});
+      },
+      [this](std::string_view group) { on_group({.group = kept_name(group), .member = {}}); });
+}
+
 // In a fetch session, often only the response names the topic. Other responses may list all topics of the cluster.
 void RelationTracker::begin_response(const ConversationInfo& /*connection*/, const Response& response) {
   using_topics_ = response.matched && is_fetch(response.api_key) ? current_row() : nullptr;

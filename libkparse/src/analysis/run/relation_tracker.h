@@ -6,6 +6,7 @@
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/summary.h"
 #include "model/assignments.h"
+#include "pipeline/matching.h"
 
 namespace kparse::analysis {
 
@@ -18,6 +19,7 @@ class RelationTracker final : public Analyzer {
   [[nodiscard]] std::size_t size() const noexcept { return room_.limit() - room_.remaining(); }
 
   void begin_request(const ConversationInfo& connection, const Request& request) override;
+  void end_request(const ConversationInfo& connection, const Request& request, const Error& error) override;
   void begin_response(const ConversationInfo& connection, const Response& response) override;
   void on_partition(const PartitionSeen& seen) override;
   void on_group(const GroupSeen& seen) override;
@@ -36,6 +38,7 @@ class RelationTracker final : public Analyzer {
   const model::Connections& traffic_;
   ClientRelations relations_;
   Quota room_;
+  NameWalker names_;
   model::Slot<model::Client, Row*> rows_;
   Row* using_topics_ = nullptr;  ///< Null unless the topics of the current message are its client's own.
   Row* member_ = nullptr;        ///< Likewise for its groups.

@@ -38,13 +38,15 @@ struct JudgedSummary {
       : rows(audit::consolidate(summary.audit.value())),
         audit(audit::judge_all(rows, options.audit_target.value_or(current_release()), summary.run)) {
     if (summary.unselected.empty()) return;
-    if (const auto& all = summary.unselected.front().audit)
-      add_unselected(audit, audit::judge_all(audit::consolidate(*all), audit.target, summary.run));
+    if (const auto& all = summary.unselected.front().audit) {
+      unselected_rows = audit::consolidate(*all);
+      add_unselected(audit, audit::judge_all(unselected_rows, audit.target, summary.run), summary.run);
+    }
   }
   JudgedSummary(const JudgedSummary&) = delete;
   JudgedSummary& operator=(const JudgedSummary&) = delete;
 
-  audit::Seen rows;
+  audit::Seen rows, unselected_rows;
   audit::Audit audit;
 };
 
@@ -128,10 +130,9 @@ void describe_view(const Summary& summary, const RenderOptions& options, FieldVi
   const bool report = options.view == View::report;
   if (options.view == View::audit) {
     const JudgedSummary judged(summary, options);
-    describe(f, check_of(judged.audit, summary.run), summary.run);
-    return describe(f, judged.audit);
+    describe(f, judged.audit);
+    return describe(f, check_of(judged.audit, summary.run), summary.run);
   }
-  if (options.view == View::findings) describe(f, check_of_findings(summary), summary.run);
   if (options.view == View::headers)
     return report::describe_header_view(f, report::Report(summary), options.required_headers);
   if (report && summary.traffic) describe(f, FullReport(summary));
@@ -150,6 +151,7 @@ void describe_view(const Summary& summary, const RenderOptions& options, FieldVi
     }
   }
   if (report && !summary.metrics.empty()) describe_metrics(f, summary.metrics);
+  if (options.view == View::findings) describe(f, check_of_findings(summary), summary.run);
 }
 
 // Text
@@ -164,6 +166,14 @@ bool proves_nothing(const Summary& summary, const Shard& shard, View view) {
 void compose_nothing_analysed(Page& page, const Summary& summary) {
   page.section("nothing");
   page.line(0, Style::plain, nothing_analysed_line(summary.run));
+}
+
+void compose_selection(Page& page, const CheckResult& check, const RunStats& run) {
+  const std::string sentence = selection_sentence(check, run);
+  if (sentence.empty()) return;
+  page.section("selection");
+  page.blank();
+  page.line(0, Style::plain, sentence);
 }
 
 void compose_shard(Page& page, const Summary& summary, const Shard& shard, const RenderOptions& options) {
@@ -223,13 +233,15 @@ void compose_metrics(Page& page, const std::map<std::string, Metric>& metrics) {
 
 void compose_audit(Page& page, const Summary& summary, const audit::Audit& audit) {
   if (!summary.run.analysed_nothing() || !audit.clients.empty()) {
-    if (const std::string doubt = check_of(audit, summary.run).doubt; !doubt.empty()) {
+    const CheckResult check = check_of(audit, summary.run);
+    if (!check.doubt.empty()) {
       page.section("audit");
       page.paragraph(fmt::format("The result is {}: {}.",
-                                 worst(audit) == audit::Verdict::refused ? "incomplete" : "inconclusive", doubt),
+                                 worst(audit) == audit::Verdict::refused ? "incomplete" : "inconclusive", check.doubt),
                      0);
     }
-    return compose(page, audit);
+    compose(page, audit);
+    return compose_selection(page, check, summary.run);
   }
   compose_nothing_analysed(page, summary);
   compose_blind(page, audit);
@@ -300,6 +312,7 @@ void compose_headers(Page& page, const Summary& summary, const RenderOptions& op
   if (options.all) traffic.least_rows = SIZE_MAX;
   report::compose_header_view(page, traffic, options);
   report::text_inferred(page, summary.inferred_names);
+  compose_selection(page, check_of(traffic, report::check_required(traffic, options.required_headers)), summary.run);
 }
 
 void compose_view(const Summary& summary, const RenderOptions& options, BlockVisitor& visitor) {
@@ -314,6 +327,8 @@ void compose_view(const Summary& summary, const RenderOptions& options, BlockVis
   }
   compose_rest(page, summary, options);
   compose_topic_id_note(page, summary, options);
+  if (options.view == View::findings && !summary.run.analysed_nothing())
+    compose_selection(page, check_of_findings(summary), summary.run);
 }
 
 // Formats
@@ -375,7 +390,7 @@ Status write_view(const Summary& summary, const RenderOptions& options, Output& 
   } else if (options.format == Format::sarif && findings) {
     std::vector<Found> runs;
     for (const Shard& shard : summary.shards) runs.push_back({shard.findings.value(), shard.captures});
-    write_sarif(out, runs);
+    write_sarif(out, runs, check_of_findings(summary));
   } else {
     return {Failure::bad_argument, "this view cannot be written in this format"};
   }

@@ -44,6 +44,7 @@ void merge_run(RunStats& to, RunStats& from) {
   if (!from.judged_requests) to.judged_requests.reset();
   if (to.judged_requests) *to.judged_requests += from.judged_requests.value_or(0);
   add_up(to.skipped_records, from.skipped_records);
+  add_up(to.saw_selected_records, from.saw_selected_records);
   if (as_typed(to.selected).empty()) to.selected = std::move(from.selected);
   add_up(to.unreadable, from.unreadable);
   add_up(to.unread, from.unread);

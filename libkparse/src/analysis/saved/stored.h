@@ -45,7 +45,7 @@ KPARSE_STORED(Person, client_id, client_id_null, address, server, software, soft
 KPARSE_STORED(RunStats, inputs, tcp, streams, clocks, packets, not_tcp, undecodable, stopped, unreadable, bad_filter,
               unread, incomplete_datagrams, topic_ids, names_cut, connections, not_seen, notes, unmatched,
               unmatched_names, drops, shared, merged, memory_budget, selected, judged_requests, skipped_records,
-              stop_was_expected);
+              saw_selected_records, stop_was_expected);
 KPARSE_STORED(SelectedTraffic, filter, from_ns, to_ns, packet_filter, ports);
 KPARSE_STORED(FilterOptions, apis, topics, groups, clients, hosts, conversations);
 KPARSE_STORED(SharedTraffic, left, kept, foreign, left_out);
@@ -185,7 +185,7 @@ KPARSE_STORED(trace::TopicShare, written, read);
 KPARSE_STORED(trace::TopicShare::Side, records, with_context, valid);
 KPARSE_STORED(trace::Delay, topic, actor, records, matched, ns);
 
-KPARSE_STORED(Findings, findings, known, left_out, limits, acknowledged);
+KPARSE_STORED(Findings, findings, known, left_out, limits, acknowledged, unselected, undecided);
 KPARSE_STORED(AcknowledgedRecords, count, seen_again, uncompared, lost, stored_twice, changed, forgotten, filtered,
               per_part);
 KPARSE_STORED(Finding, rule, message, count, places, in_conversation, conversation, client, server, client_id, proxied,

@@ -56,6 +56,7 @@ Coverage coverage_of(const Summary& summary, const FieldTree& json, bool limited
   // Filters choose the rows of groups and txns without changing them.
   RunStats run = summary.run;
   run.selected = {};
+  run.skipped_records.clear();
   const CheckResult check =
       check_result(run, {.found = "", .nothing = "", .doubt = incidents::blind_spot(summary), .limited = limited});
   return {std::string(check.coverage), !check.doubt.empty()};
@@ -96,7 +97,8 @@ Status TableWriter::add(const Summary& summary, std::vector<std::string>& warnin
   FieldTree capture;
   if (summary.run.inputs.size() == 1) capture.add("capture", FieldType::text, summary.run.inputs.front().name);
   capture.add("coverage", FieldType::text, coverage.name);
-  const Zeros zeros = coverage.in_doubt && coverage.name != "selected" ? Zeros::unknown : Zeros::measured;
+  const bool counts_are_right = coverage.name == "selected" || coverage.name == "partial";
+  const Zeros zeros = coverage.in_doubt && !counts_are_right ? Zeros::unknown : Zeros::measured;
   bool has_rows = false;
   const auto add_row = [&](const FieldTree& row, const FieldTree& more) {
     sheet_.add_row({&capture, &row, &more}, zeros);

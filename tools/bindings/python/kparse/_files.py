@@ -47,11 +47,10 @@ def warns_of_no_kafka(warnings: Iterable[str]) -> bool:
 def is_no_result(report: Mapping[str, Any], earlier: Path) -> bool:
     """Whether the report has no Kafka traffic, and so must not replace the earlier file.
 
-    A selection that matches nothing is a result. So is encrypted traffic, unless the earlier file is private, and so
-    was made with a key log that is now missing.
+    Encrypted traffic is a result, unless the earlier file is private: that suggests a key log which is now missing.
     """
     seen = report["seen"]
-    if seen["kafkaConversations"] > 0 or seen["unmatched"]:
+    if seen["kafkaConversations"] > 0:
         return False
     return bool(seen["tlsConversations"] == 0 or os.stat(earlier).st_mode & 0o044 == 0)
 
