@@ -165,8 +165,8 @@ TEST(Limits, AreNotificationsInSarif) {
 
 TEST(Limits, InADocument) {
   const std::string text = rendered(with_limits(), Format::json);
-  EXPECT_TRUE(text.ends_with(",\"limits\":[{\"table\":\"several rules: topics\",\"limit\":10000,\"leftOut\":1},"
-                             "{\"table\":\"KP-SLOWLY: clients of an API\",\"limit\":10000,\"leftOut\":12345}]}\n"))
+  EXPECT_TRUE(text.substr(0, text.find(",\"verdict\":")).ends_with(",\"limits\":[{\"table\":\"several rules: topics\",\"limit\":10000,\"leftOut\":1},"
+                             "{\"table\":\"KP-SLOWLY: clients of an API\",\"limit\":10000,\"leftOut\":12345}]"))
       << text;
 }
 
