@@ -145,7 +145,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   for (Analyzer* analyzer : options.custom) model_.events().add(*analyzer, model::Stage::caller);
   for (Observer* observer : options.observers) model_.events().add(*observer, model::Stage::caller);
   if (options.details) stuck_fetches_.emplace(model_, options.lint.value_or(LintOptions()));
-  if (options.lint || options.incidents) model_.events().add(requests_.emplace(), model::Stage::caller);
+  if (options.lint || options.incidents) model_.events().add(requests_.emplace(RequestCount()), model::Stage::caller);
   if (hides_evidence(options, pipeline.filter)) add_unselected(options, reads_files, extension);
   const bool filters_lint = options.lint && !lint_apis.empty();
   // Saved parts are made by many runs at once, which leave no processor free. But the details count the records
