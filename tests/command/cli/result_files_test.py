@@ -97,6 +97,7 @@ class Results(KparseCase):
         self.addCleanup(os.umask, os.umask(0o022))
         os.environ.pop("SSLKEYLOGFILE", None)
         self.run_kparse("report", CAPTURE, "--save", "summary")
+        self.assertTrue((self.folder / "summary").exists())
         self.inputs = {
             "capture": CAPTURE,
             "tls": EMBEDDED,

@@ -28,6 +28,7 @@ RUNS = [
     "report --brief --format json whole.pcapng",
     "report --details --format json whole.pcapng",
     "report --topic topic-1 --topic absent --format json whole.pcapng",
+    "report --group analytics --format json cluster.pcap.zst",
     "records --format ndjson whole.pcapng.gz",
     "audit --target 4.0 whole.pcapng other.pcapng",
 ]
