@@ -68,6 +68,12 @@ class Shrinker {
   rapidjson::Document json_;
 };
 
+void hide_path(analysis::Summary& summary) {
+  for (auto& input : summary.run.inputs) input.name = "a.pcap";
+  for (analysis::Shard& shard : summary.shards)
+    for (std::string& capture : shard.captures) capture = "a.pcap";
+}
+
 void write_seeds(const std::filesystem::path& folder, const std::filesystem::path& capture) {
   const std::vector<std::pair<std::string, analysis::AnalyzerOptions>> choices = {
       {"report", {}},
@@ -78,11 +84,15 @@ void write_seeds(const std::filesystem::path& folder, const std::filesystem::pat
       {"audit", {.report = false, .audit = true}},
       {"trace", {.report = false, .trace = analysis::trace::Options()}},
       {"keys", {.report = false, .trace = analysis::trace::Options{.by = analysis::trace::Options::By::key}}},
-      {"lint", {.report = false, .lint = LintOptions()}}};
+      {"lint", {.report = false, .lint = LintOptions()}},
+      {"selection", {.incidents = true, .lint = LintOptions()}}};
   for (const auto& [name, options] : choices) {
+    analysis::PipelineOptions reading;
+    if (name == "selection") reading.filter.clients = {"a*"};
     analysis::Summary summary;
-    KPARSE_HOLDS(analysis::Pipeline({}, options).run({capture.string()}, summary).ok());
-    summary.run.inputs.at(0).name = summary.shards.at(0).captures.at(0) = "a.pcap";
+    KPARSE_HOLDS(analysis::Pipeline(reading, options).run({capture.string()}, summary).ok());
+    hide_path(summary);
+    for (analysis::Summary& all_traffic : summary.unselected) hide_path(all_traffic);
     if (summary.timeline) {
       // These are in other seeds, and would make this one too large.
       summary.traffic.emplace();
