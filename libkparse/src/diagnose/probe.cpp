@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "decode/plausible.h"
-#include "dump/utf8.h"
 #include "kparse/varint.h"
 #include "kparse/walker.h"
 #include "wire/batch_header.h"
+#include "wire/utf8.h"
 
 namespace kparse::diagnose {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "dump/utf8.h"
+#include "wire/utf8.h"
 #include "kparse/json.h"
 
 namespace kparse {

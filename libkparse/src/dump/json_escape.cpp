@@ -3,7 +3,7 @@
 #include <array>
 
 #include "dump/easy_run.h"
-#include "dump/utf8.h"
+#include "wire/utf8.h"
 #include "kparse/convert.h"
 #include "kparse/json.h"
 #include "support/utf8_of.h"

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
 // Sources: OASIS AMQP 1.0, part 1 (Types); IEEE 754-2008 for decimals; Azure's documentation of its described types.
 #include "headers/amqp_value.h"
+#include "kparse/text.h"
 
 #include <algorithm>
 #include <charconv>
-
-#include "headers/plain_text.h"
 
 namespace kparse {
 namespace {
@@ -184,7 +183,8 @@ Bytes without_amqp_prefix(Bytes bytes) noexcept {
   if (bytes.empty() || bytes[0] < static_cast<std::uint8_t>(AmqpCode::string8)) return bytes;
   Bytes rest = bytes;
   const std::optional<AmqpItem> item = take_amqp_item(rest);
-  const bool is_text = item && rest.empty() && item->is_text() && !item->content.empty() && is_printable(item->content);
+  const bool is_text =
+      item && rest.empty() && item->is_text() && !item->content.empty() && printable_utf8(text(item->content));
   return is_text ? item->content : bytes;
 }
 

@@ -7,10 +7,10 @@
 #include "headers/amqp_value.h"
 #include "headers/header_value.h"
 #include "headers/marks.h"
-#include "headers/plain_text.h"
 #include "headers/trace_context.h"
 #include "kparse/carriers.h"
 #include "kparse/convert.h"
+#include "kparse/text.h"
 #include "kparse/wrappers.h"
 #include "wire/json_scan.h"
 
@@ -24,14 +24,14 @@ Bytes bytes_of(std::string_view s) noexcept { return {reinterpret_cast<const std
 bool is_several_lines(Bytes v) noexcept {
   const auto is_space = [](std::uint8_t c) { return c == '\t' || c == '\n' || c == '\r'; };
   const bool may_be_number = v.size() <= 8;
-  return !std::ranges::all_of(v, is_space) && std::ranges::all_of(v, [&](std::uint8_t c) {
+  return !std::ranges::all_of(v, is_space) && plain_utf8(text(v)) && std::ranges::all_of(v, [&](std::uint8_t c) {
     return is_space(c) || (c >= 0x20 && c < 0x7f) || (c > 0x7f && !may_be_number);
   });
 }
 
 /// As text where it is one; else, of up to 8 bytes, as the number that Java frameworks write so; else as bytes.
 void raw(CarrierFields& out, std::string_view name, Bytes v) noexcept {
-  if (is_printable(v) || is_several_lines(v)) return out.text(name, text(v));
+  if (printable_utf8(text(v)) || is_several_lines(v)) return out.text(name, text(v));
   if (v.size() > 8) return out.bytes(name, v);
   std::uint64_t n = v[0] & 0x80 ? ~std::uint64_t{0} : 0;
   for (const std::uint8_t b : v) n = n << 8 | b;

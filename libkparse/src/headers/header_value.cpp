@@ -11,8 +11,8 @@
 
 #include "headers/amqp_value.h"
 #include "headers/marks.h"
-#include "headers/plain_text.h"
 #include "kparse/convert.h"
+#include "kparse/text.h"
 
 namespace kparse {
 namespace {
@@ -193,7 +193,7 @@ std::string header_type_names() {
 std::optional<HeaderValue> framework_value(const RecordHeader& header) noexcept {
   for (const FrameworkHeader& known : framework_headers) {
     if (known.name.size() != header.name.size() || !fits_pattern(header.name, known.name)) continue;
-    if (!known.may_be_printable && is_printable(header.value)) continue;
+    if (!known.may_be_printable && printable_utf8(text(header.value))) continue;
     if (MaybeValue value = known.type->read(header.value)) return value;
   }
   return std::nullopt;

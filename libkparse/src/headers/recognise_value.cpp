@@ -4,9 +4,9 @@
 #include <cstring>
 
 #include "headers/find_pair.h"
-#include "headers/plain_text.h"
 #include "headers/string_map_shapes.h"
 #include "kparse/carriers.h"
+#include "kparse/text.h"
 #include "kparse/wrappers.h"
 #include "wire/json_scan.h"
 #include "wire/schema_id.h"
@@ -25,7 +25,7 @@ bool may_be_length(Bytes v) noexcept { return load_be<std::uint32_t>(v.data() + 
 bool is_coordinator_key(Bytes key) noexcept {
   if (key.size() < 5 || load_be<std::uint16_t>(key.data()) > 32) return false;
   const auto length = load_be<std::uint16_t>(key.data() + 2);
-  return length > 0 && length <= key.size() - 4 && is_printable(key.subspan(4, length));
+  return length > 0 && length <= key.size() - 4 && printable_utf8(text(key.subspan(4, length)));
 }
 
 bool is_json_object(Bytes b) noexcept { return !b.empty() && (b[0] == '{' || b[0] == '[') && is_json(b); }
@@ -73,7 +73,7 @@ bool is_spring_embedded(Bytes v) noexcept {
   Bytes rest = h.headers;
   for (EmbeddedHeaders::Item item; h.next(rest, item);) {
     const Bytes value{reinterpret_cast<const std::uint8_t*>(item.value.data()), item.value.size()};
-    if (item.name.empty() || !is_printable(item.name) || !is_json(value)) return false;
+    if (item.name.empty() || !printable_utf8(item.name) || !is_json(value)) return false;
   }
   return true;
 }

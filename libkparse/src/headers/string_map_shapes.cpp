@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstring>
 
-#include "headers/plain_text.h"
+#include "kparse/text.h"
 #include "kparse/wrappers.h"
 #include "wire/json_scan.h"
 
@@ -14,7 +14,7 @@ namespace {
 
 bool printable_names(StringMap map) noexcept {
   for (StringMapEntry e; map.next(e);) {
-    if (e.name.empty() || !is_printable(e.name)) return false;
+    if (e.name.empty() || !printable_utf8(e.name)) return false;
   }
   return true;
 }

@@ -2,8 +2,10 @@
 """Whole and typed headers, and the ids of one trace."""
 
 import json
+import random
 import struct
 import unittest
+import uuid
 
 from kit.kparse_case import KparseCase
 from search_test import produce
@@ -59,6 +61,21 @@ class TypedHeaders(KparseCase):
 
     def found(self, capture, header, *args):
         return self.run_kparse("records", "-f", "%o ", "--header", header, *args, capture).split()
+
+    def test_random_uuids_are_found_by_their_spelling(self):
+        generator = random.Random(7)
+        ids = [uuid.UUID(int=generator.getrandbits(128), version=4) for _ in range(2000)]
+        capture = self.capture(*([["kafka_correlationId", {"hex": i.hex}]] for i in ids))
+        listing = self.run_kparse("records", "--full", capture)
+        self.assertEqual([i for i in ids if str(i) not in listing], [])
+        without_controls = [at for at, i in enumerate(ids) if all(b >= 0x20 and b != 0x7F for b in i.bytes)]
+        self.assertGreater(len(without_controls), 100)
+        for at in without_controls[:25]:
+            self.assertEqual(len(self.found(capture, f"kafka_correlationId={ids[at]}")), 1, ids[at])
+
+    def test_a_number_whose_bytes_are_not_utf8(self):
+        capture = self.capture([["kafka_replyPartition", packed(">i", -1)]])
+        self.assertEqual(len(self.found(capture, "kafka_replyPartition=-1")), 1)
 
     def test_cuts(self):
         capture = self.capture([["a", "x" * 3000 + "end"], ["b", "y" * 70000 + "end"]])

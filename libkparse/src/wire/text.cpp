@@ -3,7 +3,7 @@
 
 #include <cstring>
 
-#include "dump/utf8.h"
+#include "wire/utf8.h"
 
 namespace kparse {
 
