@@ -127,6 +127,19 @@ class HeaderCopies(KparseCase):
         )
         self.assertEqual(self.routes(capture)[0][3], {"tenant": "X-Tenant", "traceparent": "parent", "version": None})
 
+    def test_repeated_names(self):
+        tags = [["tag", "a"], ["tag", "b"], ["tag", "c"]]
+        cases = {"kept by a map": tags[2:], "one lost": tags[:2]}
+        self.check(
+            {name: [read(records(tags)), write(records(kept))] for name, kept in cases.items()},
+            [("in", "out", 5, {"tag": None})],
+        )
+        cases = {"reordered": tags[::-1], "one more": [*tags, ["tag", "d"]]}
+        self.check(
+            {name: [read(records(tags)), write(records(kept))] for name, kept in cases.items()},
+            [("in", "out", 5, {})],
+        )
+
     def test_a_part_of_a_word_is_no_new_name(self):
         capture = self.capture(read(records({"id": "1"})), write(records({"valid": "1"})))
         self.assertEqual(self.routes(capture)[0][3], {"id": None})

@@ -17,12 +17,16 @@ bool fits_under(TableLimit& limit, std::size_t rows) {
   return rows < limit.limit;
 }
 
-std::size_t header_value_hash(const RecordHeader& header) { return std::hash<std::string_view>{}(text(header.value)); }
+std::uint32_t header_value_hash(const RecordHeader& header) {
+  return static_cast<std::uint32_t>(std::hash<std::string_view>{}(text(header.value)));
+}
 
-bool has_header_named(const Record& record, std::string_view name) {
-  HeaderReader reader(record);
+/// Whether the copy has the name as often as the original.
+bool keeps_header(const Record& copy, const HeaderDigest& original) {
+  std::uint32_t count = 0;
+  HeaderReader reader(copy);
   for (RecordHeader header; reader.next(header);)
-    if (header.name == name) return true;
+    if (header.name == *original.name && ++count == original.count) return true;
   return false;
 }
 
@@ -129,8 +133,12 @@ void CopyAnalyzer::add_read(const RecordVisit& visit, const Record& record) {
   HeaderReader reader(record);
   for (RecordHeader header; reader.next(header) && fits_under(header_limit_, headers_.size());) {
     const std::string* const name = kept_name(header.name);
-    if (name != nullptr && std::ranges::count(headers_, name, &HeaderDigest::name) == 0)
-      headers_.push_back({name, header_value_hash(header)});
+    if (name == nullptr) continue;
+    if (const auto known = std::ranges::find(headers_, name, &HeaderDigest::name); known != headers_.end()) {
+      ++known->count;
+    } else {
+      headers_.push_back({name, header_value_hash(header), 1});
+    }
   }
   for (const CopyParty* writer : matcher_.add_read(visit, record, headers_))
     if (Tally* const tally = tally_of(*writer, visit.party->topic)) ++tally->ahead;
@@ -147,7 +155,7 @@ void CopyAnalyzer::add_written(const RecordVisit& visit, const Batch& batch, con
   tally->weight += match.weight;
   if (!visit.selected && !match.read.selected) return;
   headers_ = match.headers;
-  std::erase_if(headers_, [&](const HeaderDigest& header) { return has_header_named(record, *header.name); });
+  std::erase_if(headers_, [&](const HeaderDigest& header) { return keeps_header(record, header); });
   const unsigned lacking = headers_.empty() ? 0 : 1;
   tally->lacking += lacking;
   if (match.weight == 0) {

@@ -41,9 +41,11 @@ bool is_mirror_maker(const CopyParty& writer) {
 }
 
 void keep_common_headers(std::vector<HeaderDigest>& headers, const std::vector<HeaderDigest>& others) {
-  std::erase_if(headers, [&](const HeaderDigest& header) {
-    return std::ranges::find(others, header.name, &HeaderDigest::name) == others.end();
-  });
+  for (HeaderDigest& header : headers) {
+    const auto other = std::ranges::find(others, header.name, &HeaderDigest::name);
+    header.count = other == others.end() ? 0 : std::min(header.count, other->count);
+  }
+  std::erase_if(headers, [](const HeaderDigest& header) { return header.count == 0; });
 }
 
 }  // namespace

@@ -32,7 +32,8 @@ struct CopyParty {
 
 struct HeaderDigest {
   const std::string* name;  ///< Equal names have one address.
-  std::size_t value;        ///< Its hash.
+  std::uint32_t value;      ///< The hash of the first value.
+  std::uint32_t count;      ///< How often the record has the name.
 };
 
 /// Where a record was read or written.
