@@ -122,6 +122,21 @@ TEST(EncodeCommand, NumbersThatNoDoubleHolds) {
   for (const char* value : {"1.7976931348623157e308", "1e-400", "1.5e3"}) EXPECT_EQ(encode(value).status, 0) << value;
 }
 
+TEST(EncodeCommand, NeedsNoOptionAfterDecode) {
+  const std::string request = "0012" "0000" "00000001" "0004" "227d7b5c";  // ApiVersions; the client id is "}{ and a backslash
+  const std::string frames = "0000000e" + request + "0000000a" "00000001" "0000" "00000000";
+  const std::string json = run({"decode", frames}).out;
+  EXPECT_EQ(run({"encode"}, json).out, frames + "\n");
+  EXPECT_EQ(run({"encode", "--frame"}, json).out, frames + "\n");
+  EXPECT_EQ(run({"encode", "--header"}, run({"decode", request}).out).out, request + "\n");
+
+  const Result cut = run({"encode"}, json + R"({"message":)");
+  EXPECT_EQ(cut.status, 1);
+  EXPECT_EQ(cut.out, "");
+  EXPECT_NE(cut.err.find("message 3"), std::string::npos) << cut.err;
+  EXPECT_EQ(run({"encode"}, "\n").status, 2);
+}
+
 TEST(EncodeCommand, WrongUsage) {
   const auto refused = [](std::vector<std::string> arguments, const char* why) {
     arguments.insert(arguments.begin(), "encode");
@@ -129,7 +144,7 @@ TEST(EncodeCommand, WrongUsage) {
     EXPECT_EQ(r.status, 2) << why;
     EXPECT_NE(r.err.find(why), std::string::npos) << r.err;
   };
-  refused({}, "one of --message and --batch is needed");
+  refused({}, "--message is needed");
   refused({"--message", "MetadataRequest"}, "--version is needed");
   refused({"--message", "MetadataRequset", "--version", "1"}, "did you mean MetadataRequest");
   refused({"--message", "MetadataRequest", "--version", "99"}, "has no version 99, only 0 to 13");

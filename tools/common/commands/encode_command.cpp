@@ -24,8 +24,7 @@ class Encode final : public Command {
             .examples =
                 "  kparse encode --message ListGroupsRequest --version 4 '{\"statesFilter\":[\"Stable\"]}'\n"
                 "  kparse encode --message MetadataRequest --version 12 --raw request.json > request.bin\n"
-                "  kparse decode --message FetchRequest --version 12 --header 0001... | kparse encode --message "
-                "FetchRequest --version 12 --frame\n"
+                "  kparse decode --raw-records request.bin | kparse encode --raw > copy.bin\n"
                 "  kparse encode --batch < messages.ndjson\n",
             .formats = {Format::text},
             .takes = Takes::nothing,
@@ -34,7 +33,7 @@ class Encode final : public Command {
 
   void declare(OptionTable& table) override {
     add_text(table,
-             {"--message", "NAME", "Kafka's name of the message: FetchRequest, OffsetCommitValue, ..."},
+             {"--message", "NAME", "Kafka's name of the message, such as FetchRequest (default: as in decode's JSON)"},
              job_.name);
     add_message_version(table, "The message's version", job_.version);
     add_flag(table, "--header", job_.header,
@@ -74,8 +73,6 @@ class Encode final : public Command {
   }
 
   int one(Context& context, JobEncoder& encoder) {
-    if (job_.name.empty()) return usage_error(context, "encode", "one of --message and --batch is needed");
-    if (job_.version < 0) return usage_error(context, "encode", "--version is needed");
     std::vector<std::uint8_t> text;
     std::error_code none;
     const bool given = input_.find_first_not_of(" \t\n") != std::string::npos &&
@@ -83,30 +80,60 @@ class Encode final : public Command {
     if (context.input) input_ = *context.input;
     if (given || context.input) {
       text.assign(input_.begin(), input_.end());
-      input_ = job_.name;
+      input_ = job_.name.empty() ? "JSON" : job_.name;
     } else {
       if (input_.empty()) input_ = "-";
       const InputFile in = open_input(input_);
       if (!in || !read_all(in.get(), text)) return unreadable(context);
       if (input_ == "-") input_ = "standard input";
     }
+    const std::string json = text_file_to_utf8({text.begin(), text.end()});
+    const std::vector<std::string_view> messages =
+        names_message() ? std::vector<std::string_view>{json} : split_json_values(json);
+    if (messages.empty()) return usage_error(context, "encode", missing_option());
+    Writer bytes;
+    for (std::size_t i = 0; i < messages.size(); ++i) {
+      const std::string source = messages.size() == 1 ? input_ : fmt::format("{}, message {}", input_, i + 1);
+      if (const int status = append(context, encoder, messages[i], source, bytes); status != status_done) return status;
+    }
+    write(context, bytes.view());
+    return status_done;
+  }
+
+  bool names_message() const { return !job_.name.empty() && job_.version >= 0; }
+
+  const char* missing_option() const {
+    return job_.name.empty() ? "--message is needed, because the input does not name its message as decode's JSON does"
+                             : "--version is needed";
+  }
+
+  /// Fills what the options leave out from the JSON of `decode`. Returns "" or what is wrong.
+  std::string complete_job(const Json& json, EncodeJob& job) const {
+    if (names_message()) return "";
+    if (!json.IsObject() || !json.HasMember("message") || !json.HasMember("version") || !json.HasMember("body"))
+      return missing_option();
+    job.frame = job.frame || !job.header;
+    const std::string wrong = job.name.empty() ? take_text(json, "message", job.name) : "";
+    return wrong.empty() && job.version < 0 ? take_number(json, "version", job.version) : wrong;
+  }
+
+  int append(Context& context, JobEncoder& encoder, std::string_view json, const std::string& source, Writer& bytes) {
     rapidjson::Document d;
-    if (const std::string wrong = parse_json(text_file_to_utf8({text.begin(), text.end()}), d);
-        !wrong.empty()) {
-      context.diagnostics.error(input_, wrong);
+    if (const std::string wrong = parse_json(json, d); !wrong.empty()) {
+      context.diagnostics.error(source, wrong);
       return status_findings;
     }
-    Writer bytes;
-    if (const std::string wrong = encoder.run(job_, d, bytes); !wrong.empty())
+    EncodeJob job = job_;
+    if (const std::string wrong = complete_job(d, job); !wrong.empty()) return usage_error(context, "encode", wrong);
+    if (const std::string wrong = encoder.run(job, d, bytes); !wrong.empty())
       return usage_error(context, "encode", wrong);
-    for (const auto& n : encoder.notes()) context.diagnostics.warning(input_, place(n.field) + n.message);
+    for (const auto& n : encoder.notes()) context.diagnostics.warning(source, place(n.field) + n.message);
     if (encoder.error()) {
       char path[512], message[512];
-      context.diagnostics.error(input_, fmt::format("{}{}", place(path_of(encoder.error().place, path)),
+      context.diagnostics.error(source, fmt::format("{}{}", place(path_of(encoder.error().place, path)),
                                                     message_of(encoder.error(), message)));
       return status_findings;
     }
-    write(context, bytes.view());
     return status_done;
   }
 
