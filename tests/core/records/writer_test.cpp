@@ -39,6 +39,22 @@ TEST(RecordWriterTest, TheExampleOfTheFormatDescription) {
                "ffffffffffff0000000228000000046b3104763106026102310261010262000c000a02010100"));
 }
 
+// A record ends with the lengths of its key and value, and its headers. In a zigzag varint, 0 is 00 and -1 is 01.
+TEST(RecordWriterTest, EmptyIsNotNull) {
+  const auto end_of = [](Bytes bytes) {
+    const RecordHeader headers[] = {{"h", bytes}};
+    const NewRecord records[] = {{.key = bytes, .value = bytes, .headers = headers}};
+    const Blob batch = write({}, records);
+    return Blob(batch.end() - 6, batch.end());
+  };
+  const Blob none;
+  EXPECT_EQ(end_of(non_null_bytes(none)), from_hex("000002026800"));
+  EXPECT_EQ(end_of(non_null_bytes(std::string_view())), from_hex("000002026800"));
+  EXPECT_EQ(end_of(null_bytes), from_hex("010102026801"));
+  EXPECT_EQ(end_of(none), from_hex("010102026801")) << "as released";
+  EXPECT_EQ(text(non_null_bytes("abc")), "abc");
+}
+
 TEST(RecordWriterTest, OldMessages) {
   const NewRecord hi[] = {{.timestamp = some_time, .value = view("hi")}};
   EXPECT_EQ(write({.magic = 0, .base_offset = 7}, hi),
