@@ -163,7 +163,7 @@ class DecodeOptions(_ValueOptions, total=False):
 
 class EncodeOptions(TypedDict, total=False):
     message: str | None
-    """Kafka's name of the message: FetchRequest, OffsetCommitValue, ..."""
+    """Kafka's name of the message, such as FetchRequest (default: as in decode's JSON)."""
     version: _Number | None
     """The message's version."""
     header: bool | None
