@@ -35,9 +35,12 @@ enum class Fit : std::uint8_t {
 [[nodiscard]] bool fits_some_response(Bytes after_id);
 
 /// The whole request: header and body. An ApiVersions request newer than the tables fits by its header, and by its
-/// first two fields, which are the same since version 3. `at_its_place`: a frame begins here for sure, so that a client
-/// id may have control characters if all else fits exactly.
-[[nodiscard]] Fit fit_request(const RequestHead&, Bytes data, std::uint32_t size, bool at_its_place = false);
+/// first two fields, which are the same since version 3. If the client id has control characters, all else must fit exactly.
+[[nodiscard]] Fit fit_request(const RequestHead&, Bytes data, std::uint32_t size);
+
+/// Whether the client id leaves it to the body to prove the request: at least half of it is printable, or the body is
+/// that of a Produce request, which has enough structure of its own.
+[[nodiscard]] bool has_credible_client_id(const RequestHead&) noexcept;
 
 inline constexpr std::uint32_t largest_request = 104'857'600;  ///< socket.request.max.bytes
 inline constexpr std::size_t sound_enough = 4096;  ///< well-formed bytes by which a frame that isn't whole is believed

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "frame/guess.h"
 
+#include <algorithm>
+
+#include "decode/unmatched_response.h"
 #include "frame/fit.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
@@ -40,35 +43,32 @@ bool is_api_versions(Bytes b) {
          fit_response(api, 3, b, b.size(), layout) == Fit::exact;
 }
 
-/// Looks for a record batch or message whose checksum is right.
-struct Batches : Sink {
-  bool found = false;
-  void records(NodeId, Bytes b, Bytes) noexcept {
-    const std::size_t size = possible_batch_size(b);
-    found = found || (size > 0 && size <= b.size() && batch_crc_is_right(b.first(size)));
-  }
-};
-
-bool has_records(std::int16_t key, Bytes b) {
-  const Message& m = *find_api(key)->response;
-  thread_local ProgramSet programs(Interest::everything());
-  if (b.size() < 26) return false;
-  for (int version = m.versions.hi; version >= m.versions.lo; --version) {
-    const bool flexible = m.flexible.has(version);
-    if (flexible && b[0] != 0) continue;
-    Batches sink;
-    if (!walk(programs.require(m, version), flexible ? b.subspan(1) : b, sink) && sink.found) return true;
-  }
-  return false;
+bool begins_with_right_crc(Bytes records) noexcept {
+  const std::size_t size = possible_batch_size(records);
+  return size > 0 && size <= records.size() && batch_crc_is_right(records.first(size));
 }
 
 }  // namespace
 
 std::int16_t guess_response(Bytes b) {
   if (is_api_versions(b)) return api_key::api_versions;
-  for (const std::int16_t key : {api_key::fetch, api_key::share_fetch})
-    if (has_records(key, b)) return key;
-  return -1;
+  const ResponseLayout layout = find_response_layout(b, b.size());
+  const bool is_fetch = layout.api_key == api_key::fetch || layout.api_key == api_key::share_fetch;
+  return is_fetch && std::ranges::any_of(layout.fields, begins_with_right_crc) ? layout.api_key : std::int16_t{-1};
+}
+
+bool begins_fetch_response(Bytes b) {
+  constexpr std::size_t header = 8;
+  constexpr std::uint32_t largest_response = 256u << 20;
+  // The body begins with a throttle time of less than a minute.
+  if (b.size() < header + 2 || b[header] != 0 || b[header + 1] != 0 || load_be<std::int32_t>(&b[4]) < 0) return false;
+  const auto size = load_be<std::uint32_t>(b.data());
+  if (size < batch_header_size || size > largest_response) return false;
+  const Bytes body = b.first(std::min<std::size_t>(b.size(), size + 4)).subspan(header);
+  const ResponseLayout layout = find_response_layout(body, size - 4);
+  int version = 0;
+  return std::ranges::any_of(layout.fields, [](Bytes records) { return records.empty() || has_batch_header(records); }) &&
+         fit_response(*find_api(layout.api_key), layout.version, body, size - 4, version) != Fit::bad;
 }
 
 }  // namespace kparse::frame

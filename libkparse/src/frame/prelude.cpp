@@ -170,16 +170,17 @@ Prelude::Start Prelude::starts_request(SideState& s, bool last) const {
     if (h.fixed_part && !h.known) return Start::no;
     if (h.state == RequestHead::State::cut && !final && data.size() < sound_enough) return Start::wait;
     const bool named = h.state == RequestHead::State::whole && !h.client_id.empty() && printable(h.client_id);
-    return named && fit_request(h, data, size, true) == Fit::so_far ? Start::yes : Start::no;
+    return named && fit_request(h, data, size) == Fit::so_far ? Start::yes : Start::no;
   }
   if (is_gssapi_token(data, size)) return Start::yes;
   if (size < 8) return Start::no;
   if (data.size() == size && looks_like_token(Side::client, data)) return Start::yes;  // sent without a handshake
   const RequestHead h = read_request_head(data, size);
-  if (h.state == RequestHead::State::bad || !textual(h.client_id)) return Start::no;
+  if (h.state == RequestHead::State::bad) return Start::no;
   if (!h.fixed_part) return final ? Start::no : Start::wait;
   const bool is_named = h.client_id_whole && !h.client_id.empty() && printable(h.client_id);
-  const Fit fits = fit_request(h, data, size, true);
+  const Fit fits = fit_request(h, data, size);
+  if (fits == Fit::bad && !textual(h.client_id)) return Start::no;
   if (data.size() == size) return fits == Fit::exact || fits == Fit::surplus || is_named ? Start::yes : Start::no;
   if (!final) {
     s.start_need = std::min<std::size_t>(4 + static_cast<std::size_t>(size), std::max<std::size_t>(2 * b.size(), 32));
@@ -281,7 +282,7 @@ bool Prelude::known_answer(int direction) const {
   const Bytes b = side_[direction].front();
   if (b.size() < 8 || !response_header(b)) return false;
   const auto size = load_be<std::uint32_t>(b.data());
-  if (size > b.size() - 4) return false;
+  if (size > b.size() - 4) return begins_fetch_response(b);
   const Bytes after_id = b.subspan(8, size - 4);
   const bool needs_kind = side_[direction].from_syn && !to_kafka_port[1 - direction];
   return needs_kind ? guess_response(after_id) >= 0 : fits_some_response(after_id);

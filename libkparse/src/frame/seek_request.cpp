@@ -56,7 +56,7 @@ Verdict RequestSeeker::judge(Bytes b, bool last, std::string_view client_id) {
       // A snapshot length leaves little of it. Older versions of Produce are too much like responses.
       const bool writes = h.key == api_key::produce && h.version >= 3;
       const bool named = h.client_id.size() >= 2 && printable(h.client_id) && (writes || h.key != api_key::produce);
-      const bool credible = (named && sound >= 8) || (writes && h.client_id.empty() && sound >= 128);
+      const bool credible = (named && sound >= 8) || (writes && sound >= 128);
       if (!known_name && !credible && (h.client_id.size() < 2 || sound < 4096)) return Verdict::no;
       evidence_ = sound >= 64 ? Evidence::strong : Evidence::weak;
       return holds_request(b.subspan(1), budget_) ? Verdict::no : Verdict::yes;

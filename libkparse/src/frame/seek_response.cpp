@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "frame/fit.h"
+#include "frame/guess.h"
 #include "frame/seek.h"
 
 namespace kparse::frame {
@@ -210,6 +211,9 @@ Sought ResponseSeeker::seek(Bytes window, bool last, const Tracker& tracker, boo
   need_ = 0;
   if (last && edge == Edge::gap && tracker.requests() > 0 && tiled(window, tracker.newest_id())) return found(window, 0);
   if (last && edge == Edge::first && unrequested_responses(window)) return found(window, 0);
+  // No later message can confirm a first response that is about to be dropped.
+  if ((last || window.size() > window_limit) && edge == Edge::first && begins_fetch_response(window))
+    return found(window, 0);
   for (; scanned_ + least_response <= window.size(); ++scanned_) {
     const std::uint8_t* p = window.data() + scanned_;
     if (!begins_response(p)) continue;

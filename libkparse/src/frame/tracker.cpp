@@ -381,7 +381,7 @@ bool Tracker::State::plausible_request(std::uint32_t size, Bytes begin) noexcept
   if (h.state == RequestHead::State::bad) return false;
   if (!h.fixed_part) return true;
   const bool as_before = h.client_id_whole ? same_text(h.client_id, client_id) : client_id.starts_with(h.client_id);
-  if (h.known) return as_before || frame::textual(h.client_id);
+  if (h.known) return as_before || frame::textual(h.client_id) || frame::has_credible_client_id(h);
   // Keys and versions newer than the tables are welcome where a client id stands behind them.
   const bool named = !h.client_id_null && !h.client_id.empty() && frame::printable(h.client_id);
   if (h.api && h.version > h.api->request->versions.hi) return named || h.client_id_null || begin.size() < 10;
@@ -391,7 +391,7 @@ bool Tracker::State::plausible_request(std::uint32_t size, Bytes begin) noexcept
 bool Tracker::continues(Side side, std::uint32_t size, Bytes begin) const {
   if (side == Side::client) {
     const RequestHead h = frame::read_request_head(begin, size);
-    return !h.known || h.state != RequestHead::State::whole || frame::fit_request(h, begin, size, true) != Fit::bad;
+    return !h.known || h.state != RequestHead::State::whole || frame::fit_request(h, begin, size) != Fit::bad;
   }
   if (begin.size() < 4) return true;
   const auto id = load_be<std::int32_t>(begin.data());

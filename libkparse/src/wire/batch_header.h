@@ -29,6 +29,17 @@ inline constexpr std::size_t batch_header_size = 61;                            
   return size > 0 && head[batch_magic_at] == 2 && size < batch_header_size ? 0 : size;
 }
 
+/// Whether `head` begins with the whole header of a batch of magic 2 that has records, and no field of it is
+/// impossible.
+[[nodiscard]] inline bool has_batch_header(Bytes head) noexcept {
+  constexpr std::size_t attributes_at = 21, last_offset_delta_at = 23, count_at = 57;
+  constexpr std::uint16_t known_attributes = 0x7f;
+  if (head.size() < batch_header_size || head[batch_magic_at] != 2 || possible_batch_size(head) == 0) return false;
+  const auto count = load_be<std::int32_t>(&head[count_at]);
+  return load_be<std::uint16_t>(&head[attributes_at]) <= known_attributes && count > 0 &&
+         load_be<std::int32_t>(&head[last_offset_delta_at]) >= count - 1;
+}
+
 /// `batch` must have exactly its possible_batch_size().
 [[nodiscard]] inline bool batch_crc_is_right(Bytes batch) noexcept {
   return batch[batch_magic_at] == 2 ? crc32c(batch.subspan(21)) == load_be<std::uint32_t>(&batch[17])
