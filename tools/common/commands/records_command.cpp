@@ -46,6 +46,7 @@ class RecordsCommand final : public Command {
     add_repeated(table, {"--without-header", "NAME[=VALUE]", "Only records without this header, and no transaction markers"}, append_to(filter.without_headers))
         .takes_urls();
     add_flag(table, "--unverified", listing_.unverified, "Also list the whole records of batches that the capture has cut, with a mark");
+    add_flag(table, "--unmatched", listing_.unmatched, "Also list the batches of responses without a request. Their topic and partition are unknown");
     add_count_option(table, "records", listing_.count);
     add_text(table,
              {"--template,-f", "FORMAT", "Write each record in this layout, as with kcat -f"},

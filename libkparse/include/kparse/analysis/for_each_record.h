@@ -33,6 +33,9 @@ struct CapturedRecord : RecordView {
   std::int64_t time_ns;             ///< When its message was complete, in nanoseconds since 1970.
   bool aborted;                     ///< The Fetch response lists its transaction as aborted.
   bool unverified;                  ///< The capture has cut its batch. Only with ListingOptions::unverified.
+  /// The request of its response is missing, so `topic` is empty and `partition` -1. Only with
+  /// ListingOptions::unmatched.
+  bool unmatched = false;
 };
 
 struct [[nodiscard]] CaptureResult {

@@ -81,6 +81,9 @@ struct ListingOptions {
   bool unverified = false;
   /// `frames` lists the ends of connections in data formats too, and the abnormal ones with MessageFilter::errors.
   bool ends = false;
+  /// `records` also lists the batches of responses whose request is missing, if they have magic 2 and a right CRC.
+  /// Their topic, partition and client id are unknown, and so is whether they were aborted.
+  bool unmatched = false;
 };
 
 /// What is wrong with a template such as "%t %p %o %k=%s\n", or "". The tokens are in docs/commands/frames.md.

@@ -19,6 +19,7 @@ struct RecordExtras {
   const HeaderTypes* header_types = nullptr;
   bool full = false;  ///< text cuts nothing
   bool unverified = false;  ///< records of cut batches are listed, so CSV has a column for their mark
+  bool unmatched = false;   ///< The same for the records of responses without a request.
 };
 
 /// [{"kind","where":"headers"|"value","confidence","fields":{...}},...], or null where nothing was found. A field that

@@ -131,7 +131,7 @@ void RecordJson::begin_field(const RecordsPlace& p) {
   if (capture_.size() == 0 || p.at.file != file_) write_capture(p.at.file);
   if (!party_members_.ok() || !capture_.ok()) throw_no_memory();
   if (time_ns_ == 0 || p.at.time_ns != time_ns_) set_time(p.at.time_ns);
-  place_ = {p.at.packet, {p.topic.data(), p.topic.size()}, p.topic_id, p.partition, p.stored};
+  place_ = {p.at.packet, {p.topic.data(), p.topic.size()}, p.topic_id, p.partition, p.stored, p.has_partition(), p.unmatched};
   internal_.set_topic(p.topic);
 }
 
@@ -193,7 +193,7 @@ void RecordJson::write_stored_place() {
   }
   {
     Pen pen(w, head_members_.size());
-    p.stored && p.partition < 0 ? pen << R"(,"partition":null)" : pen << R"(,"partition":)" << p.partition;
+    !p.has_partition ? pen << R"(,"partition":null)" : pen << R"(,"partition":)" << p.partition;
     pen << R"(,"baseOffset":)" << b.base_offset << "," << head_members_.view();
   }
   if (b.count != 1) shared_.append(w.view().substr(from));
@@ -211,9 +211,10 @@ void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int6
     b.control ? pen << R"(,"control":")" << control << "\"" : pen << R"(,"control":null)";
     pen << R"(,"keySize":)" << size_of(r.key) << R"(,"valueSize":)" << size_of(r.value);
   }
-  if (aborted_ || unverified_ || share_fetched_) [[unlikely]] {
+  if (aborted_ || unverified_ || share_fetched_ || place_.unmatched) [[unlikely]] {
     if (aborted_) w.append(R"(,"aborted":true)");
     if (unverified_) w.append(R"(,"unverified":true)");
+    if (place_.unmatched) w.append(R"(,"unmatched":true)");
     if (share_fetched_) {
       w.append(R"(,"acquired":)");
       w.append(!acquired_.has_value() ? "null" : *acquired_ ? "true" : "false");

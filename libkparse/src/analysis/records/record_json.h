@@ -46,7 +46,7 @@ class RecordJson final : public RecordOut {
     std::string_view topic;
     const std::uint8_t* topic_id = nullptr;
     std::int32_t partition = -1;
-    bool stored = false;
+    bool stored = false, has_partition = true, unmatched = false;
   } place_;
   JsonWriter shared_;  ///< what all lines of the batch begin with, once one is written
   JsonWriter lines_;

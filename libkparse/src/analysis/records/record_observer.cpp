@@ -5,11 +5,13 @@
 #include <span>
 #include <utility>
 
+#include "decode/unmatched_response.h"
 #include "kparse/api_key.h"
 #include "kparse/prefetch.h"
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
 #include "records/first_batch.h"
+#include "schema/secrets.h"
 
 namespace kparse::analysis {
 namespace {
@@ -172,18 +174,28 @@ void RecordObserver::begin_response(const ConversationInfo& c, const Response& r
   sole_ = r.matched ? conversation_->waiting.sole(r.serial) : nullptr;
 }
 
-void RecordObserver::count_unmatched(const ConversationInfo& c, const Response& r) {
-  constexpr std::size_t smallest_with_a_record = 59;  // Fetch v0, with an empty message of format 0
-  const bool may_have_records = r.frame.whole() ? r.guess == api_key::fetch || r.guess == api_key::share_fetch
-                                                : r.frame.size >= smallest_with_a_record;
-  if (!may_have_records || has_stopped() || (selects_unmatched_ && !selects_unmatched_(c, r))) return;
-  if (unread_.unmatched++ == 0) unread_.unmatched_at = r.frame.first;
+void RecordObserver::take_unmatched(const ConversationInfo& c, const Response& r) {
+  constexpr std::size_t id_size = 4, smallest_with_a_record = 59;  // Fetch v0, with an empty message of format 0
+  const Frame& f = r.frame;
+  if (f.size < smallest_with_a_record || has_stopped() || (selects_unmatched_ && !selects_unmatched_(c, r))) return;
+  const UnmatchedBatches found = find_unmatched_batches(f.data.subspan(std::min(id_size, f.data.size())), f.size - id_size);
+  const Via via = found.api_key == api_key::share_fetch      ? Via::share_fetch
+                  : found.api_key == api_key::fetch_snapshot ? Via::snapshot
+                                                             : Via::fetch;
+  const std::string_view topic = found.is_metadata_log ? metadata_log_name : "";
+  const RecordsPlace place{c, stamp_of(f), {}, true, via, topic, nullptr, -1, false, true};
+  const bool gives = unmatched_ && (!selects_ || selects_(place));
+  if (gives)
+    for (const Bytes set : found.sets) give(place, set, -1);
+  if (f.whole() && (gives ? !found.has_others : !found.has_records())) return;
+  if (unread_.unmatched++ == 0) unread_.unmatched_at = f.first;
+  unread_.unmatched_has_batches |= !found.sets.empty();
 }
 
 void RecordObserver::end_response(const ConversationInfo& c, const Response& r, const Error& error) {
   response_ = nullptr;
   if (error) end_undecoded(c, r.frame, r.api_key, error);
-  if (!r.matched) return count_unmatched(c, r);
+  if (!r.matched) return take_unmatched(c, r);
   if ((r.api_key == api_key::fetch || r.api_key == api_key::share_fetch) && !fits_ && r.known && !error)
     check_surplus(c, r.frame, *r.api->response, r.version, r.body);
   if (answers_.size() > 1) sort_answers();

@@ -46,18 +46,21 @@ class RecordObserver final : public Observer, RoutineObserver {
     Stamp cut_at;
     std::uint64_t unmatched = 0;  ///< responses that may have records, but cannot be decoded without their request
     Stamp unmatched_at;
+    bool unmatched_has_batches = false;  ///< include_unmatched() would give some of their records.
     std::uint64_t undecoded = 0;  ///< whole messages that may have records, but are malformed or of an unknown version
     Error undecoded_error;
     Stamp undecoded_at;
   };
   /// Also gives the whole records of batches that the capture has cut.
   void include_unverified() noexcept { unverified_ = true; }
+  /// Also gives the batches that prove themselves in responses without a request.
+  void include_unmatched() noexcept { unmatched_ = true; }
   /// A stop cuts the messages in flight, so nothing counts as cut or unmatched once `output` is no longer wanted.
   void stop_with(const Output& output) noexcept { output_ = &output; }
   /// Opens only the fields for which `selects` is true.
   void select(std::function<bool(const RecordsPlace&)> selects) { selects_ = std::move(selects); }
   using ResponseTest = std::function<bool(const ConversationInfo&, const Response&)>;
-  /// Counts only the responses without a request for which `selects` is true.
+  /// Takes only the responses without a request for which `selects` is true.
   void select_unmatched(ResponseTest selects) { selects_unmatched_ = std::move(selects); }
   using MessageTest = std::function<bool(const ConversationInfo&, const Stamp&, int api_key)>;
   /// Likewise for the messages that cannot be decoded.
@@ -97,7 +100,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   void on_fetch_partitions(std::span<const PartitionData>) override;
 
   Conversation& state_of(const ConversationInfo& c) { return conversations_.get(c, c); }
-  [[gnu::cold, gnu::noinline]] void count_unmatched(const ConversationInfo&, const Response&);
+  [[gnu::cold, gnu::noinline]] void take_unmatched(const ConversationInfo&, const Response&);
   [[gnu::cold, gnu::noinline]] void end_undecoded(const ConversationInfo&, const Frame&, int key, const Error&);
   /// A count that is too low leaves records among the bytes after the last field, which no event reports.
   [[gnu::noinline]] void check_surplus(const ConversationInfo&, const Frame&, const Message&, int version, Bytes body);
@@ -143,7 +146,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   const Output* output_ = nullptr;
   const std::uint8_t* first_field_ = nullptr;  ///< of the current response, among those with any bytes
   bool fits_ = false;                          ///< a fast path has read the current response to its end
-  bool unverified_ = false;
+  bool unverified_ = false, unmatched_ = false;
   Unread unread_;
   std::uint64_t records_ = 0;
 };

@@ -29,7 +29,9 @@ struct RecordsPlace {
   /// Read from a broker's file, so there is no packet or connection. The time is then the record's own. It is negative
   /// if it is unknown, and so is the partition.
   bool stored = false;
+  bool unmatched = false;  ///< Its response has no request, so the partition is -1 and only the metadata log is named.
 
+  [[nodiscard]] bool has_partition() const noexcept { return partition >= 0 || !(stored || unmatched); }
   [[nodiscard]] std::string_view via_name() const noexcept {
     return stored && via != Via::snapshot ? "segment" : name_of(via);
   }

@@ -34,6 +34,8 @@ void RecordRows::begin_field(const RecordsPlace& place) {
   place_.client_id_null = place.client_id_null;
   place_.via = place.via_name();
   place_.stored = place.stored;
+  place_.has_partition = place.has_partition();
+  place_.unmatched = place.unmatched;
   place_.topic = place.topic;
   place_.topic_id = place.topic_id != nullptr ? uuid_text(place.topic_id) : std::string();
   place_.partition = place.partition;
@@ -57,7 +59,7 @@ void RecordRows::describe_place() {
   f_.text("via", place_.via);
   f_.text_or_null("topic", place_.topic);
   f_.text_or_null("topicId", place_.topic_id);
-  f_.integer("partition", place_.partition, captured || place_.partition >= 0);
+  f_.integer("partition", place_.partition, place_.has_partition);
 }
 
 void RecordRows::describe_bytes(std::string_view name, Bytes bytes) {
@@ -159,6 +161,7 @@ void RecordRows::record(const Batch& batch, const Record& record, std::optional<
     f_.add("aborted", FieldType::boolean, true, aborted_);
     if (extras_.unverified || form_ == Form::typed) f_.add("unverified", FieldType::boolean, true, unverified_);
     f_.add("acquired", FieldType::boolean, acquired_.value_or(false), acquired_.has_value());
+    if (extras_.unmatched || form_ == Form::typed) f_.add("unmatched", FieldType::boolean, true, place_.unmatched);
   });
 }
 

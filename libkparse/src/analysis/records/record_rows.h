@@ -55,7 +55,7 @@ class RecordRows final : public RecordOut {
     std::string client, server, client_id, topic, topic_id, translated_client, translated_server;
     bool client_id_null = false;
     std::string_view via;
-    bool stored = false;
+    bool stored = false, has_partition = true, unmatched = false;
     std::int32_t partition = -1;
   } place_;
   JsonWriter scratch_;

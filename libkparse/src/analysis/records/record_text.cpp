@@ -29,7 +29,7 @@ void RecordText::begin_field(const RecordsPlace& p) {
   topic_.clear();
   p.topic.empty() && p.topic_id ? append_printable(topic_, uuid_text(p.topic_id)) : append_printable(topic_, p.topic);
   topic_.append("-").append(fmt::format_int(p.partition).c_str());
-  if (p.stored && p.partition < 0) topic_ = "?";
+  if (!p.has_partition()) topic_ = "?";
   stored_ = p.stored;
   topic_name_ = p.topic;
   internal_.set_topic(p.topic);

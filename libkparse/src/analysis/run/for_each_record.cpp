@@ -118,7 +118,8 @@ class CallbackRecords final : public RecordOut {
                                   place.at.packet,
                                   place.at.time_ns,
                                   aborted_,
-                                  unverified_};
+                                  unverified_,
+                                  place.unmatched};
     try {
       if (callback_(captured)) return;
     } catch (...) {

@@ -222,8 +222,11 @@ void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& op
   if (unread.unmatched > 0) {
     diagnostics.warning(file_of(unread.unmatched_at),
                         fmt::format("fetched records may be missing: the capture has {} without a request, the first "
-                                    "at packet {}, which cannot be decoded",
-                                    plural(unread.unmatched, "response"), unread.unmatched_at.packet));
+                                    "at packet {}, which cannot be decoded{}",
+                                    plural(unread.unmatched, "response"), unread.unmatched_at.packet,
+                                    unread.unmatched_has_batches && !options.unmatched
+                                        ? ". --unmatched lists their batches, without topic and partition"
+                                        : ""));
   }
   if (unread.snapshot_bytes > 0) {
     diagnostics.warning(
@@ -255,7 +258,8 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
                             .values = setup.bytes == BytesAs::nothing ? nullptr : setup.records.values,
                             .header_types = &header_types,
                             .full = setup.full,
-                            .unverified = setup.unverified};
+                            .unverified = setup.unverified,
+                            .unmatched = setup.unmatched};
   const auto formatter = input.records != nullptr ? nullptr : make_record_out(setup, extras, out, csv, segments);
   RecordOut* const lines = input.records != nullptr ? input.records : formatter.get();
   RecordSelection selection(setup.record_filter, !setup.record_template, limit, *lines, setup.records.values,
@@ -267,6 +271,7 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
   RecordObserver observer(*pipeline.cluster, setup.records, selected, ProduceHold::default_limit, pipeline.memory_hook);
   observer.stop_with(*pipeline.output);
   if (setup.unverified) observer.include_unverified();
+  if (setup.unmatched && setup.record_filter.partitions.empty()) observer.include_unmatched();
   const Criteria criteria(pipeline, *pipeline.cluster);
   const bool filtered = has_filters(pipeline) && !segments;
   if (filtered)
