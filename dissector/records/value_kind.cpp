@@ -3,19 +3,11 @@
 
 #include <algorithm>
 
-#include "kparse/text.h"
+#include "wire/utf8.h"
 
 namespace kparse::dissector {
 
-bool is_text(Bytes v) noexcept {
-  const auto is_break = [](std::uint8_t c) { return c == '\t' || c == '\n' || c == '\r'; };
-  for (auto begin = v.begin();; ++begin) {
-    const auto end = std::find_if(begin, v.end(), is_break);
-    if (!printable_utf8(text(Bytes(begin, end)))) return false;
-    if (end == v.end()) return true;
-    begin = end;
-  }
-}
+bool is_text(Bytes v) noexcept { return printable_lines(text(v)); }
 
 ValueKind kind_of(Bytes v) noexcept {
   if (v.empty() || !is_text(v)) return ValueKind::bytes;

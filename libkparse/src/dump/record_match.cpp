@@ -2,13 +2,45 @@
 #include "dump/record_match.h"
 
 #include <algorithm>
+#include <charconv>
 #include <cstring>
 #include <utility>
 
 #include "dump/typed_headers.h"
 #include "kparse/convert.h"
+#include "support/utf8_of.h"
 
 namespace kparse {
+namespace {
+
+/// Undoes \t, \n, \r, \xNN and \u{N}. Listings do not escape a backslash, so any other one stands for itself.
+std::string without_escapes(std::string_view text) {
+  std::string out;
+  while (!text.empty()) {
+    const bool is_byte = text.starts_with("\\x") && text.size() >= 4, is_code = text.starts_with("\\u{");
+    const std::string_view digits = is_byte ? text.substr(2, 2) : is_code ? text.substr(3, 7) : text.substr(0, 0);
+    std::uint32_t code = 0;
+    const auto count = static_cast<std::size_t>(
+        std::from_chars(digits.data(), digits.data() + digits.size(), code, 16).ptr - digits.data());
+    std::size_t used = 2;
+    if (text.starts_with("\\t") || text.starts_with("\\n") || text.starts_with("\\r")) {
+      out += text[1] == 't' ? '\t' : text[1] == 'n' ? '\n' : '\r';
+    } else if (is_byte && count == 2) {
+      out += static_cast<char>(code);
+      used = 4;
+    } else if (is_code && count > 0 && digits.substr(count).starts_with('}')) {
+      out += utf8_of(code);
+      used = count + 4;
+    } else {
+      out += text[0];
+      used = 1;
+    }
+    text.remove_prefix(used);
+  }
+  return out;
+}
+
+}  // namespace
 
 std::optional<std::array<std::uint8_t, 16>> topic_id_of(std::string_view text) noexcept {
   if (text.size() == uuid_text_size + 2 && text.ends_with("==")) text.remove_suffix(2);
@@ -86,6 +118,7 @@ bool TopicMatcher::matches_label(std::string_view name, std::string_view id) con
 }
 
 RecordMatcher::Wanted::Wanted(std::string_view typed) : text(typed) {
+  if (typed.find('\\') != typed.npos) unescaped = without_escapes(typed);
   if (typed.size() <= 2 || !typed.starts_with("0x")) return;
   std::string bytes(typed.size() / 2 - 1, '\0');
   if (read_hex(typed.substr(2), reinterpret_cast<std::uint8_t*>(bytes.data()))) binary = std::move(bytes);
@@ -93,7 +126,8 @@ RecordMatcher::Wanted::Wanted(std::string_view typed) : text(typed) {
 
 bool RecordMatcher::Wanted::is_whole(Bytes bytes) const noexcept {
   if (bytes.data() == nullptr) return text == "null";
-  return matches_pattern(text, kparse::text(bytes)) || binary == kparse::text(bytes);
+  return matches_pattern(text, kparse::text(bytes)) || binary == kparse::text(bytes) ||
+         (unescaped && matches_pattern(*unescaped, kparse::text(bytes)));
 }
 
 bool RecordMatcher::Wanted::is_part(Bytes bytes) const noexcept {

@@ -68,7 +68,7 @@ class RecordMatcher {
   [[nodiscard]] bool matches_key(Bytes key, const DecodedValue& decoded) const;
 
  private:
-  /// As typed, and the bytes that it stands for if it starts with "0x".
+  /// As typed, the bytes that it stands for if it starts with "0x", and the text without the escapes of a listing.
   struct Wanted {
     explicit Wanted(std::string_view typed);
     [[nodiscard]] bool is_whole(Bytes bytes) const noexcept;
@@ -76,7 +76,7 @@ class RecordMatcher {
     [[nodiscard]] bool is_value(const HeaderValue& value) const noexcept;
 
     std::string_view text;
-    std::optional<std::string> binary;
+    std::optional<std::string> binary, unescaped;
   };
   using Test = bool (Wanted::*)(Bytes) const noexcept;
   [[nodiscard]] static bool in_bytes(const std::vector<Wanted>& wanted, Test test, Bytes bytes);

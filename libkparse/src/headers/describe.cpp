@@ -13,6 +13,7 @@
 #include "kparse/text.h"
 #include "kparse/wrappers.h"
 #include "wire/json_scan.h"
+#include "wire/utf8.h"
 
 namespace kparse {
 
@@ -22,11 +23,8 @@ Bytes bytes_of(std::string_view s) noexcept { return {reinterpret_cast<const std
 
 /// Text with tabs or line ends, such as an exception's message.
 bool is_several_lines(Bytes v) noexcept {
-  const auto is_space = [](std::uint8_t c) { return c == '\t' || c == '\n' || c == '\r'; };
-  const bool may_be_number = v.size() <= 8;
-  return !std::ranges::all_of(v, is_space) && plain_utf8(text(v)) && std::ranges::all_of(v, [&](std::uint8_t c) {
-    return is_space(c) || (c >= 0x20 && c < 0x7f) || (c > 0x7f && !may_be_number);
-  });
+  const bool may_be_number = v.size() <= 8 && std::ranges::any_of(v, [](std::uint8_t c) { return c > 0x7f; });
+  return printable_lines(text(v)) && text(v).find_first_not_of("\t\n\r") != std::string_view::npos && !may_be_number;
 }
 
 /// As text where it is one; else, of up to 8 bytes, as the number that Java frameworks write so; else as bytes.

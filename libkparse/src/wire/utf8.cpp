@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "wire/utf8.h"
 
+#include <algorithm>
 #include <cstdint>
 
 namespace kparse {
@@ -54,6 +55,15 @@ bool printable_utf8(std::string_view text) noexcept {
     at += piece.size;
   }
   return true;
+}
+
+bool printable_lines(std::string_view text) noexcept {
+  for (auto begin = text.begin();; ++begin) {
+    const auto end = std::find_if(begin, text.end(), [](char c) { return c == '\t' || c == '\n' || c == '\r'; });
+    if (!printable_utf8({begin, end})) return false;
+    if (end == text.end()) return true;
+    begin = end;
+  }
 }
 
 }  // namespace kparse

@@ -20,4 +20,7 @@ struct Utf8Piece {
 /// The piece at text[at]; `at` < text.size().
 [[nodiscard]] Utf8Piece utf8_piece(std::string_view text, std::size_t at) noexcept;
 
+/// Whether each piece between tabs and line breaks is printable_utf8().
+[[nodiscard]] bool printable_lines(std::string_view text) noexcept;
+
 }  // namespace kparse

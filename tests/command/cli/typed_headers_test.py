@@ -73,6 +73,31 @@ class TypedHeaders(KparseCase):
         for at in without_controls[:25]:
             self.assertEqual(len(self.found(capture, f"kafka_correlationId={ids[at]}")), 1, ids[at])
 
+    def test_each_header_is_found_by_its_printed_value(self):
+        generator = random.Random(11)
+        letters = "aZ09 _-=:,*?\\\"'\t\n\u00e4\u65e5\u200f\U0001f381"
+        values = [None, b"", b"null", b"0x00", b"(empty)"]
+        values += [generator.randbytes(generator.choice([1, 2, 4, 8, 16, 30])) for _ in range(60)]
+        values += ["".join(generator.choices(letters, k=generator.randrange(1, 9))).encode() for _ in range(60)]
+        names = [
+            "h",
+            "kafka_correlationId",
+            "kafka_replyPartition",
+            "kafka_dlt-original-offset",
+            "retry_topic-attempts",
+        ]
+        headers = [[generator.choice(names), None if v is None else {"hex": v.hex()}] for v in values]
+        capture = self.capture(*([header, ["last", "x"]] for header in headers))
+        lines = self.run_kparse("records", "--full", capture).split("\n")[1:]
+        missed = []
+        for at, (name, _) in enumerate(headers):
+            printed = lines[at][lines[at].index(f"  {name}=") + 2 : -len("  last=x")]
+            if f" {lines[at].split('  ', 2)[2]}\n" not in self.run_kparse(
+                "records", "--full", "--header", printed, capture
+            ):
+                missed.append((printed, values[at]))
+        self.assertEqual(missed, [])
+
     def test_a_number_whose_bytes_are_not_utf8(self):
         capture = self.capture([["kafka_replyPartition", packed(">i", -1)]])
         self.assertEqual(len(self.found(capture, "kafka_replyPartition=-1")), 1)

@@ -4,12 +4,14 @@
 
 #include "analysis/records/record_template.h"
 #include "capture/file/source.h"
+#include "common/commands/json_brackets.h"
 #include "common/paste/hex_view.h"
 #include "common/paste/paste.h"
 #include "common/paste/recognise.h"
 #include "common/process/capture_origin.h"
 #include "common/process/key_files.h"
 #include "common/process/time_text.h"
+#include "dump/record_match.h"
 #include "kparse/analysis/inputs.h"
 #include "kparse/convert.h"
 #include "memory_file.h"
@@ -62,6 +64,11 @@ void option_values(Bytes input) {
   (void)analysis::topic_id_of(typed);
   (void)analysis::HostPattern(typed).matches("10.0.0.1:9092");
   KPARSE_HOLDS(analysis::matches_pattern(typed, typed));
+  const std::string key(typed);
+  KPARSE_HOLDS(key.empty() || RecordMatcher({&key, 1}, {}, {}).matches_key(input, {}));
+  std::size_t split = 0;
+  for (const std::string_view value : cli::split_json_values(typed)) split += value.size();
+  KPARSE_HOLDS(typed.find_first_not_of(" \t\r\n", split) == std::string_view::npos);
   std::vector<analysis::TemplatePart> parts;
   (void)analysis::parse_record_template(typed, parts);
   KPARSE_HOLDS(parts.size() <= typed.size());

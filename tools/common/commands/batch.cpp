@@ -2,6 +2,7 @@
 #include "common/commands/batch.h"
 
 #include "common/commands/byte_input.h"
+#include "common/commands/json_brackets.h"
 #include "common/process/interrupt.h"
 #include "common/process/memory_file.h"
 
@@ -21,25 +22,6 @@ namespace kparse::cli {
 namespace {
 
 constexpr int deepest = 1000;  // RapidJSON writes values by recursion
-
-/// Calls `visit` with the position of each bracket or brace outside strings, and the depth after it.
-template <class Visit>
-void for_each_bracket(std::string_view text, Visit visit) {
-  int depth = 0;
-  bool quoted = false;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const char c = text[i];
-    if (quoted && c == '\\') {
-      ++i;
-    } else if (c == '"') {
-      quoted = !quoted;
-    } else if (!quoted && (c == '[' || c == '{')) {
-      visit(i, ++depth);
-    } else if (!quoted && (c == ']' || c == '}')) {
-      visit(i, --depth);
-    }
-  }
-}
 
 /// Deepest nesting of arrays and objects, roughly where the text is no JSON.
 int nesting(std::string_view text) {
@@ -112,18 +94,6 @@ std::string parse_json(std::string_view text, rapidjson::Document& to) {
     wrong = rapidjson::kParseErrorStringUnicodeSurrogateInvalid;
   }
   return fmt::format("not JSON at byte {}: {}", at, rapidjson::GetParseError_En(wrong));
-}
-
-std::vector<std::string_view> split_json_values(std::string_view text) {
-  std::vector<std::string_view> values;
-  std::size_t start = 0;
-  for_each_bracket(text, [&](std::size_t at, int depth) {
-    if (depth != 0) return;
-    values.push_back(text.substr(start, at + 1 - start));
-    start = at + 1;
-  });
-  if (text.find_first_not_of(" \t\r\n", start) != text.npos) values.push_back(text.substr(start));
-  return values;
 }
 
 std::string take_number(const Json& line, const char* name, int& to) {

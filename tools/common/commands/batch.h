@@ -22,9 +22,6 @@ using Json = rapidjson::Value;
 /// Parses a text as the commands need it: numbers exact, UTF-8 checked, at most 1000 levels. "" or what is wrong.
 [[nodiscard]] std::string parse_json(std::string_view text, rapidjson::Document& to);
 
-/// Splits `text` after each outermost object or array, without validating it. A rest that is not blank comes last.
-[[nodiscard]] std::vector<std::string_view> split_json_values(std::string_view text);
-
 /// The member's number or text into `to`, which stays where there is none; "" or what is wrong.
 [[nodiscard]] std::string take_number(const Json& line, const char* name, int& to);
 [[nodiscard]] std::string take_text(const Json& line, const char* name, std::string& to);

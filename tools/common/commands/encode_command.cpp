@@ -10,6 +10,7 @@
 
 #include "common/commands/batch.h"
 #include "common/commands/byte_input.h"
+#include "common/commands/json_brackets.h"
 #include "common/options/command.h"
 #include "common/options/option_kinds.h"
 #include "kparse/convert.h"
