@@ -146,7 +146,8 @@ local records = require("records")
 local byte, fail, int32 = string.byte, bytes.fail, bytes.int32
 local batches = {}
 
-local UP_TO_MAGIC, HEADER_SIZE, ZSTD = 17, 61, 4
+local UP_TO_MAGIC, HEADER_SIZE, SMALLEST_MESSAGE, ZSTD = 17, 61, 26, 4
+batches.HEADER_SIZE = HEADER_SIZE
 -- A draft has its CRC where a batch has the leader epoch. Larger epochs only cost the time to compute that CRC.
 local LARGEST_USUAL_EPOCH = 1000000
 
@@ -154,6 +155,20 @@ local function has_usual_header(data, start, stop)
   if stop - start < HEADER_SIZE then return false end
   local magic, _, _, _, _, unused, attributes = byte(data, start + 17, start + 23)
   return magic == 2 and unused == 0 and attributes < 128
+end
+
+-- The size that the batch or message at `start` declares, or nil if it can be none.
+function batches.size_at(data, start, stop)
+  if stop - start < UP_TO_MAGIC then return nil end
+  local size, magic = int32(data, start + 8) + 12, byte(data, start + UP_TO_MAGIC)
+  return magic <= 2 and size >= (magic == 2 and HEADER_SIZE or SMALLEST_MESSAGE) and size or nil
+end
+
+-- As has_batch_header() of libkparse.
+function batches.has_header(data, start, stop)
+  if not (has_usual_header(data, start, stop) and batches.size_at(data, start, stop)) then return false end
+  local count = int32(data, start + 57)
+  return count > 0 and int32(data, start + 23) >= count - 1
 end
 
 -- The drafts of KIP-82 added headers to the message format, and called that magic 2 too.
@@ -390,10 +405,12 @@ local function read_header_tags(message, tree, version)
 end
 
 -- `message.at` is where the tagged fields of the header would be. All functions need a known `message.api`.
+-- A cut body fits if its captured part does.
 function body.fits(message, version)
   if bytes.try(read_header_tags, message, nil, version) then return false end
   for _, layout in ipairs(layouts.of(message.api, message.is_request, version)) do
-    if fits(message, layout) then return true end
+    local is_exact, failure = fits(message, layout)
+    if is_exact or (failure and failure.kind == "limit") then return true end
   end
   return false
 end
@@ -405,7 +422,8 @@ local function choose_layout(message, all)
   return all[1]
 end
 
--- Returns the record sets that have any bytes. It reads a copy of the message.
+-- Returns the record sets that have any bytes, whether the body fits as far as it was captured, and the copy of the
+-- message that was read. That `awaits_records` if it was cut just before some, and may be of the `metadata_log`.
 function body.find_record_sets(message, version)
   local all = layouts.of(message.api, message.is_request, version)
   if #all == 0 or not all[1].has_records then return {} end
@@ -413,8 +431,8 @@ function body.find_record_sets(message, version)
   if bytes.try(read_header_tags, copy, nil, version) then return {} end
   local layout = choose_layout(copy, all)
   copy.record_sets = {}
-  fits(copy, layout)
-  return copy.record_sets
+  local _, failure = fits(copy, layout)
+  return copy.record_sets, not failure or failure.kind == "limit", copy
 end
 
 local function surplus_of(size)
@@ -454,14 +472,16 @@ end
 
 function modules.boundaries()
 -- Decides where messages begin. A capture may start within one, and TCP does not say when it has lost a segment.
+local batches = require("batches")
 local body = require("body")
 local bytes = require("bytes")
 local schema = require("schema")
+local unmatched = require("unmatched")
 local int16, int32 = bytes.int16, bytes.int32
 local boundaries = {}
 
 local LARGEST_REQUEST, LARGEST_RESPONSE = 104857600, 268435456
-local CONTROLLED_SHUTDOWN = 7
+local PRODUCE, CONTROLLED_SHUTDOWN = 0, 7
 -- How many candidates one search may decode.
 local MOST_TRIALS = 32
 
@@ -474,11 +494,34 @@ function boundaries.request_header(data, at)
   return schema.apis[key], version, size >= 0 and data:sub(at + 15, after) or nil, after
 end
 
-local function fits(data, at, stop, api, version, is_request)
-  return body.fits({ data = data, at = at, stop = stop, api = api, is_request = is_request, sensitive = {} }, version)
+local function trial(data, at, stop, api, is_request)
+  return { data = data, at = at, stop = stop, api = api, is_request = is_request, sensitive = {} }
 end
 
--- Whether a request begins at `at`. If it is `expected` there, it may be malformed or of a newer version.
+local function fits(data, at, stop, api, version, is_request)
+  return body.fits(trial(data, at, stop, api, is_request), version)
+end
+
+-- The key and the value of a message of magic 0 or 1 fill it, as far as they were captured.
+local function is_old_message(data, set)
+  local size, magic = batches.size_at(data, set.at, set.stop), data:byte(set.at + 17)
+  local key_at = size and magic < 2 and set.at + (magic == 0 and 22 or 30)
+  if not key_at or key_at + 4 > set.stop or int32(data, key_at - 4) < -1 then return false end
+  local value_at = key_at + math.max(int32(data, key_at - 4), 0) + 4
+  if value_at > set.stop then return value_at <= set.at + size end
+  return value_at + math.max(int32(data, value_at - 4), 0) == set.at + size
+end
+
+-- Whether the body of a Produce request leads to the header of a batch, or was cut just before one.
+local function has_records(data, at, stop, version)
+  local sets, is_sound, read = body.find_record_sets(trial(data, at, stop, schema.apis[PRODUCE], true), version)
+  if not is_sound then return false end
+  if #sets == 0 then return version >= 3 and read.awaits_records end
+  return batches.has_header(data, sets[1].at, sets[1].stop) or is_old_message(data, sets[1])
+end
+
+-- Whether a request begins at `at`. If it is `expected` there, it may be malformed or of a newer version. Otherwise the
+-- second result says whether its body was decoded, and the third whether it cannot be a response.
 function boundaries.is_request(data, at, expected, last_client_id)
   local size = at + 12 <= #data and int32(data, at) or 0
   if size < 8 or size > LARGEST_REQUEST then return false end
@@ -487,14 +530,43 @@ function boundaries.is_request(data, at, expected, last_client_id)
   local api, version, client_id, after = boundaries.request_header(data, at)
   if not api or version < 0 or version > api.last + (expected and 10 or 0) or after > stop then return false end
   client_id = client_id or ""
-  if not bytes.is_text(client_id) then return expected and client_id == last_client_id end
-  if stop > #data then return #client_id >= (expected and 1 or 4) or (expected and client_id == last_client_id) end
-  return expected or fits(data, after, stop, api, version, true), true
+  local is_text, is_whole = bytes.is_text(client_id), stop <= #data
+  if expected and (client_id == last_client_id or is_text and (is_whole or client_id ~= "")) then return true end
+  -- With a small correlation id, all of a response can pass for a Produce request without records.
+  local is_produce = api == schema.apis[PRODUCE]
+  if is_produce and has_records(data, after, stop, version) then return true, true, true end
+  local is_named = is_text and (is_whole or #client_id >= 4)
+    or is_whole and not is_produce and 2 * #client_id:gsub("[\0-\31\127]", "") >= #client_id
+  if not is_named then return false, is_produce end
+  return fits(data, after, stop, api, version, true), true, is_whole and not is_produce
 end
 
--- The heuristic for traffic that is not known to be Kafka.
-function boundaries.starts_with_request(tvb)
-  return tvb:len() >= 14 and tvb:raw(0, 1):byte() <= 6 and boundaries.is_request(tvb:raw(), 0, false)
+-- Whether `data` begins a response with batches. Its body begins with a throttle time of less than a minute.
+function boundaries.is_fetch_response(data)
+  local stop = data:find("^[\0-\15]...[\0-\127]...\0\0") and 4 + int32(data, 0)
+  if not stop or stop < batches.HEADER_SIZE then return false end
+  local sets, read = unmatched.find_layout(data, 8, stop)
+  for _, set in ipairs(sets or {}) do
+    if batches.has_header(data, set.at, set.stop) then return true end
+  end
+  return read and read.awaits_records
+end
+
+-- Some clients send the size in a segment of its own. This one must then end with its request, or have records.
+local function is_request_without_size(data)
+  if not data:find("^\0.\0") then return false end
+  local is_produce = int16(data, 0) == PRODUCE
+  if not is_produce and int16(data, 8) < 2 then return false end
+  local size = Struct.pack(">I4", is_produce and LARGEST_REQUEST or #data)
+  return select(3, boundaries.is_request(size .. data, 0, false))
+end
+
+-- The heuristic for traffic that is not known to be Kafka. Returns "client" or "server" for the sender, or nil.
+function boundaries.sender_of(tvb)
+  if tvb:len() < 14 or tvb:raw(0, 1):byte() > 15 then return nil end
+  local data = tvb:raw()
+  if boundaries.is_fetch_response(data) then return "server" end
+  return (boundaries.is_request(data, 0, false) or is_request_without_size(data)) and "client" or nil
 end
 
 -- The place of the oldest request with this correlation id among those that wait for a response.
@@ -502,6 +574,14 @@ function boundaries.find_pending(connection, id)
   for i, request in ipairs(connection.pending) do
     if request.id == id then return i end
   end
+end
+
+-- Whether a request waits whose response may have records.
+function boundaries.awaits_records(connection)
+  for _, request in ipairs(connection.pending) do
+    if request.api and request.api.name:find("Fetch$") and request.api.name ~= "OffsetFetch" then return true end
+  end
+  return false
 end
 
 function boundaries.is_response(data, at, connection, after_message)
@@ -678,11 +758,14 @@ local function repaired(run)
   return #run < size and REPLACEMENT or run:sub(1, size) .. REPLACEMENT:rep(#run - size)
 end
 
+function bytes.as_utf8(data)
+  return is_utf8(data) and data or (data:gsub("[\128-\255][\128-\191]*", repaired))
+end
+
 -- For a string field, which must be UTF-8 and would end at a zero byte.
 bytes.clean = bytes.cached(function(data)
   if data:match("^[\1-\127]*()") > #data then return data end
-  if not is_utf8(data) then data = data:gsub("[\128-\255][\128-\191]*", repaired) end
-  return (data:gsub("\0", SYMBOL_FOR_NUL))
+  return (bytes.as_utf8(data):gsub("\0", SYMBOL_FOR_NUL))
 end)
 
 -- Writes the control characters of clean text as \xNN.
@@ -704,19 +787,41 @@ function bytes.shown(data, most)
   return start:gsub("[\t\n\r]", { ["\t"] = "\\t", ["\n"] = "\\n", ["\r"] = "\\r" }) .. (#start < #data and "…" or "")
 end
 
+-- The same for a key or a value, whose text must not pass for null or for no bytes.
+function bytes.summary(data, most)
+  return (data == "null" or data == "(empty)") and '"' .. data .. '"' or bytes.shown(data, most)
+end
+
+-- The same, but with the digits of a binary one.
+function bytes.label(data, most)
+  if not data or bytes.is_text(data) then return bytes.summary(data, most) end
+  return "0x" .. Struct.tohex(data:sub(1, floor(most / 2)), true) .. (2 * #data > most and "…" or "") .. " (binary)"
+end
+
 function bytes.text_or_hex(data)
   return bytes.is_text(data) and data or Struct.tohex(data, true)
 end
 
+local DIGITS = {}
+for i, digit in ("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"):gmatch("()(.)") do
+  DIGITS[i - 1] = digit
+end
+
+local function base64_of_three(three)
+  local a, b, c = byte(three, 1, 3)
+  return DIGITS[floor(a / 4)] .. DIGITS[a % 4 * 16 + floor(b / 16)] .. DIGITS[b % 16 * 4 + floor(c / 64)]
+    .. DIGITS[c % 64]
+end
+
+function bytes.base64(data)
+  local padding = -#data % 3
+  local text = (data .. ("\0"):rep(padding)):gsub("...", base64_of_three)
+  return text:sub(1, #text - padding) .. ("="):rep(padding)
+end
+
 -- As Kafka prints it: base64 for URLs, without padding.
 bytes.uuid = bytes.cached(function(data)
-  local digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
-  local text = (data .. "\0\0"):gsub("...", function(three)
-    local a, b, c = byte(three, 1, 3)
-    local w, x, y, z = floor(a / 4) + 1, a % 4 * 16 + floor(b / 16) + 1, b % 16 * 4 + floor(c / 64) + 1, c % 64 + 1
-    return digits:sub(w, w) .. digits:sub(x, x) .. digits:sub(y, y) .. digits:sub(z, z)
-  end)
-  return text:sub(1, 22)
+  return (bytes.base64(data):sub(1, 22):gsub("[+/]", { ["+"] = "-", ["/"] = "_" }))
 end)
 
 return bytes
@@ -853,7 +958,7 @@ end
 function modules.fields()
 -- The fields and expert items. Their names and types are those of the native plugin.
 local schema = require("schema")
-local fields, by_name = { all = {}, experts = {}, headers = {}, listed_headers = {}, seen_headers = {} }, {}
+local fields, by_name = { all = {}, experts = {}, headers = {}, listed_headers = {} }, {}
 
 local own_names = {}
 
@@ -901,6 +1006,7 @@ for _, row in ipairs({
   { "topic", "Topic", "STRING" }, { "partition", "Partition", "INT32" }, { "group", "Group", "STRING" },
   { "error_code", "Error Code", "INT16", schema.errors }, { "error", "Error", "STRING" },
   { "errorCode", "The response has an error code", "NONE" },
+  { "unmatched_records", "Records Without Their Request", "NONE" },
   { "element", "Element", "NONE" }, { "array", "Array", "NONE" }, { "header.tag", "Header Tagged Field", "UINT32" },
   { "tag", "Unknown Tagged Field", "UINT32" }, { "tag_data", "Value", "BYTES" },
 
@@ -924,6 +1030,8 @@ for _, row in ipairs({
   { "record.header", "Header", "STRING" }, { "record.header.name", "Key", "STRING" },
   { "record.header.value", "Value", "BYTES" }, { "record.header.value.text", "Value Text", "STRING" },
   { "record.header.null", "Null Header", "STRING" }, { "record.aborted", "Aborted", "BOOLEAN" },
+  { "record.keyLength", "Key Length", "INT32" }, { "record.valueLength", "Value Length", "INT32" },
+  { "record.json", "JSON", "STRING" },
 
   { "list", "Records", "NONE" }, { "list.record", "Record", "NONE" }, { "list.key", "Key", "STRING" },
   { "list.header", "Header", "STRING" }, { "list.value", "Value", "STRING" },
@@ -1011,15 +1119,20 @@ function fields.fits_field_name(header)
   return #header > 0 and #header <= 100 and field_suffix(header) == header
 end
 
--- Makes the fields kparse.header.NAME and kparse.list.header.NAME.
-function fields.add_header(header)
-  if fields.headers[header] then return end
-  local name = "header." .. field_suffix(header)
-  while by_name[name] do name = name .. "_" end
-  fields.headers[header] = field(name, require("bytes").shown(header, 200), "STRING")
-  if not fields.fits_field_name(header) then return end
+-- Makes the field kparse.list.header.NAME, if the name fits.
+function fields.add_listed_header(header)
+  if fields.listed_headers[header] or not fields.fits_field_name(header) then return end
   fields.listed_headers[header] = field("list.header." .. header, header, "STRING")
   table.insert(fields.of_list, fields.listed_headers[header])
+end
+
+-- Makes that field and kparse.header.NAME. Without `may_rename`, the name must be valid and free.
+function fields.add_header(header, may_rename)
+  fields.add_listed_header(header)
+  local name = "header." .. field_suffix(header)
+  while by_name[name] do name = name .. "_" end
+  if fields.headers[header] or not (may_rename or name == "header." .. header) then return end
+  fields.headers[header] = field(name, require("bytes").shown(header, 200), "STRING")
 end
 
 return fields
@@ -1245,53 +1358,95 @@ return gzip
 end
 
 function modules.header_fields()
--- The headers that are fields of their own. Lua can make fields only while it loads, before the preferences are read,
--- so they come from the file in which the native plugin keeps its table.
+-- The headers that are fields of their own. Lua can make fields only while it loads, before the preferences are read.
+-- So they are the common ones, those that a saved column or filter names, and those of the file in which the native
+-- plugin keeps its table.
+local bytes = require("bytes")
 local fields = require("fields")
+local records = require("records")
 
 local FILE = "kparse_header_fields"
+-- As in the plugin's header_field_names.h.
+local COMMON = { "traceparent", "tracestate", "baggage", "b3", "X-B3-TraceId", "uber-trace-id", "x-datadog-trace-id",
+  "ce_id", "ce_type", "ce_source", "content-type", "contentType", "__TypeId__", "kafka_correlationId", "correlationId" }
+local FILES_WITH_FILTERS = { "preferences", "colorfilters", "dfilter_buttons", "dfilters", "dfilter_macros", "dmacros",
+  "io_graphs", "recent_common" }
+local MOST_MENTIONED = 1000
+local QUESTION = "Header names, separated by commas. OK reloads Lua, which discards an unsaved Decode As"
+
+local function contents(path)
+  local file = io.open(path, "rb")
+  local text = file and file:read("*a")
+  if file then file:close() end
+  return text or ""
+end
+
+local function escaped(name, special)
+  return (name:gsub(special, function(c) return ("\\x%02x"):format(c:byte()) end))
+end
+
+local function unescaped(name)
+  return (name:gsub("\\x(%x%x)", function(digits) return string.char(tonumber(digits, 16)) end))
+end
 
 local function read_names(path, names)
-  local file = io.open(path, "rb")
-  if not file then return names end
-  for line in (file:read("*a") or ""):gsub("^\239\187\191", ""):gmatch("[^\r\n]+") do
-    local name = line:match('^%s*"([^"]*)"') or line:match("^%s*([^#]-)%s*$") or ""
-    name = name:gsub("\\x(%x%x)", function(digits) return string.char(tonumber(digits, 16)) end)
+  for line in contents(path):gsub("^\239\187\191", ""):gmatch("[^\r\n]+") do
+    local name = unescaped(line:match('^%s*"([^"]*)"') or line:match("^%s*([^#]-)%s*$") or "")
     if name ~= "" then names[#names + 1] = name end
   end
-  file:close()
   return names
 end
 
 local function save_names(text)
   local file, why = io.open(Dir.personal_config_path(FILE), "wb")
   if not file then return report_failure("The header fields cannot be saved: " .. why) end
-  for name in text:gmatch("[^, ]+") do
-    file:write('"', name:gsub('["\\]', function(c) return ("\\x%02x"):format(c:byte()) end), '",""\n')
+  for typed in text:gmatch("[^,%s][^,]*") do
+    file:write('"', escaped(unescaped(typed:match("^.*%S")), '[%c"\\]'), '",""\n')
   end
   file:close()
   reload_lua_plugins()
 end
 
+local function open_dialog(saved)
+  local offered, is_offered = {}, {}
+  for _, names in ipairs({ saved, records.header_names }) do
+    for _, name in ipairs(names) do
+      if not is_offered[name] and name ~= "" and bytes.is_utf8(name) then
+        is_offered[name], offered[#offered + 1] = true, escaped(escaped(escaped(name, "[%c,\\]"), "^ "), " $")
+      end
+    end
+  end
+  new_dialog("Kafka Header Fields", save_names, { name = QUESTION, value = table.concat(offered, ", ") })
+end
+
 local names = read_names(Dir.personal_config_path(FILE), {})
 if gui_enabled() then
   local saved = { table.unpack(names) }
-  register_menu("Kafka Header Fields", function()
-    local offered = { table.unpack(saved) }
-    for _, name in ipairs(fields.seen_headers) do
-      if not fields.headers[name] then offered[#offered + 1] = name end
-    end
-    local value = table.concat(offered, ", ")
-    new_dialog("Kafka Header Fields", save_names, { name = "Header names, separated by commas", value = value })
-  end, MENU_TOOLS_UNSORTED)
+  register_menu("Kafka Header Fields", function() open_dialog(saved) end, MENU_TOOLS_UNSORTED)
 end
 
--- Lua is not told which profile is in use.
-local profiles = Dir.personal_config_path("profiles")
+-- Lua is not told which profile is in use. Only Linux has the command line in a file.
+local folders, profiles = { Dir.personal_config_path("") }, Dir.personal_config_path("profiles")
 if Dir.exists(profiles) then
-  for profile in Dir.open(profiles) do read_names(profiles .. "/" .. profile .. "/" .. FILE, names) end
+  for profile in Dir.open(profiles) do
+    folders[#folders + 1] = profiles .. "/" .. profile
+    read_names(folders[#folders] .. "/" .. FILE, names)
+  end
 end
-for _, name in ipairs(names) do fields.add_header(name) end
+local filters = { contents("/proc/self/cmdline") }
+for _, folder in ipairs(folders) do
+  for _, file in ipairs(FILES_WITH_FILTERS) do filters[#filters + 1] = contents(folder .. "/" .. file) end
+end
+
+-- A header whose name is valid keeps it, whatever the order of the names.
+for _, may_rename in ipairs({ false, true }) do
+  for _, name in ipairs(names) do fields.add_header(name, may_rename) end
+end
+for _, name in ipairs(COMMON) do fields.add_listed_header(name) end
+for kind, name in table.concat(filters, "\n"):gmatch("kparse%.([list.]*)header%.([A-Za-z0-9_.-]+)") do
+  if #fields.of_list > MOST_MENTIONED + #names then break end
+  if kind == "" then fields.add_header(name) elseif kind == "list." then fields.add_listed_header(name) end
+end
 end
 
 function modules.header_statistics()
@@ -1312,9 +1467,9 @@ local function increase(node, name, count)
   return child
 end
 
--- The records of a snapshot are neither produced nor fetched.
+-- The records of a snapshot are neither produced nor fetched, and those without a request have no topic.
 function header_statistics.covers(message)
-  return message.tally and message.api.name ~= "FetchSnapshot"
+  return message.tally and message.api and message.api.name ~= "FetchSnapshot"
 end
 
 function header_statistics.count_record(message, batch, record)
@@ -1418,6 +1573,11 @@ local function has_room(tree)
 end
 items.has_room = has_room
 
+-- In tshark, a visible tree is filtered too, and does not say by which fields.
+function items.is_filtered()
+  return not (visible and gui_enabled())
+end
+
 function items.count()
   return count
 end
@@ -1514,7 +1674,7 @@ function items.content(tree, part, tvb, at, data)
   local twin = wanted[part.text] and bytes.is_text(data) and add(tree, part.text, tvb, at, #data, data)
   local item = add(tree, part.bytes, tvb, at, #data)
   if item and twin and visible then
-    local label = part.label .. ": " .. bytes.shown(data, 200)
+    local label = part.label .. ": " .. bytes.summary(data, 200)
     twin:set_text(label)
     item:set_text(label):set_hidden()
   end
@@ -1724,7 +1884,7 @@ local ROLES_BY_PATH = {
   ["FindCoordinatorRequest.key"] = "coordinatorKey",
   ["FindCoordinatorRequest.coordinatorKeys"] = "coordinatorKey",
 }
-local GENERAL_FIELDS = { partition = fields.partition, topicId = fields.topic_id }
+local GENERAL_FIELDS = { partition = { fields.partition, fields.record_json }, topicId = { fields.topic_id } }
 local OLDER_LAYOUT = "Laid out as an older release did under the same version number"
 local OTHER_VERSION = "Laid out as another version than the header says"
 
@@ -1733,7 +1893,7 @@ local function row_in(version, source, path)
   for name, value in pairs(source) do row[name] = value end
   row.size, row.role = SIZES[row.type], ROLES_BY_PATH[path] or ROLES_BY_MARK[row.mark] and row.mark
   row.is_nullable = row.nullable and version >= row.nullable and version <= (row.last_nullable or version)
-  row.aliases, row.fill = {}, { row.field, GENERAL_FIELDS[row.mark] }
+  row.aliases, row.fill = {}, { row.field, table.unpack(GENERAL_FIELDS[row.mark] or {}) }
   for _, alias in ipairs(source.aliases or {}) do
     if version >= alias.first and version <= alias.last then
       table.insert(row.aliases, alias)
@@ -2166,12 +2326,12 @@ local losses = {}
 -- Any such field makes Wireshark build a tree for every packet. They can be made only before the first capture is read.
 local tcp = {}
 for _, name in ipairs({ "payload", "segment_data", "reassembled_in", "analysis.flags", "analysis.lost_segment",
-  "analysis.keep_alive", "analysis.ack_lost_segment", "analysis.out_of_order", "analysis.retransmission" }) do
+  "analysis.keep_alive", "analysis.ack_lost_segment", "analysis.out_of_order", "analysis.retransmission", "seq" }) do
   tcp[name:match("[^.]+$")] = Field.new("tcp." .. name)
 end
-tcp.exported_for = Field.new("exported_pdu.prot_name")
+tcp.exported_for, tcp.protocols = Field.new("exported_pdu.prot_name"), Field.new("frame.protocols")
 
-local TCP_PORTS = 2
+local TCP_PORTS, MOST_HEADER_BYTES = 2, 160
 local GAP = "A TCP segment is missing or late, so Kafka records may be missing. "
   .. "If it arrives later, turn on tcp.reassemble_out_of_order"
 local BLOCKING_GAP = "A TCP segment is missing or late. If it was never captured, all later Kafka records in its "
@@ -2180,13 +2340,14 @@ local UNFINISHED = "These bytes are not decoded, so Kafka records may be missing
 local BLOCKED = UNFINISHED .. ", or tcp.reassemble_out_of_order is waiting for an earlier segment"
 local SKIPPED = "This retransmitted or out-of-order segment is not decoded. "
   .. "Unless it is a duplicate, Kafka records may be missing: see tcp.reassemble_out_of_order"
-local OTHER_DISSECTOR = "The dissector of the client's port took this Kafka request, so records may be missing. "
-  .. "Turn on tcp.try_heuristic_first"
+local TAKEN = "Another dissector took this Kafka message, so records may be missing. Add port %d to kparse.tcp.port"
+local LATE_START = "The earlier bytes of this Kafka connection are not decoded, so records may be missing. "
+  .. "Add port %d to kparse.tcp.port"
 local UNCHECKED = "Kafka records may be missing without a warning, because tcp.analyze_sequence_numbers is off"
 local BUILTIN = "This port is decoded by Wireshark's built-in Kafka dissector, which misreads current clients. "
   .. 'Use Decode As "%s", or -d %s.port==%d,kparse'
 local EXPORTED = "This exported PDU names Wireshark's built-in Kafka dissector. For kparse, open the original capture"
-local has_started, is_on, reorders, analyses
+local has_started, is_on, reorders, analyses, is_relative
 
 -- Wireshark does not announce a preference that keeps its default, so the fields cannot wait for it. But it forgets a
 -- field that is collected before the first capture.
@@ -2203,17 +2364,37 @@ function losses.reset()
   end
   has_started, is_on = true, settings.loss_warnings and tcp
   reorders, analyses = get_preference("tcp.reassemble_out_of_order"), get_preference("tcp.analyze_sequence_numbers")
+  is_relative = analyses and get_preference("tcp.relative_sequence_numbers")
   return not settings.give_way and (is_on or ports.has_any_builtin())
 end
 
-local function is_request_taken(packet)
-  local payload = not stream.was_dissected(packet) and tcp.payload()
-  return payload and payload.len > 0 and boundaries.starts_with_request(payload.range:tvb())
+-- The first pass may have no fields, so the TCP header is found by its ports.
+local function payload_of(frame, from, to)
+  local head = frame:raw(0, math.min(frame:len(), MOST_HEADER_BYTES))
+  local at = head:find(Struct.pack(">I2I2", from, to), 21, true)
+  local size = at and head:byte(at + 12)
+  at = size and at - 1 + math.floor(size / 16) * 4
+  return at and frame:len() - at >= 14 and frame:raw(at, 1):byte() <= 15 and frame(at):tvb()
+end
+
+-- Returns a warning if a packet that did not come to kparse begins a Kafka message. The broker's other connections are
+-- then claimed. This one may stay with its dissector: setting pinfo.conversation would crash Wireshark at a reload.
+local function taken_warning(frame, pinfo, from, to)
+  local payload = payload_of(frame, from, to)
+  local sender = payload and boundaries.sender_of(payload)
+  if not sender then return nil end
+  local packet = stream.packet_of(pinfo)
+  local progress = stream.progress(packet)
+  if progress and progress.first and progress.first < packet.number then return nil end
+  local port = sender == "server" and from or to
+  if not (packet.visited or ports.other_dissector(port)) then ports.learn(stream.learn_server(packet, sender)) end
+  local has_rival_port = ports.other_dissector(from) or ports.other_dissector(to)
+  return TAKEN:format(port) .. (has_rival_port and ", or turn on tcp.try_heuristic_first" or "")
 end
 
 -- Returns one of the texts above, or nil.
 local function segment_warning(packet, progress)
-  local is_used = stream.was_dissected(packet) or tcp.reassembled_in()
+  local is_used = stream.was_dissected(packet.number) or tcp.reassembled_in()
   if tcp.flags() then
     if tcp.ack_lost_segment() or (tcp.lost_segment() and not (reorders and is_used)) then
       return reorders and BLOCKING_GAP or GAP
@@ -2230,33 +2411,40 @@ end
 local function builtin_warning(pinfo, port)
   local progress = stream.progress(stream.packet_of(pinfo))
   if progress and progress.first or tcp and not tcp.payload() then return nil end
+  -- Inside TLS, a heuristic may come before Decode As.
+  local protocols = tcp and tcp.protocols()
+  if ports.builtin_table[port] == "tls" and not (protocols and protocols.value:find(":kafka")) then return nil end
   return "builtin", BUILTIN:format(ports.own_name(), ports.builtin_table[port], port)
 end
 
-local function loss_warning(pinfo, source_port)
-  local is_contested = settings.heuristic and ports.has_other_dissector(source_port)
-  if analyses and not (is_contested or pinfo.visited or tcp.flags()) then return nil end
+local function loss_warning(frame, pinfo, from, to)
+  local number = pinfo.number
+  local learned_port, is_dissected = stream.port_learned_in(number), stream.was_dissected(number)
+  local seq = learned_port and is_dissected and is_relative and tcp.seq()
+  if seq and seq.value > 1 then return "bytesLost", LATE_START:format(learned_port) end
+  local taken = settings.heuristic and not is_dissected and taken_warning(frame, pinfo, from, to)
+  if taken then return "bytesLost", taken end
+  if analyses and not (pinfo.visited or tcp.flags()) then return nil end
   local packet = stream.packet_of(pinfo)
   local progress = stream.progress(packet)
-  local text = is_contested and not (progress and progress.first) and is_request_taken(packet) and OTHER_DISSECTOR
-    or progress and segment_warning(packet, progress)
+  local text = progress and segment_warning(packet, progress)
   return text == SKIPPED and "segmentSkipped" or "bytesLost", text
 end
 
-local function warning_of(pinfo)
+local function warning_of(tvb, pinfo)
   local exported_for = tcp and tcp.exported_for()
   if exported_for and exported_for.value == "kafka" then return "builtin", EXPORTED end
   if pinfo.port_type ~= TCP_PORTS then return nil end
   local from, to, name, text = pinfo.src_port, pinfo.dst_port, nil, nil
   local builtin_port = ports.builtin_table[from] and from or ports.builtin_table[to] and to
   if builtin_port then name, text = builtin_warning(pinfo, builtin_port) end
-  if is_on and not text then return loss_warning(pinfo, from) end
+  if is_on and not text then return loss_warning(tvb, pinfo, from, to) end
   return name, text
 end
 
 function losses.check(proto, tvb, pinfo, root)
   if settings.give_way then return end
-  local name, text = warning_of(pinfo)
+  local name, text = warning_of(tvb, pinfo)
   if not text then return end
   local tree = root:add(proto, tvb(0, 0))
   tree:append_text(name == "builtin" and ", not in use" or ", records may be missing")
@@ -2345,6 +2533,7 @@ local json_values = require("json_values")
 local losses = require("losses")
 local notices = require("notices")
 local ports = require("ports")
+local records = require("records")
 local selection = require("selection")
 local settings = require("settings")
 local statistics = require("statistics")
@@ -2359,39 +2548,69 @@ settings.register(proto)
 statistics.register(require("header_statistics"))
 statistics.register(require("response_times"))
 
+-- After Lua is reloaded, Wireshark dissects the selected packet before it calls proto.init(). If the heuristic declined
+-- it, another one might accept it, and would then be asked first for all packets.
+local is_ready = false
+-- What learned_proto has accepted for proto.
+local accepted_data, accepted_packet
+
 function proto.dissector(tvb, pinfo, tree)
+  if not is_ready then return tvb:len() end
   if tvb:len() == 0 then
     json_values.dissect_some(pinfo)
     return 0
   end
-  local data, packet = tvb:raw(), stream.packet_of(pinfo)
-  return stream.is_other_protocol(data, packet) and 0 or stream.dissect(proto, tvb, data, packet, tree)
+  local data, packet = accepted_data, accepted_packet
+  accepted_data, accepted_packet = nil, nil
+  if not data then
+    data, packet = tvb:raw(), stream.packet_of(pinfo)
+    if stream.is_other_protocol(data, packet) then return 0 end
+  end
+  return stream.dissect(proto, tvb, data, packet, tree)
 end
 
 -- A protocol has only one dissector in Lua.
 local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected port")
 local losses_proto = Proto.new("kparse_losses", "Kafka (kparse) check for missing records")
 
-local function heuristic(tvb, pinfo, tree)
-  if not settings.heuristic or settings.give_way then return false end
+-- Returns the bytes and the packet if they are Kafka.
+local function recognise(tvb, pinfo)
+  if not settings.heuristic or settings.give_way then return nil end
   local packet = stream.has_used_port(pinfo) and stream.packet_of(pinfo)
   local is_known = packet and tvb:len() > 0 and stream.is_known(packet)
-  if not (is_known or boundaries.starts_with_request(tvb)) then return false end
+  local sender = not is_known and boundaries.sender_of(tvb)
+  if not (is_known or sender) then return nil end
   packet = packet or stream.packet_of(pinfo)
-  if not is_known and packet.visited and not stream.was_dissected(packet) then return false end
+  if not is_known and packet.visited and not stream.was_dissected(packet.number) then return nil end
   local data = tvb:raw()
-  if stream.is_other_protocol(data, packet) then return false end
-  if not (is_known or packet.visited) then ports.learn(packet.dst_port, learned_proto) end
-  stream.dissect(proto, tvb, data, packet, tree)
-  return true
+  if stream.is_other_protocol(data, packet) then return nil end
+  if sender and not packet.visited then ports.learn(stream.learn_server(packet, sender)) end
+  return data, packet
+end
+
+local function heuristic(tvb, pinfo, tree)
+  if not is_ready then return true end
+  local data, packet = recognise(tvb, pinfo)
+  if data then stream.dissect(proto, tvb, data, packet, tree) end
+  return data ~= nil
 end
 proto:register_heuristic("tcp", heuristic)
 proto:register_heuristic("tls", heuristic)
 ports.offer_for_decode_as(proto)
 
+local own_dissector
+
 function learned_proto.dissector(tvb, pinfo, tree)
-  local is_contested = ports.has_other_dissector(pinfo.src_port) or ports.has_other_dissector(pinfo.dst_port)
-  return is_contested and heuristic(tvb, pinfo, tree) and tvb:len() or 0
+  -- Decode As offers this dissector too.
+  if is_ready and ports.is_learned(pinfo.match_uint) then
+    accepted_data, accepted_packet = recognise(tvb, pinfo)
+    if not accepted_data then return 0 end
+  end
+  -- The call names kparse in frame.protocols, and would take away the right to ask TCP for more bytes.
+  local can_desegment = pinfo.can_desegment
+  if can_desegment > 0 then pinfo.can_desegment = can_desegment + 1 end
+  own_dissector = own_dissector or Dissector.get("kparse")
+  return own_dissector:call(tvb, pinfo, tree)
 end
 
 function losses_proto.dissector(tvb, pinfo, tree)
@@ -2411,6 +2630,8 @@ local has_postdissector = false
 function proto.init()
   load_preferences()
   for _, module in ipairs({ stream, topics, notices, statistics }) do module.reset() end
+  records.reset(gui_enabled())
+  is_ready = true
   ports.reset(proto, settings.give_way and "" or settings["tcp.port"], learned_proto)
   -- Even an empty postdissector slows down every capture.
   if losses.reset() and not has_postdissector then
@@ -2428,11 +2649,25 @@ local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
+local notices = require("notices")
 local record_list = require("record_list")
+local record_set = require("record_set")
 local response_times = require("response_times")
+local secrets = require("secrets")
 local selection = require("selection")
+local unmatched = require("unmatched")
 local add, generated, hidden, with_alias = items.add, items.generated, items.hidden, items.with_alias
 local messages = {}
+
+local NO_REQUEST = "Records may be missing. A response has no request in the capture. "
+  .. "Only its whole batches can be shown, without topic and partition"
+local UNDECODABLE = "Records may be missing. A Kafka message cannot be decoded"
+local WITH_RECORDS = { ProduceRequest = true, FetchResponse = true, ShareFetchResponse = true }
+local packets_with_records
+
+function messages.reset()
+  packets_with_records = {}
+end
 
 local shown = bytes.cached(function(text) return bytes.shown(text, 60) end)
 
@@ -2458,8 +2693,8 @@ end
 
 -- The first items of a message. `message.at` is where its header's tagged fields or its body begin.
 local function begin(message, tree, version)
-  if message.api and message.at <= message.stop and items.wanted[fields.of_list] then
-    message.all_sets = body.find_record_sets(message, version)
+  if (message.api and message.at <= message.stop or message.all_sets) and items.wanted[fields.of_list] then
+    message.all_sets = message.all_sets or body.find_record_sets(message, version)
     if #message.all_sets > 0 then message.list = record_list.begin(message, tree) end
   end
   message.length_item = with_alias(tree, fields.length, legacy.len, message.tvb, message.start, 4)
@@ -2479,6 +2714,11 @@ local function read_body(message, tree, exchange)
       and { text = "The client id is longer than the request", alias = "pdu_length_mismatch" }
     or bytes.try(body.read, message, tree, exchange.version)
   if failure then items.expert(tree, failure.kind or "malformed", failure.text, failure.alias) end
+  local name = failure and not message.cut and message.api and message.api.name
+  if name and WITH_RECORDS[name .. (message.is_request and "Request" or "Response")] then
+    notices.print(UNDECODABLE, message.packet)
+  end
+  if message.has_record_bytes then packets_with_records[message.packet] = true end
   if message.list then record_list.finish(message, not failure) end
   if message.hidden > 0 then selection.report(message, tree) end
   local is_sound = not (failure or message.malformed or message.has_surplus or message.cut)
@@ -2573,14 +2813,44 @@ local function add_response_header(message, tree, exchange, ns)
   end
 end
 
-function messages.response(message, tree, exchange)
+-- Returns the sets that are shown. A packet with other records has none, so that their fields keep their values.
+local function unmatched_sets(message, step)
+  step.found = step.found or unmatched.find_batches(message.data, message.at, message.stop)
+  if step.found.has_records then notices.print(NO_REQUEST, message.packet) end
+  if packets_with_records[message.packet] or (message.learns and step.precedes_fetch) then return {} end
+  local sets, has_secrets = {}, message.redacts and step.found.metadata_log
+  for i, set in ipairs(step.found) do
+    sets[i] = { at = set.at, stop = set.stop, declared_stop = set.stop, has_secrets = has_secrets }
+  end
+  return sets
+end
+
+-- Returns the rest of the text for the Info column.
+local function read_unmatched(message, tree, step)
+  items.expert(tree, "unknown", "The request is not in this capture", "request_missing")
+  if #message.all_sets == 0 then
+    local text = "The batches of this response are not shown, because the packet has other records"
+    if #step.found > 0 then items.expert(tree, "limit", text) end
+    return ""
+  end
+  message.is_unmatched, message.topic = true, step.found.metadata_log and secrets.METADATA_TOPIC or nil
+  local item = generated(tree, fields.unmatched_records, message.tvb, message.start, 0)
+  items.set_text(item, "Records without their request: topic and partition are unknown")
+  for _, set in ipairs(message.all_sets) do record_set.read(message, item or tree, set) end
+  if message.list then record_list.finish(message, not message.cut) end
+  if message.hidden > 0 then selection.report(message, tree) end
+  return counted(message)
+end
+
+function messages.response(message, tree, exchange, step)
   local at, ns = message.start, exchange.key and math.floor(exchange.seconds * 1e9 + 0.5)
   message.api, message.at, message.inner = exchange.api, at + 8, exchange.inner
+  if not exchange.key then message.all_sets = unmatched_sets(message, step) end
   if items.any then begin(message, tree, exchange.version) end
   if items.wanted[HEADER_FIELDS] then add_response_header(message, tree, exchange, ns) end
   if not exchange.key then
-    items.expert(tree, "unknown", "The request is not in this capture", "request_missing")
     return ("Response (id %d) to a request that is not in the capture"):format(bytes.int32(message.data, at + 4))
+      .. read_unmatched(message, tree, step)
   end
   local title = title_of(exchange, "Response")
   append_title(message, tree, title)
@@ -2818,12 +3088,13 @@ end
 
 function modules.ports()
 -- The entries in TCP's table of ports. TCP tries the dissectors of both ports before any heuristic, so a broker that
--- the heuristic found needs an entry too. Otherwise a client port such as 44818 (EtherNet/IP) takes the connection.
+-- the heuristic found needs an entry too. Otherwise a client port such as 44818 (EtherNet/IP), or another protocol's
+-- heuristic, takes the connection.
 local ports = {}
 
 local tcp_ports, tls_ports = DissectorTable.get("tcp.port"), DissectorTable.get("tls.port")
 local BUILTIN = tostring(Dissector.get("kafka"))
-local configured, learned, own_name, owners = "", {}, nil, nil
+local configured, learned, own_name, owners, learned_proto = "", {}, nil, nil, nil
 
 local function name_at(port, dissector_table)
   local dissector = (dissector_table or tcp_ports):get_dissector(port)
@@ -2854,7 +3125,8 @@ end
 
 -- Wireshark's own dissector takes its port again whenever preferences are applied. Afterwards,
 -- `ports.builtin_table[port]` is "tcp" or "tls" where the user has given a port to that dissector.
-function ports.reset(proto, range, learned_proto)
+function ports.reset(proto, range, proto_of_learned)
+  learned_proto = proto_of_learned
   for port, name in pairs(learned) do
     if name_at(port) == name then tcp_ports:remove(port, learned_proto) end
   end
@@ -2872,7 +3144,7 @@ function ports.has_any_builtin()
   return false
 end
 
-function ports.learn(port, learned_proto)
+function ports.learn(port)
   if name_at(port) then return end
   tcp_ports:add(port, learned_proto)
   learned[port], owners[port] = name_at(port), nil
@@ -2883,9 +3155,14 @@ function ports.is_configured(port)
   return owners[port] == own_name
 end
 
-function ports.has_other_dissector(port)
+function ports.is_learned(port)
+  return learned[port] ~= nil
+end
+
+-- Returns its name.
+function ports.other_dissector(port)
   local name = owners[port]
-  return name and name ~= own_name and name ~= learned[port]
+  return name ~= own_name and name ~= learned[port] and name
 end
 
 return ports
@@ -2900,6 +3177,7 @@ local fields = require("fields")
 local items = require("items")
 local json_values = require("json_values")
 local legacy = require("legacy")
+local record_json = require("record_json")
 local record_list = require("record_list")
 local records = require("records")
 local secrets = require("secrets")
@@ -2922,6 +3200,7 @@ local HEADER_VALUE = part_of("Value", fields.record_header_value, fields.record_
 local HEADER_NAME = { fields.record_header_name, legacy.header_key }
 local HEADER_PAIR = fields.starting_with({ "kparse.header." }, fields.record_header, legacy.header)
 local OFFSET = { fields.record_offset, legacy.offset }
+local LENGTHS = { fields.record_keyLength, fields.record_valueLength }
 local TIME = { fields.record_timestamp, legacy.message_timestamp }
 local ROW = { fields.record, fields.record_aborted, legacy.record_attributes, legacy.message_size, legacy.message_crc,
   legacy.message_magic, legacy.message_codec, legacy.message_timestamp_type }
@@ -2939,7 +3218,8 @@ function record_items.prepare(message)
   wants.header_name, wants.header_value, wants.pair = wanted[HEADER_NAME], wanted[HEADER_VALUE], wanted[HEADER_PAIR]
   wants.header_content = list or wants.header_value or wants.pair
   wants.headers = wants.header_content or wants.header_name
-  return wants.row or wants.key or wants.value or wants.headers
+  wants.lengths, wants.object = wanted[LENGTHS], wanted[fields.record_json] and items.is_filtered()
+  return wants.row or wants.key or wants.value or wants.headers or wants.lengths or wants.object
 end
 
 -- These two return an Int64.
@@ -2992,13 +3272,30 @@ local function add_row(message, batch, record, tree)
   return tree
 end
 
+local function control_type(batch, key)
+  return batch.control and (#(key or "") >= 4 and CONTROL_TYPES[bytes.int16(key, 2)] or "UNKNOWN")
+end
+
+local function is_secret(batch, value)
+  return batch.has_secrets and value and secrets.is_in_metadata_record(value)
+end
+
+local function add_object(message, batch, record, tree)
+  local key = content(batch.data, record.key_at, record.key_size)
+  local value = content(batch.data, record.value_at, record.value_size)
+  hidden(tree, fields.record_json, batch.tvb, record.start, 0, record_json.of(message, batch, record, {
+    offset = not message.is_request and offset_of(message, batch, record),
+    timestamp = timestamp_of(message, batch, record), control = control_type(batch, key), key = key,
+    value = is_secret(batch, value) and "(redacted)" or value }))
+end
+
 local function add_key(message, batch, record, tree)
   local tvb, at, size = batch.tvb, record.key_at, math.max(record.key_size, 0)
   local key = content(batch.data, at, record.key_size)
   items.content(tree, KEY, tvb, at, key)
-  local control = batch.control and (size >= 4 and CONTROL_TYPES[bytes.int16(key, 2)] or "UNKNOWN")
+  local control = control_type(batch, key)
   if control then generated(tree, fields.record_control, tvb, at, size, control) end
-  if items.visible then tree:append_text(": " .. bytes.shown(key, 40)) end
+  if items.visible then tree:append_text(": " .. bytes.summary(key, 40)) end
   if message.list then record_list.key(message.list, tvb(at, size), key, control) end
 end
 
@@ -3006,7 +3303,7 @@ end
 local function add_value(batch, record, tree)
   local tvb, at = batch.tvb, record.value_at
   local value, size = content(batch.data, at, record.value_size), math.max(record.value_size, 0)
-  if batch.has_secrets and value and secrets.is_in_metadata_record(value) then
+  if is_secret(batch, value) then
     value, size = "(redacted)", 0
     items.absent(tree, fields.record_value, tvb, at, "Value", value)
   else
@@ -3015,13 +3312,14 @@ local function add_value(batch, record, tree)
       json_values.offer(batch, record, value, item or tree, text_item and item)
     end
   end
-  if items.visible then tree:append_text(" = " .. bytes.shown(value, 60)) end
+  if items.visible then tree:append_text(" = " .. bytes.summary(value, 60)) end
   return value, size
 end
 
 local function append_header(row, index, count, name, value)
   local ending = index == count and "]" or index == HEADERS_IN_LABEL and ", …]" or ""
-  row:append_text((index == 1 and " [" or ", ") .. bytes.shown(name, 30) .. "=" .. bytes.shown(value, 30) .. ending)
+  row:append_text((index == 1 and " [" or ", ") .. bytes.shown(name, 30) .. "=" .. bytes.summary(value, 30)
+    .. ending)
 end
 
 local function add_headers(message, batch, record, row)
@@ -3055,15 +3353,70 @@ function record_items.add(message, batch, record, tree)
   if wants.row then tree = add_row(message, batch, record, tree) end
   -- In a malformed record, a wrong length can put a secret in any part.
   if record.parts < (batch.has_secrets and records.WHOLE or records.KEY) then return end
+  if wants.lengths then hidden(tree, fields.record_keyLength, batch.tvb, record.key_at, 0, record.key_size) end
   if wants.key then add_key(message, batch, record, tree) end
   if record.parts < records.VALUE then return end
+  if wants.lengths then hidden(tree, fields.record_valueLength, batch.tvb, record.value_at, 0, record.value_size) end
   local value, size
   if wants.value then value, size = add_value(batch, record, tree) end
   if wants.headers and record.headers > 0 then add_headers(message, batch, record, tree) end
   if message.list then record_list.value(message.list, batch.tvb(record.value_at, size), value) end
+  if wants.object and record.parts == records.WHOLE then add_object(message, batch, record, tree) end
 end
 
 return record_items
+end
+
+function modules.record_json()
+-- The value of the field kparse.record.json, with the members and the escapes of the native plugin.
+local bytes = require("bytes")
+local records = require("records")
+local record_json = {}
+
+local ESCAPES = { ['"'] = '\\"', ["\\"] = "\\\\", ["\b"] = "\\b", ["\f"] = "\\f", ["\n"] = "\\n", ["\r"] = "\\r",
+  ["\t"] = "\\t" }
+-- Beyond ASCII, terminals obey the C1 controls, the line separators and the marks of direction.
+local OBEYED = { "\194[\128-\159]", "\216\156", "\226\128[\142\143\168-\174]", "\226\129[\166-\169]" }
+
+local function escape(character)
+  local a, b, c = character:byte(1, 3)
+  local code = c and (a % 16 * 64 + b % 64) * 64 + c % 64 or b and a % 32 * 64 + b % 64 or a
+  return ESCAPES[character] or ("\\u%04x"):format(code)
+end
+
+local function quoted(text)
+  text = bytes.as_utf8(text):gsub('[\0-\31"\\]', escape)
+  for _, pattern in ipairs(text:find("[\194\216\226]") and OBEYED or {}) do text = text:gsub(pattern, escape) end
+  return '"' .. text .. '"'
+end
+
+local function content(data)
+  if not data then return "null" end
+  return bytes.is_text(data) and quoted(data) or '{"base64":"' .. bytes.base64(data) .. '"}'
+end
+
+local function place_of(message)
+  local topic, id = message.topic, message.topic_id
+  return '{"topic":' .. ((topic or "") ~= "" and quoted(topic) or "null")
+    .. (id and ',"topicId":"' .. bytes.uuid(id) .. '"' or "")
+    .. ',"partition":' .. (message.is_unmatched and "null" or ("%.0f"):format(message.partition or -1))
+end
+
+-- `facts` has the record's `offset` and `timestamp` as Int64, its `control` type, its `key` and its `value`, or nil.
+function record_json.of(message, batch, record, facts)
+  local headers = {}
+  for name, value in records.headers(record, batch.data) do
+    headers[#headers + 1] = "[" .. quoted(name) .. "," .. content(value) .. "]"
+  end
+  return place_of(message) .. ',"offset":' .. tostring(facts.offset or "null")
+    .. ',"timestamp":' .. tostring(facts.timestamp or -1)
+    .. (facts.control and ',"control":"' .. facts.control .. '"' or "") .. (batch.aborted and ',"aborted":true' or "")
+    .. (batch.cut and ',"unverified":true' or "") .. (message.is_unmatched and ',"unmatched":true' or "")
+    .. ',"key":' .. content(facts.key) .. ',"value":' .. content(facts.value)
+    .. ',"headers":[' .. table.concat(headers, ",") .. "]}"
+end
+
+return record_json
 end
 
 function modules.record_list()
@@ -3082,11 +3435,6 @@ local record_list = {}
 local MOST_ROW_ITEMS = 25000
 local LABEL_BYTES = 240
 
--- In tshark, a visible tree is filtered too, and does not say by which fields.
-local function is_filtered()
-  return not (items.visible and gui_enabled())
-end
-
 local function add(tree, field, range, value)
   if value == nil then return tree:add(field, range) end
   return tree:add(field, range, value)
@@ -3098,7 +3446,7 @@ local function add_row(tree, field, range, value)
 end
 
 local function add_hidden(list, field, range, value)
-  if field and items.wanted[field] and is_filtered() and items.has_room(list.tree) then
+  if field and items.wanted[field] and items.is_filtered() and items.has_room(list.tree) then
     add(list.tree, field, range, value):set_hidden()
   end
 end
@@ -3130,8 +3478,10 @@ function record_list.record(message, batch, range, offset)
     return add_hidden(list, fields.list_record, range)
   end
   list.listed, list.row = list.listed + 1, add_row(list.tree, fields.list_record, range):set_generated()
-  list.label = ("%s-%.0f@%s%s%s"):format(bytes.shown(topics.label(message), 80), message.partition or -1,
-    offset and tostring(offset) or "?", batch.cut and " (unverified)" or "", batch.aborted and " (aborted)" or "")
+  local place = message.is_unmatched and "(topic and partition unknown)"
+    or ("%s-%.0f"):format(bytes.shown(topics.label(message), 80), message.partition or -1)
+  list.label = ("%s@%s%s%s"):format(place, offset and tostring(offset) or "?",
+    batch.cut and " (unverified)" or "", batch.aborted and " (aborted)" or "")
   list.row:set_text(list.label)
   list.separator = " · "
 end
@@ -3148,26 +3498,23 @@ function record_list.key(list, range, key, control)
   list.is_control = control
   if control then append(list, " · control " .. control) end
   if not (key and items.wanted[fields.list_key]) then return end
-  if list.row and not control then append(list, " · key " .. bytes.shown(key, 40)) end
-  add_part(list, fields.list_key, range, text_or_hex(key), key == "" and "Key: (empty)")
+  if list.row and not control then append(list, " · key " .. bytes.summary(key, 40)) end
+  add_part(list, fields.list_key, range, text_or_hex(key), list.row and "Key: " .. bytes.label(key, 200))
 end
 
 function record_list.header(list, range, name, value)
   local own, text = fields.listed_headers[name], value and text_or_hex(value)
   local pair = bytes.clean(name) .. ": " .. (text or "null")
   if list.row then
-    append(list, list.separator .. bytes.shown(name, 40) .. "=" .. bytes.shown(value, 56))
+    append(list, list.separator .. bytes.shown(name, 40) .. "=" .. bytes.summary(value, 56))
     list.separator = ", "
-    if #fields.seen_headers < 200 and not fields.seen_headers[name] and fields.fits_field_name(name) then
-      fields.seen_headers[name], fields.seen_headers[#fields.seen_headers + 1] = true, name
-    end
   end
   if not list.row or items.in_lists >= MOST_ROW_ITEMS then
     list.headers = list.headers + (list.row and 1 or 0)
     add_hidden(list, own, range, text or "")
     return add_hidden(list, fields.list_header, range, pair)
   end
-  local label = "Header " .. bytes.shown(name, 100) .. ": " .. (text == "" and "" or bytes.shown(text, 120))
+  local label = "Header " .. bytes.shown(name, 100) .. ": " .. bytes.label(value, 120)
   add_part(list, own or fields.list_header, range, own and (text or "") or pair, label)
   if own then add_hidden(list, fields.list_header, range, pair) end
 end
@@ -3175,8 +3522,8 @@ end
 -- `value` is "(redacted)" for a secret.
 function record_list.value(list, range, value)
   if not items.wanted[fields.list_value] then return end
-  if list.row and not list.is_control then append(list, " · value " .. bytes.shown(value, 40)) end
-  local label = #(value or "") == 0 and "Value: " .. bytes.shown(value)
+  if list.row and not list.is_control then append(list, " · value " .. bytes.summary(value, 40)) end
+  local label = list.row and "Value: " .. bytes.label(value, 200)
   add_part(list, fields.list_value, range, text_or_hex(value or ""), label)
 end
 
@@ -3227,6 +3574,8 @@ local record_list = require("record_list")
 local selection = require("selection")
 local settings = require("settings")
 local record_set = {}
+
+local UNREADABLE = "Records may be missing. A record batch cannot be read to its end"
 
 local function part_of(message, batch)
   return { codec = batch.codec, cut = batch.cut, source = message, at = batch.payload_at, size = batch.payload_size }
@@ -3295,7 +3644,7 @@ local function add_failure(message, tree, failure, record)
   items.expert(tree, failure.kind or "batch.unreadable", place .. failure.text, failure.alias)
   message.malformed, message.undecoded = message.malformed or not failure.kind, failure.kind or message.undecoded
   message.has_draft = message.has_draft or failure.kind == "batch.draftHint"
-  if failure.kind then notices.print(failure.text, message.packet) end
+  notices.print(failure.kind and failure.text or UNREADABLE, message.packet)
 end
 
 local function read_batch(message, tree, batch, index, is_aborted)
@@ -3372,10 +3721,25 @@ function modules.records()
 -- offset's `delta`. If reading fails, `parts` says how far it got.
 local bytes = require("bytes")
 local byte, fail, fail_short, int32 = string.byte, bytes.fail, bytes.fail_short, bytes.int32
+local sub = string.sub
 local records = {}
 
 local NOTHING, PLACE, KEY, VALUE, WHOLE = 0, 1, 2, 3, 4
 records.PLACE, records.KEY, records.VALUE, records.WHOLE = PLACE, KEY, VALUE, WHOLE
+
+local MOST_HEADER_NAMES = 200
+local seen_names
+
+local function note_name(name)
+  seen_names[name], records.header_names[#records.header_names + 1] = true, name
+  if #records.header_names == MOST_HEADER_NAMES then seen_names = nil end
+end
+
+-- For the GUI's dialog, `records.header_names` lists the first names that are read, if it `collects` them.
+function records.reset(collects)
+  records.header_names, seen_names = {}, collects and {}
+end
+records.reset(false)
 
 -- The values of the varints of one byte.
 local SHORT = {}
@@ -3443,8 +3807,12 @@ function records.read(record, data, start, batch_stop)
   if count < 0 then fail("The number of headers is " .. count, nil, "bad_array_length") end
   record.headers_at = at
   for index = 1, count do
-    at = read_header(data, at, stop)
+    local name_at, name_size
+    at, name_at, name_size = read_header(data, at, stop)
     record.headers = index
+    if seen_names and not seen_names[sub(data, name_at + 1, name_at + name_size)] then
+      note_name(sub(data, name_at + 1, name_at + name_size))
+    end
   end
   if at < stop then fail(stop - at .. " bytes follow the last header", nil, "pdu_length_mismatch") end
   record.parts = WHOLE
@@ -3567,7 +3935,7 @@ function modules.secrets()
 -- What is redacted besides the fields that the schema calls secret.
 local bytes = require("bytes")
 local schema = require("schema")
-local secrets = { METADATA_TOPIC = "__cluster_metadata" }
+local secrets = { METADATA_TOPIC = "__cluster_metadata", METADATA_ID = ("\0"):rep(15) .. "\1" }
 
 -- As is_secret_config() of libkparse. `value` may be nil.
 function secrets.is_secret_config(name, value)
@@ -3592,7 +3960,7 @@ return secrets
 end
 
 function modules.selection()
--- The preferences only_topic, only_key and only_header, which select single records as in the plugin.
+-- The preferences only_topic, only_key, only_header and without_header, which select records as in the plugin.
 local bytes = require("bytes")
 local items = require("items")
 local notices = require("notices")
@@ -3603,7 +3971,8 @@ local selection = {}
 
 local NAMELESS = "Some hidden records have a topic id without a name. Put the id in kparse.only_topic, or try tshark -2"
 local BINARY = "Some hidden records have a binary value in that header, which only its bytes match, as in NAME=0x002a"
-local topic_tests, key_test, header_tests
+local ESCAPES = { ["\\t"] = "\t", ["\\n"] = "\n", ["\\r"] = "\r" }
+local topic_tests, key_test, header_tests, excluded_tests
 
 -- Returns a function that says whether a string matches the wildcards. It takes the first place for each piece between
 -- two stars, because one Lua pattern with several stars would try all of them.
@@ -3631,9 +4000,10 @@ end
 -- For a key or a header's value, which is nil for null.
 local function content_test(typed)
   local matches, binary = wildcard_test(typed), from_hex(typed:match("^0x(.*)"))
+  local unescaped = typed:find("\\") and wildcard_test((typed:gsub("\\[tnr]", ESCAPES)))
   return function(data)
     if not data then return typed == "null" end
-    return data == binary or matches(data)
+    return data == binary or matches(data) or unescaped and unescaped(data)
   end
 end
 
@@ -3670,6 +4040,8 @@ function selection.load()
   end
   local topics, key, header = read("only_topic"), read("only_key"), read("only_header")
   topic_tests, key_test, header_tests = {}, key and content_test(key), header and header_tests_of(header)
+  local excluded = read("without_header")
+  excluded_tests = excluded and header_tests_of(excluded)
   for typed in (topics or ""):gmatch("[^, ]+") do table.insert(topic_tests, topic_test(typed)) end
   selection.is_active, selection.names, selection.text = #names > 0, table.concat(names, " and "),
     table.concat(texts, " and ")
@@ -3679,32 +4051,38 @@ local function has_topic(message)
   for _, test in ipairs(topic_tests) do
     if test(message.topic, message.topic_id) then return true end
   end
-  if #topic_tests > 0 and not message.topic then message.selection_hint = NAMELESS end
+  if #topic_tests > 0 and not message.topic and not message.is_unmatched then message.selection_hint = NAMELESS end
   return #topic_tests == 0
 end
 
-local function has_header(message, record, data)
+-- The second result says whether a binary value has that name, which the tests cannot match.
+local function has_header(tests, record, data)
   local has_binary = false
   for name, value in records.headers(record, data) do
-    for _, test in ipairs(header_tests) do
+    for _, test in ipairs(tests) do
       if test.name(name) then
         if not test.value or test.value(value) then return true end
         has_binary = has_binary or value and not bytes.is_text(value)
       end
     end
   end
-  if has_binary and not header_tests.has_bytes then message.selection_hint = BINARY end
-  return false
+  return false, has_binary and not tests.has_bytes
 end
 
 -- Whether all records of the message's current topic are selected. Only then is a malformed one.
 function selection.has_whole_topic(message)
-  return not (key_test or header_tests) and has_topic(message)
+  return not (key_test or header_tests or excluded_tests) and has_topic(message)
 end
 
 function selection.has_record(message, batch, record)
-  return has_topic(message) and (not key_test or key_test(records.content(batch.data, record.key_at, record.key_size)))
-    and (not header_tests or has_header(message, record, batch.data))
+  if not has_topic(message) then return false end
+  if key_test and not key_test(records.content(batch.data, record.key_at, record.key_size)) then return false end
+  -- As in the command, a transaction's marker is no record that lacks a header.
+  if excluded_tests and (batch.control or has_header(excluded_tests, record, batch.data)) then return false end
+  if not header_tests then return true end
+  local is_found, has_binary = has_header(header_tests, record, batch.data)
+  if has_binary then message.selection_hint = BINARY end
+  return is_found
 end
 
 -- Says that a message has `hidden` records.
@@ -3731,6 +4109,8 @@ local PREFERENCES = {
   { "only_key", Pref.string("Show only records with key", "",
     "* and ? are wildcards. 0x00ff also matches those bytes, and null a null key") },
   { "only_header", Pref.string("Show only records with header", "", "NAME or NAME=VALUE. * and ? are wildcards") },
+  { "without_header", Pref.string("Show only records without header", "",
+    "NAME or NAME=VALUE. * and ? are wildcards") },
   { "heuristic", Pref.bool("Look on all ports", true, "Recognise requests on other ports and inside TLS") },
   { "give_way", Pref.bool("Give way", false, "Leave all traffic to Wireshark's own Kafka dissector") },
   { "loss_warnings", Pref.bool("Warn where TCP may have lost records", true,
@@ -3890,18 +4270,22 @@ local fields = require("fields")
 local items = require("items")
 local json_values = require("json_values")
 local messages = require("message")
+local notices = require("notices")
 local ports = require("ports")
 local settings = require("settings")
 local statistics = require("statistics")
 local stream = {}
 
 local MOST_PENDING, LARGEST_TOKEN, LARGEST_UNCERTAIN = 1024, 65536, 262144
-local PRODUCE = 0
+local CUT = "Records may be missing. A Kafka message was not captured whole"
+local SKIPPED = "Records may be missing. Bytes that begin no Kafka message are skipped"
 -- `servers` has the packet that first showed each broker, and `used_ports` the broker's port of each connection.
-local connections, servers, used_ports, steps, dissected, other_protocols
+local connections, servers, used_ports, steps, dissected, other_protocols, first_packets
 
 function stream.reset()
   connections, servers, used_ports, steps, dissected, other_protocols = {}, {}, {}, {}, {}, {}
+  first_packets = {}
+  messages.reset()
 end
 
 -- Reading a member of `pinfo` is slow, so the other functions take this copy.
@@ -3954,8 +4338,8 @@ function stream.is_other_protocol(data, packet)
 end
 
 -- Whether TCP passed on any bytes in this packet on the first pass.
-function stream.was_dissected(packet)
-  return dissected[packet.number]
+function stream.was_dissected(number)
+  return dissected[number]
 end
 
 -- For the direction of a packet: the `first` and `last` packets that were dissected, and whether the last one `waits`
@@ -3971,19 +4355,37 @@ function stream.progress(packet)
   return (is_configured or stream.is_known(packet)) and { last = 0 } or nil
 end
 
--- Returns the connection, and whether the packet comes from its client.
+-- Remembers the broker of a packet that the heuristic has recognised, and returns its port.
+function stream.learn_server(packet, sender)
+  local source, destination = endpoints(packet)
+  local server = sender == "server" and source or destination
+  local port = sender == "server" and packet.src_port or packet.dst_port
+  servers[server], used_ports[port], first_packets[packet.number] = servers[server] or packet.number, true, port
+  return port
+end
+
+-- The broker's port, if this packet is the one by which it was recognised.
+function stream.port_learned_in(number)
+  return first_packets[number]
+end
+
+-- Returns the connection, and whether the packet comes from its client. Until a response has found its request, the
+-- roles may follow only from a port, and Decode As may have named the client's.
 local function connection_of(packet, data)
   local there, back, source, destination = keys_of(packet)
   if connections[there] then return connections[there], true end
-  if connections[back] then return connections[back], false end
-  local is_request, is_whole = boundaries.is_request(data, 0, false)
-  if servers[source] or (ports.is_configured(packet.src_port) and not ports.is_configured(packet.dst_port)) then
-    -- A response can begin like a request. With a small correlation id, all of it can pass for a Produce request.
-    is_request = is_request and is_whole and bytes.int16(data, 4) ~= PRODUCE
+  local known = connections[back]
+  if known and known.is_paired then return known, false end
+  local is_request, _, is_certain = boundaries.is_request(data, 0, false)
+  if known and not is_certain then return known, false end
+  if known then connections[back], servers[source] = nil, nil end
+  local may_be_response = servers[source]
+    or (ports.is_configured(packet.src_port) and not ports.is_configured(packet.dst_port))
+  if is_certain or (is_request and not may_be_response) then
+    servers[destination] = servers[destination] or packet.number
   end
-  if is_request then servers[destination] = servers[destination] or packet.number end
-  local from_client = servers[destination] ~= nil
-    or (not servers[source] and packet.pinfo.match_uint == packet.dst_port)
+  local from_client = servers[destination] ~= nil or (not servers[source]
+    and packet.pinfo.match_uint == packet.dst_port and not boundaries.is_fetch_response(data))
   local connection = { pending = {}, in_step = {}, progress = { [true] = { last = 0 }, [false] = { last = 0 } } }
   used_ports[from_client and packet.dst_port or packet.src_port] = true
   connections[from_client and there or back] = connection
@@ -4013,7 +4415,8 @@ local function decide(data, at, connection, from_client, can_wait)
   if not kind and from_client then
     kind = boundaries.is_request(data, at, at == 0 or in_step, connection.client_id) and "request"
   elseif not kind then
-    kind = boundaries.is_response(data, at, connection, in_step) and "response"
+    kind = (boundaries.is_response(data, at, connection, in_step) or at == 0 and boundaries.is_fetch_response(data))
+      and "response"
   end
   kind = kind or (at > 0 and not in_step and connection.found == at and (from_client and "request" or "response"))
   connection.in_step[from_client], connection.found = kind and true, nil
@@ -4033,6 +4436,8 @@ local function pair_response(step, message, connection, packet)
   -- A broker responds in order, so the requests before it will get no response.
   for _ = 1, boundaries.find_pending(connection, id) or 0 do step.exchange = table.remove(connection.pending, 1) end
   local exchange = step.exchange
+  connection.is_paired = connection.is_paired or exchange.key ~= nil
+  step.precedes_fetch = not exchange.key and boundaries.awaits_records(connection)
   exchange.response_packet, exchange.seconds = packet.number, exchange.time and packet.pinfo.rel_ts - exchange.time
 end
 
@@ -4040,11 +4445,12 @@ local function show(step, message, connection, packet, tree)
   if step.kind == "response" and not packet.visited then pair_response(step, message, connection, packet) end
   local exchange, tvb, at = step.exchange, message.tvb, message.start
   if packet.visited then exchange = setmetatable({}, { __index = exchange }) end -- Discards what is written to it.
-  local info = messages[step.kind](message, tree, exchange)
+  local info = messages[step.kind](message, tree, exchange, step)
   if message.cut then
     local lost = message.stop - #message.data
     local item = items.generated(tree, fields.lost, tvb, at, 0, UInt64(lost))
     items.expert(item or tree, "bytesLost", lost .. " bytes of this message are not in this packet")
+    notices.print(CUT, packet.number)
   end
   if step.kind == "request" and not packet.visited then
     exchange.packet, exchange.time = packet.number, packet.pinfo.rel_ts
@@ -4067,14 +4473,24 @@ local function new_message(packet, step, tvb, data, at, stop, budget)
     api = false, version = 0, flexible = false }
 end
 
-function stream.dissect(proto, tvb, data, packet, root)
-  local pinfo, at, infos, tree = packet.pinfo, 0, {}, nil
-  local connection, from_client
-  if not packet.visited then connection, from_client = connection_of(packet, data) end
-  local can_wait = pinfo.can_desegment > 0 and #data == tvb:reported_len()
-  local budget, offset = budgets.of(packet), tvb:offset()
-  items.begin(root, budget.items)
-  json_values.clear()
+-- TCP gives up on a message when the snapshot length has cut one of its segments, and passes that segment alone. So the
+-- start of the message is shown here, with this segment if that is its end. Returns a Tvb or nil, and whether it is.
+local function abandoned_start(packet, progress, tvb, data)
+  local key = "start of " .. packet.number
+  if progress and progress.waits and progress.data and #progress.data - progress.at >= 4 then
+    local start = progress.data:sub(progress.at + 1)
+    local is_end = #start + tvb:reported_len() == 4 + bytes.int32(start, 0)
+    steps[key] = { data = is_end and start .. data or start, is_end = is_end }
+  end
+  local kept = steps[key]
+  if kept then return ByteArray.new(kept.data, true):tvb("Start of a cut Kafka message"), kept.is_end end
+end
+
+-- Returns the position of the first byte that waits for more, and the tree of the last message if there is one.
+local function dissect_messages(proto, tvb, data, packet, root, context)
+  local pinfo, at, infos, tree, offset = packet.pinfo, 0, context.infos, nil, tvb:offset()
+  local connection, from_client, can_wait = context.connection, context.from_client, context.can_wait
+  local budget = context.budget
   while at < #data do
     local key = ("%d %d "):format(packet.number, offset + at) .. data:sub(at + 1, at + 12)
     local step = packet.visited and (steps[key] or { skip = #data - at })
@@ -4091,15 +4507,35 @@ function stream.dissect(proto, tvb, data, packet, root)
       local item = items.generated(tree, fields.skipped, tvb, at, 0, UInt64(step.skip))
       infos[#infos + 1] = ("[%d bytes skipped]"):format(step.skip)
       items.expert(item or tree, "resync", step.skip .. " bytes begin no message, and are skipped")
+      notices.print(SKIPPED, packet.number)
     else
       infos[#infos + 1] = show(step, new_message(packet, step, tvb, data, at, stop, budget), connection, packet, tree)
     end
     at = stop
   end
-  if not packet.visited then
-    local progress = connection.progress[from_client]
+  return at, tree
+end
+
+function stream.dissect(proto, tvb, data, packet, root)
+  local pinfo, connection, from_client = packet.pinfo, nil, nil
+  if not packet.visited then connection, from_client = connection_of(packet, data) end
+  local is_cut, progress = #data < tvb:reported_len(), connection and connection.progress[from_client]
+  local infos, budget = {}, budgets.of(packet)
+  local context = { connection = connection, from_client = from_client, infos = infos, budget = budget,
+    can_wait = pinfo.can_desegment > 0 and not is_cut }
+  items.begin(root, budget.items)
+  json_values.clear()
+  local start, is_used, at, tree = nil, false, #data, nil
+  if is_cut then start, is_used = abandoned_start(packet, progress, tvb, data) end
+  if start then tree = select(2, dissect_messages(proto, start, start:raw(), packet, root, context)) end
+  if not is_used then
+    local last
+    at, last = dissect_messages(proto, tvb, data, packet, root, context)
+    tree = last or tree
+  end
+  if progress then
     progress.first, progress.last, progress.waits = progress.first or packet.number, packet.number, at < #data
-    dissected[packet.number] = true
+    progress.data, progress.at, dissected[packet.number] = progress.waits and data, at, true
   end
   if not tree then return #data end
   local columns = pinfo.cols
@@ -4125,7 +4561,7 @@ local legacy = require("legacy")
 local secrets = require("secrets")
 local topics = {}
 
-local NO_ID, METADATA_ID = ("\0"):rep(16), ("\0"):rep(15) .. "\1"
+local NO_ID, METADATA_ID = ("\0"):rep(16), secrets.METADATA_ID
 local names
 
 function topics.reset()
@@ -4170,9 +4606,87 @@ end
 return topics
 end
 
+function modules.unmatched()
+-- Finds the batches of a response whose request is missing, as decode/unmatched_response.h of libkparse does. The body
+-- of the response lies from `at` to `stop`, which may be past the end of `data`.
+local batches = require("batches")
+local body = require("body")
+local crc = require("crc")
+local schema = require("schema")
+local secrets = require("secrets")
+local unmatched = {}
+
+local FETCH, SHARE_FETCH, FETCH_SNAPSHOT, SMALLEST_WITH_RECORDS = 1, 78, 59, 26
+
+-- Returns the record sets by the first layout that fits and has a batch, and the message that was read. Or nil.
+function unmatched.find_layout(data, at, stop)
+  if math.min(stop, #data) - at < SMALLEST_WITH_RECORDS then return nil end
+  for _, key in ipairs({ FETCH, SHARE_FETCH, FETCH_SNAPSHOT }) do
+    local api = schema.apis[key]
+    local message = { data = data, at = at, stop = stop, api = api, sensitive = {} }
+    -- No release has a tag in the header.
+    for version = data:byte(at + 1) == 0 and api.last or math.min(api.last, api.flexible - 1), 0, -1 do
+      local sets, fits, read = body.find_record_sets(message, version)
+      if fits and read.awaits_records then return sets, read end
+      for _, set in ipairs(fits and sets or {}) do
+        if batches.size_at(data, set.at, set.stop) then return sets, read end
+      end
+    end
+  end
+end
+
+local function take_if_proven(found, data, start, stop)
+  local last = found[#found]
+  found.has_records = true
+  if data:byte(start + 17) ~= 2 or not crc.is_right(data, start + 17, stop, crc.OF_BATCHES) then return end
+  if last and last.stop == start then last.stop = stop else found[#found + 1] = { at = start, stop = stop } end
+end
+
+local function search_set(found, data, at, stop)
+  local size = batches.size_at(data, at, stop)
+  while size and at + size <= stop do
+    take_if_proven(found, data, at, at + size)
+    at = at + size
+    size = batches.size_at(data, at, stop)
+  end
+end
+
+local function search_everywhere(found, data, start, stop)
+  local at, own = start, data:sub(start + 1, stop)
+  while true do
+    at = start + (own:find("\2....\0", at - start + 17) or math.huge) - 17
+    if at + batches.HEADER_SIZE > stop then return end
+    if batches.has_header(data, at, stop) then
+      local size, before = batches.size_at(data, at, stop), found.has_records and "" or data:sub(start + 1, at)
+      if at + size > stop then return end
+      found.has_records = true
+      -- Without a layout, the secrets of the metadata log could not be told from other records.
+      if before:find(secrets.METADATA_TOPIC, 1, true) or before:find(secrets.METADATA_ID, 1, true) then return end
+      take_if_proven(found, data, at, at + size)
+      at = at + size
+    else
+      at = at + 1
+    end
+  end
+end
+
+-- Returns the runs of whole batches of magic 2 with a right CRC, each from `at` to `stop`. The list `has_records` also
+-- if there are only other whole batches, and may be of the `metadata_log`. The search never enters a batch.
+function unmatched.find_batches(data, at, stop)
+  local sets, read = unmatched.find_layout(data, at, stop)
+  local found = { metadata_log = read and read.metadata_log }
+  for _, set in ipairs(sets or {}) do search_set(found, data, set.at, set.stop) end
+  if not sets then search_everywhere(found, data, at, math.min(stop, #data)) end
+  return found
+end
+
+return unmatched
+end
+
 function modules.values()
 -- Reads one value of a body. values[row.type] takes the `message` (see body.lua), the tree or nil, the `row` (see
 -- layouts.lua), and the `scope`, which is what is known of the enclosing struct.
+local batches = require("batches")
 local bytes = require("bytes")
 local cursor = require("cursor")
 local fields = require("fields")
@@ -4235,7 +4749,7 @@ local function add_fixed(message, tree, row, scope, at)
     items.show_instead(item, hidden(tree, fields.topic_id, tvb, at, size, text))
   elseif row.mark == "partition" then
     items.show_instead(item, hidden(tree, fields.partition, tvb, at, size))
-    if items.visible and not row.array then
+    if not row.array then
       message.partition = bytes.int32(message.data, at)
       scope.label = scope.label or "Partition " .. message.partition
     end
@@ -4252,6 +4766,8 @@ local function read_fixed(message, tree, row, scope)
   elseif role == "topicId" and tree then
     topics.read_id(message, tree, scope, at)
     if row.array and scope.topic_id then topics.finish(message, tree, scope) end
+  elseif role == "topicId" and message.record_sets then
+    message.metadata_log = message.metadata_log or data:sub(at + 1, at + 16) == secrets.METADATA_ID
   elseif role == "acks" then
     message.acks = bytes.int16(data, at)
   elseif role == "maxWait" then
@@ -4286,6 +4802,7 @@ function values.string(message, tree, row, scope)
   if role == "configValue" and secrets.is_secret_config(scope.config or "", text) then
     message.sensitive[scope.at] = true
   end
+  if role == "topic" and text == secrets.METADATA_TOPIC then message.metadata_log = true end
   if not tree then return end
   if size < 0 then
     add_aliases(tree, row, tvb, at, 0, legacy.NULL)
@@ -4339,6 +4856,7 @@ function values.records(message, tree, row, scope)
     local set = stop > at and not scope.has_position
       and { at = at, stop = stop, declared_stop = at + size, has_secrets = has_secrets, aborted_list = aborted_list }
     if set and message.record_sets then table.insert(message.record_sets, set) end
+    if at == #message.data then message.awaits_records = size >= batches.HEADER_SIZE end
     if tree then
       message.hides = message.hides or has_secrets
       local item = add(tree, row.field, message.tvb, at, has_secrets and 0 or stop - at, size)

@@ -45,7 +45,9 @@ struct Capture {
   TopicSources topic_sources;
   bool finished = false;  ///< No more packets will come.
   bool warned_of_builtin = false, warned_of_filter = false, warned_of_ids = false, warned_of_links = false;
-  unsigned warned_of_omissions = 0;  ///< A bit for each kind.
+  unsigned warned_of_omissions = 0, reported_losses = 0;  ///< A bit for each kind.
+  std::vector<bool> packets_with_records;                 ///< By number. Only decoded messages count.
+  std::int64_t header_sample_bytes = 1 << 20;             ///< What may still be read to find the names of headers.
 };
 /// Made when it is first needed, which is before any packet is shown.
 Capture* capture();

@@ -34,7 +34,7 @@ const enum_val_t profiles[] = {
 /// Returns whether they differ from those of the last call.
 bool remember_text_preferences() {
   const Preferences& p = preferences;
-  const std::array now{p.only_topic, p.only_key, p.only_header, p.header_types, p.header_register, p.schemas};
+  const std::array now{p.only_topic, p.only_key, p.only_header, p.without_header, p.header_types, p.header_register, p.schemas};
   static std::array<char*, now.size()> before{};
   bool differ = false;
   for (std::size_t i = 0; i < now.size(); ++i) {
@@ -71,6 +71,8 @@ void register_preferences(int proto) {
                                    &preferences.only_key);
   prefs_register_string_preference(m, "only_header", "Show only records with header",
                                    "NAME or NAME=VALUE. * and ? are wildcards.", &preferences.only_header);
+  prefs_register_string_preference(m, "without_header", "Show only records without header",
+                                   "NAME or NAME=VALUE. * and ? are wildcards.", &preferences.without_header);
   register_topic_ids(m);
   prefs_register_bool_preference(m, "heuristic", "Look for Kafka on every TCP port and inside TLS",
                                  "Recognise Kafka by its requests on connections that no other dissector claims.",

@@ -17,7 +17,7 @@ struct Preferences {
   unsigned max_listed_records = 1000;  ///< in the list at the top of a message; 0: no list
   Flag show_lengths = FALSE;
   unsigned max_linked_batches = 1'000'000;
-  const char *only_topic = "", *only_key = "", *only_header = "";  ///< "": any
+  const char *only_topic = "", *only_key = "", *only_header = "", *without_header = "";  ///< "": any
   const char* header_types = "";
   Flag show_secrets = FALSE;
   gint draft_headers = -1;           ///< a DraftProfile; -1: nothing looks for messages of the drafts

@@ -110,6 +110,8 @@ void register_frame_fields(int proto) {
       branch(f.element, "kparse.element", "Element", "A struct in an array"),
       branch(f.array, "kparse.array", "Array", "An array of numbers, strings or ids"),
       branch(f.segments, "kparse.segments", "Segments", "The packets that carry this message"),
+      branch(f.unmatched_records, "kparse.unmatched_records", "Records Without Their Request",
+             "The batches of a response whose request is missing. Their topic and partition are unknown"),
       text(f.payload, "kparse.payload", "Payload", "Kind of what a bytes field holds: consumer-subscription, ..."),
       text(f.payload_value, "kparse.payload.value", "Value", "\"name: value\" in a decoded payload"),
   };

@@ -47,6 +47,7 @@ struct Fields {
   int time = -1;            // kparse.time            ABSOLUTE_TIME, what an integer field means
   int payload = -1;         // kparse.payload         STRING, kind of a payload inside a bytes field
   int payload_value = -1;   // kparse.payload.value   STRING, "name: value" of it
+  int unmatched_records = -1;  // kparse.unmatched_records  NONE, holds the batches of a response without its request
   int element = -1, array = -1, segments = -1;  // NONE, rows that hold other items
 
   // Batches: kparse.batch.NAME, the names of `kparse dump`.

@@ -10,7 +10,8 @@ local records = require("records")
 local byte, fail, int32 = string.byte, bytes.fail, bytes.int32
 local batches = {}
 
-local UP_TO_MAGIC, HEADER_SIZE, ZSTD = 17, 61, 4
+local UP_TO_MAGIC, HEADER_SIZE, SMALLEST_MESSAGE, ZSTD = 17, 61, 26, 4
+batches.HEADER_SIZE = HEADER_SIZE
 -- A draft has its CRC where a batch has the leader epoch. Larger epochs only cost the time to compute that CRC.
 local LARGEST_USUAL_EPOCH = 1000000
 
@@ -18,6 +19,20 @@ local function has_usual_header(data, start, stop)
   if stop - start < HEADER_SIZE then return false end
   local magic, _, _, _, _, unused, attributes = byte(data, start + 17, start + 23)
   return magic == 2 and unused == 0 and attributes < 128
+end
+
+-- The size that the batch or message at `start` declares, or nil if it can be none.
+function batches.size_at(data, start, stop)
+  if stop - start < UP_TO_MAGIC then return nil end
+  local size, magic = int32(data, start + 8) + 12, byte(data, start + UP_TO_MAGIC)
+  return magic <= 2 and size >= (magic == 2 and HEADER_SIZE or SMALLEST_MESSAGE) and size or nil
+end
+
+-- As has_batch_header() of libkparse.
+function batches.has_header(data, start, stop)
+  if not (has_usual_header(data, start, stop) and batches.size_at(data, start, stop)) then return false end
+  local count = int32(data, start + 57)
+  return count > 0 and int32(data, start + 23) >= count - 1
 end
 
 -- The drafts of KIP-82 added headers to the message format, and called that magic 2 too.

@@ -128,10 +128,12 @@ local function read_header_tags(message, tree, version)
 end
 
 -- `message.at` is where the tagged fields of the header would be. All functions need a known `message.api`.
+-- A cut body fits if its captured part does.
 function body.fits(message, version)
   if bytes.try(read_header_tags, message, nil, version) then return false end
   for _, layout in ipairs(layouts.of(message.api, message.is_request, version)) do
-    if fits(message, layout) then return true end
+    local is_exact, failure = fits(message, layout)
+    if is_exact or (failure and failure.kind == "limit") then return true end
   end
   return false
 end
@@ -143,7 +145,8 @@ local function choose_layout(message, all)
   return all[1]
 end
 
--- Returns the record sets that have any bytes. It reads a copy of the message.
+-- Returns the record sets that have any bytes, whether the body fits as far as it was captured, and the copy of the
+-- message that was read. That `awaits_records` if it was cut just before some, and may be of the `metadata_log`.
 function body.find_record_sets(message, version)
   local all = layouts.of(message.api, message.is_request, version)
   if #all == 0 or not all[1].has_records then return {} end
@@ -151,8 +154,8 @@ function body.find_record_sets(message, version)
   if bytes.try(read_header_tags, copy, nil, version) then return {} end
   local layout = choose_layout(copy, all)
   copy.record_sets = {}
-  fits(copy, layout)
-  return copy.record_sets
+  local _, failure = fits(copy, layout)
+  return copy.record_sets, not failure or failure.kind == "limit", copy
 end
 
 local function surplus_of(size)

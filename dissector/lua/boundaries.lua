@@ -1,13 +1,15 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- Decides where messages begin. A capture may start within one, and TCP does not say when it has lost a segment.
+local batches = require("batches")
 local body = require("body")
 local bytes = require("bytes")
 local schema = require("schema")
+local unmatched = require("unmatched")
 local int16, int32 = bytes.int16, bytes.int32
 local boundaries = {}
 
 local LARGEST_REQUEST, LARGEST_RESPONSE = 104857600, 268435456
-local CONTROLLED_SHUTDOWN = 7
+local PRODUCE, CONTROLLED_SHUTDOWN = 0, 7
 -- How many candidates one search may decode.
 local MOST_TRIALS = 32
 
@@ -20,11 +22,34 @@ function boundaries.request_header(data, at)
   return schema.apis[key], version, size >= 0 and data:sub(at + 15, after) or nil, after
 end
 
-local function fits(data, at, stop, api, version, is_request)
-  return body.fits({ data = data, at = at, stop = stop, api = api, is_request = is_request, sensitive = {} }, version)
+local function trial(data, at, stop, api, is_request)
+  return { data = data, at = at, stop = stop, api = api, is_request = is_request, sensitive = {} }
 end
 
--- Whether a request begins at `at`. If it is `expected` there, it may be malformed or of a newer version.
+local function fits(data, at, stop, api, version, is_request)
+  return body.fits(trial(data, at, stop, api, is_request), version)
+end
+
+-- The key and the value of a message of magic 0 or 1 fill it, as far as they were captured.
+local function is_old_message(data, set)
+  local size, magic = batches.size_at(data, set.at, set.stop), data:byte(set.at + 17)
+  local key_at = size and magic < 2 and set.at + (magic == 0 and 22 or 30)
+  if not key_at or key_at + 4 > set.stop or int32(data, key_at - 4) < -1 then return false end
+  local value_at = key_at + math.max(int32(data, key_at - 4), 0) + 4
+  if value_at > set.stop then return value_at <= set.at + size end
+  return value_at + math.max(int32(data, value_at - 4), 0) == set.at + size
+end
+
+-- Whether the body of a Produce request leads to the header of a batch, or was cut just before one.
+local function has_records(data, at, stop, version)
+  local sets, is_sound, read = body.find_record_sets(trial(data, at, stop, schema.apis[PRODUCE], true), version)
+  if not is_sound then return false end
+  if #sets == 0 then return version >= 3 and read.awaits_records end
+  return batches.has_header(data, sets[1].at, sets[1].stop) or is_old_message(data, sets[1])
+end
+
+-- Whether a request begins at `at`. If it is `expected` there, it may be malformed or of a newer version. Otherwise the
+-- second result says whether its body was decoded, and the third whether it cannot be a response.
 function boundaries.is_request(data, at, expected, last_client_id)
   local size = at + 12 <= #data and int32(data, at) or 0
   if size < 8 or size > LARGEST_REQUEST then return false end
@@ -33,14 +58,43 @@ function boundaries.is_request(data, at, expected, last_client_id)
   local api, version, client_id, after = boundaries.request_header(data, at)
   if not api or version < 0 or version > api.last + (expected and 10 or 0) or after > stop then return false end
   client_id = client_id or ""
-  if not bytes.is_text(client_id) then return expected and client_id == last_client_id end
-  if stop > #data then return #client_id >= (expected and 1 or 4) or (expected and client_id == last_client_id) end
-  return expected or fits(data, after, stop, api, version, true), true
+  local is_text, is_whole = bytes.is_text(client_id), stop <= #data
+  if expected and (client_id == last_client_id or is_text and (is_whole or client_id ~= "")) then return true end
+  -- With a small correlation id, all of a response can pass for a Produce request without records.
+  local is_produce = api == schema.apis[PRODUCE]
+  if is_produce and has_records(data, after, stop, version) then return true, true, true end
+  local is_named = is_text and (is_whole or #client_id >= 4)
+    or is_whole and not is_produce and 2 * #client_id:gsub("[\0-\31\127]", "") >= #client_id
+  if not is_named then return false, is_produce end
+  return fits(data, after, stop, api, version, true), true, is_whole and not is_produce
 end
 
--- The heuristic for traffic that is not known to be Kafka.
-function boundaries.starts_with_request(tvb)
-  return tvb:len() >= 14 and tvb:raw(0, 1):byte() <= 6 and boundaries.is_request(tvb:raw(), 0, false)
+-- Whether `data` begins a response with batches. Its body begins with a throttle time of less than a minute.
+function boundaries.is_fetch_response(data)
+  local stop = data:find("^[\0-\15]...[\0-\127]...\0\0") and 4 + int32(data, 0)
+  if not stop or stop < batches.HEADER_SIZE then return false end
+  local sets, read = unmatched.find_layout(data, 8, stop)
+  for _, set in ipairs(sets or {}) do
+    if batches.has_header(data, set.at, set.stop) then return true end
+  end
+  return read and read.awaits_records
+end
+
+-- Some clients send the size in a segment of its own. This one must then end with its request, or have records.
+local function is_request_without_size(data)
+  if not data:find("^\0.\0") then return false end
+  local is_produce = int16(data, 0) == PRODUCE
+  if not is_produce and int16(data, 8) < 2 then return false end
+  local size = Struct.pack(">I4", is_produce and LARGEST_REQUEST or #data)
+  return select(3, boundaries.is_request(size .. data, 0, false))
+end
+
+-- The heuristic for traffic that is not known to be Kafka. Returns "client" or "server" for the sender, or nil.
+function boundaries.sender_of(tvb)
+  if tvb:len() < 14 or tvb:raw(0, 1):byte() > 15 then return nil end
+  local data = tvb:raw()
+  if boundaries.is_fetch_response(data) then return "server" end
+  return (boundaries.is_request(data, 0, false) or is_request_without_size(data)) and "client" or nil
 end
 
 -- The place of the oldest request with this correlation id among those that wait for a response.
@@ -48,6 +102,14 @@ function boundaries.find_pending(connection, id)
   for i, request in ipairs(connection.pending) do
     if request.id == id then return i end
   end
+end
+
+-- Whether a request waits whose response may have records.
+function boundaries.awaits_records(connection)
+  for _, request in ipairs(connection.pending) do
+    if request.api and request.api.name:find("Fetch$") and request.api.name ~= "OffsetFetch" then return true end
+  end
+  return false
 end
 
 function boundaries.is_response(data, at, connection, after_message)

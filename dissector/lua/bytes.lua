@@ -104,11 +104,14 @@ local function repaired(run)
   return #run < size and REPLACEMENT or run:sub(1, size) .. REPLACEMENT:rep(#run - size)
 end
 
+function bytes.as_utf8(data)
+  return is_utf8(data) and data or (data:gsub("[\128-\255][\128-\191]*", repaired))
+end
+
 -- For a string field, which must be UTF-8 and would end at a zero byte.
 bytes.clean = bytes.cached(function(data)
   if data:match("^[\1-\127]*()") > #data then return data end
-  if not is_utf8(data) then data = data:gsub("[\128-\255][\128-\191]*", repaired) end
-  return (data:gsub("\0", SYMBOL_FOR_NUL))
+  return (bytes.as_utf8(data):gsub("\0", SYMBOL_FOR_NUL))
 end)
 
 -- Writes the control characters of clean text as \xNN.
@@ -130,19 +133,41 @@ function bytes.shown(data, most)
   return start:gsub("[\t\n\r]", { ["\t"] = "\\t", ["\n"] = "\\n", ["\r"] = "\\r" }) .. (#start < #data and "…" or "")
 end
 
+-- The same for a key or a value, whose text must not pass for null or for no bytes.
+function bytes.summary(data, most)
+  return (data == "null" or data == "(empty)") and '"' .. data .. '"' or bytes.shown(data, most)
+end
+
+-- The same, but with the digits of a binary one.
+function bytes.label(data, most)
+  if not data or bytes.is_text(data) then return bytes.summary(data, most) end
+  return "0x" .. Struct.tohex(data:sub(1, floor(most / 2)), true) .. (2 * #data > most and "…" or "") .. " (binary)"
+end
+
 function bytes.text_or_hex(data)
   return bytes.is_text(data) and data or Struct.tohex(data, true)
 end
 
+local DIGITS = {}
+for i, digit in ("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"):gmatch("()(.)") do
+  DIGITS[i - 1] = digit
+end
+
+local function base64_of_three(three)
+  local a, b, c = byte(three, 1, 3)
+  return DIGITS[floor(a / 4)] .. DIGITS[a % 4 * 16 + floor(b / 16)] .. DIGITS[b % 16 * 4 + floor(c / 64)]
+    .. DIGITS[c % 64]
+end
+
+function bytes.base64(data)
+  local padding = -#data % 3
+  local text = (data .. ("\0"):rep(padding)):gsub("...", base64_of_three)
+  return text:sub(1, #text - padding) .. ("="):rep(padding)
+end
+
 -- As Kafka prints it: base64 for URLs, without padding.
 bytes.uuid = bytes.cached(function(data)
-  local digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
-  local text = (data .. "\0\0"):gsub("...", function(three)
-    local a, b, c = byte(three, 1, 3)
-    local w, x, y, z = floor(a / 4) + 1, a % 4 * 16 + floor(b / 16) + 1, b % 16 * 4 + floor(c / 64) + 1, c % 64 + 1
-    return digits:sub(w, w) .. digits:sub(x, x) .. digits:sub(y, y) .. digits:sub(z, z)
-  end)
-  return text:sub(1, 22)
+  return (bytes.base64(data):sub(1, 22):gsub("[+/]", { ["+"] = "-", ["/"] = "_" }))
 end)
 
 return bytes

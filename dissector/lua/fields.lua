@@ -1,7 +1,7 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- The fields and expert items. Their names and types are those of the native plugin.
 local schema = require("schema")
-local fields, by_name = { all = {}, experts = {}, headers = {}, listed_headers = {}, seen_headers = {} }, {}
+local fields, by_name = { all = {}, experts = {}, headers = {}, listed_headers = {} }, {}
 
 local own_names = {}
 
@@ -49,6 +49,7 @@ for _, row in ipairs({
   { "topic", "Topic", "STRING" }, { "partition", "Partition", "INT32" }, { "group", "Group", "STRING" },
   { "error_code", "Error Code", "INT16", schema.errors }, { "error", "Error", "STRING" },
   { "errorCode", "The response has an error code", "NONE" },
+  { "unmatched_records", "Records Without Their Request", "NONE" },
   { "element", "Element", "NONE" }, { "array", "Array", "NONE" }, { "header.tag", "Header Tagged Field", "UINT32" },
   { "tag", "Unknown Tagged Field", "UINT32" }, { "tag_data", "Value", "BYTES" },
 
@@ -72,6 +73,8 @@ for _, row in ipairs({
   { "record.header", "Header", "STRING" }, { "record.header.name", "Key", "STRING" },
   { "record.header.value", "Value", "BYTES" }, { "record.header.value.text", "Value Text", "STRING" },
   { "record.header.null", "Null Header", "STRING" }, { "record.aborted", "Aborted", "BOOLEAN" },
+  { "record.keyLength", "Key Length", "INT32" }, { "record.valueLength", "Value Length", "INT32" },
+  { "record.json", "JSON", "STRING" },
 
   { "list", "Records", "NONE" }, { "list.record", "Record", "NONE" }, { "list.key", "Key", "STRING" },
   { "list.header", "Header", "STRING" }, { "list.value", "Value", "STRING" },
@@ -159,15 +162,20 @@ function fields.fits_field_name(header)
   return #header > 0 and #header <= 100 and field_suffix(header) == header
 end
 
--- Makes the fields kparse.header.NAME and kparse.list.header.NAME.
-function fields.add_header(header)
-  if fields.headers[header] then return end
-  local name = "header." .. field_suffix(header)
-  while by_name[name] do name = name .. "_" end
-  fields.headers[header] = field(name, require("bytes").shown(header, 200), "STRING")
-  if not fields.fits_field_name(header) then return end
+-- Makes the field kparse.list.header.NAME, if the name fits.
+function fields.add_listed_header(header)
+  if fields.listed_headers[header] or not fields.fits_field_name(header) then return end
   fields.listed_headers[header] = field("list.header." .. header, header, "STRING")
   table.insert(fields.of_list, fields.listed_headers[header])
+end
+
+-- Makes that field and kparse.header.NAME. Without `may_rename`, the name must be valid and free.
+function fields.add_header(header, may_rename)
+  fields.add_listed_header(header)
+  local name = "header." .. field_suffix(header)
+  while by_name[name] do name = name .. "_" end
+  if fields.headers[header] or not (may_rename or name == "header." .. header) then return end
+  fields.headers[header] = field(name, require("bytes").shown(header, 200), "STRING")
 end
 
 return fields

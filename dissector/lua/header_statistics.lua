@@ -16,9 +16,9 @@ local function increase(node, name, count)
   return child
 end
 
--- The records of a snapshot are neither produced nor fetched.
+-- The records of a snapshot are neither produced nor fetched, and those without a request have no topic.
 function header_statistics.covers(message)
-  return message.tally and message.api.name ~= "FetchSnapshot"
+  return message.tally and message.api and message.api.name ~= "FetchSnapshot"
 end
 
 function header_statistics.count_record(message, batch, record)

@@ -45,6 +45,11 @@ local function has_room(tree)
 end
 items.has_room = has_room
 
+-- In tshark, a visible tree is filtered too, and does not say by which fields.
+function items.is_filtered()
+  return not (visible and gui_enabled())
+end
+
 function items.count()
   return count
 end
@@ -141,7 +146,7 @@ function items.content(tree, part, tvb, at, data)
   local twin = wanted[part.text] and bytes.is_text(data) and add(tree, part.text, tvb, at, #data, data)
   local item = add(tree, part.bytes, tvb, at, #data)
   if item and twin and visible then
-    local label = part.label .. ": " .. bytes.shown(data, 200)
+    local label = part.label .. ": " .. bytes.summary(data, 200)
     twin:set_text(label)
     item:set_text(label):set_hidden()
   end

@@ -19,7 +19,7 @@ local ROLES_BY_PATH = {
   ["FindCoordinatorRequest.key"] = "coordinatorKey",
   ["FindCoordinatorRequest.coordinatorKeys"] = "coordinatorKey",
 }
-local GENERAL_FIELDS = { partition = fields.partition, topicId = fields.topic_id }
+local GENERAL_FIELDS = { partition = { fields.partition, fields.record_json }, topicId = { fields.topic_id } }
 local OLDER_LAYOUT = "Laid out as an older release did under the same version number"
 local OTHER_VERSION = "Laid out as another version than the header says"
 
@@ -28,7 +28,7 @@ local function row_in(version, source, path)
   for name, value in pairs(source) do row[name] = value end
   row.size, row.role = SIZES[row.type], ROLES_BY_PATH[path] or ROLES_BY_MARK[row.mark] and row.mark
   row.is_nullable = row.nullable and version >= row.nullable and version <= (row.last_nullable or version)
-  row.aliases, row.fill = {}, { row.field, GENERAL_FIELDS[row.mark] }
+  row.aliases, row.fill = {}, { row.field, table.unpack(GENERAL_FIELDS[row.mark] or {}) }
   for _, alias in ipairs(source.aliases or {}) do
     if version >= alias.first and version <= alias.last then
       table.insert(row.aliases, alias)

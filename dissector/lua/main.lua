@@ -9,6 +9,7 @@ local json_values = require("json_values")
 local losses = require("losses")
 local notices = require("notices")
 local ports = require("ports")
+local records = require("records")
 local selection = require("selection")
 local settings = require("settings")
 local statistics = require("statistics")
@@ -23,39 +24,69 @@ settings.register(proto)
 statistics.register(require("header_statistics"))
 statistics.register(require("response_times"))
 
+-- After Lua is reloaded, Wireshark dissects the selected packet before it calls proto.init(). If the heuristic declined
+-- it, another one might accept it, and would then be asked first for all packets.
+local is_ready = false
+-- What learned_proto has accepted for proto.
+local accepted_data, accepted_packet
+
 function proto.dissector(tvb, pinfo, tree)
+  if not is_ready then return tvb:len() end
   if tvb:len() == 0 then
     json_values.dissect_some(pinfo)
     return 0
   end
-  local data, packet = tvb:raw(), stream.packet_of(pinfo)
-  return stream.is_other_protocol(data, packet) and 0 or stream.dissect(proto, tvb, data, packet, tree)
+  local data, packet = accepted_data, accepted_packet
+  accepted_data, accepted_packet = nil, nil
+  if not data then
+    data, packet = tvb:raw(), stream.packet_of(pinfo)
+    if stream.is_other_protocol(data, packet) then return 0 end
+  end
+  return stream.dissect(proto, tvb, data, packet, tree)
 end
 
 -- A protocol has only one dissector in Lua.
 local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected port")
 local losses_proto = Proto.new("kparse_losses", "Kafka (kparse) check for missing records")
 
-local function heuristic(tvb, pinfo, tree)
-  if not settings.heuristic or settings.give_way then return false end
+-- Returns the bytes and the packet if they are Kafka.
+local function recognise(tvb, pinfo)
+  if not settings.heuristic or settings.give_way then return nil end
   local packet = stream.has_used_port(pinfo) and stream.packet_of(pinfo)
   local is_known = packet and tvb:len() > 0 and stream.is_known(packet)
-  if not (is_known or boundaries.starts_with_request(tvb)) then return false end
+  local sender = not is_known and boundaries.sender_of(tvb)
+  if not (is_known or sender) then return nil end
   packet = packet or stream.packet_of(pinfo)
-  if not is_known and packet.visited and not stream.was_dissected(packet) then return false end
+  if not is_known and packet.visited and not stream.was_dissected(packet.number) then return nil end
   local data = tvb:raw()
-  if stream.is_other_protocol(data, packet) then return false end
-  if not (is_known or packet.visited) then ports.learn(packet.dst_port, learned_proto) end
-  stream.dissect(proto, tvb, data, packet, tree)
-  return true
+  if stream.is_other_protocol(data, packet) then return nil end
+  if sender and not packet.visited then ports.learn(stream.learn_server(packet, sender)) end
+  return data, packet
+end
+
+local function heuristic(tvb, pinfo, tree)
+  if not is_ready then return true end
+  local data, packet = recognise(tvb, pinfo)
+  if data then stream.dissect(proto, tvb, data, packet, tree) end
+  return data ~= nil
 end
 proto:register_heuristic("tcp", heuristic)
 proto:register_heuristic("tls", heuristic)
 ports.offer_for_decode_as(proto)
 
+local own_dissector
+
 function learned_proto.dissector(tvb, pinfo, tree)
-  local is_contested = ports.has_other_dissector(pinfo.src_port) or ports.has_other_dissector(pinfo.dst_port)
-  return is_contested and heuristic(tvb, pinfo, tree) and tvb:len() or 0
+  -- Decode As offers this dissector too.
+  if is_ready and ports.is_learned(pinfo.match_uint) then
+    accepted_data, accepted_packet = recognise(tvb, pinfo)
+    if not accepted_data then return 0 end
+  end
+  -- The call names kparse in frame.protocols, and would take away the right to ask TCP for more bytes.
+  local can_desegment = pinfo.can_desegment
+  if can_desegment > 0 then pinfo.can_desegment = can_desegment + 1 end
+  own_dissector = own_dissector or Dissector.get("kparse")
+  return own_dissector:call(tvb, pinfo, tree)
 end
 
 function losses_proto.dissector(tvb, pinfo, tree)
@@ -75,6 +106,8 @@ local has_postdissector = false
 function proto.init()
   load_preferences()
   for _, module in ipairs({ stream, topics, notices, statistics }) do module.reset() end
+  records.reset(gui_enabled())
+  is_ready = true
   ports.reset(proto, settings.give_way and "" or settings["tcp.port"], learned_proto)
   -- Even an empty postdissector slows down every capture.
   if losses.reset() and not has_postdissector then

@@ -6,11 +6,25 @@ local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
+local notices = require("notices")
 local record_list = require("record_list")
+local record_set = require("record_set")
 local response_times = require("response_times")
+local secrets = require("secrets")
 local selection = require("selection")
+local unmatched = require("unmatched")
 local add, generated, hidden, with_alias = items.add, items.generated, items.hidden, items.with_alias
 local messages = {}
+
+local NO_REQUEST = "Records may be missing. A response has no request in the capture. "
+  .. "Only its whole batches can be shown, without topic and partition"
+local UNDECODABLE = "Records may be missing. A Kafka message cannot be decoded"
+local WITH_RECORDS = { ProduceRequest = true, FetchResponse = true, ShareFetchResponse = true }
+local packets_with_records
+
+function messages.reset()
+  packets_with_records = {}
+end
 
 local shown = bytes.cached(function(text) return bytes.shown(text, 60) end)
 
@@ -36,8 +50,8 @@ end
 
 -- The first items of a message. `message.at` is where its header's tagged fields or its body begin.
 local function begin(message, tree, version)
-  if message.api and message.at <= message.stop and items.wanted[fields.of_list] then
-    message.all_sets = body.find_record_sets(message, version)
+  if (message.api and message.at <= message.stop or message.all_sets) and items.wanted[fields.of_list] then
+    message.all_sets = message.all_sets or body.find_record_sets(message, version)
     if #message.all_sets > 0 then message.list = record_list.begin(message, tree) end
   end
   message.length_item = with_alias(tree, fields.length, legacy.len, message.tvb, message.start, 4)
@@ -57,6 +71,11 @@ local function read_body(message, tree, exchange)
       and { text = "The client id is longer than the request", alias = "pdu_length_mismatch" }
     or bytes.try(body.read, message, tree, exchange.version)
   if failure then items.expert(tree, failure.kind or "malformed", failure.text, failure.alias) end
+  local name = failure and not message.cut and message.api and message.api.name
+  if name and WITH_RECORDS[name .. (message.is_request and "Request" or "Response")] then
+    notices.print(UNDECODABLE, message.packet)
+  end
+  if message.has_record_bytes then packets_with_records[message.packet] = true end
   if message.list then record_list.finish(message, not failure) end
   if message.hidden > 0 then selection.report(message, tree) end
   local is_sound = not (failure or message.malformed or message.has_surplus or message.cut)
@@ -151,14 +170,44 @@ local function add_response_header(message, tree, exchange, ns)
   end
 end
 
-function messages.response(message, tree, exchange)
+-- Returns the sets that are shown. A packet with other records has none, so that their fields keep their values.
+local function unmatched_sets(message, step)
+  step.found = step.found or unmatched.find_batches(message.data, message.at, message.stop)
+  if step.found.has_records then notices.print(NO_REQUEST, message.packet) end
+  if packets_with_records[message.packet] or (message.learns and step.precedes_fetch) then return {} end
+  local sets, has_secrets = {}, message.redacts and step.found.metadata_log
+  for i, set in ipairs(step.found) do
+    sets[i] = { at = set.at, stop = set.stop, declared_stop = set.stop, has_secrets = has_secrets }
+  end
+  return sets
+end
+
+-- Returns the rest of the text for the Info column.
+local function read_unmatched(message, tree, step)
+  items.expert(tree, "unknown", "The request is not in this capture", "request_missing")
+  if #message.all_sets == 0 then
+    local text = "The batches of this response are not shown, because the packet has other records"
+    if #step.found > 0 then items.expert(tree, "limit", text) end
+    return ""
+  end
+  message.is_unmatched, message.topic = true, step.found.metadata_log and secrets.METADATA_TOPIC or nil
+  local item = generated(tree, fields.unmatched_records, message.tvb, message.start, 0)
+  items.set_text(item, "Records without their request: topic and partition are unknown")
+  for _, set in ipairs(message.all_sets) do record_set.read(message, item or tree, set) end
+  if message.list then record_list.finish(message, not message.cut) end
+  if message.hidden > 0 then selection.report(message, tree) end
+  return counted(message)
+end
+
+function messages.response(message, tree, exchange, step)
   local at, ns = message.start, exchange.key and math.floor(exchange.seconds * 1e9 + 0.5)
   message.api, message.at, message.inner = exchange.api, at + 8, exchange.inner
+  if not exchange.key then message.all_sets = unmatched_sets(message, step) end
   if items.any then begin(message, tree, exchange.version) end
   if items.wanted[HEADER_FIELDS] then add_response_header(message, tree, exchange, ns) end
   if not exchange.key then
-    items.expert(tree, "unknown", "The request is not in this capture", "request_missing")
     return ("Response (id %d) to a request that is not in the capture"):format(bytes.int32(message.data, at + 4))
+      .. read_unmatched(message, tree, step)
   end
   local title = title_of(exchange, "Response")
   append_title(message, tree, title)

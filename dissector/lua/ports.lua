@@ -1,11 +1,12 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- The entries in TCP's table of ports. TCP tries the dissectors of both ports before any heuristic, so a broker that
--- the heuristic found needs an entry too. Otherwise a client port such as 44818 (EtherNet/IP) takes the connection.
+-- the heuristic found needs an entry too. Otherwise a client port such as 44818 (EtherNet/IP), or another protocol's
+-- heuristic, takes the connection.
 local ports = {}
 
 local tcp_ports, tls_ports = DissectorTable.get("tcp.port"), DissectorTable.get("tls.port")
 local BUILTIN = tostring(Dissector.get("kafka"))
-local configured, learned, own_name, owners = "", {}, nil, nil
+local configured, learned, own_name, owners, learned_proto = "", {}, nil, nil, nil
 
 local function name_at(port, dissector_table)
   local dissector = (dissector_table or tcp_ports):get_dissector(port)
@@ -36,7 +37,8 @@ end
 
 -- Wireshark's own dissector takes its port again whenever preferences are applied. Afterwards,
 -- `ports.builtin_table[port]` is "tcp" or "tls" where the user has given a port to that dissector.
-function ports.reset(proto, range, learned_proto)
+function ports.reset(proto, range, proto_of_learned)
+  learned_proto = proto_of_learned
   for port, name in pairs(learned) do
     if name_at(port) == name then tcp_ports:remove(port, learned_proto) end
   end
@@ -54,7 +56,7 @@ function ports.has_any_builtin()
   return false
 end
 
-function ports.learn(port, learned_proto)
+function ports.learn(port)
   if name_at(port) then return end
   tcp_ports:add(port, learned_proto)
   learned[port], owners[port] = name_at(port), nil
@@ -65,9 +67,14 @@ function ports.is_configured(port)
   return owners[port] == own_name
 end
 
-function ports.has_other_dissector(port)
+function ports.is_learned(port)
+  return learned[port] ~= nil
+end
+
+-- Returns its name.
+function ports.other_dissector(port)
   local name = owners[port]
-  return name and name ~= own_name and name ~= learned[port]
+  return name ~= own_name and name ~= learned[port] and name
 end
 
 return ports

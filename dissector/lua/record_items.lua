@@ -7,6 +7,7 @@ local fields = require("fields")
 local items = require("items")
 local json_values = require("json_values")
 local legacy = require("legacy")
+local record_json = require("record_json")
 local record_list = require("record_list")
 local records = require("records")
 local secrets = require("secrets")
@@ -29,6 +30,7 @@ local HEADER_VALUE = part_of("Value", fields.record_header_value, fields.record_
 local HEADER_NAME = { fields.record_header_name, legacy.header_key }
 local HEADER_PAIR = fields.starting_with({ "kparse.header." }, fields.record_header, legacy.header)
 local OFFSET = { fields.record_offset, legacy.offset }
+local LENGTHS = { fields.record_keyLength, fields.record_valueLength }
 local TIME = { fields.record_timestamp, legacy.message_timestamp }
 local ROW = { fields.record, fields.record_aborted, legacy.record_attributes, legacy.message_size, legacy.message_crc,
   legacy.message_magic, legacy.message_codec, legacy.message_timestamp_type }
@@ -46,7 +48,8 @@ function record_items.prepare(message)
   wants.header_name, wants.header_value, wants.pair = wanted[HEADER_NAME], wanted[HEADER_VALUE], wanted[HEADER_PAIR]
   wants.header_content = list or wants.header_value or wants.pair
   wants.headers = wants.header_content or wants.header_name
-  return wants.row or wants.key or wants.value or wants.headers
+  wants.lengths, wants.object = wanted[LENGTHS], wanted[fields.record_json] and items.is_filtered()
+  return wants.row or wants.key or wants.value or wants.headers or wants.lengths or wants.object
 end
 
 -- These two return an Int64.
@@ -99,13 +102,30 @@ local function add_row(message, batch, record, tree)
   return tree
 end
 
+local function control_type(batch, key)
+  return batch.control and (#(key or "") >= 4 and CONTROL_TYPES[bytes.int16(key, 2)] or "UNKNOWN")
+end
+
+local function is_secret(batch, value)
+  return batch.has_secrets and value and secrets.is_in_metadata_record(value)
+end
+
+local function add_object(message, batch, record, tree)
+  local key = content(batch.data, record.key_at, record.key_size)
+  local value = content(batch.data, record.value_at, record.value_size)
+  hidden(tree, fields.record_json, batch.tvb, record.start, 0, record_json.of(message, batch, record, {
+    offset = not message.is_request and offset_of(message, batch, record),
+    timestamp = timestamp_of(message, batch, record), control = control_type(batch, key), key = key,
+    value = is_secret(batch, value) and "(redacted)" or value }))
+end
+
 local function add_key(message, batch, record, tree)
   local tvb, at, size = batch.tvb, record.key_at, math.max(record.key_size, 0)
   local key = content(batch.data, at, record.key_size)
   items.content(tree, KEY, tvb, at, key)
-  local control = batch.control and (size >= 4 and CONTROL_TYPES[bytes.int16(key, 2)] or "UNKNOWN")
+  local control = control_type(batch, key)
   if control then generated(tree, fields.record_control, tvb, at, size, control) end
-  if items.visible then tree:append_text(": " .. bytes.shown(key, 40)) end
+  if items.visible then tree:append_text(": " .. bytes.summary(key, 40)) end
   if message.list then record_list.key(message.list, tvb(at, size), key, control) end
 end
 
@@ -113,7 +133,7 @@ end
 local function add_value(batch, record, tree)
   local tvb, at = batch.tvb, record.value_at
   local value, size = content(batch.data, at, record.value_size), math.max(record.value_size, 0)
-  if batch.has_secrets and value and secrets.is_in_metadata_record(value) then
+  if is_secret(batch, value) then
     value, size = "(redacted)", 0
     items.absent(tree, fields.record_value, tvb, at, "Value", value)
   else
@@ -122,13 +142,14 @@ local function add_value(batch, record, tree)
       json_values.offer(batch, record, value, item or tree, text_item and item)
     end
   end
-  if items.visible then tree:append_text(" = " .. bytes.shown(value, 60)) end
+  if items.visible then tree:append_text(" = " .. bytes.summary(value, 60)) end
   return value, size
 end
 
 local function append_header(row, index, count, name, value)
   local ending = index == count and "]" or index == HEADERS_IN_LABEL and ", …]" or ""
-  row:append_text((index == 1 and " [" or ", ") .. bytes.shown(name, 30) .. "=" .. bytes.shown(value, 30) .. ending)
+  row:append_text((index == 1 and " [" or ", ") .. bytes.shown(name, 30) .. "=" .. bytes.summary(value, 30)
+    .. ending)
 end
 
 local function add_headers(message, batch, record, row)
@@ -162,12 +183,15 @@ function record_items.add(message, batch, record, tree)
   if wants.row then tree = add_row(message, batch, record, tree) end
   -- In a malformed record, a wrong length can put a secret in any part.
   if record.parts < (batch.has_secrets and records.WHOLE or records.KEY) then return end
+  if wants.lengths then hidden(tree, fields.record_keyLength, batch.tvb, record.key_at, 0, record.key_size) end
   if wants.key then add_key(message, batch, record, tree) end
   if record.parts < records.VALUE then return end
+  if wants.lengths then hidden(tree, fields.record_valueLength, batch.tvb, record.value_at, 0, record.value_size) end
   local value, size
   if wants.value then value, size = add_value(batch, record, tree) end
   if wants.headers and record.headers > 0 then add_headers(message, batch, record, tree) end
   if message.list then record_list.value(message.list, batch.tvb(record.value_at, size), value) end
+  if wants.object and record.parts == records.WHOLE then add_object(message, batch, record, tree) end
 end
 
 return record_items

@@ -14,11 +14,6 @@ local record_list = {}
 local MOST_ROW_ITEMS = 25000
 local LABEL_BYTES = 240
 
--- In tshark, a visible tree is filtered too, and does not say by which fields.
-local function is_filtered()
-  return not (items.visible and gui_enabled())
-end
-
 local function add(tree, field, range, value)
   if value == nil then return tree:add(field, range) end
   return tree:add(field, range, value)
@@ -30,7 +25,7 @@ local function add_row(tree, field, range, value)
 end
 
 local function add_hidden(list, field, range, value)
-  if field and items.wanted[field] and is_filtered() and items.has_room(list.tree) then
+  if field and items.wanted[field] and items.is_filtered() and items.has_room(list.tree) then
     add(list.tree, field, range, value):set_hidden()
   end
 end
@@ -62,8 +57,10 @@ function record_list.record(message, batch, range, offset)
     return add_hidden(list, fields.list_record, range)
   end
   list.listed, list.row = list.listed + 1, add_row(list.tree, fields.list_record, range):set_generated()
-  list.label = ("%s-%.0f@%s%s%s"):format(bytes.shown(topics.label(message), 80), message.partition or -1,
-    offset and tostring(offset) or "?", batch.cut and " (unverified)" or "", batch.aborted and " (aborted)" or "")
+  local place = message.is_unmatched and "(topic and partition unknown)"
+    or ("%s-%.0f"):format(bytes.shown(topics.label(message), 80), message.partition or -1)
+  list.label = ("%s@%s%s%s"):format(place, offset and tostring(offset) or "?",
+    batch.cut and " (unverified)" or "", batch.aborted and " (aborted)" or "")
   list.row:set_text(list.label)
   list.separator = " · "
 end
@@ -80,26 +77,23 @@ function record_list.key(list, range, key, control)
   list.is_control = control
   if control then append(list, " · control " .. control) end
   if not (key and items.wanted[fields.list_key]) then return end
-  if list.row and not control then append(list, " · key " .. bytes.shown(key, 40)) end
-  add_part(list, fields.list_key, range, text_or_hex(key), key == "" and "Key: (empty)")
+  if list.row and not control then append(list, " · key " .. bytes.summary(key, 40)) end
+  add_part(list, fields.list_key, range, text_or_hex(key), list.row and "Key: " .. bytes.label(key, 200))
 end
 
 function record_list.header(list, range, name, value)
   local own, text = fields.listed_headers[name], value and text_or_hex(value)
   local pair = bytes.clean(name) .. ": " .. (text or "null")
   if list.row then
-    append(list, list.separator .. bytes.shown(name, 40) .. "=" .. bytes.shown(value, 56))
+    append(list, list.separator .. bytes.shown(name, 40) .. "=" .. bytes.summary(value, 56))
     list.separator = ", "
-    if #fields.seen_headers < 200 and not fields.seen_headers[name] and fields.fits_field_name(name) then
-      fields.seen_headers[name], fields.seen_headers[#fields.seen_headers + 1] = true, name
-    end
   end
   if not list.row or items.in_lists >= MOST_ROW_ITEMS then
     list.headers = list.headers + (list.row and 1 or 0)
     add_hidden(list, own, range, text or "")
     return add_hidden(list, fields.list_header, range, pair)
   end
-  local label = "Header " .. bytes.shown(name, 100) .. ": " .. (text == "" and "" or bytes.shown(text, 120))
+  local label = "Header " .. bytes.shown(name, 100) .. ": " .. bytes.label(value, 120)
   add_part(list, own or fields.list_header, range, own and (text or "") or pair, label)
   if own then add_hidden(list, fields.list_header, range, pair) end
 end
@@ -107,8 +101,8 @@ end
 -- `value` is "(redacted)" for a secret.
 function record_list.value(list, range, value)
   if not items.wanted[fields.list_value] then return end
-  if list.row and not list.is_control then append(list, " · value " .. bytes.shown(value, 40)) end
-  local label = #(value or "") == 0 and "Value: " .. bytes.shown(value)
+  if list.row and not list.is_control then append(list, " · value " .. bytes.summary(value, 40)) end
+  local label = list.row and "Value: " .. bytes.label(value, 200)
   add_part(list, fields.list_value, range, text_or_hex(value or ""), label)
 end
 

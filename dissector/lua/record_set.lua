@@ -18,6 +18,8 @@ local selection = require("selection")
 local settings = require("settings")
 local record_set = {}
 
+local UNREADABLE = "Records may be missing. A record batch cannot be read to its end"
+
 local function part_of(message, batch)
   return { codec = batch.codec, cut = batch.cut, source = message, at = batch.payload_at, size = batch.payload_size }
 end
@@ -85,7 +87,7 @@ local function add_failure(message, tree, failure, record)
   items.expert(tree, failure.kind or "batch.unreadable", place .. failure.text, failure.alias)
   message.malformed, message.undecoded = message.malformed or not failure.kind, failure.kind or message.undecoded
   message.has_draft = message.has_draft or failure.kind == "batch.draftHint"
-  if failure.kind then notices.print(failure.text, message.packet) end
+  notices.print(failure.kind and failure.text or UNREADABLE, message.packet)
 end
 
 local function read_batch(message, tree, batch, index, is_aborted)

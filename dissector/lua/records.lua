@@ -6,10 +6,25 @@
 -- offset's `delta`. If reading fails, `parts` says how far it got.
 local bytes = require("bytes")
 local byte, fail, fail_short, int32 = string.byte, bytes.fail, bytes.fail_short, bytes.int32
+local sub = string.sub
 local records = {}
 
 local NOTHING, PLACE, KEY, VALUE, WHOLE = 0, 1, 2, 3, 4
 records.PLACE, records.KEY, records.VALUE, records.WHOLE = PLACE, KEY, VALUE, WHOLE
+
+local MOST_HEADER_NAMES = 200
+local seen_names
+
+local function note_name(name)
+  seen_names[name], records.header_names[#records.header_names + 1] = true, name
+  if #records.header_names == MOST_HEADER_NAMES then seen_names = nil end
+end
+
+-- For the GUI's dialog, `records.header_names` lists the first names that are read, if it `collects` them.
+function records.reset(collects)
+  records.header_names, seen_names = {}, collects and {}
+end
+records.reset(false)
 
 -- The values of the varints of one byte.
 local SHORT = {}
@@ -77,8 +92,12 @@ function records.read(record, data, start, batch_stop)
   if count < 0 then fail("The number of headers is " .. count, nil, "bad_array_length") end
   record.headers_at = at
   for index = 1, count do
-    at = read_header(data, at, stop)
+    local name_at, name_size
+    at, name_at, name_size = read_header(data, at, stop)
     record.headers = index
+    if seen_names and not seen_names[sub(data, name_at + 1, name_at + name_size)] then
+      note_name(sub(data, name_at + 1, name_at + name_size))
+    end
   end
   if at < stop then fail(stop - at .. " bytes follow the last header", nil, "pdu_length_mismatch") end
   record.parts = WHOLE

@@ -2,7 +2,7 @@
 -- What is redacted besides the fields that the schema calls secret.
 local bytes = require("bytes")
 local schema = require("schema")
-local secrets = { METADATA_TOPIC = "__cluster_metadata" }
+local secrets = { METADATA_TOPIC = "__cluster_metadata", METADATA_ID = ("\0"):rep(15) .. "\1" }
 
 -- As is_secret_config() of libkparse. `value` may be nil.
 function secrets.is_secret_config(name, value)

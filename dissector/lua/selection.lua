@@ -1,5 +1,5 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
--- The preferences only_topic, only_key and only_header, which select single records as in the plugin.
+-- The preferences only_topic, only_key, only_header and without_header, which select records as in the plugin.
 local bytes = require("bytes")
 local items = require("items")
 local notices = require("notices")
@@ -10,7 +10,8 @@ local selection = {}
 
 local NAMELESS = "Some hidden records have a topic id without a name. Put the id in kparse.only_topic, or try tshark -2"
 local BINARY = "Some hidden records have a binary value in that header, which only its bytes match, as in NAME=0x002a"
-local topic_tests, key_test, header_tests
+local ESCAPES = { ["\\t"] = "\t", ["\\n"] = "\n", ["\\r"] = "\r" }
+local topic_tests, key_test, header_tests, excluded_tests
 
 -- Returns a function that says whether a string matches the wildcards. It takes the first place for each piece between
 -- two stars, because one Lua pattern with several stars would try all of them.
@@ -38,9 +39,10 @@ end
 -- For a key or a header's value, which is nil for null.
 local function content_test(typed)
   local matches, binary = wildcard_test(typed), from_hex(typed:match("^0x(.*)"))
+  local unescaped = typed:find("\\") and wildcard_test((typed:gsub("\\[tnr]", ESCAPES)))
   return function(data)
     if not data then return typed == "null" end
-    return data == binary or matches(data)
+    return data == binary or matches(data) or unescaped and unescaped(data)
   end
 end
 
@@ -77,6 +79,8 @@ function selection.load()
   end
   local topics, key, header = read("only_topic"), read("only_key"), read("only_header")
   topic_tests, key_test, header_tests = {}, key and content_test(key), header and header_tests_of(header)
+  local excluded = read("without_header")
+  excluded_tests = excluded and header_tests_of(excluded)
   for typed in (topics or ""):gmatch("[^, ]+") do table.insert(topic_tests, topic_test(typed)) end
   selection.is_active, selection.names, selection.text = #names > 0, table.concat(names, " and "),
     table.concat(texts, " and ")
@@ -86,32 +90,38 @@ local function has_topic(message)
   for _, test in ipairs(topic_tests) do
     if test(message.topic, message.topic_id) then return true end
   end
-  if #topic_tests > 0 and not message.topic then message.selection_hint = NAMELESS end
+  if #topic_tests > 0 and not message.topic and not message.is_unmatched then message.selection_hint = NAMELESS end
   return #topic_tests == 0
 end
 
-local function has_header(message, record, data)
+-- The second result says whether a binary value has that name, which the tests cannot match.
+local function has_header(tests, record, data)
   local has_binary = false
   for name, value in records.headers(record, data) do
-    for _, test in ipairs(header_tests) do
+    for _, test in ipairs(tests) do
       if test.name(name) then
         if not test.value or test.value(value) then return true end
         has_binary = has_binary or value and not bytes.is_text(value)
       end
     end
   end
-  if has_binary and not header_tests.has_bytes then message.selection_hint = BINARY end
-  return false
+  return false, has_binary and not tests.has_bytes
 end
 
 -- Whether all records of the message's current topic are selected. Only then is a malformed one.
 function selection.has_whole_topic(message)
-  return not (key_test or header_tests) and has_topic(message)
+  return not (key_test or header_tests or excluded_tests) and has_topic(message)
 end
 
 function selection.has_record(message, batch, record)
-  return has_topic(message) and (not key_test or key_test(records.content(batch.data, record.key_at, record.key_size)))
-    and (not header_tests or has_header(message, record, batch.data))
+  if not has_topic(message) then return false end
+  if key_test and not key_test(records.content(batch.data, record.key_at, record.key_size)) then return false end
+  -- As in the command, a transaction's marker is no record that lacks a header.
+  if excluded_tests and (batch.control or has_header(excluded_tests, record, batch.data)) then return false end
+  if not header_tests then return true end
+  local is_found, has_binary = has_header(header_tests, record, batch.data)
+  if has_binary then message.selection_hint = BINARY end
+  return is_found
 end
 
 -- Says that a message has `hidden` records.

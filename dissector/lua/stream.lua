@@ -8,18 +8,22 @@ local fields = require("fields")
 local items = require("items")
 local json_values = require("json_values")
 local messages = require("message")
+local notices = require("notices")
 local ports = require("ports")
 local settings = require("settings")
 local statistics = require("statistics")
 local stream = {}
 
 local MOST_PENDING, LARGEST_TOKEN, LARGEST_UNCERTAIN = 1024, 65536, 262144
-local PRODUCE = 0
+local CUT = "Records may be missing. A Kafka message was not captured whole"
+local SKIPPED = "Records may be missing. Bytes that begin no Kafka message are skipped"
 -- `servers` has the packet that first showed each broker, and `used_ports` the broker's port of each connection.
-local connections, servers, used_ports, steps, dissected, other_protocols
+local connections, servers, used_ports, steps, dissected, other_protocols, first_packets
 
 function stream.reset()
   connections, servers, used_ports, steps, dissected, other_protocols = {}, {}, {}, {}, {}, {}
+  first_packets = {}
+  messages.reset()
 end
 
 -- Reading a member of `pinfo` is slow, so the other functions take this copy.
@@ -72,8 +76,8 @@ function stream.is_other_protocol(data, packet)
 end
 
 -- Whether TCP passed on any bytes in this packet on the first pass.
-function stream.was_dissected(packet)
-  return dissected[packet.number]
+function stream.was_dissected(number)
+  return dissected[number]
 end
 
 -- For the direction of a packet: the `first` and `last` packets that were dissected, and whether the last one `waits`
@@ -89,19 +93,37 @@ function stream.progress(packet)
   return (is_configured or stream.is_known(packet)) and { last = 0 } or nil
 end
 
--- Returns the connection, and whether the packet comes from its client.
+-- Remembers the broker of a packet that the heuristic has recognised, and returns its port.
+function stream.learn_server(packet, sender)
+  local source, destination = endpoints(packet)
+  local server = sender == "server" and source or destination
+  local port = sender == "server" and packet.src_port or packet.dst_port
+  servers[server], used_ports[port], first_packets[packet.number] = servers[server] or packet.number, true, port
+  return port
+end
+
+-- The broker's port, if this packet is the one by which it was recognised.
+function stream.port_learned_in(number)
+  return first_packets[number]
+end
+
+-- Returns the connection, and whether the packet comes from its client. Until a response has found its request, the
+-- roles may follow only from a port, and Decode As may have named the client's.
 local function connection_of(packet, data)
   local there, back, source, destination = keys_of(packet)
   if connections[there] then return connections[there], true end
-  if connections[back] then return connections[back], false end
-  local is_request, is_whole = boundaries.is_request(data, 0, false)
-  if servers[source] or (ports.is_configured(packet.src_port) and not ports.is_configured(packet.dst_port)) then
-    -- A response can begin like a request. With a small correlation id, all of it can pass for a Produce request.
-    is_request = is_request and is_whole and bytes.int16(data, 4) ~= PRODUCE
+  local known = connections[back]
+  if known and known.is_paired then return known, false end
+  local is_request, _, is_certain = boundaries.is_request(data, 0, false)
+  if known and not is_certain then return known, false end
+  if known then connections[back], servers[source] = nil, nil end
+  local may_be_response = servers[source]
+    or (ports.is_configured(packet.src_port) and not ports.is_configured(packet.dst_port))
+  if is_certain or (is_request and not may_be_response) then
+    servers[destination] = servers[destination] or packet.number
   end
-  if is_request then servers[destination] = servers[destination] or packet.number end
-  local from_client = servers[destination] ~= nil
-    or (not servers[source] and packet.pinfo.match_uint == packet.dst_port)
+  local from_client = servers[destination] ~= nil or (not servers[source]
+    and packet.pinfo.match_uint == packet.dst_port and not boundaries.is_fetch_response(data))
   local connection = { pending = {}, in_step = {}, progress = { [true] = { last = 0 }, [false] = { last = 0 } } }
   used_ports[from_client and packet.dst_port or packet.src_port] = true
   connections[from_client and there or back] = connection
@@ -131,7 +153,8 @@ local function decide(data, at, connection, from_client, can_wait)
   if not kind and from_client then
     kind = boundaries.is_request(data, at, at == 0 or in_step, connection.client_id) and "request"
   elseif not kind then
-    kind = boundaries.is_response(data, at, connection, in_step) and "response"
+    kind = (boundaries.is_response(data, at, connection, in_step) or at == 0 and boundaries.is_fetch_response(data))
+      and "response"
   end
   kind = kind or (at > 0 and not in_step and connection.found == at and (from_client and "request" or "response"))
   connection.in_step[from_client], connection.found = kind and true, nil
@@ -151,6 +174,8 @@ local function pair_response(step, message, connection, packet)
   -- A broker responds in order, so the requests before it will get no response.
   for _ = 1, boundaries.find_pending(connection, id) or 0 do step.exchange = table.remove(connection.pending, 1) end
   local exchange = step.exchange
+  connection.is_paired = connection.is_paired or exchange.key ~= nil
+  step.precedes_fetch = not exchange.key and boundaries.awaits_records(connection)
   exchange.response_packet, exchange.seconds = packet.number, exchange.time and packet.pinfo.rel_ts - exchange.time
 end
 
@@ -158,11 +183,12 @@ local function show(step, message, connection, packet, tree)
   if step.kind == "response" and not packet.visited then pair_response(step, message, connection, packet) end
   local exchange, tvb, at = step.exchange, message.tvb, message.start
   if packet.visited then exchange = setmetatable({}, { __index = exchange }) end -- Discards what is written to it.
-  local info = messages[step.kind](message, tree, exchange)
+  local info = messages[step.kind](message, tree, exchange, step)
   if message.cut then
     local lost = message.stop - #message.data
     local item = items.generated(tree, fields.lost, tvb, at, 0, UInt64(lost))
     items.expert(item or tree, "bytesLost", lost .. " bytes of this message are not in this packet")
+    notices.print(CUT, packet.number)
   end
   if step.kind == "request" and not packet.visited then
     exchange.packet, exchange.time = packet.number, packet.pinfo.rel_ts
@@ -185,14 +211,24 @@ local function new_message(packet, step, tvb, data, at, stop, budget)
     api = false, version = 0, flexible = false }
 end
 
-function stream.dissect(proto, tvb, data, packet, root)
-  local pinfo, at, infos, tree = packet.pinfo, 0, {}, nil
-  local connection, from_client
-  if not packet.visited then connection, from_client = connection_of(packet, data) end
-  local can_wait = pinfo.can_desegment > 0 and #data == tvb:reported_len()
-  local budget, offset = budgets.of(packet), tvb:offset()
-  items.begin(root, budget.items)
-  json_values.clear()
+-- TCP gives up on a message when the snapshot length has cut one of its segments, and passes that segment alone. So the
+-- start of the message is shown here, with this segment if that is its end. Returns a Tvb or nil, and whether it is.
+local function abandoned_start(packet, progress, tvb, data)
+  local key = "start of " .. packet.number
+  if progress and progress.waits and progress.data and #progress.data - progress.at >= 4 then
+    local start = progress.data:sub(progress.at + 1)
+    local is_end = #start + tvb:reported_len() == 4 + bytes.int32(start, 0)
+    steps[key] = { data = is_end and start .. data or start, is_end = is_end }
+  end
+  local kept = steps[key]
+  if kept then return ByteArray.new(kept.data, true):tvb("Start of a cut Kafka message"), kept.is_end end
+end
+
+-- Returns the position of the first byte that waits for more, and the tree of the last message if there is one.
+local function dissect_messages(proto, tvb, data, packet, root, context)
+  local pinfo, at, infos, tree, offset = packet.pinfo, 0, context.infos, nil, tvb:offset()
+  local connection, from_client, can_wait = context.connection, context.from_client, context.can_wait
+  local budget = context.budget
   while at < #data do
     local key = ("%d %d "):format(packet.number, offset + at) .. data:sub(at + 1, at + 12)
     local step = packet.visited and (steps[key] or { skip = #data - at })
@@ -209,15 +245,35 @@ function stream.dissect(proto, tvb, data, packet, root)
       local item = items.generated(tree, fields.skipped, tvb, at, 0, UInt64(step.skip))
       infos[#infos + 1] = ("[%d bytes skipped]"):format(step.skip)
       items.expert(item or tree, "resync", step.skip .. " bytes begin no message, and are skipped")
+      notices.print(SKIPPED, packet.number)
     else
       infos[#infos + 1] = show(step, new_message(packet, step, tvb, data, at, stop, budget), connection, packet, tree)
     end
     at = stop
   end
-  if not packet.visited then
-    local progress = connection.progress[from_client]
+  return at, tree
+end
+
+function stream.dissect(proto, tvb, data, packet, root)
+  local pinfo, connection, from_client = packet.pinfo, nil, nil
+  if not packet.visited then connection, from_client = connection_of(packet, data) end
+  local is_cut, progress = #data < tvb:reported_len(), connection and connection.progress[from_client]
+  local infos, budget = {}, budgets.of(packet)
+  local context = { connection = connection, from_client = from_client, infos = infos, budget = budget,
+    can_wait = pinfo.can_desegment > 0 and not is_cut }
+  items.begin(root, budget.items)
+  json_values.clear()
+  local start, is_used, at, tree = nil, false, #data, nil
+  if is_cut then start, is_used = abandoned_start(packet, progress, tvb, data) end
+  if start then tree = select(2, dissect_messages(proto, start, start:raw(), packet, root, context)) end
+  if not is_used then
+    local last
+    at, last = dissect_messages(proto, tvb, data, packet, root, context)
+    tree = last or tree
+  end
+  if progress then
     progress.first, progress.last, progress.waits = progress.first or packet.number, packet.number, at < #data
-    dissected[packet.number] = true
+    progress.data, progress.at, dissected[packet.number] = progress.waits and data, at, true
   end
   if not tree then return #data end
   local columns = pinfo.cols

@@ -7,7 +7,7 @@ local legacy = require("legacy")
 local secrets = require("secrets")
 local topics = {}
 
-local NO_ID, METADATA_ID = ("\0"):rep(16), ("\0"):rep(15) .. "\1"
+local NO_ID, METADATA_ID = ("\0"):rep(16), secrets.METADATA_ID
 local names
 
 function topics.reset()

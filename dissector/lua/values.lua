@@ -1,6 +1,7 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- Reads one value of a body. values[row.type] takes the `message` (see body.lua), the tree or nil, the `row` (see
 -- layouts.lua), and the `scope`, which is what is known of the enclosing struct.
+local batches = require("batches")
 local bytes = require("bytes")
 local cursor = require("cursor")
 local fields = require("fields")
@@ -63,7 +64,7 @@ local function add_fixed(message, tree, row, scope, at)
     items.show_instead(item, hidden(tree, fields.topic_id, tvb, at, size, text))
   elseif row.mark == "partition" then
     items.show_instead(item, hidden(tree, fields.partition, tvb, at, size))
-    if items.visible and not row.array then
+    if not row.array then
       message.partition = bytes.int32(message.data, at)
       scope.label = scope.label or "Partition " .. message.partition
     end
@@ -80,6 +81,8 @@ local function read_fixed(message, tree, row, scope)
   elseif role == "topicId" and tree then
     topics.read_id(message, tree, scope, at)
     if row.array and scope.topic_id then topics.finish(message, tree, scope) end
+  elseif role == "topicId" and message.record_sets then
+    message.metadata_log = message.metadata_log or data:sub(at + 1, at + 16) == secrets.METADATA_ID
   elseif role == "acks" then
     message.acks = bytes.int16(data, at)
   elseif role == "maxWait" then
@@ -114,6 +117,7 @@ function values.string(message, tree, row, scope)
   if role == "configValue" and secrets.is_secret_config(scope.config or "", text) then
     message.sensitive[scope.at] = true
   end
+  if role == "topic" and text == secrets.METADATA_TOPIC then message.metadata_log = true end
   if not tree then return end
   if size < 0 then
     add_aliases(tree, row, tvb, at, 0, legacy.NULL)
@@ -167,6 +171,7 @@ function values.records(message, tree, row, scope)
     local set = stop > at and not scope.has_position
       and { at = at, stop = stop, declared_stop = at + size, has_secrets = has_secrets, aborted_list = aborted_list }
     if set and message.record_sets then table.insert(message.record_sets, set) end
+    if at == #message.data then message.awaits_records = size >= batches.HEADER_SIZE end
     if tree then
       message.hides = message.hides or has_secrets
       local item = add(tree, row.field, message.tvb, at, has_secrets and 0 or stop - at, size)

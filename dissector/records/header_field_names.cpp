@@ -30,10 +30,10 @@ bool fits_field_name(std::string_view header) noexcept {
   return true;
 }
 
-std::vector<std::string_view> listed_headers_in(std::string_view text) {
+std::vector<std::string_view> listed_headers_in(std::string_view text, std::string_view prefix) {
   std::vector<std::string_view> headers;
-  for (std::size_t at = 0; (at = text.find(listed_header_prefix, at)) != std::string_view::npos;) {
-    const std::size_t begin = at += listed_header_prefix.size();
+  for (std::size_t at = 0; (at = text.find(prefix, at)) != std::string_view::npos;) {
+    const std::size_t begin = at += prefix.size();
     while (at < text.size() && (is_word_character(text[at]) || text[at] == '.' || text[at] == '-')) ++at;
     if (const std::string_view name = text.substr(begin, at - begin); fits_field_name(name)) headers.push_back(name);
   }

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "header_field_names.h"
+#include "listed_header_fields.h"
 #include "no_memory.h"
 #include "protocol.h"
 #include "record_text.h"
@@ -30,7 +31,7 @@ HeaderFields& header_fields() {
 
 void register_header_field(const TextTable::Row& row, bool may_rename) {
   if (!row.first || !*row.first || header_fields().contains(row.first)) return;
-  const std::string prefix = "kparse.header.";
+  const std::string prefix(chosen_header_prefix);
   std::string name = prefix + field_suffix(row.first);
   while (proto_registrar_get_byname(name.c_str())) name += '_';
   if (!may_rename && name != prefix + row.first) return;
@@ -52,6 +53,10 @@ void update_header_fields() {
   // A header whose name is valid keeps it, whatever the order of the rows.
   for (const bool may_rename : {false, true})
     for (const TextTable::Row& row : header_table.rows()) register_header_field(row, may_rename);
+  for (const std::string_view header : listed_headers_in(saved_filters(), chosen_header_prefix)) {
+    std::string name(header);
+    register_header_field({name.data(), nullptr}, false);
+  }
 }
 
 TableFlag check_header_row(void* row, char** error) noexcept {
@@ -72,6 +77,7 @@ void register_header_fields(module_t* module) {
                .flags = UAT_AFFECTS_DISSECTION | UAT_AFFECTS_FIELDS,
                .check = check_header_row,
                .changed = guarded<update_header_fields>});
+  guarded<update_header_fields, void>();
 }
 
 bool header_fields_asked_for() {

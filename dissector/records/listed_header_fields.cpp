@@ -11,6 +11,8 @@
 #include "compat.h"
 #include "header_field_names.h"
 #include "items.h"
+#include "kparse/record_walk.h"
+#include "listeners.h"
 #include "protocol.h"
 
 #include <wsutil/filesystem.h>
@@ -50,22 +52,49 @@ std::vector<std::filesystem::path> profile_folders() {
   return folders;
 }
 
-void register_fields_in(const std::string& text) {
-  for (const std::string_view header : listed_headers_in(text)) (void)make_listed_header_field(header);
-}
-
-}  // namespace
-
-void register_mentioned_header_fields() {
-  register_fields_in(command_line());
+std::string read_saved_filters() {
+  std::string all = command_line();
   for (const std::filesystem::path& folder : profile_folders()) {
-    for (const char* const name : {"preferences", "colorfilters", "dfilter_buttons", "dfilters", "io_graphs"}) {
+    for (const char* const name : {"preferences", "colorfilters", "dfilter_buttons", "dfilters", "dfilter_macros",
+                                   "dmacros", "io_graphs", "recent_common"}) {
       std::error_code error;
       if (!std::filesystem::is_regular_file(folder / name, error)) continue;
       std::ifstream file(folder / name, std::ios::binary);
-      register_fields_in({std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()});
+      all.append("\n").append(std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>());
     }
   }
+  return all;
+}
+
+struct HeaderSampler : RecordSink {
+  std::int64_t& allowance;
+
+  [[nodiscard]] bool begin_batch(const Batch& batch) const noexcept { return allowance > 0 && batch.magic == 2; }
+  static void record(const Batch& /*batch*/, const Record& record) {
+    HeaderReader headers(record);
+    for (RecordHeader header; headers.next(header);) (void)make_listed_header_field(header.name);
+  }
+  void end_batch(const Batch& batch, const Error& /*error*/) const noexcept { allowance -= std::ssize(batch.opened); }
+};
+
+}  // namespace
+
+const std::string& saved_filters() {
+  static const std::string& all = *new std::string(read_saved_filters());
+  return all;
+}
+
+void register_mentioned_header_fields() {
+  for (const std::string_view header : common_headers) (void)make_listed_header_field(header);
+  for (const std::string_view header : listed_headers_in(saved_filters())) (void)make_listed_header_field(header);
+}
+
+void sample_header_fields(Bytes set, std::int64_t& allowance) {
+  constexpr std::int64_t share = 32;
+  allowance += std::ssize(set) / share;
+  if (allowance <= 0) return;
+  HeaderSampler sampler{{}, allowance};
+  read_records(set, {.max_batch = record_options().max_batch, .verify_crc = false}, listener_scratch(), sampler);
 }
 
 int find_listed_header_field(std::string_view header) noexcept {

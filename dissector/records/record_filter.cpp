@@ -18,9 +18,9 @@ namespace kparse::dissector {
 namespace {
 
 struct ActiveFilter {
-  std::vector<std::string> topics, keys, headers;
+  std::vector<std::string> topics, keys, headers, without_headers;
   std::vector<std::array<std::uint8_t, 16>> topic_ids;
-  std::optional<RecordMatcher> matcher;
+  std::optional<RecordMatcher> matcher, excluded;
   std::string text, names;
 
   [[nodiscard]] bool has_topic(const RecordSet& set) const noexcept {
@@ -41,7 +41,8 @@ struct ActiveFilter {
   }
 
   /// People copy a header from the tree, which writes "name: value", and bytes without "0x".
-  void add_header_as_in_tree() {
+  static void add_header_as_in_tree(std::vector<std::string>& headers) {
+    if (headers.empty()) return;
     std::string copied = headers.front();
     const std::size_t colon = copied.find(": ");
     if (colon >= copied.find('=')) return;
@@ -72,10 +73,14 @@ void load_record_filter() {
   filter.read("kparse.only_topic", preferences.only_topic, filter.topics);
   filter.read("kparse.only_key", preferences.only_key, filter.keys);
   filter.read("kparse.only_header", preferences.only_header, filter.headers);
+  filter.read("kparse.without_header", preferences.without_header, filter.without_headers);
   if (filter.text.empty()) return;
   if (!filter.topics.empty()) filter.split_topics();
-  if (!filter.headers.empty()) filter.add_header_as_in_tree();
+  ActiveFilter::add_header_as_in_tree(filter.headers);
+  ActiveFilter::add_header_as_in_tree(filter.without_headers);
   filter.matcher.emplace(filter.keys, std::span<const std::string>(), filter.headers, &header_types());
+  const std::span<const std::string> any;
+  if (!filter.without_headers.empty()) filter.excluded.emplace(any, any, filter.without_headers, &header_types());
 }
 
 const char* record_filter_text() noexcept { return active_filter.text.c_str(); }
@@ -83,11 +88,14 @@ const char* record_filter_text() noexcept { return active_filter.text.c_str(); }
 const char* record_filter_names() noexcept { return active_filter.names.c_str(); }
 
 bool whole_set_selected(const RecordSet& set) noexcept {
-  return !active_filter.matcher || (active_filter.matcher->empty() && active_filter.has_topic(set));
+  return !active_filter.matcher ||
+         (active_filter.matcher->empty() && !active_filter.excluded && active_filter.has_topic(set));
 }
 
 bool record_selected(const RecordSet& set, const Batch& batch, const Record& record) {
   const ActiveFilter& filter = active_filter;
+  // As in the command, a transaction's marker is no record that lacks a header.
+  if (filter.excluded && (batch.control || filter.excluded->matches(nullptr, set.name, batch, record))) return false;
   return !filter.matcher ||
          (filter.has_topic(set) && filter.matcher->matches(value_decoder(), set.name, batch, record));
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The preferences kparse.only_topic, kparse.only_key and kparse.only_header.
+// The preferences kparse.only_topic, kparse.only_key, kparse.only_header and kparse.without_header.
 #pragma once
 
 #include "record_set.h"

@@ -48,8 +48,10 @@ void list_content(const ItemWriter& out, int field, int at, Bytes bytes, bool se
       proto_tree_add_string(row ? row : place_of_unlisted(), field, out.tvb, at, size, text_to_copy(value, out.pinfo));
   if (!row) return proto_item_set_hidden(item);
   budget.add_list_item();
-  const char* const name = proto_registrar_get_name(field);
-  if (bytes.empty()) proto_item_set_text(item, "%s: %s", name, bytes.data() ? "(empty)" : "null");
+  if (secret || by_schema.decoded() || !by_kafka.empty()) return;
+  TextLine line;
+  put_content(line, bytes, out.pinfo);
+  proto_item_set_text(item, "%s: %s", proto_registrar_get_name(field), line.text());
 }
 
 /// If not, the record gets only the items that are asked for.
@@ -65,9 +67,13 @@ bool is_next_listed(const RecordPlace& place, int at, int size) {
 TextLine start_of_label(const RecordPlace& place, std::optional<std::int64_t> offset) {
   constexpr std::size_t topic_bytes = 80;
   TextLine line;
-  line.put_escaped(topic_label(place.set, place.pinfo), topic_bytes);
-  line.put("-");
-  line.put(std::int64_t{place.set.partition});
+  if (place.set.unmatched()) {
+    line.put("(topic and partition unknown)");
+  } else {
+    line.put_escaped(topic_label(place.set, place.pinfo), topic_bytes);
+    line.put("-");
+    line.put(std::int64_t{place.set.partition});
+  }
   line.put("@");
   offset ? line.put(*offset) : line.put("?");
   return line;
@@ -197,7 +203,9 @@ void list_header(const ItemWriter& out, const RecordHeader& header, std::string_
     budget.add_list_item();
     TextLine line;
     line.put("Header ");
-    line.put_escaped(text_to_copy(header_pair({label, header.value}, out.pinfo), out.pinfo), ITEM_LABEL_LENGTH);
+    line.put_escaped(text_to_copy(label, out.pinfo), ITEM_LABEL_LENGTH);
+    line.put(": ");
+    put_content(line, header.value, out.pinfo);
     proto_item_set_text(item, "%s", line.text());
   }
 }

@@ -25,6 +25,8 @@ struct RecordSet {
   std::uint64_t size = 0;      ///< with what the capture lacks
 
   [[nodiscard]] bool produced() const noexcept { return message->kind == Pdu::Kind::request; }
+  /// Its response has no request, so the partition is unknown and only the metadata log is named.
+  [[nodiscard]] bool unmatched() const noexcept { return message->has_unmatched_batches; }
 };
 
 /// For the outermost message that was decoded last.

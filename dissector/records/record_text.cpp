@@ -26,6 +26,7 @@ void put_short(TextLine& line, Bytes bytes, std::size_t limit, bool secret = fal
   if (bytes.empty()) return line.put("(empty)");
   if (secret) return line.put("(redacted)");
   if (text(bytes) == "null") return line.put("\"null\"");
+  if (text(bytes) == "(empty)") return line.put("\"(empty)\"");
   if (is_text(bytes)) return line.put_escaped(text(bytes), limit);
   line.put(static_cast<std::int64_t>(bytes.size()));
   line.put(bytes.size() == 1 ? " byte" : " bytes");
@@ -74,7 +75,10 @@ void write_json_place(JsonWriter& json, const RecordSet& set, std::optional<std:
     json.uuid(set.id);
   }
   json.key("partition");
-  json.integer(set.partition);
+  if (set.unmatched())
+    json.null();
+  else
+    json.integer(set.partition);
   json.key("offset");
   if (offset)
     json.integer(*offset);
@@ -123,6 +127,15 @@ std::string_view header_pair(const RecordHeader& header, packet_info* pinfo) {
   auto* const pair = static_cast<char*>(wmem_alloc(pinfo->pool, header.name.size() + 2 + value.size()));
   char* const colon = std::copy(header.name.begin(), header.name.end(), pair);
   return {pair, std::copy(value.begin(), value.end(), std::copy_n(": ", 2, colon))};
+}
+
+void put_content(TextLine& line, Bytes bytes, packet_info* pinfo) {
+  constexpr std::size_t most_bytes = ITEM_LABEL_LENGTH;
+  if (bytes.empty() || is_text(bytes)) return put_short(line, bytes, most_bytes);
+  line.put("0x");
+  auto* const digits = static_cast<char*>(wmem_alloc(pinfo->pool, 2 * most_bytes));
+  line.put({digits, write_hex(bytes.first(std::min(bytes.size(), most_bytes)), digits)});
+  line.put(" (binary)");
 }
 
 void put_record_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& d) {
@@ -178,6 +191,10 @@ std::string_view record_json(const RecordSet& set, const Batch& batch, const Rec
   }
   if (set.cut && is_cut(batch)) {
     json.key("unverified");
+    json.boolean(true);
+  }
+  if (set.unmatched()) {
+    json.key("unmatched");
     json.boolean(true);
   }
   json.key("key");

@@ -25,6 +25,8 @@ struct Decoded {
 /// "name: value", in packet scope.
 [[nodiscard]] std::string_view header_pair(const RecordHeader& header, packet_info* pinfo);
 
+/// For a label, in which null, empty, binary and text all differ.
+void put_content(TextLine& line, Bytes bytes, packet_info* pinfo);
 /// "key = value [name=value, ...]", with each part shortened.
 void put_record_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& decoded);
 /// " · key k · name=value, ... · value v", with each part shortened.

@@ -15,6 +15,7 @@
 #include "listeners.h"
 #include "message_items.h"
 #include "mistake_items.h"
+#include "notices.h"
 #include "preferences.h"
 #include "record_filter.h"
 #include "record_items.h"
@@ -123,8 +124,9 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index, bool 
   const Batch& b = o.batch;
   const bool faulty = o.error || has_bad_crc(b);
   list_batch(o);
+  if (o.error) report_loss(Loss::unreadable_batch, s.pinfo->num);
   budget.omitted.filtered_records += o.filtered;
-  if (s.set.name.empty() && *preferences.only_topic) budget.omitted.nameless_records += o.filtered;
+  if (s.set.id && s.set.name.empty() && *preferences.only_topic) budget.omitted.nameless_records += o.filtered;
   if (!faulty && o.records.empty() && records_are_filtered()) return;
   if (faulty ? !budget.has_room_for_error(s.tree) : budget.room(s.tree) <= 0) {
     budget.omitted.missing_records += o.records.size() + o.left_out;

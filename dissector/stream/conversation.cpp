@@ -6,10 +6,12 @@
 #include <new>
 #include <utility>
 
+#include "decode/unmatched_response.h"
 #include "facts.h"
 #include "kparse/decode.h"
 #include "kparse/detect.h"
 #include "no_memory.h"
+#include "notices.h"
 #include "open_capture.h"
 #include "preferences.h"
 #include "topics.h"
@@ -200,6 +202,7 @@ void Conversation::finish() noexcept try {
   if (failed_) return;
   order_.finish(last_);
   connection_->finish(last_);
+  if (connection_->unplaced_bytes() > 0) report_loss(Loss::skipped, last_.packet);
 } catch (const std::exception&) {
   on_failure({.code = Code::noMemory});
 }
@@ -280,6 +283,7 @@ Pdu* Conversation::add(Pdu::Kind kind, const Frame& f) {
     skipped->packet = pdu->packet;
     show_late(*skipped);
   }
+  if (!f.whole() && !directions_[direction_of(f.from)].disturbed) report_loss(Loss::incomplete, pdu->packet);
   place(*pdu, f);
   append(pdu);
   claim(*pdu);
@@ -396,7 +400,11 @@ void Conversation::on_response(const Response& r) {
     asked->response = pdu;
   }
   contents_.end_message(*pdu, r.frame);
-  if (r.matched) learn(*pdu, r.api ? r.api->response : nullptr, r.version, r.body);
+  if (r.matched) return learn(*pdu, r.api ? r.api->response : nullptr, r.version, r.body);
+  if (r.frame.data.size() <= 4) return;
+  const UnmatchedBatches found = find_unmatched_batches(r.frame.data.subspan(4), r.frame.size - 4);
+  pdu->has_unmatched_batches = !found.sets.empty();
+  if (found.has_records()) report_loss(Loss::no_request, pdu->packet);
 }
 
 void Conversation::on_sasl(const SaslToken& t) {
@@ -421,6 +429,7 @@ void Conversation::on_gap(const Gap& g) {
   pdu->packet = static_cast<std::uint32_t>(g.at.packet);
   append(pdu);
   directions_[direction_of(g.from)].disturbed = true;
+  if (!foreign_) report_loss(g.cut ? Loss::snapshot_length : Loss::gap, g.at.packet);
   interpreter_.on_gap(g);
 }
 
@@ -458,6 +467,7 @@ void Conversation::on_resync(Side from, std::uint64_t skipped, Stamp at) {
     append(pdu);
     directions_[direction_of(from)].skipped = pdu;
   }
+  if (skipped > 0) report_loss(Loss::skipped, at.packet);
   interpreter_.on_resync(from, skipped, at);
 }
 

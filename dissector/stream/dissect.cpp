@@ -10,6 +10,7 @@
 #include "lint.h"
 #include "lint_items.h"
 #include "no_memory.h"
+#include "notices.h"
 #include "packet_route.h"
 #include "preferences.h"
 #include "protocol.h"
@@ -208,26 +209,35 @@ int dissect_tls(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void*) {
 }
 
 /// Takes over a connection whose earlier bytes, if any, went to other dissectors.
-int take_over(const TcpPayload& payload, conversation_t* conversation, packet_info* pinfo, proto_tree* tree) {
+int take_over(const TcpPayload& payload, Recognised found, conversation_t* conversation, packet_info* pinfo, proto_tree* tree) {
+  const bool first_pass = !PINFO_FD_VISITED(pinfo);
+  if (!first_pass && !find(conversation)) return 0;
+  if (first_pass && found == Recognised::request) remember_server(pinfo->dst, pinfo->destport);
+  if (first_pass && found == Recognised::response) remember_server(pinfo->src, pinfo->srcport);
   Conversation* const c = find_or_open(conversation, pinfo);
   if (!c) return 0;
-  if (!std::exchange(c->recognised, true))
-    c->order().join_late(direction_of(get_tcp_conversation_data(conversation, pinfo)), payload.seq, payload.ack);
+  if (!std::exchange(c->recognised, true)) {
+    const tcp_analysis* const tcp = get_tcp_conversation_data(conversation, pinfo);
+    c->order().join_late(direction_of(tcp), payload.seq, payload.ack);
+    if (tcp && found != Recognised::nothing && payload.seq - (counts_from_syn() ? 0 : tcp->fwd->base_seq) > 1)
+      report_loss(Loss::late_start, pinfo->num);
+  }
+  col_clear_fence(pinfo->cinfo, COL_INFO);
   const int used = dissect_payload(payload, conversation, pinfo, tree);
   if (used > 0) conversation_set_dissector(conversation, tcp_handle);
   return used;
 }
 
 Flag recognise_tcp(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void* data) {
-  if (!preferences.heuristic || !data || pinfo->flags.in_error_pkt || inside_subdissector() ||
-      !begins_request(bytes_of(tvb)))
-    return FALSE;
+  if (!preferences.heuristic || !data || pinfo->flags.in_error_pkt || inside_subdissector()) return FALSE;
+  const Recognised found = recognise(bytes_of(tvb));
   const auto& segment = *static_cast<const tcpinfo*>(data);
-  return take_over({tvb, segment.seq, segment.lastackseq}, connection_of(pinfo), pinfo, tree) > 0;
+  return found != Recognised::nothing &&
+         take_over({tvb, segment.seq, segment.lastackseq}, found, connection_of(pinfo), pinfo, tree) > 0;
 }
 
 Flag recognise_tls(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void* data) {
-  if (!preferences.heuristic || !begins_request(bytes_of(tvb))) return FALSE;
+  if (!preferences.heuristic || recognise(bytes_of(tvb)) == Recognised::nothing) return FALSE;
   if (dissect_tls(tvb, pinfo, tree, nullptr) == 0) return FALSE;
   call_from_now_on(data, tls_handle);
   return TRUE;
@@ -241,19 +251,21 @@ TcpPayload as_tcp_numbers_it(const PacketSegment& segment, const tcp_analysis& t
 }
 
 /// Dissects a segment of a Kafka connection that TCP did not pass to the plugin. TCP withholds out-of-order and
-/// retransmitted segments, and gives a connection to whichever protocol has registered the client's random port.
+/// retransmitted segments, and gives a connection to whichever protocol has registered one of its ports, or whose
+/// heuristic came first.
 int dissect_missed_segment(packet_info* pinfo, proto_tree* tree) {
   const bool first_pass = !PINFO_FD_VISITED(pinfo);
   const bool kafka_port = on_kafka_port(pinfo);
   if (kafka_port && preferences.give_way) return 0;
   const bool known_server = !kafka_port && has_known_server(pinfo);
-  const bool may_search = first_pass && preferences.heuristic && tcp_heuristic && tcp_heuristic->enabled &&
-                          (only_source_port_registered(pinfo) || kept_by_tcp(pinfo));
+  const bool may_search = first_pass && preferences.heuristic && tcp_heuristic && tcp_heuristic->enabled;
   conversation_t* const conversation = find_conversation(pinfo->num, &pinfo->src, &pinfo->dst, CONVERSATION_TCP,
                                                          pinfo->srcport, pinfo->destport, 0);
   if (!conversation) return 0;
   Conversation* const c = find(conversation);
   if (c ? c->foreign() || c->inside_tls() : !first_pass || !(kafka_port || known_server || may_search)) return 0;
+  // A rival's heuristic takes the connection again whenever it sees the packets from before it was recognised.
+  if (c && c->recognised) conversation_set_dissector(conversation, tcp_handle);
 
   const std::optional<PacketSegment> segment = segment_of(pinfo);
   if (!segment || (segment->header.flags & FoundSegment::reset) != 0 || (!c && port_given_away(pinfo))) return 0;
@@ -270,8 +282,13 @@ int dissect_missed_segment(packet_info* pinfo, proto_tree* tree) {
     if (first_pass && !preferences.every_segment && kept_by_tcp(pinfo)) return 0;
     return dissect_payload(payload, conversation, pinfo, tree);
   }
-  if (!known_server && conversation_get_dissector(conversation, pinfo->num) && kept_by_tcp(pinfo)) return 0;
-  return known_server || begins_request(bytes_of(payload.tvb)) ? take_over(payload, conversation, pinfo, tree) : 0;
+  if (known_server) return take_over(payload, Recognised::nothing, conversation, pinfo, tree);
+  const Recognised found = recognise(bytes_of(payload.tvb));
+  if (found == Recognised::nothing) return 0;
+  const bool has_rival = kept_by_tcp(pinfo) ? conversation_get_dissector(conversation, pinfo->num) != nullptr
+                                            : !only_source_port_registered(pinfo);
+  if (has_rival && (found == Recognised::likely_request || preferences.give_way)) return 0;
+  return take_over(payload, found, conversation, pinfo, tree);
 }
 
 /// Of any packet, after all that is in it.

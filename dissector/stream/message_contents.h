@@ -12,6 +12,8 @@ namespace kparse::dissector {
 
 class MessageContents final : public Observer {
  public:
+  void end_request(const ConversationInfo& connection, const Request& request, const Error& error) override;
+  void end_response(const ConversationInfo& connection, const Response& response, const Error& error) override;
   void on_records(const RecordsSeen& records) override;
   void on_produce_answered(const ProduceAnswered& result) override { results_.push_back(result); }
   void on_partition(const PartitionSeen& partition) override;

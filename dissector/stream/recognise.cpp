@@ -4,52 +4,76 @@
 #include <algorithm>
 #include <new>
 
+#include "decode/cut_records.h"
+#include "decode/read_fields.h"
+#include "frame/fit.h"
+#include "frame/guess.h"
+#include "kparse/api_key.h"
 #include "kparse/decode.h"
 #include "kparse/detect.h"
 #include "no_memory.h"
+#include "wire/batch_header.h"
 
 namespace kparse::dissector {
 
 namespace {
 
-constexpr std::uint32_t largest_request = 104'857'600;  // socket.request.max.bytes
-
 /// Client ids may be anything; those of real programs are printable and short.
-bool is_client_id(std::string_view s) noexcept {
-  return s.size() <= 255 && std::all_of(s.begin(), s.end(), [](char c) {
-           const auto u = static_cast<unsigned char>(c);
-           return u >= 0x20 && u != 0x7f;
-         });
+bool is_usual_client_id(std::string_view s) noexcept { return s.size() <= 255 && frame::printable(s); }
+
+ProgramSet& record_programs() {
+  static auto* programs = new ProgramSet(interest_in_records());
+  return *programs;
 }
 
-ProgramSet& no_programs() {
-  static auto* programs = new ProgramSet(Interest::nothing());
-  return *programs;
+bool begins_records(Bytes b) noexcept {
+  const std::size_t size = possible_batch_size(b);
+  return size > 0 && (b[batch_magic_at] == 2 ? has_batch_header(b) : key_and_value_fill_message(b, size));
+}
+
+/// `data` follows the size field, and may be only the start of `size` bytes.
+Recognised judge_request(Bytes data, std::uint32_t size) {
+  const frame::RequestHead h = frame::read_request_head(data, size);
+  if (h.state != frame::RequestHead::State::whole || !h.known) return Recognised::nothing;
+  const Bytes body = data.subspan(h.length);
+  const Layout layout = layout_for(*h.api->request, draft_body_version(*h.api->request, h.version, body), body);
+  bool has_records = false;
+  const Error error = read_fields(record_programs().require(layout), body,
+                                  [&](const FieldValue& value) { has_records |= begins_records(value.bytes); });
+  throw_if_no_memory(error);
+  // The records may be in the next segment.
+  if (const CutRecords cut = cut_records(body, error, size - data.size()))
+    has_records |= cut.bytes.empty() ? h.version >= 3 && cut.size >= batch_header_size : begins_records(cut.bytes);
+  const frame::Fit fit = frame::fit_request(h, data, size);
+  const bool is_whole = data.size() == size, is_usual = is_usual_client_id(h.client_id);
+  // A Produce response can look like a Produce request, client id and all.
+  const bool is_named = h.key != api_key::produce && h.client_id.size() > 1 && (is_usual || is_whole);
+  if (fit != frame::Fit::bad && (has_records || is_named)) return Recognised::request;
+  const bool is_likely = is_usual && (is_whole ? !error : !h.client_id.empty() && fit != frame::Fit::bad);
+  return is_likely ? Recognised::likely_request : Recognised::nothing;
 }
 
 }  // namespace
 
-bool begins_request(Bytes b) noexcept try {
+Recognised recognise(Bytes b) noexcept try {
   if (const ProxyHeader proxy = read_proxy_header(b); proxy.state == ProxyHeader::State::whole)
     b = b.subspan(proxy.length);
-  if (b.size() < 14) return false;
+  constexpr std::size_t smallest_request = 14;
+  if (b.size() < smallest_request || b[0] > 0x10) return Recognised::nothing;
+  if (frame::begins_fetch_response(b)) return Recognised::response;
   const auto size = load_be<std::uint32_t>(b.data());
-  if (size < 10 || size > largest_request) return false;
-  const Bytes frame = b.subspan(4, std::min<std::size_t>(size, b.size() - 4));
-  const RequestHeader h = decode_request_header(frame);
-  if (h.error || !h.known || !is_client_id(h.client_id)) return false;
-  const Bytes body = frame.subspan(h.size);
-  Sink nothing;
-  const int version = draft_body_version(*h.api->request, h.version, body);
-  const Layout layout = layout_for(*h.api->request, version, body);
-  const Error error = walk(no_programs(), layout, body, nothing);
-  throw_if_no_memory(error);
-  if (frame.size() == size) return !error;
-  // The rest is in later segments: then the client id must speak for it, and what is there must not speak against it.
-  return !h.client_id.empty() && (!error || error.code == Code::truncated || error.code == Code::badCount);
+  if (size <= frame::largest_request) {
+    const Recognised found = judge_request(b.subspan(4, std::min<std::size_t>(size, b.size() - 4)), size);
+    if (found != Recognised::nothing) return found;
+  }
+  // Without a size, a segment must end with its request, or else be a Produce request.
+  const bool is_produce = load_be<std::int16_t>(b.data()) == api_key::produce;
+  const bool lacks_size = judge_request(b, static_cast<std::uint32_t>(b.size())) == Recognised::request ||
+                          (is_produce && judge_request(b, frame::largest_request) == Recognised::request);
+  return lacks_size ? Recognised::request : Recognised::nothing;
 } catch (const std::bad_alloc&) {
   note_no_memory();
-  return false;
+  return Recognised::nothing;
 }
 
 void call_from_now_on(void* data, dissector_handle_t handle) {

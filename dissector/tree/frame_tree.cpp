@@ -30,6 +30,7 @@
 #include "subdissectors.h"
 #include "taps.h"
 #include "tree_plan.h"
+#include "unmatched_records.h"
 #include "wanted.h"
 
 namespace kparse::dissector {
@@ -255,6 +256,7 @@ void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, cons
   add_what_is_wrong(p, pinfo, top);
   add_lint(p, tvb, pinfo, sub);
   if (!message) add_undecoded(p, tvb, p.header_whole ? body_at : 4, pinfo, sub);
+  if (p.has_unmatched_batches) add_unmatched_records(p, tvb, bytes_at(tvb, 0), pinfo, sub);
   if (shows_body) {
     begin_record_list(sub, tvb);
     add_body(body, tvb, static_cast<int>(body_at), pinfo, sub, top);
@@ -299,6 +301,8 @@ void plan_tree(const PacketContent& content, tvbuff_t* packet, packet_info* pinf
     each_frame(content, pinfo, [&](const Pdu& p) {
       if (const Message* const message = p.message())
         add_to_plan(decode_body(*message, p.version, bytes_at(tvb_of(p, packet, pinfo), p.body_at), p, 0), plan);
+      else if (p.has_unmatched_batches)
+        for (const RecordSet& set : unmatched_sets(p, bytes_at(tvb_of(p, packet, pinfo), 0), pinfo)) add_to_plan(set, plan);
     });
     visible(tree) ? budget.plan(tree, plan) : budget.reserve_for_records(plan.records.label);
   }
@@ -326,6 +330,8 @@ void show_frame(const Pdu& p, Side sender, tvbuff_t* packet, packet_info* pinfo,
   if (info && message) {
     body = decode_body(*message, p.version, bytes_at(tvb, body_at), p, 0);
     col_append_str(pinfo->cinfo, COL_INFO, summary_of(*body, pinfo));
+  } else if (info && p.has_unmatched_batches) {
+    col_append_str(pinfo->cinfo, COL_INFO, summary_of(unmatched_sets(p, bytes_at(tvb, 0), pinfo), pinfo));
   }
   if (fill) add_frame(p, message, body_at, body, tvb, pinfo, tree);
   const bool tells_client = p.kind == Pdu::Kind::request && !p.client_id_null && have_tap_listener(frame_tap);

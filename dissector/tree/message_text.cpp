@@ -6,6 +6,7 @@
 
 #include "body_values.h"
 #include "items.h"
+#include "listeners.h"
 #include "record_filter.h"
 
 namespace kparse::dissector {
@@ -119,6 +120,14 @@ const char* title_with_id(const Pdu& p, packet_info* pinfo) {
   const std::int64_t hundredths = (p.latency_ns / 1000 + 5) / 10;
   return wmem_strdup_printf(pinfo->pool, "%s (id %d, %" PRId64 ".%02d ms)", title, p.correlation_id, hundredths / 100,
                             static_cast<int>(hundredths % 100));
+}
+
+const char* summary_of(std::span<const RecordSet> sets, packet_info* pinfo) {
+  RecordCount count;
+  for (const RecordSet& set : sets) count_records(set, record_options(), count);
+  wmem_strbuf_t* const line = wmem_strbuf_new(pinfo->pool, "");
+  if (!sets.empty()) append_records(line, count);
+  return wmem_strbuf_get_str(line);
 }
 
 const char* summary_of(const Body& body, packet_info* pinfo) {

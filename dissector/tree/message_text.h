@@ -14,5 +14,6 @@ namespace kparse::dissector {
 [[nodiscard]] const char* title_with_id(const Pdu&, packet_info*);
 /// " · NOT_LEADER_OR_FOLLOWER · orders [0-2] · 12 records", or "" if there is nothing to say.
 [[nodiscard]] const char* summary_of(const Body&, packet_info*);
+[[nodiscard]] const char* summary_of(std::span<const RecordSet> sets, packet_info* pinfo);
 
 }  // namespace kparse::dissector

@@ -75,12 +75,14 @@ void add_to_plan(const Body& body, TreePlan& plan) {
     else if (is_field)
       plan.outline += ((outline_wants(row.node) & Want::item) != 0) + (row.leaf() && asked[row.node] != 0);
   }
-  visit_record_sets(body, &plan, [](void* with, const RecordSet& set) {
-    RecordPlanner planner{{}, *static_cast<TreePlan*>(with), set};
-    read_records(set.bytes, record_options(), listener_scratch(), planner);
-    if (set.cut)
-      CutBatch(set.bytes, planner.partial_bytes, set.size).read(record_options(), listener_scratch(), planner);
-  });
+  visit_record_sets(body, &plan,
+                    [](void* with, const RecordSet& set) { add_to_plan(set, *static_cast<TreePlan*>(with)); });
+}
+
+void add_to_plan(const RecordSet& set, TreePlan& plan) {
+  RecordPlanner planner{{}, plan, set};
+  read_records(set.bytes, record_options(), listener_scratch(), planner);
+  if (set.cut) CutBatch(set.bytes, planner.partial_bytes, set.size).read(record_options(), listener_scratch(), planner);
 }
 
 }  // namespace kparse::dissector

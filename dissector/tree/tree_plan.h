@@ -13,5 +13,6 @@ namespace kparse::dissector {
 
 /// Decompresses the body's batches to count their records.
 void add_to_plan(const Body& body, TreePlan& plan);
+void add_to_plan(const RecordSet& set, TreePlan& plan);
 
 }  // namespace kparse::dissector

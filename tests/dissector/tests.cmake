@@ -16,12 +16,12 @@ target_include_directories(plugin_parsers_test PRIVATE ${PROJECT_SOURCE_DIR}/dis
 
 find_package(Python3 COMPONENTS Interpreter QUIET)
 if(TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)
-  foreach(test lua lua_fields lua_records lua_fuzz)
+  foreach(test finding lua lua_fields lua_records lua_fuzz)
     add_test(NAME wireshark_${test} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/${test}_test.py)
   endforeach()
   add_test(NAME wireshark_lua_each_field COMMAND ${CMAKE_COMMAND} -E env KPARSE_ALL_FIELDS=1
     ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_LIST_DIR}/lua_fields_test.py -k one_field)
-  set_tests_properties(wireshark_lua wireshark_lua_fields wireshark_lua_records wireshark_lua_fuzz wireshark_lua_each_field
+  set_tests_properties(wireshark_finding wireshark_lua wireshark_lua_fields wireshark_lua_records wireshark_lua_fuzz wireshark_lua_each_field
     PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 ENVIRONMENT
     "KPARSE=$<TARGET_FILE:kparse_command>;KPARSE_PLUGIN=$<$<TARGET_EXISTS:kparse_plugin>:${PROJECT_BINARY_DIR}/plugins/kparse.so>")
 endif()

@@ -38,6 +38,8 @@ void records(Bytes);
 void codecs(Bytes);
 /// A request, a response or a record set, to its records in one call.
 void frame_records(Bytes);
+/// The search for batches in a response without its request.
+void unmatched(Bytes);
 /// A capture file of any format.
 void capture_file(Bytes);
 /// A broker's log segment, with any damage.

@@ -3,13 +3,13 @@
 # KPARSE_FUZZ: fuzz_TARGET for libFuzzer. run.sh does all of it.
 if(KPARSE_TOOLS)
   set(targets frames dialogue lint messages payloads records frame_records codecs capture_file packets segments encode craft settings summary saved_parts plugin
-    pasted option_values containers fault_rules relay broker_settings producer_results avro_values protobuf_values json_values value_framings registry_traffic topic_list failure_facts log_segment mistakes redaction)
+    pasted option_values containers fault_rules relay broker_settings producer_results avro_values protobuf_values json_values value_framings registry_traffic topic_list failure_facts log_segment mistakes redaction unmatched)
   set(folder ${CMAKE_CURRENT_LIST_DIR})
   add_library(kparse_fuzz_targets STATIC EXCLUDE_FROM_ALL
     ${folder}/captures.cpp ${folder}/codecs.cpp ${folder}/corpus.cpp ${folder}/dialogue.cpp ${folder}/frames.cpp ${folder}/lint.cpp
     ${folder}/messages.cpp ${folder}/mistakes.cpp ${folder}/observed.cpp ${folder}/parts.cpp ${folder}/payloads.cpp ${folder}/proxy.cpp ${folder}/records.cpp ${folder}/serde.cpp ${folder}/talk.cpp
     ${folder}/summaries.cpp ${folder}/targets.cpp ${folder}/texts.cpp ${folder}/typed.cpp ${PROJECT_SOURCE_DIR}/tools/common/commands/json_source.cpp
-    ${folder}/frame_records.cpp ${folder}/log_segment.cpp ${folder}/redaction.cpp ${folder}/plugin.cpp ${PROJECT_SOURCE_DIR}/dissector/records/content_type.cpp ${PROJECT_SOURCE_DIR}/dissector/stream/segment_search.cpp
+    ${folder}/frame_records.cpp ${folder}/log_segment.cpp ${folder}/redaction.cpp ${folder}/unmatched.cpp ${folder}/plugin.cpp ${PROJECT_SOURCE_DIR}/dissector/records/content_type.cpp ${PROJECT_SOURCE_DIR}/dissector/stream/segment_search.cpp
     ${PROJECT_SOURCE_DIR}/dissector/records/broken_record.cpp ${PROJECT_SOURCE_DIR}/dissector/common/tshark_options.cpp
     ${PROJECT_SOURCE_DIR}/dissector/records/header_field_names.cpp)
   target_include_directories(kparse_fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/dissector/common
