@@ -171,6 +171,16 @@ function batches.has_header(data, start, stop)
   return count > 0 and int32(data, start + 23) >= count - 1
 end
 
+-- Whether a message of magic 0 or 1 begins here, whose key and value fill it as far as they were captured.
+function batches.is_old_message(data, start, stop)
+  local size, magic = batches.size_at(data, start, stop), byte(data, start + UP_TO_MAGIC)
+  local key_at = size and magic < 2 and start + (magic == 0 and 22 or 30)
+  if not key_at or key_at + 4 > stop or int32(data, key_at - 4) < -1 then return false end
+  local value_at = key_at + math.max(int32(data, key_at - 4), 0) + 4
+  if value_at > stop then return value_at <= start + size end
+  return value_at + math.max(int32(data, value_at - 4), 0) == start + size
+end
+
 -- The drafts of KIP-82 added headers to the message format, and called that magic 2 too.
 local function is_draft(data, start, stop)
   local epoch = int32(data, start + 12)
@@ -481,7 +491,7 @@ local int16, int32 = bytes.int16, bytes.int32
 local boundaries = {}
 
 local LARGEST_REQUEST, LARGEST_RESPONSE = 104857600, 268435456
-local PRODUCE, CONTROLLED_SHUTDOWN = 0, 7
+local PRODUCE, CONTROLLED_SHUTDOWN, API_VERSIONS = 0, 7, 18
 -- How many candidates one search may decode.
 local MOST_TRIALS = 32
 
@@ -502,22 +512,12 @@ local function fits(data, at, stop, api, version, is_request)
   return body.fits(trial(data, at, stop, api, is_request), version)
 end
 
--- The key and the value of a message of magic 0 or 1 fill it, as far as they were captured.
-local function is_old_message(data, set)
-  local size, magic = batches.size_at(data, set.at, set.stop), data:byte(set.at + 17)
-  local key_at = size and magic < 2 and set.at + (magic == 0 and 22 or 30)
-  if not key_at or key_at + 4 > set.stop or int32(data, key_at - 4) < -1 then return false end
-  local value_at = key_at + math.max(int32(data, key_at - 4), 0) + 4
-  if value_at > set.stop then return value_at <= set.at + size end
-  return value_at + math.max(int32(data, value_at - 4), 0) == set.at + size
-end
-
 -- Whether the body of a Produce request leads to the header of a batch, or was cut just before one.
 local function has_records(data, at, stop, version)
   local sets, is_sound, read = body.find_record_sets(trial(data, at, stop, schema.apis[PRODUCE], true), version)
   if not is_sound then return false end
   if #sets == 0 then return version >= 3 and read.awaits_records end
-  return batches.has_header(data, sets[1].at, sets[1].stop) or is_old_message(data, sets[1])
+  return batches.has_header(data, sets[1].at, sets[1].stop) or batches.is_old_message(data, sets[1].at, sets[1].stop)
 end
 
 -- Whether a request begins at `at`. If it is `expected` there, it may be malformed or of a newer version. Otherwise the
@@ -538,7 +538,8 @@ function boundaries.is_request(data, at, expected, last_client_id)
   local is_named = is_text and (is_whole or #client_id >= 4)
     or is_whole and not is_produce and 2 * #client_id:gsub("[\0-\31\127]", "") >= #client_id
   if not is_named then return false, is_produce end
-  return fits(data, after, stop, api, version, true), true, is_whole and not is_produce
+  local is_sound = fits(data, after, stop, api, version, true)
+  return is_sound, true, is_sound and is_whole and not is_produce and client_id ~= ""
 end
 
 -- Whether `data` begins a response with batches. Its body begins with a throttle time of less than a minute.
@@ -556,9 +557,15 @@ end
 local function is_request_without_size(data)
   if not data:find("^\0.\0") then return false end
   local is_produce = int16(data, 0) == PRODUCE
-  if not is_produce and int16(data, 8) < 2 then return false end
+  -- A client id alone proves too little.
+  if not is_produce and (int16(data, 8) < 4 or #data < 10 + int16(data, 8) + 4) then return false end
   local size = Struct.pack(">I4", is_produce and LARGEST_REQUEST or #data)
   return select(3, boundaries.is_request(size .. data, 0, false))
+end
+
+-- Whether `data` is likely the first request of a client, so that earlier bytes are those of a proxy or a tunnel.
+function boundaries.is_first_request(data)
+  return int16(data, 4) == API_VERSIONS or int32(data, 8) == 0 or int32(data, 8) == 1
 end
 
 -- The heuristic for traffic that is not known to be Kafka. Returns "client" or "server" for the sender, or nil.
@@ -2347,7 +2354,7 @@ local UNCHECKED = "Kafka records may be missing without a warning, because tcp.a
 local BUILTIN = "This port is decoded by Wireshark's built-in Kafka dissector, which misreads current clients. "
   .. 'Use Decode As "%s", or -d %s.port==%d,kparse'
 local EXPORTED = "This exported PDU names Wireshark's built-in Kafka dissector. For kparse, open the original capture"
-local has_started, is_on, reorders, analyses, is_relative
+local has_started, is_on, reorders, analyses, is_relative, late_starts
 
 -- Wireshark does not announce a preference that keeps its default, so the fields cannot wait for it. But it forgets a
 -- field that is collected before the first capture.
@@ -2364,8 +2371,14 @@ function losses.reset()
   end
   has_started, is_on = true, settings.loss_warnings and tcp
   reorders, analyses = get_preference("tcp.reassemble_out_of_order"), get_preference("tcp.analyze_sequence_numbers")
+  late_starts = {}
   is_relative = analyses and get_preference("tcp.relative_sequence_numbers")
   return not settings.give_way and (is_on or ports.has_any_builtin())
+end
+
+-- The broker on this port was recognised only in this packet.
+function losses.note_late_start(number, port)
+  late_starts[number] = port
 end
 
 -- The first pass may have no fields, so the TCP header is found by its ports.
@@ -2381,11 +2394,16 @@ end
 -- then claimed. This one may stay with its dissector: setting pinfo.conversation would crash Wireshark at a reload.
 local function taken_warning(frame, pinfo, from, to)
   local payload = payload_of(frame, from, to)
-  local sender = payload and boundaries.sender_of(payload)
-  if not sender then return nil end
+  if not payload then return nil end
   local packet = stream.packet_of(pinfo)
   local progress = stream.progress(packet)
-  if progress and progress.first and progress.first < packet.number then return nil end
+  if progress and progress.first and progress.first < packet.number then
+    -- TCP holds the segments of a long message. SMPP may take single messages of a connection that it has seen first.
+    local protocols = tcp.protocols()
+    return protocols and protocols.value:find(":smpp") and TAKEN:format(progress.broker_port)
+  end
+  local sender = boundaries.sender_of(payload)
+  if not sender then return nil end
   local port = sender == "server" and from or to
   if not (packet.visited or ports.other_dissector(port)) then ports.learn(stream.learn_server(packet, sender)) end
   local has_rival_port = ports.other_dissector(from) or ports.other_dissector(to)
@@ -2419,8 +2437,8 @@ end
 
 local function loss_warning(frame, pinfo, from, to)
   local number = pinfo.number
-  local learned_port, is_dissected = stream.port_learned_in(number), stream.was_dissected(number)
-  local seq = learned_port and is_dissected and is_relative and tcp.seq()
+  local learned_port, is_dissected = late_starts[number], stream.was_dissected(number)
+  local seq = learned_port and is_relative and tcp.seq()
   if seq and seq.value > 1 then return "bytesLost", LATE_START:format(learned_port) end
   local taken = settings.heuristic and not is_dissected and taken_warning(frame, pinfo, from, to)
   if taken then return "bytesLost", taken end
@@ -2574,7 +2592,7 @@ local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected por
 local losses_proto = Proto.new("kparse_losses", "Kafka (kparse) check for missing records")
 
 -- Returns the bytes and the packet if they are Kafka.
-local function recognise(tvb, pinfo)
+local function recognise(tvb, pinfo, is_tls)
   if not settings.heuristic or settings.give_way then return nil end
   local packet = stream.has_used_port(pinfo) and stream.packet_of(pinfo)
   local is_known = packet and tvb:len() > 0 and stream.is_known(packet)
@@ -2584,18 +2602,22 @@ local function recognise(tvb, pinfo)
   if not is_known and packet.visited and not stream.was_dissected(packet.number) then return nil end
   local data = tvb:raw()
   if stream.is_other_protocol(data, packet) then return nil end
-  if sender and not packet.visited then ports.learn(stream.learn_server(packet, sender)) end
+  if sender and not packet.visited then
+    local port = stream.learn_server(packet, sender)
+    ports.learn(port)
+    if not (is_tls or boundaries.is_first_request(data)) then losses.note_late_start(packet.number, port) end
+  end
   return data, packet
 end
 
-local function heuristic(tvb, pinfo, tree)
+local function heuristic(tvb, pinfo, tree, is_tls)
   if not is_ready then return true end
-  local data, packet = recognise(tvb, pinfo)
+  local data, packet = recognise(tvb, pinfo, is_tls)
   if data then stream.dissect(proto, tvb, data, packet, tree) end
   return data ~= nil
 end
-proto:register_heuristic("tcp", heuristic)
-proto:register_heuristic("tls", heuristic)
+proto:register_heuristic("tcp", function(tvb, pinfo, tree) return heuristic(tvb, pinfo, tree, false) end)
+proto:register_heuristic("tls", function(tvb, pinfo, tree) return heuristic(tvb, pinfo, tree, true) end)
 ports.offer_for_decode_as(proto)
 
 local own_dissector
@@ -2829,7 +2851,8 @@ end
 local function read_unmatched(message, tree, step)
   items.expert(tree, "unknown", "The request is not in this capture", "request_missing")
   if #message.all_sets == 0 then
-    local text = "The batches of this response are not shown, because the packet has other records"
+    local text = "The batches of this response are not shown, because the packet "
+      .. (packets_with_records[message.packet] and "has other records" or "may have other records. Run tshark with -2")
     if #step.found > 0 then items.expert(tree, "limit", text) end
     return ""
   end
@@ -3516,7 +3539,7 @@ function record_list.header(list, range, name, value)
   end
   local label = "Header " .. bytes.shown(name, 100) .. ": " .. bytes.label(value, 120)
   add_part(list, own or fields.list_header, range, own and (text or "") or pair, label)
-  if own then add_hidden(list, fields.list_header, range, pair) end
+  if own and items.is_filtered() then add_row(list.row, fields.list_header, range, pair):set_hidden() end
 end
 
 -- `value` is "(redacted)" for a secret.
@@ -4280,11 +4303,10 @@ local MOST_PENDING, LARGEST_TOKEN, LARGEST_UNCERTAIN = 1024, 65536, 262144
 local CUT = "Records may be missing. A Kafka message was not captured whole"
 local SKIPPED = "Records may be missing. Bytes that begin no Kafka message are skipped"
 -- `servers` has the packet that first showed each broker, and `used_ports` the broker's port of each connection.
-local connections, servers, used_ports, steps, dissected, other_protocols, first_packets
+local connections, servers, used_ports, steps, dissected, other_protocols
 
 function stream.reset()
   connections, servers, used_ports, steps, dissected, other_protocols = {}, {}, {}, {}, {}, {}
-  first_packets = {}
   messages.reset()
 end
 
@@ -4360,13 +4382,8 @@ function stream.learn_server(packet, sender)
   local source, destination = endpoints(packet)
   local server = sender == "server" and source or destination
   local port = sender == "server" and packet.src_port or packet.dst_port
-  servers[server], used_ports[port], first_packets[packet.number] = servers[server] or packet.number, true, port
+  servers[server], used_ports[port] = servers[server] or packet.number, true
   return port
-end
-
--- The broker's port, if this packet is the one by which it was recognised.
-function stream.port_learned_in(number)
-  return first_packets[number]
 end
 
 -- Returns the connection, and whether the packet comes from its client. Until a response has found its request, the
@@ -4386,8 +4403,10 @@ local function connection_of(packet, data)
   end
   local from_client = servers[destination] ~= nil or (not servers[source]
     and packet.pinfo.match_uint == packet.dst_port and not boundaries.is_fetch_response(data))
-  local connection = { pending = {}, in_step = {}, progress = { [true] = { last = 0 }, [false] = { last = 0 } } }
-  used_ports[from_client and packet.dst_port or packet.src_port] = true
+  local port = from_client and packet.dst_port or packet.src_port
+  local connection = { pending = {}, in_step = {},
+    progress = { [true] = { last = 0, broker_port = port }, [false] = { last = 0, broker_port = port } } }
+  used_ports[port] = true
   connections[from_client and there or back] = connection
   return connection, from_client
 end
@@ -4437,7 +4456,9 @@ local function pair_response(step, message, connection, packet)
   for _ = 1, boundaries.find_pending(connection, id) or 0 do step.exchange = table.remove(connection.pending, 1) end
   local exchange = step.exchange
   connection.is_paired = connection.is_paired or exchange.key ~= nil
-  step.precedes_fetch = not exchange.key and boundaries.awaits_records(connection)
+  -- TCP passes a reassembled message without the rest of its packet.
+  step.precedes_fetch = not exchange.key and (message.stop < #message.data or message.tvb:offset() == 0)
+    and boundaries.awaits_records(connection)
   exchange.response_packet, exchange.seconds = packet.number, exchange.time and packet.pinfo.rel_ts - exchange.time
 end
 
@@ -4651,19 +4672,28 @@ local function search_set(found, data, at, stop)
   end
 end
 
+-- The end of a message of magic 0 or 1 that begins from `from` on and holds the position `at`, or nil.
+local function end_of_enclosing_message(data, from, at, stop)
+  for start = from, at - SMALLEST_WITH_RECORDS do
+    local after = batches.is_old_message(data, start, stop) and start + batches.size_at(data, start, stop)
+    if after and after > at then return after end
+  end
+end
+
 local function search_everywhere(found, data, start, stop)
-  local at, own = start, data:sub(start + 1, stop)
+  local at, from, own = start, start, data:sub(start + 1, stop)
   while true do
     at = start + (own:find("\2....\0", at - start + 17) or math.huge) - 17
     if at + batches.HEADER_SIZE > stop then return end
     if batches.has_header(data, at, stop) then
-      local size, before = batches.size_at(data, at, stop), found.has_records and "" or data:sub(start + 1, at)
-      if at + size > stop then return end
+      local enclosing, before = end_of_enclosing_message(data, from, at, stop), data:sub(from + 1, at)
+      from = enclosing or at + batches.size_at(data, at, stop)
+      if from > stop then return end
       found.has_records = true
       -- Without a layout, the secrets of the metadata log could not be told from other records.
       if before:find(secrets.METADATA_TOPIC, 1, true) or before:find(secrets.METADATA_ID, 1, true) then return end
-      take_if_proven(found, data, at, at + size)
-      at = at + size
+      if not enclosing then take_if_proven(found, data, at, from) end
+      at = from
     else
       at = at + 1
     end

@@ -20,6 +20,8 @@ const char* cause_of(Loss loss) noexcept {
       return "Bytes that begin no Kafka message are skipped";
     case Loss::incomplete:
       return "A Kafka message was not captured whole";
+    case Loss::unfinished:
+      return "Bytes of a Kafka connection still wait for others at the end of the capture. Run tshark with -2";
     case Loss::late_start:
       return "The earlier bytes of this Kafka connection are not decoded, because its port is not in kparse.tcp.port";
     case Loss::no_request:

@@ -11,6 +11,7 @@ enum class Loss : std::uint8_t {
   snapshot_length,
   skipped,
   incomplete,
+  unfinished,
   late_start,
   no_request,
   undecodable,

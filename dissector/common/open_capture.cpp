@@ -17,6 +17,8 @@ Capture* capture() {
   return current_capture;
 }
 
+bool is_capture_open() noexcept { return current_capture != nullptr; }
+
 void close_capture() noexcept { delete std::exchange(current_capture, nullptr); }
 
 std::string_view keep(std::string_view word) { return *capture()->words.emplace(word).first; }

@@ -51,6 +51,7 @@ struct Capture {
 };
 /// Made when it is first needed, which is before any packet is shown.
 Capture* capture();
+[[nodiscard]] bool is_capture_open() noexcept;
 void close_capture() noexcept;
 
 /// Of equal words the same, until the capture is closed. A zero follows it.

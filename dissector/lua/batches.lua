@@ -35,6 +35,16 @@ function batches.has_header(data, start, stop)
   return count > 0 and int32(data, start + 23) >= count - 1
 end
 
+-- Whether a message of magic 0 or 1 begins here, whose key and value fill it as far as they were captured.
+function batches.is_old_message(data, start, stop)
+  local size, magic = batches.size_at(data, start, stop), byte(data, start + UP_TO_MAGIC)
+  local key_at = size and magic < 2 and start + (magic == 0 and 22 or 30)
+  if not key_at or key_at + 4 > stop or int32(data, key_at - 4) < -1 then return false end
+  local value_at = key_at + math.max(int32(data, key_at - 4), 0) + 4
+  if value_at > stop then return value_at <= start + size end
+  return value_at + math.max(int32(data, value_at - 4), 0) == start + size
+end
+
 -- The drafts of KIP-82 added headers to the message format, and called that magic 2 too.
 local function is_draft(data, start, stop)
   local epoch = int32(data, start + 12)

@@ -9,7 +9,7 @@ local int16, int32 = bytes.int16, bytes.int32
 local boundaries = {}
 
 local LARGEST_REQUEST, LARGEST_RESPONSE = 104857600, 268435456
-local PRODUCE, CONTROLLED_SHUTDOWN = 0, 7
+local PRODUCE, CONTROLLED_SHUTDOWN, API_VERSIONS = 0, 7, 18
 -- How many candidates one search may decode.
 local MOST_TRIALS = 32
 
@@ -30,22 +30,12 @@ local function fits(data, at, stop, api, version, is_request)
   return body.fits(trial(data, at, stop, api, is_request), version)
 end
 
--- The key and the value of a message of magic 0 or 1 fill it, as far as they were captured.
-local function is_old_message(data, set)
-  local size, magic = batches.size_at(data, set.at, set.stop), data:byte(set.at + 17)
-  local key_at = size and magic < 2 and set.at + (magic == 0 and 22 or 30)
-  if not key_at or key_at + 4 > set.stop or int32(data, key_at - 4) < -1 then return false end
-  local value_at = key_at + math.max(int32(data, key_at - 4), 0) + 4
-  if value_at > set.stop then return value_at <= set.at + size end
-  return value_at + math.max(int32(data, value_at - 4), 0) == set.at + size
-end
-
 -- Whether the body of a Produce request leads to the header of a batch, or was cut just before one.
 local function has_records(data, at, stop, version)
   local sets, is_sound, read = body.find_record_sets(trial(data, at, stop, schema.apis[PRODUCE], true), version)
   if not is_sound then return false end
   if #sets == 0 then return version >= 3 and read.awaits_records end
-  return batches.has_header(data, sets[1].at, sets[1].stop) or is_old_message(data, sets[1])
+  return batches.has_header(data, sets[1].at, sets[1].stop) or batches.is_old_message(data, sets[1].at, sets[1].stop)
 end
 
 -- Whether a request begins at `at`. If it is `expected` there, it may be malformed or of a newer version. Otherwise the
@@ -66,7 +56,8 @@ function boundaries.is_request(data, at, expected, last_client_id)
   local is_named = is_text and (is_whole or #client_id >= 4)
     or is_whole and not is_produce and 2 * #client_id:gsub("[\0-\31\127]", "") >= #client_id
   if not is_named then return false, is_produce end
-  return fits(data, after, stop, api, version, true), true, is_whole and not is_produce
+  local is_sound = fits(data, after, stop, api, version, true)
+  return is_sound, true, is_sound and is_whole and not is_produce and client_id ~= ""
 end
 
 -- Whether `data` begins a response with batches. Its body begins with a throttle time of less than a minute.
@@ -84,9 +75,15 @@ end
 local function is_request_without_size(data)
   if not data:find("^\0.\0") then return false end
   local is_produce = int16(data, 0) == PRODUCE
-  if not is_produce and int16(data, 8) < 2 then return false end
+  -- A client id alone proves too little.
+  if not is_produce and (int16(data, 8) < 4 or #data < 10 + int16(data, 8) + 4) then return false end
   local size = Struct.pack(">I4", is_produce and LARGEST_REQUEST or #data)
   return select(3, boundaries.is_request(size .. data, 0, false))
+end
+
+-- Whether `data` is likely the first request of a client, so that earlier bytes are those of a proxy or a tunnel.
+function boundaries.is_first_request(data)
+  return int16(data, 4) == API_VERSIONS or int32(data, 8) == 0 or int32(data, 8) == 1
 end
 
 -- The heuristic for traffic that is not known to be Kafka. Returns "client" or "server" for the sender, or nil.

@@ -34,7 +34,7 @@ local UNCHECKED = "Kafka records may be missing without a warning, because tcp.a
 local BUILTIN = "This port is decoded by Wireshark's built-in Kafka dissector, which misreads current clients. "
   .. 'Use Decode As "%s", or -d %s.port==%d,kparse'
 local EXPORTED = "This exported PDU names Wireshark's built-in Kafka dissector. For kparse, open the original capture"
-local has_started, is_on, reorders, analyses, is_relative
+local has_started, is_on, reorders, analyses, is_relative, late_starts
 
 -- Wireshark does not announce a preference that keeps its default, so the fields cannot wait for it. But it forgets a
 -- field that is collected before the first capture.
@@ -51,8 +51,14 @@ function losses.reset()
   end
   has_started, is_on = true, settings.loss_warnings and tcp
   reorders, analyses = get_preference("tcp.reassemble_out_of_order"), get_preference("tcp.analyze_sequence_numbers")
+  late_starts = {}
   is_relative = analyses and get_preference("tcp.relative_sequence_numbers")
   return not settings.give_way and (is_on or ports.has_any_builtin())
+end
+
+-- The broker on this port was recognised only in this packet.
+function losses.note_late_start(number, port)
+  late_starts[number] = port
 end
 
 -- The first pass may have no fields, so the TCP header is found by its ports.
@@ -68,11 +74,16 @@ end
 -- then claimed. This one may stay with its dissector: setting pinfo.conversation would crash Wireshark at a reload.
 local function taken_warning(frame, pinfo, from, to)
   local payload = payload_of(frame, from, to)
-  local sender = payload and boundaries.sender_of(payload)
-  if not sender then return nil end
+  if not payload then return nil end
   local packet = stream.packet_of(pinfo)
   local progress = stream.progress(packet)
-  if progress and progress.first and progress.first < packet.number then return nil end
+  if progress and progress.first and progress.first < packet.number then
+    -- TCP holds the segments of a long message. SMPP may take single messages of a connection that it has seen first.
+    local protocols = tcp.protocols()
+    return protocols and protocols.value:find(":smpp") and TAKEN:format(progress.broker_port)
+  end
+  local sender = boundaries.sender_of(payload)
+  if not sender then return nil end
   local port = sender == "server" and from or to
   if not (packet.visited or ports.other_dissector(port)) then ports.learn(stream.learn_server(packet, sender)) end
   local has_rival_port = ports.other_dissector(from) or ports.other_dissector(to)
@@ -106,8 +117,8 @@ end
 
 local function loss_warning(frame, pinfo, from, to)
   local number = pinfo.number
-  local learned_port, is_dissected = stream.port_learned_in(number), stream.was_dissected(number)
-  local seq = learned_port and is_dissected and is_relative and tcp.seq()
+  local learned_port, is_dissected = late_starts[number], stream.was_dissected(number)
+  local seq = learned_port and is_relative and tcp.seq()
   if seq and seq.value > 1 then return "bytesLost", LATE_START:format(learned_port) end
   local taken = settings.heuristic and not is_dissected and taken_warning(frame, pinfo, from, to)
   if taken then return "bytesLost", taken end

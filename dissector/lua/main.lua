@@ -50,7 +50,7 @@ local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected por
 local losses_proto = Proto.new("kparse_losses", "Kafka (kparse) check for missing records")
 
 -- Returns the bytes and the packet if they are Kafka.
-local function recognise(tvb, pinfo)
+local function recognise(tvb, pinfo, is_tls)
   if not settings.heuristic or settings.give_way then return nil end
   local packet = stream.has_used_port(pinfo) and stream.packet_of(pinfo)
   local is_known = packet and tvb:len() > 0 and stream.is_known(packet)
@@ -60,18 +60,22 @@ local function recognise(tvb, pinfo)
   if not is_known and packet.visited and not stream.was_dissected(packet.number) then return nil end
   local data = tvb:raw()
   if stream.is_other_protocol(data, packet) then return nil end
-  if sender and not packet.visited then ports.learn(stream.learn_server(packet, sender)) end
+  if sender and not packet.visited then
+    local port = stream.learn_server(packet, sender)
+    ports.learn(port)
+    if not (is_tls or boundaries.is_first_request(data)) then losses.note_late_start(packet.number, port) end
+  end
   return data, packet
 end
 
-local function heuristic(tvb, pinfo, tree)
+local function heuristic(tvb, pinfo, tree, is_tls)
   if not is_ready then return true end
-  local data, packet = recognise(tvb, pinfo)
+  local data, packet = recognise(tvb, pinfo, is_tls)
   if data then stream.dissect(proto, tvb, data, packet, tree) end
   return data ~= nil
 end
-proto:register_heuristic("tcp", heuristic)
-proto:register_heuristic("tls", heuristic)
+proto:register_heuristic("tcp", function(tvb, pinfo, tree) return heuristic(tvb, pinfo, tree, false) end)
+proto:register_heuristic("tls", function(tvb, pinfo, tree) return heuristic(tvb, pinfo, tree, true) end)
 ports.offer_for_decode_as(proto)
 
 local own_dissector

@@ -186,7 +186,8 @@ end
 local function read_unmatched(message, tree, step)
   items.expert(tree, "unknown", "The request is not in this capture", "request_missing")
   if #message.all_sets == 0 then
-    local text = "The batches of this response are not shown, because the packet has other records"
+    local text = "The batches of this response are not shown, because the packet "
+      .. (packets_with_records[message.packet] and "has other records" or "may have other records. Run tshark with -2")
     if #step.found > 0 then items.expert(tree, "limit", text) end
     return ""
   end

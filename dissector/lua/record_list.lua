@@ -95,7 +95,7 @@ function record_list.header(list, range, name, value)
   end
   local label = "Header " .. bytes.shown(name, 100) .. ": " .. bytes.label(value, 120)
   add_part(list, own or fields.list_header, range, own and (text or "") or pair, label)
-  if own then add_hidden(list, fields.list_header, range, pair) end
+  if own and items.is_filtered() then add_row(list.row, fields.list_header, range, pair):set_hidden() end
 end
 
 -- `value` is "(redacted)" for a secret.

@@ -18,11 +18,10 @@ local MOST_PENDING, LARGEST_TOKEN, LARGEST_UNCERTAIN = 1024, 65536, 262144
 local CUT = "Records may be missing. A Kafka message was not captured whole"
 local SKIPPED = "Records may be missing. Bytes that begin no Kafka message are skipped"
 -- `servers` has the packet that first showed each broker, and `used_ports` the broker's port of each connection.
-local connections, servers, used_ports, steps, dissected, other_protocols, first_packets
+local connections, servers, used_ports, steps, dissected, other_protocols
 
 function stream.reset()
   connections, servers, used_ports, steps, dissected, other_protocols = {}, {}, {}, {}, {}, {}
-  first_packets = {}
   messages.reset()
 end
 
@@ -98,13 +97,8 @@ function stream.learn_server(packet, sender)
   local source, destination = endpoints(packet)
   local server = sender == "server" and source or destination
   local port = sender == "server" and packet.src_port or packet.dst_port
-  servers[server], used_ports[port], first_packets[packet.number] = servers[server] or packet.number, true, port
+  servers[server], used_ports[port] = servers[server] or packet.number, true
   return port
-end
-
--- The broker's port, if this packet is the one by which it was recognised.
-function stream.port_learned_in(number)
-  return first_packets[number]
 end
 
 -- Returns the connection, and whether the packet comes from its client. Until a response has found its request, the
@@ -124,8 +118,10 @@ local function connection_of(packet, data)
   end
   local from_client = servers[destination] ~= nil or (not servers[source]
     and packet.pinfo.match_uint == packet.dst_port and not boundaries.is_fetch_response(data))
-  local connection = { pending = {}, in_step = {}, progress = { [true] = { last = 0 }, [false] = { last = 0 } } }
-  used_ports[from_client and packet.dst_port or packet.src_port] = true
+  local port = from_client and packet.dst_port or packet.src_port
+  local connection = { pending = {}, in_step = {},
+    progress = { [true] = { last = 0, broker_port = port }, [false] = { last = 0, broker_port = port } } }
+  used_ports[port] = true
   connections[from_client and there or back] = connection
   return connection, from_client
 end
@@ -175,7 +171,9 @@ local function pair_response(step, message, connection, packet)
   for _ = 1, boundaries.find_pending(connection, id) or 0 do step.exchange = table.remove(connection.pending, 1) end
   local exchange = step.exchange
   connection.is_paired = connection.is_paired or exchange.key ~= nil
-  step.precedes_fetch = not exchange.key and boundaries.awaits_records(connection)
+  -- TCP passes a reassembled message without the rest of its packet.
+  step.precedes_fetch = not exchange.key and (message.stop < #message.data or message.tvb:offset() == 0)
+    and boundaries.awaits_records(connection)
   exchange.response_packet, exchange.seconds = packet.number, exchange.time and packet.pinfo.rel_ts - exchange.time
 end
 

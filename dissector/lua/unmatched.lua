@@ -43,19 +43,28 @@ local function search_set(found, data, at, stop)
   end
 end
 
+-- The end of a message of magic 0 or 1 that begins from `from` on and holds the position `at`, or nil.
+local function end_of_enclosing_message(data, from, at, stop)
+  for start = from, at - SMALLEST_WITH_RECORDS do
+    local after = batches.is_old_message(data, start, stop) and start + batches.size_at(data, start, stop)
+    if after and after > at then return after end
+  end
+end
+
 local function search_everywhere(found, data, start, stop)
-  local at, own = start, data:sub(start + 1, stop)
+  local at, from, own = start, start, data:sub(start + 1, stop)
   while true do
     at = start + (own:find("\2....\0", at - start + 17) or math.huge) - 17
     if at + batches.HEADER_SIZE > stop then return end
     if batches.has_header(data, at, stop) then
-      local size, before = batches.size_at(data, at, stop), found.has_records and "" or data:sub(start + 1, at)
-      if at + size > stop then return end
+      local enclosing, before = end_of_enclosing_message(data, from, at, stop), data:sub(from + 1, at)
+      from = enclosing or at + batches.size_at(data, at, stop)
+      if from > stop then return end
       found.has_records = true
       -- Without a layout, the secrets of the metadata log could not be told from other records.
       if before:find(secrets.METADATA_TOPIC, 1, true) or before:find(secrets.METADATA_ID, 1, true) then return end
-      take_if_proven(found, data, at, at + size)
-      at = at + size
+      if not enclosing then take_if_proven(found, data, at, from) end
+      at = from
     else
       at = at + 1
     end

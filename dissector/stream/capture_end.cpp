@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "lint.h"
+#include "notices.h"
 #include "open_capture.h"
 
 namespace kparse::dissector {
@@ -31,6 +32,12 @@ void finish_capture() {
     conversation->close();
   }
   if (Lint* const findings = lint()) findings->finish();
+}
+
+void report_unfinished() {
+  if (!is_capture_open() || capture()->finished) return;
+  for (const auto& conversation : capture()->conversations)
+    if (const std::uint64_t packet = conversation->waits_in()) return report_loss(Loss::unfinished, packet);
 }
 
 void follow_pass(const packet_info* pinfo) {

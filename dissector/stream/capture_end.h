@@ -12,5 +12,7 @@ void finish_capture();
 /// Call it before anything is shown of a packet. Wireshark repeats the first pass after a change of preferences, and
 /// does not announce its end. That pass is over if it has stopped at the packet with which the capture ended before.
 void follow_pass(const packet_info* pinfo);
+/// Call it before a capture is closed. A single pass of tshark never learns that the capture has ended.
+void report_unfinished();
 
 }  // namespace kparse::dissector

@@ -198,6 +198,11 @@ std::span<const Pdu* const> Conversation::late_frames(const Shown& call) const n
   return &last == &call ? it->second : std::span<const Pdu* const>{};
 }
 
+std::uint64_t Conversation::waits_in() const noexcept {
+  const bool waits = order_.holds_segments() || std::ranges::any_of(directions_, [](const Direction& d) { return d.fed > d.done; });
+  return waits && !foreign_ && !failed_ ? last_.packet : 0;
+}
+
 void Conversation::finish() noexcept try {
   if (failed_) return;
   order_.finish(last_);

@@ -93,6 +93,8 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   /// The frames of this call's packet that became known only later: those behind a hole, those at the start of a
   /// connection that began before the capture, and those whose rest is not in the capture.
   [[nodiscard]] std::span<const Pdu* const> late_frames(const Shown&) const noexcept;
+  /// The latest packet, if some bytes are in no message yet. Otherwise 0.
+  [[nodiscard]] std::uint64_t waits_in() const noexcept;
   /// The capture has ended, so nothing is waited for any longer.
   void finish() noexcept;
   /// No more will come: tells lint.

@@ -208,6 +208,10 @@ int dissect_tls(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void*) {
   return show(c->tls(direction, bytes_of(tvb), key, stamp_of(pinfo)), *c, direction, tvb, pinfo, tree);
 }
 
+bool has_earlier_bytes(const TcpPayload& payload, const tcp_analysis& tcp) {
+  return payload.seq - (counts_from_syn() ? 0 : tcp.fwd->base_seq) > 1;
+}
+
 /// Takes over a connection whose earlier bytes, if any, went to other dissectors.
 int take_over(const TcpPayload& payload, Recognised found, conversation_t* conversation, packet_info* pinfo, proto_tree* tree) {
   const bool first_pass = !PINFO_FD_VISITED(pinfo);
@@ -219,7 +223,7 @@ int take_over(const TcpPayload& payload, Recognised found, conversation_t* conve
   if (!std::exchange(c->recognised, true)) {
     const tcp_analysis* const tcp = get_tcp_conversation_data(conversation, pinfo);
     c->order().join_late(direction_of(tcp), payload.seq, payload.ack);
-    if (tcp && found != Recognised::nothing && payload.seq - (counts_from_syn() ? 0 : tcp->fwd->base_seq) > 1)
+    if (tcp && found != Recognised::nothing && has_earlier_bytes(payload, *tcp) && !is_first_request(bytes_of(payload.tvb)))
       report_loss(Loss::late_start, pinfo->num);
   }
   col_clear_fence(pinfo->cinfo, COL_INFO);
@@ -288,6 +292,9 @@ int dissect_missed_segment(packet_info* pinfo, proto_tree* tree) {
   const bool has_rival = kept_by_tcp(pinfo) ? conversation_get_dissector(conversation, pinfo->num) != nullptr
                                             : !only_source_port_registered(pinfo);
   if (has_rival && (found == Recognised::likely_request || preferences.give_way)) return 0;
+  // A connection that began in the protocol of its server's port may only carry a message, as in an HTTP body.
+  if (has_rival && (tcp->fwd->static_flags & saw_syn) != 0 && has_earlier_bytes(payload, *tcp) && destination_port_registered(pinfo))
+    return 0;
   return take_over(payload, found, conversation, pinfo, tree);
 }
 
@@ -309,6 +316,7 @@ int look_at_packet(tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree, void*) {
 }
 
 void open_capture() {
+  report_unfinished();
   forget_no_memory();
   forget_selected_packet();
   forget_conversations();

@@ -55,8 +55,12 @@ bool on_kafka_port(const packet_info* pinfo) {
 
 bool port_given_away(const packet_info* pinfo) { return given_away(pinfo->srcport) || given_away(pinfo->destport); }
 
+bool destination_port_registered(const packet_info* pinfo) {
+  return dissector_get_uint_handle(tcp_ports, pinfo->destport) != nullptr;
+}
+
 bool only_source_port_registered(const packet_info* pinfo) {
-  return dissector_get_uint_handle(tcp_ports, pinfo->srcport) && !dissector_get_uint_handle(tcp_ports, pinfo->destport);
+  return dissector_get_uint_handle(tcp_ports, pinfo->srcport) && !destination_port_registered(pinfo);
 }
 
 bool kept_by_tcp(const packet_info* pinfo) { return innermost_protocol(pinfo) == tcp_protocol; }

@@ -18,6 +18,7 @@ void prepare_routes();
 [[nodiscard]] bool port_given_away(const packet_info*);
 /// Another protocol has the source port and none has the destination port, so the former may be a client's random one.
 [[nodiscard]] bool only_source_port_registered(const packet_info*);
+[[nodiscard]] bool destination_port_registered(const packet_info*);
 /// For a postdissector: TCP passed the payload to no dissector.
 [[nodiscard]] bool kept_by_tcp(const packet_info*);
 

@@ -49,11 +49,28 @@ Recognised judge_request(Bytes data, std::uint32_t size) {
   // A Produce response can look like a Produce request, client id and all.
   const bool is_named = h.key != api_key::produce && h.client_id.size() > 1 && (is_usual || is_whole);
   if (fit != frame::Fit::bad && (has_records || is_named)) return Recognised::request;
-  const bool is_likely = is_usual && (is_whole ? !error : !h.client_id.empty() && fit != frame::Fit::bad);
+  // A run of zeros, as in ZooKeeper's first message, is a Produce request without a client id and without records.
+  const bool is_sound = fit != frame::Fit::bad && (h.key != api_key::produce || !h.client_id.empty());
+  const bool is_likely = is_usual && (h.client_id.empty() ? is_whole && is_sound : is_whole ? !error : is_sound);
   return is_likely ? Recognised::likely_request : Recognised::nothing;
 }
 
+/// It must be a Produce request with records, or else end with the segment and have more than a client id.
+bool is_request_without_size(Bytes b) {
+  constexpr std::size_t id_at = 10, least = 4;
+  if (load_be<std::int16_t>(b.data()) == api_key::produce)
+    return judge_request(b, frame::largest_request) == Recognised::request;
+  const std::size_t id_size = load_be<std::uint16_t>(&b[id_at - 2]);
+  const auto size = static_cast<std::uint32_t>(b.size());
+  return id_size >= least && size >= id_at + id_size + least &&
+         frame::fit_request(frame::read_request_head(b, size), b, size) == frame::Fit::exact;
+}
+
 }  // namespace
+
+bool is_first_request(Bytes b) noexcept {
+  return b.size() >= 12 && (load_be<std::int16_t>(&b[4]) == api_key::api_versions || load_be<std::uint32_t>(&b[8]) <= 1);
+}
 
 Recognised recognise(Bytes b) noexcept try {
   if (const ProxyHeader proxy = read_proxy_header(b); proxy.state == ProxyHeader::State::whole)
@@ -66,11 +83,7 @@ Recognised recognise(Bytes b) noexcept try {
     const Recognised found = judge_request(b.subspan(4, std::min<std::size_t>(size, b.size() - 4)), size);
     if (found != Recognised::nothing) return found;
   }
-  // Without a size, a segment must end with its request, or else be a Produce request.
-  const bool is_produce = load_be<std::int16_t>(b.data()) == api_key::produce;
-  const bool lacks_size = judge_request(b, static_cast<std::uint32_t>(b.size())) == Recognised::request ||
-                          (is_produce && judge_request(b, frame::largest_request) == Recognised::request);
-  return lacks_size ? Recognised::request : Recognised::nothing;
+  return is_request_without_size(b) ? Recognised::request : Recognised::nothing;
 } catch (const std::bad_alloc&) {
   note_no_memory();
   return Recognised::nothing;

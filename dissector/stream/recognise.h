@@ -17,6 +17,8 @@ enum class Recognised : std::uint8_t {
 };
 /// What these bytes begin. Strict, since this is asked of every TCP segment of other protocols.
 [[nodiscard]] Recognised recognise(Bytes) noexcept;
+/// Whether a request is likely its client's first, so that earlier bytes are those of a proxy or a tunnel.
+[[nodiscard]] bool is_first_request(Bytes) noexcept;
 
 /// `data`: what a heuristic is given inside TLS. Names the dissector of the rest of that session.
 void call_from_now_on(void* data, dissector_handle_t);

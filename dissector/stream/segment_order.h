@@ -55,6 +55,8 @@ class SegmentOrder {
   /// The first byte that has not come yet; 0: none has.
   [[nodiscard]] std::uint64_t next(int direction) const noexcept { return streams_[direction].next; }
 
+  [[nodiscard]] bool holds_segments() const noexcept { return !streams_[0].held.empty() || !streams_[1].held.empty(); }
+
   Got add(int direction, const Segment&);
   /// A packet of the other direction, with or without data, has this acknowledgement number.
   void acknowledged(int direction, std::uint32_t ack, Stamp) noexcept;

@@ -174,6 +174,26 @@ class Finding(lua_case.LuaCase):
                     protocols = shark.values(self.path, "frame.protocols", "-2", "-Y", "!kparse && smpp")
                     self.assertEqual((len(protocols), self.notices(shark, "-2")), (len(packets), []))
 
+    def test_similar_protocols_are_not_claimed(self):
+        modbus = [(0, struct.pack(">HHHBBHHB", n, 0, 23, 1, 16, 19, 8, 16) + b"PUMP STATION NO7") for n in range(1, 30)]
+        zookeeper = [(0, sized(bytes(12) + struct.pack(">i", 10000) + bytes(8) + sized(bytes(16)) + b"\0"))]
+        for packets, port in (modbus, 502), (modbus, 15020), (zookeeper, 27755):
+            self.capture(*packets, port=port, handshake=True)
+            for shark in self.sharks:
+                self.assertEqual((shark.read(self.path, "-Y", "kparse"), self.notices(shark)), ("", []))
+
+    def test_healthy_tunnels_give_no_notice(self):
+        proxy = (0, b"PROXY TCP4 10.1.1.1 10.0.0.2 1234 29092\r\n")
+        proxied = self.capture(proxy, (0, produce(1, marked("a"))), (1, produced(1)), port=29092, handshake=True)
+        for self.path in proxied, lua_case.ROOT / "samples/tls/tls12-embedded-secrets.pcapng":
+            for shark in self.sharks:
+                self.assertEqual(self.notices(shark), [])
+
+    def test_a_single_pass_reports_a_gap(self):
+        self.path = lua_case.SAMPLES / "lost-packets.pcap"
+        for shark in self.sharks:
+            self.assertIn("may be missing", self.notices(shark)[0])
+
     def test_reload_keeps_the_heuristic_first(self):
         """The GUI dissects a packet before it calls proto.init(), which is left out here."""
         plugin = Path(self.shark.folder("home/.local/lib/wireshark/plugins")) / SCRIPT.name
@@ -222,6 +242,8 @@ class Finding(lua_case.LuaCase):
                 self.assert_marks(["first", *marks])
             self.capture(first, (1, response(7, outer), 30))
             self.assert_marks(["first"])
+        self.capture(first, (1, unknown_layout(7, old_message(inner) + marked("b"))))
+        self.assert_marks(["first", "b"])
         for response in fetched_v4, fetched_v13:
             self.capture((1, response(7, marked("a") + outer[:-30], old_message(inner) + marked("b"))))
             self.assert_marks("ab")
@@ -278,6 +300,7 @@ class Finding(lua_case.LuaCase):
         self.capture((0, produce(1, batch_of(record(0, b"v", headers)))), handshake=True)
         for shark in self.sharks:
             self.assertIn("\tkparse.list.header.traceparent\t", shark.run("-G", "fields").stdout)
+            self.assertEqual(shark.values(self.path, "kparse.list.header")[:2], ["traceparent: 00-1", "tenant: t"])
             folder = Path(shark.folder("home/.config/wireshark"))
             (folder / "kparse_header_fields").write_text('"app id",""\n"app_id",""\n')
             columns = ", ".join(

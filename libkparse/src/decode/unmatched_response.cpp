@@ -12,6 +12,8 @@
 namespace kparse {
 namespace {
 
+constexpr std::size_t smallest_with_records = 26;  ///< An empty message of magic 0.
+
 Interest interest_in_records_and_topics() {
   Interest interest = interest_in_records();
   interest.add(Mark::topic);
@@ -61,30 +63,42 @@ void search_field(Bytes records, UnmatchedBatches& found) {
   }
 }
 
+/// The end of a message of magic 0 or 1 that begins at or after `from` and holds the position `at`, or 0.
+std::size_t end_of_enclosing_message(Bytes body, std::size_t from, std::size_t at) noexcept {
+  for (; from + smallest_with_records <= at; ++from) {
+    const Bytes rest = body.subspan(from);
+    const std::size_t size = possible_batch_size(rest);
+    if (from + size > at && rest[batch_magic_at] < 2 && key_and_value_fill_message(rest, size)) return from + size;
+  }
+  return 0;
+}
+
 void search_everywhere(Bytes body, UnmatchedBatches& found) {
-  for (std::size_t at = 0; at + batch_header_size <= body.size();) {
-    const Bytes rest = body.subspan(at);
-    if (!has_batch_header(rest)) {
+  for (std::size_t at = 0, from = 0; at + batch_header_size <= body.size();) {
+    if (!has_batch_header(body.subspan(at))) {
       ++at;
       continue;
     }
+    const std::string_view before = text(body.subspan(from, at - from));
+    const std::size_t enclosing = end_of_enclosing_message(body, from, at);
+    from = enclosing > 0 ? enclosing : at + possible_batch_size(body.subspan(at));
+    if (from > body.size()) return;
     // Without a layout, the secrets of the metadata log could not be told from other records.
-    const std::string_view before = text(body.first(found.has_records() ? 0 : at));
-    const std::size_t size = possible_batch_size(rest);
-    if (size > rest.size()) return;
     if (before.find(metadata_log_name) != before.npos || before.find(metadata_log_id) != before.npos) {
       found.has_others = true;
       return;
     }
-    take_if_proven(rest.first(size), found);
-    at += size;
+    if (enclosing > 0)
+      found.has_others = true;
+    else
+      take_if_proven(body.subspan(at, from - at), found);
+    at = from;
   }
 }
 
 }  // namespace
 
 ResponseLayout find_response_layout(Bytes body, std::size_t size) {
-  constexpr std::size_t smallest_with_records = 26;
   ResponseLayout layout;
   if (body.size() < smallest_with_records) return layout;
   for (const std::int16_t key : {api_key::fetch, api_key::share_fetch, api_key::fetch_snapshot}) {

@@ -232,6 +232,8 @@ class RecordsOptions(_CaptureOptions, _ValueOptions, total=False):
     """Only records without this header, and no transaction markers."""
     unverified: bool | None
     """Also list the whole records of batches that the capture has cut, with a mark."""
+    unmatched: bool | None
+    """Also list the batches of responses without a request. Their topic and partition are unknown."""
     count: _Number | None
     """Stop after N records."""
     header_type: _Pairs | None
