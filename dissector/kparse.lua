@@ -565,6 +565,8 @@ end
 
 -- Whether `data` is likely the first request of a client, so that earlier bytes are those of a proxy or a tunnel.
 function boundaries.is_first_request(data)
+  -- The first responses pass for old Produce requests.
+  if int16(data, 4) == PRODUCE and int16(data, 6) < 3 then return false end
   return int16(data, 4) == API_VERSIONS or int32(data, 8) == 0 or int32(data, 8) == 1
 end
 
@@ -1038,7 +1040,7 @@ for _, row in ipairs({
   { "record.header.value", "Value", "BYTES" }, { "record.header.value.text", "Value Text", "STRING" },
   { "record.header.null", "Null Header", "STRING" }, { "record.aborted", "Aborted", "BOOLEAN" },
   { "record.keyLength", "Key Length", "INT32" }, { "record.valueLength", "Value Length", "INT32" },
-  { "record.json", "JSON", "STRING" },
+  { "record.json", "Record as JSON", "STRING" },
 
   { "list", "Records", "NONE" }, { "list.record", "Record", "NONE" }, { "list.key", "Key", "STRING" },
   { "list.header", "Header", "STRING" }, { "list.value", "Value", "STRING" },

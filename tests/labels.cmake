@@ -19,7 +19,7 @@ set(slow craft_round_trip diff_real_captures extract_real extract_whole_real hos
          interop_kafka_clients lint_real_advice lint_real_brokers networks_copies
          pipeline_extracts_outages pipeline_extracts_real stand_ins
          wireshark_big_batches wireshark_comparison_can_fail wireshark_damaged_copies
-         wireshark_expert_list wireshark_lint wireshark_lua_each_field wireshark_odd_captures wireshark_one_pass_of_real_captures)
+         wireshark_expert_list wireshark_finding wireshark_lint wireshark_lua_each_field wireshark_odd_captures wireshark_one_pass_of_real_captures)
 
 list(JOIN quick "|" quick)
 get_directory_property(tests TESTS)

@@ -4,7 +4,7 @@
 # the Lua dissector. If it cannot, it says why; its status is 0 all the same. Run it in the root of the repository.
 # usage: tools/demo-records.sh [CAPTURE...]
 set -u
-[ $# -gt 0 ] || set -- samples/captures/otel-traceparent.pcap
+[ $# -gt 0 ] || set -- samples/captures/group-rebalance.pcap.gz
 script=dissector/kparse.lua most_records=3 most_seconds=30
 
 skip() {

@@ -83,6 +83,8 @@ end
 
 -- Whether `data` is likely the first request of a client, so that earlier bytes are those of a proxy or a tunnel.
 function boundaries.is_first_request(data)
+  -- The first responses pass for old Produce requests.
+  if int16(data, 4) == PRODUCE and int16(data, 6) < 3 then return false end
   return int16(data, 4) == API_VERSIONS or int32(data, 8) == 0 or int32(data, 8) == 1
 end
 

@@ -74,7 +74,7 @@ for _, row in ipairs({
   { "record.header.value", "Value", "BYTES" }, { "record.header.value.text", "Value Text", "STRING" },
   { "record.header.null", "Null Header", "STRING" }, { "record.aborted", "Aborted", "BOOLEAN" },
   { "record.keyLength", "Key Length", "INT32" }, { "record.valueLength", "Value Length", "INT32" },
-  { "record.json", "JSON", "STRING" },
+  { "record.json", "Record as JSON", "STRING" },
 
   { "list", "Records", "NONE" }, { "list.record", "Record", "NONE" }, { "list.key", "Key", "STRING" },
   { "list.header", "Header", "STRING" }, { "list.value", "Value", "STRING" },

@@ -21,7 +21,7 @@ namespace kparse::dissector {
 namespace {
 
 /// A capture may have any number of names, and a field is never freed.
-constexpr std::size_t max_listed_header_fields = 1000;
+constexpr std::size_t max_listed_header_fields = 1000 + common_headers.size();
 
 /// Wireshark keeps pointers into it.
 struct ListedHeaderField {

@@ -58,10 +58,10 @@ Recognised judge_request(Bytes data, std::uint32_t size) {
 /// It must be a Produce request with records, or else end with the segment and have more than a client id.
 bool is_request_without_size(Bytes b) {
   constexpr std::size_t id_at = 10, least = 4;
-  if (load_be<std::int16_t>(b.data()) == api_key::produce)
-    return judge_request(b, frame::largest_request) == Recognised::request;
-  const std::size_t id_size = load_be<std::uint16_t>(&b[id_at - 2]);
   const auto size = static_cast<std::uint32_t>(b.size());
+  if (load_be<std::int16_t>(b.data()) == api_key::produce)
+    return judge_request(b, size) == Recognised::request || judge_request(b, frame::largest_request) == Recognised::request;
+  const std::size_t id_size = load_be<std::uint16_t>(&b[id_at - 2]);
   return id_size >= least && size >= id_at + id_size + least &&
          frame::fit_request(frame::read_request_head(b, size), b, size) == frame::Fit::exact;
 }
@@ -69,7 +69,10 @@ bool is_request_without_size(Bytes b) {
 }  // namespace
 
 bool is_first_request(Bytes b) noexcept {
-  return b.size() >= 12 && (load_be<std::int16_t>(&b[4]) == api_key::api_versions || load_be<std::uint32_t>(&b[8]) <= 1);
+  const frame::RequestHead h = frame::read_request_head(b.subspan(std::min<std::size_t>(b.size(), 4)), UINT32_MAX);
+  // The first responses pass for old Produce requests.
+  if (!h.known || (h.key == api_key::produce && h.version < 3)) return false;
+  return h.key == api_key::api_versions || h.correlation_id == 0 || h.correlation_id == 1;
 }
 
 Recognised recognise(Bytes b) noexcept try {

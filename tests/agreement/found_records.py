@@ -42,6 +42,10 @@ def of_command(path, *options):
     return conformance.ndjson(text, "records")
 
 
+def all_records_of(capture):
+    return of_command(capture.write(folder / "whole.pcap"), "--unmatched")
+
+
 def of_dissector(shark, path, *options):
     """Returns the records, and standard error."""
     words = ("-n", "-r", shark.readable(path), "-o", "kparse.show_secrets:TRUE", "-Y", "kparse.record.json")
@@ -61,7 +65,7 @@ def compare(name, found, expected, may_miss=False):
 
 
 def check_requests(capture, _rng):
-    fetched = [r for r in of_command(capture.write(folder / "whole.pcap")) if r["via"] != "produce" and r["magic"] == 2]
+    fetched = [r for r in all_records_of(capture) if r["via"] != "produce" and r["magic"] == 2]
     numbers = [n for n, packet in enumerate(capture.packets, 1) if not capture.from_client(packet)]
     path = capture.having(capture.packets[n - 1] for n in numbers).write(folder / "responses.pcap")
     path.chmod(0o644)
@@ -99,7 +103,7 @@ def check_starts(capture, rng):
         folder / "moved.pcap"
     )
     path.chmod(0o644)
-    expected, all_records = of_command(path), of_command(capture.write(folder / "whole.pcap"))
+    expected, all_records = of_command(path), all_records_of(capture)
     for name, shark in sharks.items():
         shown, errors = of_dissector(shark, path, *rng.choice([["-2"], []]))
         warns = "ecords may be missing" in errors

@@ -35,6 +35,11 @@ def without_decoded(lua, plugin):
     return lua, plugin
 
 
+def without_extras(text):
+    """Only the plugin knows a produced record's offset, and decodes Kafka's own records."""
+    return re.sub(r'"offset":(null|-?\d+),|,"(key|value)Decoded":.*|}$', "", text)
+
+
 class Comparison:
     """`seen` has the fields whose values were compared."""
 
@@ -49,7 +54,8 @@ class Comparison:
         if node.name in self.types and not (node.name == "kparse.array" and node.label.endswith(": null")):
             # Lua 5.2 has no exact number for a time that is millions of years away.
             is_far = self.types[node.name] == "FT_ABSOLUTE_TIME" and re.search(r", -?\d{6}", node.show)
-            counts[node.name, node.show[:16] if is_far else node.show] += 1
+            value = without_extras(node.show) if node.name == "kparse.record.json" else node.show
+            counts[node.name, value[:16] if is_far else value] += 1
         for child in node.children:
             # Only the plugin reads inside bytes, such as group assignments and Envelopes.
             if self.types.get(node.name) != "FT_BYTES" or child.name == "json":

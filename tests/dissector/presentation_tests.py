@@ -15,7 +15,7 @@ SEVERITIES = {0x200000: "chat", 0x400000: "note", 0x600000: "warning", 0x800000:
 def test_labels(c):
     labels = {}
     for row in (line.split("\t") for line in c.shark.run("-G", "fields").stdout.splitlines()):
-        if row[0] == "F" and row[2].startswith("kparse."):
+        if row[0] == "F" and row[2].startswith("kparse.") and not row[2].startswith("kparse.list.header."):
             labels[row[2]] = row[1]
     assert labels["kparse.FetchRequest.maxWaitMs"] == "Max Wait (ms)"
     assert labels["kparse.MetadataResponse.topics.partitions.isrNodes"] == "ISR Nodes"

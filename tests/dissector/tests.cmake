@@ -19,9 +19,12 @@ if(TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)
   foreach(test finding lua lua_fields lua_records lua_fuzz)
     add_test(NAME wireshark_${test} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/${test}_test.py)
   endforeach()
+  add_test(NAME wireshark_finding_briefly COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/finding_test.py
+    -k taken_back -k reload -k keeps_its -k no_setting -k labels -k before_a_cut)
   add_test(NAME wireshark_lua_each_field COMMAND ${CMAKE_COMMAND} -E env KPARSE_ALL_FIELDS=1
     ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_LIST_DIR}/lua_fields_test.py -k one_field)
-  set_tests_properties(wireshark_finding wireshark_lua wireshark_lua_fields wireshark_lua_records wireshark_lua_fuzz wireshark_lua_each_field
+  set_tests_properties(wireshark_finding wireshark_finding_briefly
+    wireshark_lua wireshark_lua_fields wireshark_lua_records wireshark_lua_fuzz wireshark_lua_each_field
     PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 ENVIRONMENT
     "KPARSE=$<TARGET_FILE:kparse_command>;KPARSE_PLUGIN=$<$<TARGET_EXISTS:kparse_plugin>:${PROJECT_BINARY_DIR}/plugins/kparse.so>")
 endif()

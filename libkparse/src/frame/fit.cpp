@@ -160,17 +160,17 @@ bool fits_some_response(Bytes after_id) {
 }
 
 bool has_credible_client_id(const RequestHead& h) noexcept {
-  const auto shown = std::ranges::count_if(h.client_id, [](char c) { return printable({&c, 1}); });
+  if (!h.client_id_whole) return h.length <= 10 + longest_name;
   // Older versions of Produce are too much like responses.
-  return (h.key == api_key::produce && h.version >= 3) || 2 * shown >= std::ssize(h.client_id);
+  return (h.key == api_key::produce && h.version >= 3) || mostly_printable(h.client_id);
 }
 
 Fit fit_request(const RequestHead& h, Bytes data, std::uint32_t size) {
   if (h.state == RequestHead::State::bad || !h.fixed_part) return Fit::bad;
   if (h.known && !printable(h.client_id)) {
-    if (h.state == RequestHead::State::cut)
-      return data.size() < size && h.length <= 10 + longest_name ? Fit::so_far : Fit::bad;
-    const Fit f = has_credible_client_id(h) ? fit_request_body(h, data.subspan(h.length), size - h.length) : Fit::bad;
+    if (!has_credible_client_id(h)) return Fit::bad;
+    if (h.state == RequestHead::State::cut) return data.size() < size ? Fit::so_far : Fit::bad;
+    const Fit f = fit_request_body(h, data.subspan(h.length), size - h.length);
     return f == Fit::exact || f == Fit::so_far ? f : Fit::bad;
   }
   const bool newer =

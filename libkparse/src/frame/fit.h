@@ -39,7 +39,7 @@ enum class Fit : std::uint8_t {
 [[nodiscard]] Fit fit_request(const RequestHead&, Bytes data, std::uint32_t size);
 
 /// Whether the client id leaves it to the body to prove the request: at least half of it is printable, or the body is
-/// that of a Produce request, which has enough structure of its own.
+/// that of a Produce request, which has enough structure of its own. An id that is cut must not be long.
 [[nodiscard]] bool has_credible_client_id(const RequestHead&) noexcept;
 
 inline constexpr std::uint32_t largest_request = 104'857'600;  ///< socket.request.max.bytes

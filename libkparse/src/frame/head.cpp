@@ -13,6 +13,8 @@ constexpr auto shows = [](char c) noexcept { return static_cast<unsigned char>(c
 
 bool printable(std::string_view s) noexcept { return std::all_of(s.begin(), s.end(), shows); }
 
+bool mostly_printable(std::string_view s) noexcept { return 2 * std::count_if(s.begin(), s.end(), shows) >= std::ssize(s); }
+
 bool textual(std::string_view s) noexcept {
   const auto shown = static_cast<std::size_t>(std::count_if(s.begin(), s.end(), shows));
   return (s.size() - shown) * 4 <= s.size() && s.find('\0') == s.npos;

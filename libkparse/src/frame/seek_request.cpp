@@ -56,7 +56,8 @@ Verdict RequestSeeker::judge(Bytes b, bool last, std::string_view client_id) {
       // A snapshot length leaves little of it. Older versions of Produce are too much like responses.
       const bool writes = h.key == api_key::produce && h.version >= 3;
       const bool named = h.client_id.size() >= 2 && printable(h.client_id) && (writes || h.key != api_key::produce);
-      const bool credible = (named && sound >= 8) || (writes && sound >= 128);
+      const bool is_text = printable(h.client_id) || (h.client_id.size() >= 4 && mostly_printable(h.client_id));
+      const bool credible = (named && sound >= 8) || (writes && is_text && sound >= 128);
       if (!known_name && !credible && (h.client_id.size() < 2 || sound < 4096)) return Verdict::no;
       evidence_ = sound >= 64 ? Evidence::strong : Evidence::weak;
       return holds_request(b.subspan(1), budget_) ? Verdict::no : Verdict::yes;

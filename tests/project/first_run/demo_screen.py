@@ -24,7 +24,8 @@ def first_records(*captures, **settings):
 assert "tshark is not installed" in first_records(env={"PATH": "/nonexistent"})
 if shutil.which("tshark"):
     start = first_records()
-    assert len(re.findall(r"Header traceparent: 00-[0-9a-f]{32}-", start)) == 3 and "needs no build" in start, start
+    assert re.search(r"Header traceparent: 00-[0-9a-f]{32}-", start) and "needs no build" in start, start
+    assert start.count("Value: ") == 3, start
     readme = (ROOT / "README.md").read_text("utf-8").splitlines()[:24]
     assert all(line.strip() in readme for line in start.splitlines()[-2:]), start
     assert first_records("samples/captures/plaintext-to-tls-port.pcap", "samples/incidents").count("Value: ") == 3
