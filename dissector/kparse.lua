@@ -535,7 +535,7 @@ function boundaries.is_request(data, at, expected, last_client_id)
   -- With a small correlation id, all of a response can pass for a Produce request without records.
   local is_produce = api == schema.apis[PRODUCE]
   if is_produce and has_records(data, after, stop, version) then return true, true, true end
-  local is_named = is_text and (is_whole or #client_id >= 4)
+  local is_named = is_text and (#client_id >= 4 or is_whole and (client_id ~= "" or not is_produce))
     or is_whole and not is_produce and 2 * #client_id:gsub("[\0-\31\127]", "") >= #client_id
   if not is_named then return false, is_produce end
   local is_sound = fits(data, after, stop, api, version, true)
@@ -2399,17 +2399,20 @@ local function taken_warning(frame, pinfo, from, to)
   if not payload then return nil end
   local packet = stream.packet_of(pinfo)
   local progress = stream.progress(packet)
-  if progress and progress.first and progress.first < packet.number then
-    -- TCP holds the segments of a long message. SMPP may take single messages of a connection that it has seen first.
-    local protocols = tcp.protocols()
-    return protocols and protocols.value:find(":smpp") and TAKEN:format(progress.broker_port)
-  end
+  if progress and progress.first and progress.first < packet.number then return nil end -- TCP holds this segment.
   local sender = boundaries.sender_of(payload)
   if not sender then return nil end
   local port = sender == "server" and from or to
   if not (packet.visited or ports.other_dissector(port)) then ports.learn(stream.learn_server(packet, sender)) end
   local has_rival_port = ports.other_dissector(from) or ports.other_dissector(to)
   return TAKEN:format(port) .. (has_rival_port and ", or turn on tcp.try_heuristic_first" or "")
+end
+
+-- SMPP, whose header is much like Kafka's, takes single messages of a connection that it has seen first.
+local function smpp_warning(pinfo, from, to)
+  local port = ports.is_learned(from) and from or ports.is_learned(to) and to
+  local protocols = port and tcp.protocols()
+  return protocols and protocols.value:find(":smpp") and stream.is_known(stream.packet_of(pinfo)) and TAKEN:format(port)
 end
 
 -- Returns one of the texts above, or nil.
@@ -2443,6 +2446,7 @@ local function loss_warning(frame, pinfo, from, to)
   local seq = learned_port and is_relative and tcp.seq()
   if seq and seq.value > 1 then return "bytesLost", LATE_START:format(learned_port) end
   local taken = settings.heuristic and not is_dissected and taken_warning(frame, pinfo, from, to)
+    or smpp_warning(pinfo, from, to)
   if taken then return "bytesLost", taken end
   if analyses and not (pinfo.visited or tcp.flags()) then return nil end
   local packet = stream.packet_of(pinfo)
@@ -4405,10 +4409,8 @@ local function connection_of(packet, data)
   end
   local from_client = servers[destination] ~= nil or (not servers[source]
     and packet.pinfo.match_uint == packet.dst_port and not boundaries.is_fetch_response(data))
-  local port = from_client and packet.dst_port or packet.src_port
-  local connection = { pending = {}, in_step = {},
-    progress = { [true] = { last = 0, broker_port = port }, [false] = { last = 0, broker_port = port } } }
-  used_ports[port] = true
+  local connection = { pending = {}, in_step = {}, progress = { [true] = { last = 0 }, [false] = { last = 0 } } }
+  used_ports[from_client and packet.dst_port or packet.src_port] = true
   connections[from_client and there or back] = connection
   return connection, from_client
 end

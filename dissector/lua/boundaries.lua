@@ -53,7 +53,7 @@ function boundaries.is_request(data, at, expected, last_client_id)
   -- With a small correlation id, all of a response can pass for a Produce request without records.
   local is_produce = api == schema.apis[PRODUCE]
   if is_produce and has_records(data, after, stop, version) then return true, true, true end
-  local is_named = is_text and (is_whole or #client_id >= 4)
+  local is_named = is_text and (#client_id >= 4 or is_whole and (client_id ~= "" or not is_produce))
     or is_whole and not is_produce and 2 * #client_id:gsub("[\0-\31\127]", "") >= #client_id
   if not is_named then return false, is_produce end
   local is_sound = fits(data, after, stop, api, version, true)

@@ -77,17 +77,20 @@ local function taken_warning(frame, pinfo, from, to)
   if not payload then return nil end
   local packet = stream.packet_of(pinfo)
   local progress = stream.progress(packet)
-  if progress and progress.first and progress.first < packet.number then
-    -- TCP holds the segments of a long message. SMPP may take single messages of a connection that it has seen first.
-    local protocols = tcp.protocols()
-    return protocols and protocols.value:find(":smpp") and TAKEN:format(progress.broker_port)
-  end
+  if progress and progress.first and progress.first < packet.number then return nil end -- TCP holds this segment.
   local sender = boundaries.sender_of(payload)
   if not sender then return nil end
   local port = sender == "server" and from or to
   if not (packet.visited or ports.other_dissector(port)) then ports.learn(stream.learn_server(packet, sender)) end
   local has_rival_port = ports.other_dissector(from) or ports.other_dissector(to)
   return TAKEN:format(port) .. (has_rival_port and ", or turn on tcp.try_heuristic_first" or "")
+end
+
+-- SMPP, whose header is much like Kafka's, takes single messages of a connection that it has seen first.
+local function smpp_warning(pinfo, from, to)
+  local port = ports.is_learned(from) and from or ports.is_learned(to) and to
+  local protocols = port and tcp.protocols()
+  return protocols and protocols.value:find(":smpp") and stream.is_known(stream.packet_of(pinfo)) and TAKEN:format(port)
 end
 
 -- Returns one of the texts above, or nil.
@@ -121,6 +124,7 @@ local function loss_warning(frame, pinfo, from, to)
   local seq = learned_port and is_relative and tcp.seq()
   if seq and seq.value > 1 then return "bytesLost", LATE_START:format(learned_port) end
   local taken = settings.heuristic and not is_dissected and taken_warning(frame, pinfo, from, to)
+    or smpp_warning(pinfo, from, to)
   if taken then return "bytesLost", taken end
   if analyses and not (pinfo.visited or tcp.flags()) then return nil end
   local packet = stream.packet_of(pinfo)

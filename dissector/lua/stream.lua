@@ -118,10 +118,8 @@ local function connection_of(packet, data)
   end
   local from_client = servers[destination] ~= nil or (not servers[source]
     and packet.pinfo.match_uint == packet.dst_port and not boundaries.is_fetch_response(data))
-  local port = from_client and packet.dst_port or packet.src_port
-  local connection = { pending = {}, in_step = {},
-    progress = { [true] = { last = 0, broker_port = port }, [false] = { last = 0, broker_port = port } } }
-  used_ports[port] = true
+  local connection = { pending = {}, in_step = {}, progress = { [true] = { last = 0 }, [false] = { last = 0 } } }
+  used_ports[from_client and packet.dst_port or packet.src_port] = true
   connections[from_client and there or back] = connection
   return connection, from_client
 end

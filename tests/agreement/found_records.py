@@ -79,9 +79,9 @@ def check_requests(capture, _rng):
         yield "a record is not marked"
     for name, shark in sharks.items():
         shown, errors = of_dissector(shark, path, "-2")
-        if cure := re.search(r"took this .* Add port (\d+)", errors):
+        if cure := re.findall(r"took this .* Add port (\d+)", errors):
             totals.update(cured=1)
-            shown, _ = of_dissector(shark, path, "-2", "-o", f"kparse.tcp.port:{cure[1]}")
+            shown, _ = of_dissector(shark, path, "-2", "-o", "kparse.tcp.port:" + ",".join(cure))
         yield from compare(name, shown, fetched, may_miss=True)
         yield from (line for line in compare(name, shown, expected) if "misses" in line)
 
@@ -108,7 +108,10 @@ def check_starts(capture, rng):
         shown, errors = of_dissector(shark, path, *rng.choice([["-2"], []]))
         warns = "ecords may be missing" in errors
         name += f" on port {base} from packet {first + 1}"
-        yield from compare(name, shown, all_records, may_miss=True)
+        if "took this" in errors:  # The other dissector's reassembly may pass a message twice.
+            yield from compare(name, {identity(r): r for r in shown}.values(), all_records, may_miss=True)
+        else:
+            yield from compare(name, shown, all_records, may_miss=True)
         missed = [line for line in compare(name, shown, expected) if "misses" in line]
         totals.update(runs=1, warned=bool(missed and warns))
         yield from [] if warns else missed
