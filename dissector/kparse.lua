@@ -2440,14 +2440,17 @@ local function builtin_warning(pinfo, port)
   return "builtin", BUILTIN:format(ports.own_name(), ports.builtin_table[port], port)
 end
 
-local function loss_warning(frame, pinfo, from, to)
+-- For a packet that its ports alone do not give to kparse. Returns a warning or nil.
+local function port_warning(frame, pinfo, from, to)
   local number = pinfo.number
-  local learned_port, is_dissected = late_starts[number], stream.was_dissected(number)
-  local seq = learned_port and is_relative and tcp.seq()
-  if seq and seq.value > 1 then return "bytesLost", LATE_START:format(learned_port) end
-  local taken = settings.heuristic and not is_dissected and taken_warning(frame, pinfo, from, to)
-    or smpp_warning(pinfo, from, to)
-  if taken then return "bytesLost", taken end
+  local seq = late_starts[number] and is_relative and tcp.seq()
+  if seq and seq.value > 1 then return LATE_START:format(late_starts[number]) end
+  return not stream.was_dissected(number) and taken_warning(frame, pinfo, from, to) or smpp_warning(pinfo, from, to)
+end
+
+local function loss_warning(frame, pinfo, from, to)
+  local of_port = settings.heuristic and not ports.are_only_ours(from, to) and port_warning(frame, pinfo, from, to)
+  if of_port then return "bytesLost", of_port end
   if analyses and not (pinfo.visited or tcp.flags()) then return nil end
   local packet = stream.packet_of(pinfo)
   local progress = stream.progress(packet)
@@ -3182,6 +3185,12 @@ end
 -- Whether the preference or Decode As gives this port to kparse.
 function ports.is_configured(port)
   return owners[port] == own_name
+end
+
+-- Whether one port is configured, and no other dissector has the other.
+function ports.are_only_ours(from, to)
+  local first, second = owners[from], owners[to]
+  return (first or second) == own_name and (second or first) == own_name
 end
 
 function ports.is_learned(port)
@@ -4512,10 +4521,8 @@ local function abandoned_start(packet, progress, tvb, data)
 end
 
 -- Returns the position of the first byte that waits for more, and the tree of the last message if there is one.
-local function dissect_messages(proto, tvb, data, packet, root, context)
-  local pinfo, at, infos, tree, offset = packet.pinfo, 0, context.infos, nil, tvb:offset()
-  local connection, from_client, can_wait = context.connection, context.from_client, context.can_wait
-  local budget = context.budget
+local function dissect_messages(proto, tvb, data, packet, root, connection, from_client, can_wait, budget, infos)
+  local pinfo, at, tree, offset = packet.pinfo, 0, nil, tvb:offset()
   while at < #data do
     local key = ("%d %d "):format(packet.number, offset + at) .. data:sub(at + 1, at + 12)
     local step = packet.visited and (steps[key] or { skip = #data - at })
@@ -4546,20 +4553,21 @@ function stream.dissect(proto, tvb, data, packet, root)
   if not packet.visited then connection, from_client = connection_of(packet, data) end
   local is_cut, progress = #data < tvb:reported_len(), connection and connection.progress[from_client]
   local infos, budget = {}, budgets.of(packet)
-  local context = { connection = connection, from_client = from_client, infos = infos, budget = budget,
-    can_wait = pinfo.can_desegment > 0 and not is_cut }
   items.begin(root, budget.items)
   json_values.clear()
   local start, is_used, at, tree = nil, false, #data, nil
   if is_cut then start, is_used = abandoned_start(packet, progress, tvb, data) end
-  if start then tree = select(2, dissect_messages(proto, start, start:raw(), packet, root, context)) end
+  if start then
+    at, tree = dissect_messages(proto, start, start:raw(), packet, root, connection, from_client, false, budget, infos)
+  end
   if not is_used then
-    local last
-    at, last = dissect_messages(proto, tvb, data, packet, root, context)
-    tree = last or tree
+    local can_wait, last = pinfo.can_desegment > 0 and not is_cut, tree
+    at, tree = dissect_messages(proto, tvb, data, packet, root, connection, from_client, can_wait, budget, infos)
+    tree = tree or last
   end
   if progress then
-    progress.first, progress.last, progress.waits = progress.first or packet.number, packet.number, at < #data
+    progress.first, progress.last = progress.first or packet.number, packet.number
+    progress.waits = not is_cut and at < #data
     progress.data, progress.at, dissected[packet.number] = progress.waits and data, at, true
   end
   if not tree then return #data end

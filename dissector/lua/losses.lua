@@ -118,14 +118,17 @@ local function builtin_warning(pinfo, port)
   return "builtin", BUILTIN:format(ports.own_name(), ports.builtin_table[port], port)
 end
 
-local function loss_warning(frame, pinfo, from, to)
+-- For a packet that its ports alone do not give to kparse. Returns a warning or nil.
+local function port_warning(frame, pinfo, from, to)
   local number = pinfo.number
-  local learned_port, is_dissected = late_starts[number], stream.was_dissected(number)
-  local seq = learned_port and is_relative and tcp.seq()
-  if seq and seq.value > 1 then return "bytesLost", LATE_START:format(learned_port) end
-  local taken = settings.heuristic and not is_dissected and taken_warning(frame, pinfo, from, to)
-    or smpp_warning(pinfo, from, to)
-  if taken then return "bytesLost", taken end
+  local seq = late_starts[number] and is_relative and tcp.seq()
+  if seq and seq.value > 1 then return LATE_START:format(late_starts[number]) end
+  return not stream.was_dissected(number) and taken_warning(frame, pinfo, from, to) or smpp_warning(pinfo, from, to)
+end
+
+local function loss_warning(frame, pinfo, from, to)
+  local of_port = settings.heuristic and not ports.are_only_ours(from, to) and port_warning(frame, pinfo, from, to)
+  if of_port then return "bytesLost", of_port end
   if analyses and not (pinfo.visited or tcp.flags()) then return nil end
   local packet = stream.packet_of(pinfo)
   local progress = stream.progress(packet)

@@ -67,6 +67,12 @@ function ports.is_configured(port)
   return owners[port] == own_name
 end
 
+-- Whether one port is configured, and no other dissector has the other.
+function ports.are_only_ours(from, to)
+  local first, second = owners[from], owners[to]
+  return (first or second) == own_name and (second or first) == own_name
+end
+
 function ports.is_learned(port)
   return learned[port] ~= nil
 end

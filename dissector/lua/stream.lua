@@ -221,10 +221,8 @@ local function abandoned_start(packet, progress, tvb, data)
 end
 
 -- Returns the position of the first byte that waits for more, and the tree of the last message if there is one.
-local function dissect_messages(proto, tvb, data, packet, root, context)
-  local pinfo, at, infos, tree, offset = packet.pinfo, 0, context.infos, nil, tvb:offset()
-  local connection, from_client, can_wait = context.connection, context.from_client, context.can_wait
-  local budget = context.budget
+local function dissect_messages(proto, tvb, data, packet, root, connection, from_client, can_wait, budget, infos)
+  local pinfo, at, tree, offset = packet.pinfo, 0, nil, tvb:offset()
   while at < #data do
     local key = ("%d %d "):format(packet.number, offset + at) .. data:sub(at + 1, at + 12)
     local step = packet.visited and (steps[key] or { skip = #data - at })
@@ -255,20 +253,21 @@ function stream.dissect(proto, tvb, data, packet, root)
   if not packet.visited then connection, from_client = connection_of(packet, data) end
   local is_cut, progress = #data < tvb:reported_len(), connection and connection.progress[from_client]
   local infos, budget = {}, budgets.of(packet)
-  local context = { connection = connection, from_client = from_client, infos = infos, budget = budget,
-    can_wait = pinfo.can_desegment > 0 and not is_cut }
   items.begin(root, budget.items)
   json_values.clear()
   local start, is_used, at, tree = nil, false, #data, nil
   if is_cut then start, is_used = abandoned_start(packet, progress, tvb, data) end
-  if start then tree = select(2, dissect_messages(proto, start, start:raw(), packet, root, context)) end
+  if start then
+    at, tree = dissect_messages(proto, start, start:raw(), packet, root, connection, from_client, false, budget, infos)
+  end
   if not is_used then
-    local last
-    at, last = dissect_messages(proto, tvb, data, packet, root, context)
-    tree = last or tree
+    local can_wait, last = pinfo.can_desegment > 0 and not is_cut, tree
+    at, tree = dissect_messages(proto, tvb, data, packet, root, connection, from_client, can_wait, budget, infos)
+    tree = tree or last
   end
   if progress then
-    progress.first, progress.last, progress.waits = progress.first or packet.number, packet.number, at < #data
+    progress.first, progress.last = progress.first or packet.number, packet.number
+    progress.waits = not is_cut and at < #data
     progress.data, progress.at, dissected[packet.number] = progress.waits and data, at, true
   end
   if not tree then return #data end
