@@ -81,6 +81,8 @@ def smpp(command, sequence, body=b""):
 class Finding(lua_case.LuaCase):
     def setUp(self):
         super().setUp()
+        if self.shark.version != "4.0":  # Later versions give the client's port, 40000, to this protocol.
+            self.shark.command += ["--disable-protocol", "sapni"]
         self.sharks = [self.shark] + ([self.enterContext(LuaWireshark(lua_case.PLUGIN))] if lua_case.PLUGIN else [])
 
     def capture(self, *packets, port=9092, handshake=False):

@@ -27,7 +27,7 @@ def statistics(text):
 
 def without_decoded(lua, plugin):
     """Where Lua's list has hexadecimal, the plugin's may have a decoded value."""
-    for field in LIST_FIELDS:
+    for field in {name for name, _ in lua if name.startswith(LIST_FIELDS)}:
         ours = {key: n for key, n in lua.items() if key[0] == field and re.search("(^|: )([0-9a-f]{2})+$", key[1])}
         theirs = {key: n for key, n in plugin.items() if key[0] == field}
         if sum(ours.values()) == sum(theirs.values()):
