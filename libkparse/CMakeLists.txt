@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: MIT
-# The library is made of layers. Each is a target of its own that sees the private headers of just the layers it links,
-# as "layer/file.h": an include that the design does not draw does not compile. APART: a library of its own, kparse::name,
-# which is no part of libkparse.a, and whose LIBRARIES only those need who link it.
+# The libraries. Each group in src has a build.cmake; tests/project/layers checks which may include which.
 
 # The same objects make the static and the shared libraries.
 set(CMAKE_CXX_VISIBILITY_PRESET default)
@@ -10,45 +8,6 @@ if(CMAKE_EXECUTABLE_FORMAT STREQUAL "ELF")
   add_compile_options(-fno-semantic-interposition)
 endif()
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME development)
-
-function(kparse_layer name)
-  cmake_parse_arguments(arg "APART" "" "SOURCES;USES;LIBRARIES" ${ARGN})
-  set(root ${CMAKE_CURRENT_BINARY_DIR}/layers/${name})
-  file(MAKE_DIRECTORY ${root})
-  file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/src/${name} ${root}/${name} SYMBOLIC)
-  list(TRANSFORM arg_SOURCES PREPEND src/${name}/)
-  list(TRANSFORM arg_USES PREPEND kparse_)
-  if(arg_SOURCES)
-    add_library(kparse_${name} STATIC ${arg_SOURCES})
-    set(scope PUBLIC)
-    if(NOT arg_APART)
-      target_sources(kparse PRIVATE $<TARGET_OBJECTS:kparse_${name}>)
-    endif()
-  else()
-    add_library(kparse_${name} INTERFACE)
-    set(scope INTERFACE)
-  endif()
-  if(arg_APART)
-    set_target_properties(kparse_${name} PROPERTIES EXPORT_NAME ${name} ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib)
-    target_include_directories(kparse_${name} PUBLIC
-      $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/include> $<BUILD_INTERFACE:${root}>)
-    target_link_libraries(kparse_${name} PUBLIC $<BUILD_INTERFACE:${arg_USES}> $<INSTALL_INTERFACE:kparse::kparse>
-                          PRIVATE ${arg_LIBRARIES})
-    return()
-  endif()
-  target_include_directories(kparse_${name} ${scope} ${CMAKE_CURRENT_SOURCE_DIR}/include ${root})
-  target_link_libraries(kparse_${name} ${scope} ${arg_USES})
-  if(arg_LIBRARIES)
-    target_link_libraries(kparse_${name} ${scope} ${arg_LIBRARIES})
-    target_link_libraries(kparse PRIVATE ${arg_LIBRARIES})
-  endif()
-endfunction()
-
-add_library(kparse STATIC)
-set_target_properties(kparse PROPERTIES ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib LINKER_LANGUAGE CXX)
-target_compile_features(kparse PUBLIC cxx_std_20)
-target_include_directories(kparse PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/include>
-                                         $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 
 set(needed QUIET)  # The core alone adds no global names, which may be those of another project.
 set(global "")
@@ -71,31 +30,57 @@ endif()
 include(package/kparseSnappy.cmake)
 pkg_check_modules(LZ4 REQUIRED IMPORTED_TARGET liblz4)
 pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET GLOBAL libzstd)
-find_package(OpenSSL 3.0 ${needed} COMPONENTS Crypto ${global})  # for the layer tls
+find_package(OpenSSL 3.0 ${needed} COMPONENTS Crypto ${global})
 include(archives.cmake)
-kparse_link_archives(${gzip_library} PkgConfig::SNAPPY PkgConfig::LZ4 PkgConfig::ZSTD)
+set(codecs ${gzip_library} PkgConfig::SNAPPY PkgConfig::LZ4 PkgConfig::ZSTD)
+kparse_link_archives(${codecs})
 
-kparse_layer(support)
-foreach(layer wire compress schema decode encode frame records headers dump diagnose session model lint)
-  include(src/${layer}/layer.cmake)
+set(generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
+add_custom_target(kparse_generated_headers DEPENDS ${generated}/include/kparse/api_key.h)
+
+# Linking this gives a target the private headers too, as "group/folder/file.h".
+add_library(kparse_private INTERFACE)
+target_include_directories(kparse_private INTERFACE include ${generated}/include src ${generated})
+add_dependencies(kparse_private kparse_generated_headers)
+
+# libkparse.a has the objects of kparse::protocol too, so that -lkparse is enough.
+foreach(library kparse kparse_protocol)
+  add_library(${library} STATIC)
+  set_target_properties(${library} PROPERTIES ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib LINKER_LANGUAGE CXX)
+  target_compile_features(${library} PUBLIC cxx_std_20)
+  target_include_directories(${library} PUBLIC $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>
+    $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/include> $<BUILD_INTERFACE:${generated}/include>)
+  target_link_libraries(${library} PRIVATE ${codecs})
+  add_dependencies(${library} kparse_generated_headers)
 endforeach()
+set_target_properties(kparse_protocol PROPERTIES EXPORT_NAME protocol)
+
+# kparse_unit(NAME FOLDER LIBRARY...): the target kparse_NAME compiles a folder of src and its subfolders together, so
+# that calls within it can be inlined. The libraries get its objects.
+function(kparse_unit name folder)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS src/${folder}/*.cpp)
+  add_library(kparse_${name} OBJECT ${sources})
+  target_link_libraries(kparse_${name} PRIVATE kparse_private)
+  foreach(library ${ARGN})
+    target_sources(${library} PRIVATE $<TARGET_OBJECTS:kparse_${name}>)
+  endforeach()
+endfunction()
+
+set(groups base protocol stream model checks)
 if(OPENSSL_FOUND)
-  kparse_add_private_libraries(OpenSSL::Crypto libcrypto)
-  kparse_link_archives(OpenSSL::Crypto)
-  include(src/tls/layer.cmake)
-  if(NOT PROJECT_IS_TOP_LEVEL)  # as when it is installed
-    target_link_libraries(kparse_tls INTERFACE $<BUILD_INTERFACE:kparse>)
-  endif()
+  list(APPEND groups tls)
 else()
   message(STATUS "Without OpenSSL 3 (Debian: libssl-dev): kparse::tls is not built")
 endif()
 if(KPARSE_ANALYSIS OR KPARSE_TOOLS)
-  include(analysis.cmake)
+  list(APPEND groups capture analysis)
 endif()
-
 if(KPARSE_SERDE OR KPARSE_TOOLS)
-  include(serde.cmake)
+  list(APPEND groups serde)
 endif()
+foreach(group ${groups})
+  include(src/${group}/build.cmake)
+endforeach()
 
 include(package/shared.cmake)
 include(package/install.cmake)

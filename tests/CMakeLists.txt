@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-# kparse_test(NAME SOURCES... USES...): one GoogleTest program that sees the private headers of just the targets it uses.
+# kparse_test(NAME SOURCES... USES...): one GoogleTest program that links the targets it uses.
 
 # Tests name just what they mean, and files that are compiled together needn't know of one another's constants.
 add_compile_options(-Wno-conversion -Wno-missing-field-initializers -Wno-shadow)
@@ -80,7 +80,7 @@ endfunction()
 
 set(KPARSE_TEST_PARTS "*" CACHE STRING "Which folders of tests/ to build")
 set(patterns "")
-foreach(name ${KPARSE_TEST_PARTS})  # a group such as "core", or a folder in one
+foreach(name ${KPARSE_TEST_PARTS})  # a group such as "protocol", or a folder in one
   list(APPEND patterns ${name}/tests.cmake ${name}/*/tests.cmake */${name}/tests.cmake)
 endforeach()
 file(GLOB parts CONFIGURE_DEPENDS ${patterns})

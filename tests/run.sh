@@ -163,7 +163,7 @@ fi
 
 if wants analyzer; then
   stage "clang-tidy on the older byte readers"
-  tally tests/project/static.sh libkparse/src/{wire,compress,records}/*.cpp
+  tally tests/project/static.sh libkparse/src/{base/wire,protocol/compress,protocol/records}/*.cpp
 fi
 
 # With clang, so that one build serves the sanitizers, the fuzzers and a second compiler's warnings.
@@ -171,7 +171,7 @@ fi
 if wants extended || wants sanitizers; then
   stage "build with ASan and UBSan"
   configure fuzz \
-    -DKPARSE_TEST_PARTS="capture;compress;decode;dump;encode;frame;fuzz;headers;hostile;lint;pipeline;records;report;serde;session;tls"
+    -DKPARSE_TEST_PARTS="capture;compress;decode;dump;encode;frame;fuzz;headers;guarantees;hostile;lint;pipeline;records;report;serde;session;tls"
   if wants sanitizers; then build fuzz --target all fuzz; else build fuzz --target byte_readers_test; fi
 
   stage "tests with ASan and UBSan"

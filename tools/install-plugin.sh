@@ -101,7 +101,7 @@ install -m 644 build/$preset/plugins/kparse.so "$plugin"
 echo "Installed for $whose, Wireshark $version:"
 echo "  $plugin"
 if [ $preset = release ]; then
-  install -D -m 755 tools/command/proxy/kparse-proxy "$extcap"
+  install -D -m 755 tools/proxy/kparse-proxy "$extcap"
   install -D -m 755 build/release/bin/kparse "$extcap.d/kparse"
   echo "  $extcap"
 fi

@@ -10,7 +10,7 @@
 
 #include "kparse/draft_headers.h"
 #include "record_set.h"
-#include "records/record_cursor.h"
+#include "protocol/records/record_cursor.h"
 
 namespace kparse::dissector {
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "kparse/text.h"
-#include "wire/json_scan.h"
+#include "base/wire/json_scan.h"
 
 namespace kparse::dissector {
 

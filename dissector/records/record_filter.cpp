@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "decoded_values.h"
-#include "dump/record_match.h"
+#include "protocol/dump/record_match.h"
 #include "kparse/convert.h"
 #include "preferences.h"
 #include "typed_header_items.h"

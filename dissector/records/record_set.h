@@ -8,7 +8,7 @@
 
 #include "kparse/records.h"
 #include "pdu.h"
-#include "model/aborted_batches.h"
+#include "model/consumers/aborted_batches.h"
 
 namespace kparse::dissector {
 

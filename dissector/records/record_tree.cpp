@@ -22,8 +22,8 @@
 #include "record_list.h"
 #include "record_names.h"
 #include "record_set.h"
-#include "records/first_batch.h"
-#include "schema/secrets.h"
+#include "protocol/records/first_batch.h"
+#include "protocol/schema/secrets.h"
 #include "tree_plan.h"
 
 namespace kparse::dissector {

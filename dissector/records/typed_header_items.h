@@ -2,7 +2,7 @@
 // Header values as numbers and text: kparse.record.header.decoded and its relatives.
 #pragma once
 
-#include "dump/typed_headers.h"
+#include "protocol/dump/typed_headers.h"
 #include "item_writer.h"
 
 namespace kparse::dissector {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "wire/utf8.h"
+#include "base/wire/utf8.h"
 
 namespace kparse::dissector {
 

@@ -6,7 +6,7 @@
 #include <new>
 #include <utility>
 
-#include "decode/unmatched_response.h"
+#include "protocol/decode/unmatched_response.h"
 #include "facts.h"
 #include "kparse/decode.h"
 #include "kparse/detect.h"

@@ -6,7 +6,7 @@
 #include "conversation.h"
 #include "kparse/decode.h"
 #include "open_capture.h"
-#include "schema/secrets.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse::dissector {
 

@@ -7,8 +7,8 @@
 
 #include "decoded_values.h"
 #include "draft_items.h"
-#include "lint/common/guarantee_tables.h"
-#include "lint/engine/registry.h"
+#include "checks/lint/responses/guarantee_tables.h"
+#include "checks/lint/engine/registry.h"
 #include "listeners.h"
 #include "no_memory.h"
 #include "preferences.h"

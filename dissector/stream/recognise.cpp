@@ -4,15 +4,15 @@
 #include <algorithm>
 #include <new>
 
-#include "decode/cut_records.h"
-#include "decode/read_fields.h"
-#include "frame/fit.h"
-#include "frame/guess.h"
+#include "protocol/decode/cut_records.h"
+#include "protocol/decode/read_fields.h"
+#include "stream/frame/fit.h"
+#include "stream/frame/guess.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
 #include "kparse/detect.h"
 #include "no_memory.h"
-#include "wire/batch_header.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::dissector {
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "dump/record_match.h"
+#include "protocol/dump/record_match.h"
 #include "kparse/api_key.h"
 #include "text_table.h"
 

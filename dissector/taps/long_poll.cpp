@@ -2,7 +2,7 @@
 // Requests that let the broker wait for data.
 #include <cstddef>
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/decode.h"
 #include "kparse/long_poll.h"
 #include "listeners.h"

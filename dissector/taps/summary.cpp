@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "decode/cut_records.h"
+#include "protocol/decode/cut_records.h"
 #include "kparse/api_key.h"
 #include "kparse/record_walk.h"
 

@@ -4,7 +4,7 @@
 #include <array>
 #include <cstring>
 
-#include "decode/misread.h"
+#include "protocol/decode/misread.h"
 #include "items.h"
 #include "listeners.h"
 #include "preferences.h"

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "body_values.h"
-#include "decode/cut_records.h"
+#include "protocol/decode/cut_records.h"
 #include "items.h"
 #include "kparse/api_key.h"
 #include "topics.h"

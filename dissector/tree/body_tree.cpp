@@ -7,7 +7,7 @@
 #include "item_writer.h"
 #include "items.h"
 #include "kparse/payload.h"
-#include "schema/secrets.h"
+#include "protocol/schema/secrets.h"
 #include "schema_fields.h"
 #include "wanted.h"
 

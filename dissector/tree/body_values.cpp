@@ -17,7 +17,7 @@
 #include "payload_tree.h"
 #include "preferences.h"
 #include "record_tree.h"
-#include "schema/secrets.h"
+#include "protocol/schema/secrets.h"
 #include "schema_fields.h"
 #include "shorter_tree.h"
 #include "topics.h"

@@ -8,7 +8,7 @@
 #include "fields.h"
 #include "items.h"
 #include "payload_tree.h"
-#include "wire/json_scan.h"
+#include "base/wire/json_scan.h"
 
 namespace kparse::dissector {
 namespace {

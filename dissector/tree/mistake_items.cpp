@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "diagnose/diagnoser.h"
+#include "checks/diagnose/diagnoser.h"
 #include "experts.h"
 #include "fields.h"
 #include "items.h"

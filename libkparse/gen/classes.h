@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The class of each string and bytes field, which decides what redaction keeps. See src/schema/field_class.h.
+// The class of each string and bytes field, which decides what redaction keeps. See src/protocol/schema/field_class.h.
 #pragma once
 
 #include <string>

@@ -55,7 +55,7 @@ int compile(const fs::path& dir, const fs::path* out, std::string& messages) {
   if (d.ok()) check_classes(schema, d);
   if (!d.ok() || !out) return report(d, messages);
   const Emitted e = emit(schema);
-  return write(*out / "schema_tables.cpp", e.tables, messages) && write(*out / "schema/rows.h", e.rows, messages) &&
+  return write(*out / "schema_tables.cpp", e.tables, messages) && write(*out / "protocol/schema/rows.h", e.rows, messages) &&
                  write(*out / "include/kparse/node.h", e.nodes, messages) &&
                  write(*out / "include/kparse/api_key.h", e.api_keys, messages)
              ? 0

@@ -65,7 +65,7 @@ class Emitter {
                "inline constexpr Field field_rows[] = {\n" + rows_ +
                "};\n\ninline constexpr Message message_rows[] = {\n" + messages_ +
                "};\n\n}  // namespace kparse::tables\n";
-    out.tables = head + "#include \"schema/tables.h\"\n\n#include \"schema/rows.h\"\n\n" +
+    out.tables = head + "#include \"protocol/schema/tables.h\"\n\n#include \"protocol/schema/rows.h\"\n\n" +
                  "namespace kparse::tables {\nnamespace {\n\n" + tail_ + "}  // namespace\n\n" + spans_ +
                  "\n}  // namespace kparse::tables\n";
     out.nodes =

@@ -9,8 +9,8 @@
 namespace kschema {
 
 struct Emitted {
-  std::string tables;  ///< included by the library's schema layer; see src/schema/tables.h for what it defines
-  std::string rows;    ///< schema/rows.h: fields and messages, for code that follows them while it is compiled
+  std::string tables;  ///< included by the library's schema layer; see src/protocol/schema/tables.h for what it defines
+  std::string rows;    ///< rows.h: fields and messages, for code that follows them while it is compiled
   std::string nodes;
   std::string api_keys;  ///< kparse/api_key.h
 };

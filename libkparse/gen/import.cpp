@@ -30,7 +30,7 @@ std::string text_of(const Json& object, const char* name) {
 
 bool flag(const Json& object, const char* name) { return text_of(object, name) == "true"; }
 
-/// The rule of src/schema/header_version.cpp, which cannot be linked here because it needs the generated tables.
+/// The rule of src/protocol/schema/header_version.cpp, which cannot be linked here because it needs the generated tables.
 int decoded_header_version(const Message& m, int version) {
   constexpr int controlled_shutdown = 7, api_versions = 18;
   const bool flexible = m.flexible.has(version);

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "src/schema/secret_names.h"
+#include "src/protocol/schema/secret_names.h"
 
 namespace kschema {
 namespace {

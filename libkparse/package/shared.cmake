@@ -48,6 +48,7 @@ function(kparse_library name)
 endfunction()
 
 set(public_libraries "")
+kparse_library(kparse_protocol)
 kparse_library(kparse)
 kparse_library(kparse_tls kparse)
 kparse_library(kparse_analysis kparse_tls)

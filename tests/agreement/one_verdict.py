@@ -18,7 +18,7 @@ from pathlib import Path
 
 from kit.paths import ROOT, TESTS
 
-RULES = ROOT / "libkparse" / "src" / "lint" / "rules"
+RULES = ROOT / "libkparse" / "src" / "checks" / "lint" / "rules"
 DECLARATION = re.compile(r'Needs::(\w+)}?,\s+\.id = "([^"]+)",\s+\.severity = Severity::(\w+)')
 NEEDS, SEVERITY = {}, {}
 for source in RULES.glob("kp_*.cpp"):
@@ -41,7 +41,7 @@ def kparse(*arguments, stdin=b""):
 
 
 def script_of(rule, case):
-    fixture = (TESTS / "lint/fixtures" / f"{rule}.yaml").read_text()
+    fixture = (TESTS / "checks/lint/fixtures" / f"{rule}.yaml").read_text()
     return textwrap.dedent(re.search(rf"^{case}:(.*\n(?:[ #].*\n|\n)*)", fixture + "\n", re.MULTILINE)[1])
 
 

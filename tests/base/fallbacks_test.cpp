@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "kparse/crc.h"
-#include "support/read_number.h"
-#include "wire/cpu.h"
-#include "wire/portable_crc.h"
+#include "base/support/read_number.h"
+#include "base/wire/cpu.h"
+#include "base/wire/portable_crc.h"
 
 namespace kparse::test {
 namespace {

@@ -8,7 +8,7 @@
 
 #include <benchmark/benchmark.h>
 
-#include "../analysis/story/rig.h"
+#include "../analysis/details/rig.h"
 #include "capture/capture.h"
 #include "kparse/compress.h"
 #include "kparse/connection.h"

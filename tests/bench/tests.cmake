@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: MIT
 # Measured, not tested: cmake --build build/release --target tls_bench && build/release/tests/tls_bench
 foreach(name tls_bench tls_search_bench)
-  add_executable(${name} EXCLUDE_FROM_ALL ${CMAKE_CURRENT_LIST_DIR}/${name}.cpp ${CMAKE_CURRENT_LIST_DIR}/../core/tls/support.cpp)
+  add_executable(${name} EXCLUDE_FROM_ALL ${CMAKE_CURRENT_LIST_DIR}/${name}.cpp ${CMAKE_CURRENT_LIST_DIR}/../tls/support.cpp)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-  target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_LIST_DIR}/../core/tls)
+  target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_LIST_DIR}/../tls)
   target_compile_definitions(${name} PRIVATE KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-  target_link_libraries(${name} PRIVATE kparse_tls kparse_wire OpenSSL::Crypto GTest::gtest)
+  target_link_libraries(${name} PRIVATE kparse_tls kparse_private OpenSSL::Crypto GTest::gtest)
 endforeach()
 
 add_executable(record_call_bench EXCLUDE_FROM_ALL ${CMAKE_CURRENT_LIST_DIR}/record_call_bench.cpp)

@@ -10,7 +10,7 @@
 #include <rapidjson/document.h>
 #include <rapidjson/istreamwrapper.h>
 
-#include "../../data_folder.h"
+#include "../data_folder.h"
 #include "capture/net/decoder.h"
 #include "capture/tcp/tcp.h"
 #include "capture/file/timeline.h"

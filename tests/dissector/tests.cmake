@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: MIT
 # The Wireshark plugin in the tshark that is installed; see run.py for what each test does.
-kparse_test(segment_order_test SOURCES segment_order_test.cpp ../../dissector/stream/segment_order.cpp USES kparse_wire)
+kparse_test(segment_order_test SOURCES segment_order_test.cpp ../../dissector/stream/segment_order.cpp USES kparse_protocol kparse_private)
 target_include_directories(segment_order_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector/stream)
-kparse_test(kept_bytes_test SOURCES kept_bytes_test.cpp ../../dissector/stream/kept_bytes.cpp USES kparse_frame)
+kparse_test(kept_bytes_test SOURCES kept_bytes_test.cpp ../../dissector/stream/kept_bytes.cpp USES kparse kparse_private)
 target_include_directories(kept_bytes_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector/common ${PROJECT_SOURCE_DIR}/dissector/stream)
-kparse_test(value_kind_test SOURCES value_kind_test.cpp ../../dissector/records/value_kind.cpp USES kparse_dump)
+kparse_test(value_kind_test SOURCES value_kind_test.cpp ../../dissector/records/value_kind.cpp USES kparse_protocol kparse_private)
 target_include_directories(value_kind_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector/records)
 kparse_test(plugin_parsers_test
   SOURCES parsers_test.cpp ../../dissector/records/content_type.cpp ../../dissector/fields/label.cpp ../../dissector/stream/segment_search.cpp
-  USES kparse_headers)
+  USES kparse_protocol kparse_private)
 target_include_directories(plugin_parsers_test PRIVATE ${PROJECT_SOURCE_DIR}/dissector/common
     ${PROJECT_SOURCE_DIR}/dissector/fields
     ${PROJECT_SOURCE_DIR}/dissector/records

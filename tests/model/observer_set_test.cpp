@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/observer_set.h"
+#include "model/core/observer_set.h"
 
 #include <gtest/gtest.h>
 

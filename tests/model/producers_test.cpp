@@ -3,8 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "model/error_code.h"
-#include "model/holds.h"
-#include "model/sequences.h"
+#include "model/producers/holds.h"
+#include "model/producers/sequences.h"
 #include "support.h"
 
 namespace kparse::model {

@@ -12,9 +12,8 @@ install_packages $build_packages $plugin_packages $static_packages || exit 2
 work=build/static
 cmake --preset release -B $work -DKPARSE_TESTS=OFF -DKPARSE_UNITY=OFF >/dev/null || exit 2  # each file has to stand alone
 cmake --build $work --target libkparse/generated/schema_tables.cpp >$work/log || { cat $work/log; exit 2; }
-# The build would compile every layer below lint before it writes this table.
-cmake -DIN=libkparse/src/lint/common/error_severity.txt -DOUT=$work/libkparse/generated-lint/error_severity_table.inc \
-  -P libkparse/src/lint/common/gen/error_severity.cmake || exit 2
+cmake -DIN=libkparse/src/checks/lint/errors/error_severity.txt -DOUT=$work/libkparse/generated-lint/error_severity_table.inc \
+  -P libkparse/src/checks/lint/errors/gen/error_severity.cmake || exit 2
 sed -i 's/ -mstringop-strategy=[a-z]*//; s/ -fno-devirtualize-speculatively//; s/ --param=[^ ]*//g' $work/compile_commands.json  # gcc's alone
 
 if [ $# -gt 0 ]; then

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from kit.serde_case import SerdeCase
 
-DATA = Path(__file__).resolve().parents[2] / "data/framings"
+DATA = Path(__file__).resolve().parents[1] / "data/framings"
 WRITTEN = [json.loads(line) for line in (DATA / "records.ndjson").read_text().splitlines()]
 FRAMINGS = {
     "apicurio-short-prefix": None,

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "fuzz.h"
-#include "model/record_pattern.h"
+#include "model/network/record_pattern.h"
 #include "support.h"
 
 namespace kparse::fuzz {

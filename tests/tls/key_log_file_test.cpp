@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Key logs that change while they are read. The lines follow the SSLKEYLOGFILE format (draft-ietf-tls-keylogfile).
-#include "pipeline/key_log_file.h"
+#include "analysis/pipeline/key_log_file.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -10,7 +10,7 @@
 #include <fstream>
 #include <thread>
 
-#include "../../command/cli/captures.h"
+#include "../command/cli/captures.h"
 
 namespace kparse::analysis {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Estimates from the sizes of TLS records. The sizes are those of real clients and a Kafka 4 broker.
-#include "model/record_pattern.h"
+#include "model/network/record_pattern.h"
 
 #include <gtest/gtest.h>
 

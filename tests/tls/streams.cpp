@@ -7,7 +7,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "../../data_folder.h"
+#include "../data_folder.h"
 #include "capture/file/secrets.h"
 
 namespace kparse::test {

@@ -99,7 +99,7 @@ std::string hex(std::string_view s) {
 }
 
 std::string read_data(const std::string& name) {
-  std::ifstream in(KPARSE_SOURCE_DIR "/tests/core/tls/data/" + name, std::ios::binary);
+  std::ifstream in(KPARSE_SOURCE_DIR "/tests/tls/data/" + name, std::ios::binary);
   std::ostringstream text;
   text << in.rdbuf();
   return text.str();

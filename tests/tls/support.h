@@ -25,7 +25,7 @@ namespace kparse::test {
   for (const std::string& p : parts) all += p;
   return all;
 }
-/// A file of tests/core/tls/data.
+/// A file of tests/tls/data.
 [[nodiscard]] std::string read_data(const std::string& name);
 
 /// By OpenSSL's one-call functions.

@@ -2,10 +2,10 @@
 kparse_test(tls_test
   SOURCES conversation_test.cpp fuzz.cpp gap_test.cpp hostile_test.cpp key_log_test.cpp late_secrets_test.cpp record_test.cpp
           fuzz_boundaries.cpp mid_stream_test.cpp record_pattern_test.cpp sealed_test.cpp support.cpp vectors_test.cpp
-  USES kparse_tls kparse_model kparse_wire OpenSSL::Crypto)
-kparse_test(tls_captures_test SOURCES captures_test.cpp loss_test.cpp streams.cpp USES kparse_tls kparse_wire kparse_capture)
+  USES kparse_tls kparse_private OpenSSL::Crypto)
+kparse_test(tls_captures_test SOURCES captures_test.cpp loss_test.cpp streams.cpp USES kparse_tls kparse_private kparse_capture)
 if(TARGET kparse_analysis_private)
-  kparse_test(key_log_file_test SOURCES key_log_file_test.cpp ../../command/cli/captures.cpp USES kparse_analysis_private)
+  kparse_test(key_log_file_test SOURCES key_log_file_test.cpp ../command/cli/captures.cpp USES kparse_analysis_private)
 endif()
 
 kparse_script_test(tls_live_secrets live_secrets.py ${PROJECT_SOURCE_DIR}/samples/tls)
@@ -20,6 +20,6 @@ if(KPARSE_FUZZ)
     set_target_properties(fuzz_tls_${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
     target_compile_definitions(fuzz_tls_${target} PRIVATE KPARSE_FUZZ_TARGET=${target} KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
     target_link_options(fuzz_tls_${target} PRIVATE -fsanitize=fuzzer)
-    target_link_libraries(fuzz_tls_${target} PRIVATE kparse_tls kparse_model kparse_wire OpenSSL::Crypto GTest::gtest)
+    target_link_libraries(fuzz_tls_${target} PRIVATE kparse_tls kparse_private OpenSSL::Crypto GTest::gtest)
   endforeach()
 endif()

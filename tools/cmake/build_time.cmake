@@ -54,7 +54,7 @@ function(kparse_precompile owner folder pattern)
   endforeach()
 endfunction()
 
-kparse_precompile(kparse_decode libkparse "decode|encode|frame|records|headers|dump|diagnose|session|model|lint|tls|capture|serde.*")
+kparse_precompile(kparse_decode libkparse "decode|encode|frame|records|headers|dump|diagnose|session|model|guarantees|lint|tls|capture|serde.*")
 set(fmt_header <fmt/format.h>)
 if(TARGET kparse_fmt_definitions)
   set(fmt_header ${PROJECT_SOURCE_DIR}/libkparse/package/fmt/instances.h)

@@ -7,10 +7,10 @@
 #include <fmt/format.h>
 
 #include "analysis/run/audit_check.h"
-#include "common/commands/check_status.h"
-#include "common/options/command.h"
-#include "common/options/lint_setup.h"
-#include "common/options/option_kinds.h"
+#include "options/check_status.h"
+#include "options/command.h"
+#include "options/lint_setup.h"
+#include "options/option_kinds.h"
 #include "kparse/analysis/pipeline.h"
 #include "kparse/releases.h"
 

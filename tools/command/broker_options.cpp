@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "common/process/whole_file.h"
-#include "common/process/words.h"
+#include "process/whole_file.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 

@@ -19,8 +19,8 @@ foreach(use ${kparse_uses})
   endforeach()
 endforeach()
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/commands/table.cpp CONTENT
-[[// Written by CMake from tools/command/part.cmake.
-#include "common/options/command.h"
+[[// Written by CMake from tools/command/build.cmake.
+#include "options/command.h"
 
 namespace kparse::cli {
 
@@ -35,11 +35,8 @@ const std::vector<CommandRow>& command_table() {
 ]] @ONLY)
 
 # A library, so that tests can call what is in it; the executable is main.cpp alone.
-file(GLOB sources CONFIGURE_DEPENDS command/*.cpp)
-list(REMOVE_ITEM sources ${CMAKE_CURRENT_LIST_DIR}/main.cpp)
-add_library(kparse_tool_commands STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/commands/table.cpp)
-target_link_libraries(kparse_tool_commands PUBLIC kparse_tool_shared kparse_tool_decrypt kparse_tool_craft kparse_tool_extract
-  kparse_tool_conform kparse_tool_proxy kparse_tool_top)
+kparse_tool(commands command/*.cpp WITHOUT command/main.cpp USES shared decrypt craft extract conform proxy top)
+target_sources(kparse_tool_commands PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/commands/table.cpp)
 
 set(libraries ${KPARSE_BUILT_LIBRARIES} "CLI11=${CLI11_VERSION}" "yaml-cpp=${yaml-cpp_VERSION}")
 list(TRANSFORM KPARSE_BUILT_FEATURES REPLACE "(.*)=(.*)" [[{"\1", \2}]] OUTPUT_VARIABLE feature_rows)

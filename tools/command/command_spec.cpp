@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "common/process/words.h"
+#include "process/words.h"
 #include "kparse/draft_headers.h"
 #include "kparse/payload.h"
 #include "kparse/schema.h"

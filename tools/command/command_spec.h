@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "common/options/command.h"
+#include "options/command.h"
 
 namespace kparse::cli {
 

@@ -6,7 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "command/command_spec.h"
-#include "common/options/option_kinds.h"
+#include "options/option_kinds.h"
 
 namespace kparse::cli {
 namespace {

@@ -8,11 +8,11 @@
 #include <fmt/ranges.h>
 
 #include "command/broker_options.h"
-#include "command/conform/report.h"
+#include "proxy/conform/report.h"
 #include "command/json_document.h"
-#include "common/options/command.h"
-#include "common/process/time_text.h"
-#include "common/process/words.h"
+#include "options/command.h"
+#include "process/time_text.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

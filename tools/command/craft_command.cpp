@@ -7,15 +7,15 @@
 #include <fmt/format.h>
 
 #include "capture/file/pcapng_writer.h"
-#include "common/commands/byte_input.h"
-#include "common/options/command.h"
-#include "common/options/option_kinds.h"
-#include "common/options/result_name.h"
+#include "command/shared/byte_input.h"
+#include "options/command.h"
+#include "options/option_kinds.h"
+#include "options/result_name.h"
 #include "kparse/convert.h"
-#include "command/craft/item.h"
-#include "command/craft/script.h"
-#include "command/craft/timeline.h"
-#include "render/human.h"
+#include "rewrite/craft/item.h"
+#include "rewrite/craft/script.h"
+#include "rewrite/craft/timeline.h"
+#include "analysis/render/human.h"
 #include "kparse/version.h"
 
 namespace kparse::cli {

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "common/options/command.h"
-#include "common/options/inputs.h"
-#include "common/options/option_kinds.h"
+#include "options/command.h"
+#include "options/inputs.h"
+#include "options/option_kinds.h"
 #include "kparse/analysis/diff.h"
 
 namespace kparse::cli {

@@ -2,9 +2,9 @@
 // kparse dump: every frame decoded to the last field.
 #include <memory>
 
-#include "common/options/command.h"
-#include "common/options/header_setup.h"
-#include "common/options/packet_option.h"
+#include "options/command.h"
+#include "options/header_setup.h"
+#include "options/packet_option.h"
 
 namespace kparse::cli {
 namespace {

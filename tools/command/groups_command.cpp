@@ -2,10 +2,10 @@
 // kparse groups: the story of each group.
 #include <memory>
 
-#include "common/options/command.h"
+#include "options/command.h"
 #include "command/has_result.h"
 #include "command/table_option.h"
-#include "common/options/option_kinds.h"
+#include "options/option_kinds.h"
 #include "kparse/analysis/pipeline.h"
 
 namespace kparse::cli {

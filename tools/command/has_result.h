@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "common/options/command.h"
+#include "options/command.h"
 
 namespace kparse::cli {
 

@@ -5,8 +5,8 @@
 
 #include "analysis/report/missing_records.h"
 #include "analysis/report/report.h"
-#include "common/commands/check_status.h"
-#include "common/options/suggested_options.h"
+#include "options/check_status.h"
+#include "options/suggested_options.h"
 #include "kparse/analysis/pipeline.h"
 
 namespace kparse::cli {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "common/options/command.h"
-#include "common/options/header_setup.h"
+#include "options/command.h"
+#include "options/header_setup.h"
 
 namespace kparse::cli {
 

@@ -3,13 +3,13 @@
 #include <fmt/format.h>
 
 #include "command/header_report.h"
-#include "common/options/command.h"
-#include "common/options/header_setup.h"
-#include "common/options/option_kinds.h"
+#include "options/command.h"
+#include "options/header_setup.h"
+#include "options/option_kinds.h"
 #include "kparse/carriers.h"
 #include "kparse/json.h"
-#include "render/table.h"
-#include "render/text.h"
+#include "analysis/render/table.h"
+#include "analysis/render/text.h"
 #include "kparse/version.h"
 
 namespace kparse::cli {

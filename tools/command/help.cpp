@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "common/process/words.h"
-#include "render/reflow.h"
+#include "process/words.h"
+#include "analysis/render/reflow.h"
 
 namespace kparse::cli {
 namespace {

@@ -5,9 +5,9 @@
 #include "analysis/incidents/context/injected_faults.h"
 #include "analysis/incidents/incidents_out.h"
 #include "command/incident_gate.h"
-#include "common/commands/check_status.h"
-#include "common/lint/settings.h"
-#include "common/options/option_kinds.h"
+#include "options/check_status.h"
+#include "options/lint/settings.h"
+#include "options/option_kinds.h"
 
 namespace kparse::cli {
 

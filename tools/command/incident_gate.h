@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "common/options/command.h"
+#include "options/command.h"
 
 namespace kparse::cli {
 

@@ -6,7 +6,7 @@
 
 #include "kparse/analysis/render.h"
 #include "kparse/json.h"
-#include "common/process/file_output.h"
+#include "process/file_output.h"
 #include "kparse/version.h"
 
 namespace kparse::cli {

@@ -8,7 +8,7 @@
 
 #include "command/command_spec.h"
 #include "command/help.h"
-#include "common/options/option_kinds.h"
+#include "options/option_kinds.h"
 #include "kparse/version.h"
 
 namespace kparse::cli {

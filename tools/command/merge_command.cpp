@@ -11,11 +11,11 @@
 #include "command/has_result.h"
 #include "command/incident_gate.h"
 #include "command/table_option.h"
-#include "common/commands/byte_input.h"
-#include "common/commands/check_status.h"
-#include "common/options/option_kinds.h"
-#include "common/options/output_guard.h"
-#include "common/options/report_setup.h"
+#include "command/shared/byte_input.h"
+#include "options/check_status.h"
+#include "options/option_kinds.h"
+#include "options/output_guard.h"
+#include "options/report_setup.h"
 
 namespace kparse::cli {
 namespace {

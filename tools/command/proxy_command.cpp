@@ -9,16 +9,16 @@
 #include <fmt/ranges.h>
 
 #include "command/broker_options.h"
-#include "command/proxy/server.h"
+#include "proxy/server.h"
 #include "command/proxy_output.h"
-#include "common/commands/lint_run.h"
-#include "common/commands/message_name.h"
-#include "common/options/command.h"
-#include "common/options/header_setup.h"
-#include "common/options/option_kinds.h"
-#include "common/options/schema_find.h"
-#include "common/process/interrupt.h"
-#include "common/process/time_text.h"
+#include "command/shared/lint_run.h"
+#include "command/shared/message_name.h"
+#include "options/command.h"
+#include "options/header_setup.h"
+#include "options/option_kinds.h"
+#include "options/schema_find.h"
+#include "process/interrupt.h"
+#include "process/time_text.h"
 
 namespace kparse::cli {
 namespace {

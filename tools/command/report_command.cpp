@@ -8,14 +8,14 @@
 #include <string>
 #include <vector>
 
-#include "common/options/inputs.h"
-#include "common/options/command.h"
+#include "options/inputs.h"
+#include "options/command.h"
 #include "command/has_result.h"
 #include "command/incident_gate.h"
 #include "command/table_option.h"
-#include "common/options/option_kinds.h"
-#include "common/options/report_setup.h"
-#include "render/json_renderer.h"
+#include "options/option_kinds.h"
+#include "options/report_setup.h"
+#include "analysis/render/json_renderer.h"
 
 namespace kparse::cli {
 namespace {

@@ -4,11 +4,11 @@
 #include <string>
 #include <vector>
 
-#include "common/options/arguments.h"
-#include "common/options/command.h"
-#include "common/options/option_kinds.h"
-#include "render/json_renderer.h"
-#include "common/lint/catalogue.h"
+#include "options/arguments.h"
+#include "options/command.h"
+#include "options/option_kinds.h"
+#include "analysis/render/json_renderer.h"
+#include "options/lint/catalogue.h"
 
 namespace kparse::cli {
 namespace {

@@ -4,9 +4,9 @@
 #include <optional>
 #include <string>
 
-#include "common/options/command.h"
-#include "common/options/option_kinds.h"
-#include "common/options/schema_find.h"
+#include "options/command.h"
+#include "options/option_kinds.h"
+#include "options/schema_find.h"
 #include "command/schema_json.h"
 #include "command/schema_text.h"
 

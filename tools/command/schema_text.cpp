@@ -7,8 +7,8 @@
 #include "command/schema_json.h"
 #include "kparse/enums.h"
 #include "kparse/releases.h"
-#include "common/process/file_output.h"
-#include "render/table.h"
+#include "process/file_output.h"
+#include "analysis/render/table.h"
 
 namespace kparse::cli {
 namespace {

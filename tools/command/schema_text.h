@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "kparse/schema.h"
-#include "render/text.h"
+#include "analysis/render/text.h"
 
 namespace kparse::cli {
 

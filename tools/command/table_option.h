@@ -6,8 +6,8 @@
 #include <string>
 
 #include "analysis/sheets/tables.h"
-#include "common/options/command.h"
-#include "render/csv_renderer.h"
+#include "options/command.h"
+#include "analysis/render/csv_renderer.h"
 
 namespace kparse::cli {
 

@@ -6,15 +6,15 @@
 
 #include <fmt/format.h>
 
-#include "command/top/log_display.h"
-#include "command/top/run.h"
-#include "command/top/screen.h"
-#include "common/options/command.h"
-#include "common/options/live_input.h"
-#include "common/options/option_kinds.h"
-#include "common/options/report_setup.h"
-#include "common/process/memory_file.h"
-#include "render/human.h"
+#include "top/log_display.h"
+#include "top/run.h"
+#include "top/screen.h"
+#include "options/command.h"
+#include "options/live_input.h"
+#include "options/option_kinds.h"
+#include "options/report_setup.h"
+#include "process/memory_file.h"
+#include "analysis/render/human.h"
 
 namespace kparse::cli {
 namespace {

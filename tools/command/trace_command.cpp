@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 
 #include "analysis/run/read_outcomes.h"
-#include "common/options/command.h"
+#include "options/command.h"
 #include "command/has_result.h"
-#include "common/options/option_kinds.h"
-#include "common/options/record_options.h"
+#include "options/option_kinds.h"
+#include "options/record_options.h"
 #include "kparse/analysis/pipeline.h"
 
 namespace kparse::cli {

@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "built_with.h"
-#include "common/options/command.h"
+#include "options/command.h"
 #include "kparse/version.h"
 
 namespace kparse::cli {

@@ -8,16 +8,16 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "common/process/words.h"
-#include "common/commands/byte_input.h"
-#include "common/options/command.h"
-#include "common/options/option_kinds.h"
-#include "common/options/parse.h"
-#include "common/paste/paste.h"
-#include "common/paste/readings.h"
-#include "common/paste/recognise.h"
+#include "process/words.h"
+#include "command/shared/byte_input.h"
+#include "options/command.h"
+#include "options/option_kinds.h"
+#include "options/parse.h"
+#include "paste/paste.h"
+#include "paste/readings.h"
+#include "paste/recognise.h"
 #include "kparse/compress.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/live/byte_queue.h"
+#include "live/byte_queue.h"
 
 #include <chrono>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "common/live/feed.h"
+#include "live/feed.h"
 
 #include <algorithm>
 #include <chrono>
 #include <cstring>
 #include <utility>
 
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 namespace kparse::cli {
 namespace {

@@ -11,10 +11,10 @@
 #include <string_view>
 #include <thread>
 
-#include "common/live/byte_queue.h"
-#include "common/live/packet_sink.h"
-#include "common/live/recorder.h"
-#include "common/process/diagnostics.h"
+#include "live/byte_queue.h"
+#include "live/packet_sink.h"
+#include "live/recorder.h"
+#include "process/diagnostics.h"
 #include "kparse/analysis/live_source.h"
 
 namespace kparse::cli {

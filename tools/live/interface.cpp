@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/live/interface.h"
+#include "live/interface.h"
 
 #include <poll.h>
 
@@ -16,7 +16,7 @@
 
 #include "capture/file/libpcap.h"
 #include "capture/net/segment_writer.h"
-#include "common/live/privileges.h"
+#include "live/privileges.h"
 
 namespace kparse::cli {
 namespace {

@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include "common/live/feed.h"
+#include "live/feed.h"
 #include "kparse/analysis/options.h"
 
 namespace kparse::cli {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/live/privileges.h"
+#include "live/privileges.h"
 
 #include <grp.h>
 #include <pwd.h>

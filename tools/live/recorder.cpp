@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/live/recorder.h"
+#include "live/recorder.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -14,10 +14,10 @@
 
 #include <fmt/format.h>
 
-#include "common/live/privileges.h"
-#include "common/process/named_descriptor.h"
+#include "live/privileges.h"
+#include "process/named_descriptor.h"
 #include "kparse/version.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 namespace kparse::cli {
 namespace {

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "capture/file/pcapng_writer.h"
-#include "common/live/byte_queue.h"
-#include "common/process/diagnostics.h"
+#include "live/byte_queue.h"
+#include "process/diagnostics.h"
 #include "kparse/analysis/packet.h"
 
 namespace kparse::cli {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/arguments.h"
+#include "options/arguments.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "common/options/habits.h"
-#include "common/process/words.h"
-#include "support/url.h"
+#include "options/habits.h"
+#include "process/words.h"
+#include "base/support/url.h"
 
 namespace kparse::cli {
 namespace {
@@ -33,7 +33,7 @@ std::size_t distance(std::string_view a, std::string_view b) {
 /// The option that `typed` stood for in a release, or "".
 std::string released_meaning(std::string_view command, std::string_view typed) {
   constexpr std::pair<std::string_view, std::string_view> released[] = {
-#include "common/options/abbreviations.inc"
+#include "options/abbreviations.inc"
   };
   for (auto [name, options] : released) {
     for (; name == command && !options.empty(); take_prefix(options, " ")) {

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "common/commands/check_status.h"
+#include "options/check_status.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "common/live/feed.h"
-#include "common/process/interrupt.h"
-#include "common/process/memory_file.h"
-#include "pipeline/not_seen.h"
+#include "live/feed.h"
+#include "process/interrupt.h"
+#include "process/memory_file.h"
+#include "analysis/pipeline/not_seen.h"
 
 namespace kparse::cli {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "common/options/command.h"
+#include "options/command.h"
 
 namespace kparse::cli {
 

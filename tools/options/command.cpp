@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/command.h"
+#include "options/command.h"
 
 #include <new>
 #include <stdexcept>
 
-#include "common/process/terminal.h"
+#include "process/terminal.h"
 
 namespace kparse::cli {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // What a command is, and what it gets to run. A new command is a file NAME_command.cpp that defines
-// `make_NAME_command()`, and a line in part.cmake.
+// `make_NAME_command()`, and a line in command/build.cmake.
 #pragma once
 
 #include <memory>
@@ -9,10 +9,10 @@
 #include <string_view>
 #include <vector>
 
-#include "common/options/options.h"
-#include "common/options/result_files.h"
-#include "common/process/diagnostics.h"
-#include "common/process/file_output.h"
+#include "options/options.h"
+#include "options/result_files.h"
+#include "process/diagnostics.h"
+#include "process/file_output.h"
 
 namespace kparse::cli {
 

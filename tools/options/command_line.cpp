@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/command_line.h"
+#include "options/command_line.h"
 
 #include <algorithm>
 
@@ -8,8 +8,8 @@
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
 
-#include "common/options/arguments.h"
-#include "support/url.h"
+#include "options/arguments.h"
+#include "base/support/url.h"
 
 namespace kparse::cli {
 namespace {

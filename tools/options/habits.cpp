@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/habits.h"
+#include "options/habits.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "common/process/words.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

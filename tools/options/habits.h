@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "common/options/arguments.h"
+#include "options/arguments.h"
 
 namespace kparse::cli {
 

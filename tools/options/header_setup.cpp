@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/header_setup.h"
+#include "options/header_setup.h"
 
 #include <fmt/format.h>
 
-#include "common/process/whole_file.h"
-#include "common/options/option_kinds.h"
-#include "common/options/parse.h"
+#include "process/whole_file.h"
+#include "options/option_kinds.h"
+#include "options/parse.h"
 #include "kparse/analysis/rows.h"
 
 namespace kparse::cli {

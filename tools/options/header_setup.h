@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "common/options/command.h"
+#include "options/command.h"
 #include "kparse/analysis/listing.h"
 #include "kparse/draft_headers.h"
 #include "kparse/header_register.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/inputs.h"
+#include "options/inputs.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -8,12 +8,12 @@
 #include <fmt/format.h>
 
 #include "capture/file/source.h"
-#include "common/options/command.h"
-#include "common/process/memory_file.h"
+#include "options/command.h"
+#include "process/memory_file.h"
 #include "kparse/analysis/inputs.h"
 #include "kparse/saturate.h"
-#include "pipeline/log_segment_files.h"
-#include "render/human.h"
+#include "analysis/pipeline/log_segment_files.h"
+#include "analysis/render/human.h"
 
 namespace kparse::cli {
 namespace {

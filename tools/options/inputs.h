@@ -2,7 +2,7 @@
 // From the names and times on the command line to what the library reads.
 #pragma once
 
-#include "common/options/options.h"
+#include "options/options.h"
 
 namespace kparse::cli {
 

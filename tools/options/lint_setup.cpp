@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/lint_setup.h"
+#include "options/lint_setup.h"
 
 #include <fmt/format.h>
 
-#include "common/process/memory_file.h"
-#include "common/process/words.h"
-#include "common/options/option_kinds.h"
+#include "process/memory_file.h"
+#include "process/words.h"
+#include "options/option_kinds.h"
 
 namespace kparse::cli {
 namespace {

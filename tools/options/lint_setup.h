@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "common/options/command.h"
+#include "options/command.h"
 #include "kparse/lint.h"
-#include "common/lint/baseline.h"
-#include "common/lint/settings.h"
+#include "options/lint/baseline.h"
+#include "options/lint/settings.h"
 
 namespace kparse::cli {
 

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/live_input.h"
+#include "options/live_input.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "common/options/option_kinds.h"
-#include "common/options/parse.h"
-#include "common/process/words.h"
-#include "pipeline/connection_split.h"
-#include "pipeline/not_seen.h"
+#include "options/option_kinds.h"
+#include "options/parse.h"
+#include "process/words.h"
+#include "analysis/pipeline/connection_split.h"
+#include "analysis/pipeline/not_seen.h"
 
 namespace kparse::cli {
 namespace {

@@ -7,9 +7,9 @@
 #include <optional>
 #include <string>
 
-#include "common/live/feed.h"
-#include "common/options/command.h"
-#include "common/process/memory_file.h"
+#include "live/feed.h"
+#include "options/command.h"
+#include "process/memory_file.h"
 
 namespace kparse::cli {
 

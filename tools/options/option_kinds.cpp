@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/option_kinds.h"
+#include "options/option_kinds.h"
 
 #include <cstdlib>
 #include <utility>
@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "common/options/parse.h"
-#include "common/process/words.h"
+#include "options/parse.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "common/options/option_table.h"
+#include "options/option_table.h"
 
 namespace kparse::cli {
 

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/options.h"
+#include "options/options.h"
 
 #include <cstdlib>
 #include <limits>
 
 #include <fmt/format.h>
 
-#include "common/options/live_input.h"
-#include "common/options/option_kinds.h"
-#include "common/options/output_guard.h"
-#include "common/options/parse.h"
-#include "common/options/schema_find.h"
-#include "common/options/split_options.h"
+#include "options/live_input.h"
+#include "options/option_kinds.h"
+#include "options/output_guard.h"
+#include "options/parse.h"
+#include "options/schema_find.h"
+#include "options/split_options.h"
 #include "kparse/draft_headers.h"
-#include "pipeline/selection_values.h"
+#include "analysis/pipeline/selection_values.h"
 
 namespace kparse::cli {
 namespace {

@@ -7,16 +7,16 @@
 #include <string_view>
 #include <vector>
 
-#include "common/process/color.h"
-#include "common/process/library.h"
-#include "common/process/time_text.h"
-#include "common/options/option_table.h"
-#include "common/options/value_setup.h"
+#include "process/color.h"
+#include "process/library.h"
+#include "process/time_text.h"
+#include "options/option_table.h"
+#include "options/value_setup.h"
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/render.h"
 #include "kparse/json.h"
-#include "common/live/interface.h"
-#include "common/live/recorder.h"
+#include "live/interface.h"
+#include "live/recorder.h"
 
 namespace kparse::cli {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/output_guard.h"
+#include "options/output_guard.h"
 
 #include <fcntl.h>
 #include <fnmatch.h>
@@ -18,9 +18,9 @@
 #include "capture/file/log_segment.h"
 #include "capture/file/source.h"
 #include "capture/file/unwrap.h"
-#include "common/process/key_files.h"
-#include "common/process/named_descriptor.h"
-#include "common/process/words.h"
+#include "process/key_files.h"
+#include "process/named_descriptor.h"
+#include "process/words.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/convert.h"
 #include "kparse/key_log.h"

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "common/options/option_table.h"
+#include "options/option_table.h"
 
 namespace kparse::cli {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/packet_option.h"
+#include "options/packet_option.h"
 
 #include <fmt/format.h>
 
-#include "common/options/option_kinds.h"
-#include "common/options/parse.h"
+#include "options/option_kinds.h"
+#include "options/parse.h"
 
 namespace kparse::cli {
 namespace {

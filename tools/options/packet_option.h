@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "common/options/option_table.h"
-#include "common/process/library.h"
+#include "options/option_table.h"
+#include "process/library.h"
 #include "kparse/analysis/listing.h"
 
 namespace kparse::cli {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/parse.h"
+#include "options/parse.h"
 
 #include <charconv>
 #include <limits>
 
-#include "common/process/words.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-#include "common/process/library.h"
+#include "process/library.h"
 #include "kparse/analysis/listing.h"
 #include "kparse/analysis/options.h"
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/record_options.h"
+#include "options/record_options.h"
 
 #include <cerrno>
 #include <cstdlib>
 
-#include "common/options/option_kinds.h"
-#include "common/options/parse.h"
+#include "options/option_kinds.h"
+#include "options/parse.h"
 
 namespace kparse::cli {
 namespace {

@@ -2,8 +2,8 @@
 // The options that select records, the same in every command that has them.
 #pragma once
 
-#include "common/options/option_table.h"
-#include "common/process/library.h"
+#include "options/option_table.h"
+#include "process/library.h"
 #include "kparse/analysis/listing.h"
 
 namespace kparse::cli {

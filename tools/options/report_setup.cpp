@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/report_setup.h"
+#include "options/report_setup.h"
 
 #include <fmt/format.h>
 
-#include "common/commands/check_status.h"
-#include "common/options/option_kinds.h"
-#include "common/options/parse.h"
-#include "common/options/suggested_options.h"
-#include "common/process/time_text.h"
-#include "render/human.h"
+#include "options/check_status.h"
+#include "options/option_kinds.h"
+#include "options/parse.h"
+#include "options/suggested_options.h"
+#include "process/time_text.h"
+#include "analysis/render/human.h"
 
 namespace kparse::cli {
 namespace {

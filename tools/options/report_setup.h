@@ -4,9 +4,9 @@
 
 #include <cstdint>
 
-#include "common/options/command.h"
-#include "common/options/header_setup.h"
-#include "common/options/lint_setup.h"
+#include "options/command.h"
+#include "options/header_setup.h"
+#include "options/lint_setup.h"
 #include "kparse/analysis/parts.h"
 
 namespace kparse::cli {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/result_files.h"
+#include "options/result_files.h"
 
 #include <sys/stat.h>
 
@@ -7,12 +7,12 @@
 
 #include <fmt/format.h>
 
-#include "common/live/privileges.h"
-#include "common/options/command.h"
-#include "common/process/interrupt.h"
-#include "common/process/memory_file.h"
-#include "common/process/named_descriptor.h"
-#include "render/human.h"
+#include "live/privileges.h"
+#include "options/command.h"
+#include "process/interrupt.h"
+#include "process/memory_file.h"
+#include "process/named_descriptor.h"
+#include "analysis/render/human.h"
 
 namespace kparse::cli {
 

@@ -13,9 +13,9 @@
 #include <utility>
 #include <vector>
 
-#include "common/options/options.h"
-#include "common/process/diagnostics.h"
-#include "common/process/file_output.h"
+#include "options/options.h"
+#include "process/diagnostics.h"
+#include "process/file_output.h"
 
 namespace kparse::cli {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/result_name.h"
+#include "options/result_name.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 
 #include "capture/file/head.h"
-#include "common/process/memory_file.h"
-#include "common/process/words.h"
+#include "process/memory_file.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "common/options/options.h"
-#include "common/process/capture_origin.h"
+#include "options/options.h"
+#include "process/capture_origin.h"
 
 namespace kparse::cli {
 

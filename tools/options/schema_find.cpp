@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/schema_find.h"
+#include "options/schema_find.h"
 
 #include <algorithm>
 #include <charconv>
 #include <vector>
 
-#include "common/process/words.h"
-#include "common/options/arguments.h"
+#include "process/words.h"
+#include "options/arguments.h"
 
 namespace kparse::cli {
 namespace {

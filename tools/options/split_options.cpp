@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/split_options.h"
+#include "options/split_options.h"
 
 #include <cstdint>
 
-#include "common/options/option_kinds.h"
-#include "common/options/parse.h"
+#include "options/option_kinds.h"
+#include "options/parse.h"
 
 namespace kparse::cli {
 namespace {

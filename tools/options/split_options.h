@@ -2,8 +2,8 @@
 // The options that give a run its share of the connections.
 #pragma once
 
-#include "common/options/option_table.h"
-#include "common/process/library.h"
+#include "options/option_table.h"
+#include "process/library.h"
 #include "kparse/analysis/options.h"
 
 namespace kparse::cli {

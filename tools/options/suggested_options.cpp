@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/suggested_options.h"
+#include "options/suggested_options.h"
 
 #include <algorithm>
 
-#include "common/process/memory_file.h"
-#include "render/shell.h"
+#include "process/memory_file.h"
+#include "analysis/render/shell.h"
 
 namespace kparse::cli {
 namespace {

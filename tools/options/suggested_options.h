@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "common/options/command.h"
+#include "options/command.h"
 
 namespace kparse::cli {
 

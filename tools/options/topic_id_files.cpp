@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/topic_id_files.h"
+#include "options/topic_id_files.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -9,14 +9,14 @@
 
 #include "capture/file/head.h"
 #include "capture/file/unwrap.h"
-#include "common/options/command.h"
-#include "common/process/memory_file.h"
-#include "common/process/topic_list.h"
+#include "options/command.h"
+#include "process/memory_file.h"
+#include "process/topic_list.h"
 #include "kparse/analysis/inputs.h"
 #include "kparse/convert.h"
-#include "pipeline/event_source.h"
-#include "pipeline/log_segment_files.h"
-#include "render/human.h"
+#include "analysis/pipeline/event_source.h"
+#include "analysis/pipeline/log_segment_files.h"
+#include "analysis/render/human.h"
 
 namespace kparse::cli {
 namespace {

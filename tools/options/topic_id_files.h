@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "common/options/options.h"
-#include "common/process/diagnostics.h"
+#include "options/options.h"
+#include "process/diagnostics.h"
 #include "kparse/analysis/topics.h"
 
 namespace kparse::cli {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/usage.h"
+#include "options/usage.h"
 
 #include <cstdio>
 
 #include <fmt/format.h>
 
-#include "common/options/command.h"
-#include "render/text.h"
-#include "support/url.h"
+#include "options/command.h"
+#include "analysis/render/text.h"
+#include "base/support/url.h"
 
 namespace kparse::cli {
 

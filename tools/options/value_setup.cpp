@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/value_setup.h"
+#include "options/value_setup.h"
 
 #include <cstdlib>
 #include <filesystem>
@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "common/options/command.h"
-#include "common/options/option_kinds.h"
-#include "common/process/whole_file.h"
+#include "options/command.h"
+#include "options/option_kinds.h"
+#include "process/whole_file.h"
 #include "serde/schema_folder.h"
 
 namespace kparse::cli {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "common/options/option_table.h"
+#include "options/option_table.h"
 #include "kparse/serde.h"
 
 namespace kparse::cli {

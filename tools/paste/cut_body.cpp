@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "common/paste/cut_body.h"
+#include "paste/cut_body.h"
 
 #include <algorithm>
 #include <bit>
 
-#include "decode/cut_records.h"
-#include "decode/plausible.h"
-#include "wire/batch_header.h"
+#include "protocol/decode/cut_records.h"
+#include "protocol/decode/plausible.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "common/paste/dump_line.h"
+#include "paste/dump_line.h"
 
 #include <charconv>
 
-#include "common/process/words.h"
+#include "process/words.h"
 #include "kparse/convert.h"
 
 namespace kparse::cli {

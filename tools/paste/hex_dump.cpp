@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "common/paste/dump_line.h"
-#include "common/paste/paste.h"
-#include "common/process/words.h"
+#include "paste/dump_line.h"
+#include "paste/paste.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,22 +1,22 @@
 // SPDX-License-Identifier: MIT
-#include "common/paste/hex_view.h"
+#include "paste/hex_view.h"
 
 #include <algorithm>
 #include <span>
 
 #include <fmt/format.h>
 
-#include "common/paste/cut_body.h"
-#include "decode/cut_records.h"
-#include "decode/error_text.h"
+#include "paste/cut_body.h"
+#include "protocol/decode/cut_records.h"
+#include "protocol/decode/error_text.h"
 #include "kparse/compress.h"
 #include "kparse/convert.h"
 #include "kparse/enums.h"
 #include "kparse/record_walk.h"
-#include "render/human.h"
-#include "render/print.h"
-#include "render/reflow.h"
-#include "render/short_escapes.h"
+#include "analysis/render/human.h"
+#include "analysis/render/print.h"
+#include "analysis/render/reflow.h"
+#include "analysis/render/short_escapes.h"
 
 namespace kparse::cli {
 namespace {

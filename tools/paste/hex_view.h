@@ -7,13 +7,13 @@
 #include <string>
 #include <string_view>
 
-#include "common/paste/readings.h"
-#include "common/process/library.h"
+#include "paste/readings.h"
+#include "process/library.h"
 #include "kparse/analysis/output.h"
 #include "kparse/records.h"
 #include "kparse/tree.h"
-#include "records/entry_fields.h"
-#include "render/text.h"
+#include "protocol/records/entry_fields.h"
+#include "analysis/render/text.h"
 
 namespace kparse::cli {
 

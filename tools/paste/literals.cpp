@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "common/paste/paste.h"
-#include "common/process/words.h"
+#include "paste/paste.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

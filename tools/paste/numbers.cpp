@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "common/paste/paste.h"
-#include "common/process/words.h"
+#include "paste/paste.h"
+#include "process/words.h"
 #include "kparse/convert.h"
 
 namespace kparse::cli {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "common/paste/paste.h"
+#include "paste/paste.h"
 
 #include <algorithm>
 #include <functional>
 
-#include "common/process/words.h"
+#include "process/words.h"
 #include "kparse/convert.h"
 
 namespace kparse::cli {

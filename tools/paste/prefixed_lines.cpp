@@ -6,8 +6,8 @@
 #include <tuple>
 #include <utility>
 
-#include "common/paste/dump_line.h"
-#include "common/process/words.h"
+#include "paste/dump_line.h"
+#include "process/words.h"
 #include "kparse/convert.h"
 
 namespace kparse::cli {

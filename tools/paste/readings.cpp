@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/paste/readings.h"
+#include "paste/readings.h"
 
 #include <algorithm>
 #include <map>
@@ -12,8 +12,8 @@
 #include "capture/file/head.h"
 #include "capture/net/decoder.h"
 #include "capture/net/segment_writer.h"
-#include "common/paste/cut_body.h"
-#include "decode/plausible.h"
+#include "paste/cut_body.h"
+#include "protocol/decode/plausible.h"
 #include "kparse/tree.h"
 
 namespace kparse::cli {

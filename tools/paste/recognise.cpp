@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include "common/paste/recognise.h"
+#include "paste/recognise.h"
 
 #include <fmt/format.h>
 
 #include "capture/file/head.h"
 #include "capture/file/log_segment.h"
 #include "capture/file/other_files.h"
-#include "decode/plausible.h"
-#include "diagnose/diagnoser.h"
+#include "protocol/decode/plausible.h"
+#include "checks/diagnose/diagnoser.h"
 #include "kparse/decode.h"
 #include "kparse/framing.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/capture_origin.h"
+#include "process/capture_origin.h"
 
 #include <algorithm>
 
-#include "common/process/words.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/color.h"
+#include "process/color.h"
 
 #include <cstdlib>
 #include <string_view>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/diagnostics.h"
+#include "process/diagnostics.h"
 
 #include <unistd.h>
 
 #include <string>
 
-#include "common/process/terminal.h"
-#include "render/reflow.h"
-#include "render/text.h"
-#include "support/url.h"
+#include "process/terminal.h"
+#include "analysis/render/reflow.h"
+#include "analysis/render/text.h"
+#include "base/support/url.h"
 
 namespace kparse::cli {
 

@@ -10,10 +10,10 @@
 #include <string>
 #include <string_view>
 
-#include "common/process/library.h"
-#include "common/process/progress.h"
+#include "process/library.h"
+#include "process/progress.h"
 #include "kparse/analysis/options.h"
-#include "pipeline/reading_listener.h"
+#include "analysis/pipeline/reading_listener.h"
 
 namespace kparse::cli {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/file_output.h"
+#include "process/file_output.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -11,8 +11,8 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "common/process/diagnostics.h"
-#include "common/process/named_descriptor.h"
+#include "process/diagnostics.h"
+#include "process/named_descriptor.h"
 
 namespace kparse::cli {
 

@@ -6,11 +6,11 @@
 #include <string_view>
 #include <utility>
 
-#include "common/process/library.h"
-#include "common/process/pager.h"
-#include "common/process/pending_result.h"
+#include "process/library.h"
+#include "process/pager.h"
+#include "process/pending_result.h"
 #include "kparse/analysis/output.h"
-#include "render/print.h"
+#include "analysis/render/print.h"
 
 namespace kparse::cli {
 

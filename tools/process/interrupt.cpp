@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/interrupt.h"
+#include "process/interrupt.h"
 
 #include <csignal>
 

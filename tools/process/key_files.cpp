@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 // Sources: RFC 5958 (PKCS#8), RFC 8017 (PKCS#1), RFC 5915 (SEC1), RFC 7292 (PKCS#12) and RFC 7468 (PEM).
-#include "common/process/key_files.h"
+#include "process/key_files.h"
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
 
-#include "common/process/words.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

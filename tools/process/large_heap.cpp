@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/large_heap.h"
+#include "process/large_heap.h"
 
 #if defined(__GLIBC__) && __GLIBC_MINOR__ >= 33
 #include <malloc.h>

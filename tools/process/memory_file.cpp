@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/memory_file.h"
+#include "process/memory_file.h"
 
 #include <fcntl.h>
 #include <sys/mman.h>
@@ -11,7 +11,7 @@
 #include <cstdio>
 #include <cstring>
 
-#include "common/process/words.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/named_descriptor.h"
+#include "process/named_descriptor.h"
 
 #include <fcntl.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/pager.h"
+#include "process/pager.h"
 
 #include <fcntl.h>
 #include <spawn.h>
@@ -11,9 +11,9 @@
 #include <cstdlib>
 #include <string>
 
-#include "common/process/environment.h"
-#include "common/process/terminal.h"
-#include "common/process/words.h"
+#include "process/environment.h"
+#include "process/terminal.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/progress.h"
+#include "process/progress.h"
 
 #include <unistd.h>
 
@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "common/process/library.h"
-#include "common/process/terminal.h"
-#include "render/human.h"
+#include "process/library.h"
+#include "process/terminal.h"
+#include "analysis/render/human.h"
 
 namespace kparse::cli {
 namespace {

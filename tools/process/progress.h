@@ -8,7 +8,7 @@
 #include <mutex>
 #include <string>
 
-#include "common/process/color.h"
+#include "process/color.h"
 
 namespace kparse::cli {
 

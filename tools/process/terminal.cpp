@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/terminal.h"
+#include "process/terminal.h"
 
 #include <sys/ioctl.h>
 #include <unistd.h>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/time_text.h"
+#include "process/time_text.h"
 
 #include <array>
 #include <charconv>
 #include <chrono>
 #include <limits>
 
-#include "common/process/words.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

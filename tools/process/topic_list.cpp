@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/topic_list.h"
+#include "process/topic_list.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "common/process/words.h"
-#include "dump/record_match.h"
+#include "process/words.h"
+#include "protocol/dump/record_match.h"
 #include "kparse/convert.h"
 
 namespace kparse::cli {

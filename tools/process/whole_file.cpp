@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/whole_file.h"
+#include "process/whole_file.h"
 
 #include <cerrno>
 #include <cstdio>
@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 
 #include "kparse/convert.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 namespace kparse::cli {
 

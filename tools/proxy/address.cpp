@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/address.h"
+#include "proxy/address.h"
 
 #include <algorithm>
 #include <charconv>
 
 #include <fmt/format.h>
 
-#include "common/process/words.h"
-#include "support/url.h"
-#include "wire/inet.h"
+#include "process/words.h"
+#include "base/support/url.h"
+#include "base/wire/inet.h"
 
 namespace kparse::proxy {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/channel.h"
+#include "proxy/channel.h"
 
 #include <sys/socket.h>
 
@@ -11,7 +11,7 @@
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
-#include "command/proxy/tls_stores.h"
+#include "proxy/tls_stores.h"
 
 namespace kparse::proxy {
 namespace {

@@ -7,8 +7,8 @@
 #include <memory>
 #include <string>
 
-#include "command/proxy/buffer.h"
-#include "command/proxy/tls_options.h"
+#include "proxy/buffer.h"
+#include "proxy/tls_options.h"
 
 struct ssl_st;
 struct ssl_ctx_st;

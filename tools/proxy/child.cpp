@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/child.h"
+#include "proxy/child.h"
 
 #include <fcntl.h>
 #include <sys/wait.h>
@@ -9,7 +9,7 @@
 #include <csignal>
 #include <utility>
 
-#include "command/proxy/spawn.h"
+#include "proxy/spawn.h"
 
 namespace kparse::proxy {
 namespace {

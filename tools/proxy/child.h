@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "command/proxy/bounds.h"
-#include "common/live/packet_sink.h"
+#include "proxy/bounds.h"
+#include "live/packet_sink.h"
 
 namespace kparse::proxy {
 

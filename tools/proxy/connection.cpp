@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/connection.h"
+#include "proxy/connection.h"
 
 #include <utility>
 

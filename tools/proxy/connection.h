@@ -5,8 +5,8 @@
 #include <memory>
 #include <string>
 
-#include "command/proxy/network.h"
-#include "command/proxy/relay.h"
+#include "proxy/network.h"
+#include "proxy/relay.h"
 
 namespace kparse::proxy {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/dialer.h"
+#include "proxy/dialer.h"
 
 #include <deque>
 #include <memory>
@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "command/proxy/bounds.h"
+#include "proxy/bounds.h"
 
 namespace kparse::proxy {
 namespace {

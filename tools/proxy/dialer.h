@@ -7,8 +7,8 @@
 #include <set>
 #include <string>
 
-#include "command/proxy/address.h"
-#include "command/proxy/network.h"
+#include "proxy/address.h"
+#include "proxy/network.h"
 
 namespace kparse::proxy {
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/fault_plan.h"
+#include "proxy/fault_plan.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
-#include "schema/defaults.h"
+#include "protocol/schema/defaults.h"
 
 namespace kparse::proxy {
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "command/proxy/fault_rule.h"
-#include "command/proxy/fields.h"
+#include "proxy/fault_rule.h"
+#include "proxy/fields.h"
 
 namespace kparse::proxy {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/fault_rule.h"
+#include "proxy/fault_rule.h"
 
 #include <algorithm>
 #include <charconv>
@@ -7,10 +7,10 @@
 
 #include <fmt/format.h>
 
-#include "command/proxy/fields.h"
-#include "common/process/time_text.h"
-#include "common/process/words.h"
-#include "support/read_number.h"
+#include "proxy/fields.h"
+#include "process/time_text.h"
+#include "process/words.h"
+#include "base/support/read_number.h"
 
 namespace kparse::proxy {
 namespace {

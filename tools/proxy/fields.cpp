@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/fields.h"
+#include "proxy/fields.h"
 
-#include "decode/misread.h"
+#include "protocol/decode/misread.h"
 
 namespace kparse::proxy {
 namespace {

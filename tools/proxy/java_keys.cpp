@@ -6,8 +6,8 @@
 #include <openssl/asn1.h>
 #include <openssl/evp.h>
 
-#include "command/proxy/java_store.h"
-#include "command/proxy/key_stores.h"
+#include "proxy/java_store.h"
+#include "proxy/key_stores.h"
 
 namespace kparse::proxy {
 namespace {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 // Sources: JavaKeyStore and JceKeyStore of OpenJDK.
-#include "command/proxy/java_store.h"
+#include "proxy/java_store.h"
 
 #include <cstdint>
 
-#include "common/process/key_files.h"
+#include "process/key_files.h"
 
 namespace kparse::proxy {
 namespace {

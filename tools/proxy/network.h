@@ -10,7 +10,7 @@
 #include <asio/steady_timer.hpp>
 
 #include "capture/net/endpoint.h"
-#include "command/proxy/channel.h"
+#include "proxy/channel.h"
 
 namespace kparse::proxy {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/patch.h"
+#include "proxy/patch.h"
 
 #include <algorithm>
 
-#include "common/process/words.h"
+#include "process/words.h"
 #include "kparse/api_key.h"
 
 namespace kparse::proxy {

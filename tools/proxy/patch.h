@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <optional>
 
-#include "command/proxy/buffer.h"
-#include "command/proxy/fault_plan.h"
-#include "command/proxy/fields.h"
+#include "proxy/buffer.h"
+#include "proxy/fault_plan.h"
+#include "proxy/fields.h"
 
 namespace kparse::proxy {
 

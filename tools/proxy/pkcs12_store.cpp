@@ -7,8 +7,8 @@
 #include <openssl/pkcs12.h>
 #include <openssl/provider.h>
 
-#include "command/proxy/key_stores.h"
-#include "command/proxy/tls_stores.h"
+#include "proxy/key_stores.h"
+#include "proxy/tls_stores.h"
 
 namespace kparse::proxy {
 namespace {

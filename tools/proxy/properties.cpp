@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 // Sources: Properties.load() of Java; Kafka's SslConfigs; librdkafka's CONFIGURATION.md.
-#include "command/proxy/properties.h"
+#include "proxy/properties.h"
 
 #include <charconv>
 #include <filesystem>
 
 #include <fmt/format.h>
 
-#include "common/process/words.h"
-#include "support/utf8_of.h"
+#include "process/words.h"
+#include "base/support/utf8_of.h"
 
 namespace kparse::proxy {
 namespace {

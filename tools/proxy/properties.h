@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "command/proxy/tls_options.h"
+#include "proxy/tls_options.h"
 
 namespace kparse::proxy {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/recorded_connection.h"
+#include "proxy/recorded_connection.h"
 
 #include <algorithm>
 

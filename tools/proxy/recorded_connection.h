@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "capture/net/segment.h"
-#include "common/live/packet_sink.h"
+#include "live/packet_sink.h"
 
 namespace kparse::proxy {
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/redact.h"
+#include "proxy/redact.h"
 
 #include <algorithm>
 #include <string>
 
-#include "common/process/words.h"
+#include "process/words.h"
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
 #include "kparse/payload.h"
-#include "support/proxy_comments.h"
+#include "base/support/proxy_comments.h"
 
 namespace kparse::proxy {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/refusal.h"
+#include "proxy/refusal.h"
 
 #include <algorithm>
 #include <charconv>
@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "command/proxy/patch.h"
+#include "proxy/patch.h"
 #include "kparse/api_key.h"
 #include "kparse/builder.h"
 #include "kparse/encode.h"

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "command/proxy/fields.h"
+#include "proxy/fields.h"
 #include "kparse/decode.h"
 
 namespace kparse::proxy {

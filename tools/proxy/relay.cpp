@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/relay.h"
+#include "proxy/relay.h"
 
 #include <limits>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "command/proxy/redact.h"
-#include "decode/read_fields.h"
+#include "proxy/redact.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/detect.h"
-#include "support/proxy_comments.h"
+#include "base/support/proxy_comments.h"
 
 namespace kparse::proxy {
 

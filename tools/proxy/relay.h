@@ -10,11 +10,11 @@
 #include <string>
 #include <vector>
 
-#include "command/proxy/bounds.h"
-#include "command/proxy/buffer.h"
-#include "command/proxy/fault_plan.h"
-#include "command/proxy/recorded_connection.h"
-#include "command/proxy/rewrite.h"
+#include "proxy/bounds.h"
+#include "proxy/buffer.h"
+#include "proxy/fault_plan.h"
+#include "proxy/recorded_connection.h"
+#include "proxy/rewrite.h"
 
 namespace kparse::proxy {
 

@@ -4,13 +4,13 @@
 
 #include <fmt/format.h>
 
-#include "command/proxy/redact.h"
-#include "command/proxy/refusal.h"
-#include "command/proxy/relay.h"
-#include "decode/read_fields.h"
-#include "frame/sasl_mechanism.h"
+#include "proxy/redact.h"
+#include "proxy/refusal.h"
+#include "proxy/relay.h"
+#include "protocol/decode/read_fields.h"
+#include "stream/frame/sasl_mechanism.h"
 #include "kparse/api_key.h"
-#include "support/proxy_comments.h"
+#include "base/support/proxy_comments.h"
 
 namespace kparse::proxy {
 namespace {

@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "command/proxy/patch.h"
-#include "command/proxy/redact.h"
-#include "command/proxy/refusal.h"
-#include "command/proxy/relay.h"
+#include "proxy/patch.h"
+#include "proxy/redact.h"
+#include "proxy/refusal.h"
+#include "proxy/relay.h"
 #include "kparse/api_key.h"
 
 namespace kparse::proxy {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/rewrite.h"
+#include "proxy/rewrite.h"
 
 #include <algorithm>
 #include <new>

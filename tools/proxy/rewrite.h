@@ -6,8 +6,8 @@
 #include <functional>
 #include <optional>
 
-#include "command/proxy/address.h"
-#include "command/proxy/buffer.h"
+#include "proxy/address.h"
+#include "proxy/buffer.h"
 #include "kparse/decode.h"
 
 namespace kparse::proxy {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/server.h"
+#include "proxy/server.h"
 
 #include <sys/resource.h>
 
@@ -10,8 +10,8 @@
 #include <fmt/format.h>
 
 #include "capture/net/segment_writer.h"
-#include "command/proxy/connection.h"
-#include "command/proxy/dialer.h"
+#include "proxy/connection.h"
+#include "proxy/dialer.h"
 
 namespace kparse::proxy {
 namespace {

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "command/proxy/address.h"
-#include "command/proxy/channel.h"
-#include "command/proxy/child.h"
-#include "command/proxy/fault_rule.h"
-#include "common/live/feed.h"
+#include "proxy/address.h"
+#include "proxy/channel.h"
+#include "proxy/child.h"
+#include "proxy/fault_rule.h"
+#include "live/feed.h"
 
 namespace kparse::proxy {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/spawn.h"
+#include "proxy/spawn.h"
 
 #include <fcntl.h>
 #include <spawn.h>
@@ -12,8 +12,8 @@
 
 #include <fmt/format.h>
 
-#include "common/process/environment.h"
-#include "support/url.h"
+#include "process/environment.h"
+#include "base/support/url.h"
 
 namespace kparse::proxy {
 namespace {

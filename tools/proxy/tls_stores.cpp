@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/proxy/tls_stores.h"
+#include "proxy/tls_stores.h"
 
 #include <cstring>
 #include <filesystem>
@@ -11,11 +11,11 @@
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 
-#include "command/proxy/java_store.h"
-#include "command/proxy/key_stores.h"
-#include "common/process/key_files.h"
-#include "common/process/words.h"
-#include "support/utf8_of.h"
+#include "proxy/java_store.h"
+#include "proxy/key_stores.h"
+#include "process/key_files.h"
+#include "process/words.h"
+#include "base/support/utf8_of.h"
 
 namespace kparse::proxy {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "command/proxy/tls_options.h"
+#include "proxy/tls_options.h"
 
 struct ssl_ctx_st;
 

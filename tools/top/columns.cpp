@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/top/columns.h"
+#include "top/columns.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "kparse/schema.h"
-#include "render/human.h"
-#include "render/sort_rows.h"
+#include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::top {
 namespace {

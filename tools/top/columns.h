@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "command/top/sample.h"
+#include "top/sample.h"
 
 namespace kparse::top {
 

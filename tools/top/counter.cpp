@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/top/counter.h"
+#include "top/counter.h"
 
 #include <algorithm>
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "analysis/common/model.h"
-#include "command/top/window.h"
+#include "top/window.h"
 #include "kparse/compress.h"
 #include "kparse/events.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/top/csv_log.h"
+#include "top/csv_log.h"
 
 #include <algorithm>
 

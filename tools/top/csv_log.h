@@ -3,8 +3,8 @@
 #pragma once
 
 #include "analysis/sheets/sheet.h"
-#include "command/top/columns.h"
-#include "render/csv_renderer.h"
+#include "top/columns.h"
+#include "analysis/render/csv_renderer.h"
 
 namespace kparse::top {
 

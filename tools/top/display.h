@@ -5,7 +5,7 @@
 #include <chrono>
 #include <cstdint>
 
-#include "command/top/sample.h"
+#include "top/sample.h"
 
 namespace kparse::top {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/top/layout.h"
+#include "top/layout.h"
 
 #include <algorithm>
 #include <utility>
@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "analysis/incidents/applications_out.h"
-#include "render/human.h"
-#include "render/reflow.h"
+#include "analysis/render/human.h"
+#include "analysis/render/reflow.h"
 
 namespace kparse::top {
 namespace {

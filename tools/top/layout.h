@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "command/top/columns.h"
-#include "render/text.h"
+#include "top/columns.h"
+#include "analysis/render/text.h"
 
 namespace kparse::top {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/top/log_display.h"
+#include "top/log_display.h"
 
 #include <cmath>
 #include <thread>
@@ -8,9 +8,9 @@
 #include "analysis/common/describe.h"
 #include "analysis/incidents/applications_out.h"
 #include "analysis/incidents/incidents_out.h"
-#include "command/top/layout.h"
-#include "render/human.h"
-#include "render/json_renderer.h"
+#include "top/layout.h"
+#include "analysis/render/human.h"
+#include "analysis/render/json_renderer.h"
 
 namespace kparse::top {
 namespace {

@@ -6,9 +6,9 @@
 #include <cstddef>
 #include <optional>
 
-#include "command/top/columns.h"
-#include "command/top/csv_log.h"
-#include "command/top/display.h"
+#include "top/columns.h"
+#include "top/csv_log.h"
+#include "top/display.h"
 #include "kparse/analysis/output.h"
 #include "kparse/analysis/render.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/top/monitor.h"
+#include "top/monitor.h"
 
 #include <algorithm>
 #include <set>
@@ -17,12 +17,12 @@
 #include "analysis/timeline/partition_tracker.h"
 #include "capture/tcp/waits.h"
 #include "kparse/convert.h"
-#include "model/brokers.h"
-#include "model/topic_inference.h"
-#include "model/topics.h"
-#include "pipeline/filter.h"
-#include "pipeline/reading.h"
-#include "render/human.h"
+#include "model/cluster/brokers.h"
+#include "model/cluster/topic_inference.h"
+#include "model/cluster/topics.h"
+#include "analysis/pipeline/filter.h"
+#include "analysis/pipeline/reading.h"
+#include "analysis/render/human.h"
 
 namespace kparse::top {
 namespace {

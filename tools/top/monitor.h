@@ -11,11 +11,11 @@
 #include <vector>
 
 #include "analysis/common/model.h"
-#include "command/top/counter.h"
+#include "top/counter.h"
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/packet_source.h"
-#include "pipeline/event_source.h"
-#include "pipeline/filter.h"
+#include "analysis/pipeline/event_source.h"
+#include "analysis/pipeline/filter.h"
 
 namespace kparse::top {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/top/player.h"
+#include "top/player.h"
 
 #include <algorithm>
 #include <utility>

@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "command/top/display.h"
-#include "command/top/monitor.h"
+#include "top/display.h"
+#include "top/monitor.h"
 
 namespace kparse::top {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/top/raw_terminal.h"
+#include "top/raw_terminal.h"
 
 #include <fcntl.h>
 #include <poll.h>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "command/top/run.h"
+#include "top/run.h"
 
 #include <algorithm>
 #include <atomic>
 #include <chrono>
 
 #include "capture/file/timeline.h"
-#include "command/top/player.h"
-#include "common/process/memory_file.h"
-#include "pipeline/reading.h"
+#include "top/player.h"
+#include "process/memory_file.h"
+#include "analysis/pipeline/reading.h"
 
 namespace kparse::top {
 namespace {

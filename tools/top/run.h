@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "command/top/display.h"
-#include "command/top/monitor.h"
+#include "top/display.h"
+#include "top/monitor.h"
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/status.h"
 

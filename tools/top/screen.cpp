@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/top/screen.h"
+#include "top/screen.h"
 
 #include <unistd.h>
 
@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
-#include "common/process/terminal.h"
-#include "render/human.h"
+#include "process/terminal.h"
+#include "analysis/render/human.h"
 
 namespace kparse::top {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/top/window.h"
+#include "top/window.h"
 
 #include <algorithm>
 

@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-#include "command/top/sample.h"
+#include "top/sample.h"
 #include "kparse/analysis/histogram.h"
 
 namespace kparse::top {

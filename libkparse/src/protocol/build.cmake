@@ -1,4 +1,21 @@
 # SPDX-License-Identifier: MIT
+# Decodes, encodes and prints one message or record set.
+foreach(name schema decode encode compress records headers dump)
+  kparse_unit(${name} protocol/${name} kparse kparse_protocol)
+endforeach()
+
+target_link_libraries(kparse_compress PRIVATE ${codecs})
+set(unused_gzip gzip_zlib)
+if(NOT KPARSE_HAS_ISAL)
+  set(unused_gzip "gzip(_write)?")
+endif()
+get_target_property(sources kparse_compress SOURCES)
+list(FILTER sources EXCLUDE REGEX "/${unused_gzip}\\.cpp$")
+set_target_properties(kparse_compress PROPERTIES SOURCES "${sources}")
+# zlib's crc32() and compress(), and the decoder's Layout, have namesakes in the other files of these folders.
+set_source_files_properties(src/protocol/compress/gzip_zlib.cpp src/protocol/headers/for_each_record.cpp
+  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
 # kschema compiles the .k files to tables. It runs on the machine that builds.
 set(gen ${CMAKE_CURRENT_SOURCE_DIR}/gen)
 add_library(kschema_core STATIC
@@ -18,35 +35,22 @@ target_link_libraries(kschema PRIVATE kschema_core)
 set_target_properties(kschema PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/host)
 
 # The Lua dissector is committed, so that nobody needs a build for it. This target updates it.
-set(KPARSE_LUA_INPUTS ${CMAKE_CURRENT_SOURCE_DIR}/schema ${CMAKE_CURRENT_SOURCE_DIR}/src/lint/common/error_severity.txt
+set(KPARSE_LUA_INPUTS ${CMAKE_CURRENT_SOURCE_DIR}/schema ${CMAKE_CURRENT_SOURCE_DIR}/src/checks/lint/errors/error_severity.txt
     ${PROJECT_SOURCE_DIR}/dissector/lua ${PROJECT_SOURCE_DIR}/dissector/fields/legacy_table.cpp CACHE INTERNAL "")
 add_custom_target(kparse_lua COMMAND kschema lua ${KPARSE_LUA_INPUTS} ${PROJECT_SOURCE_DIR}/dissector/kparse.lua VERBATIM)
 
-set(generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
-file(MAKE_DIRECTORY ${generated}/include/kparse ${generated}/schema)
+file(MAKE_DIRECTORY ${generated}/include/kparse ${generated}/protocol/schema)
 file(GLOB k_files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/schema/*.k)
 # kschema leaves files alone that already say so: a changed comment in a .k file compiles nothing again.
 add_custom_command(
-  OUTPUT ${generated}/schema_tables.cpp ${generated}/schema/rows.h ${generated}/include/kparse/node.h
+  OUTPUT ${generated}/schema_tables.cpp ${generated}/protocol/schema/rows.h ${generated}/include/kparse/node.h
          ${generated}/include/kparse/api_key.h
   COMMAND kschema compile ${CMAKE_CURRENT_SOURCE_DIR}/schema ${generated}
   DEPENDS kschema ${k_files}
   COMMENT "Compiling the schema"
   VERBATIM)
 configure_file(package/version.h.in ${generated}/include/kparse/version.h @ONLY)
-# Every target links wire, so every target finds the generated headers and is compiled after them.
-add_custom_target(kparse_generated_headers DEPENDS ${generated}/include/kparse/api_key.h)
-add_dependencies(kparse_wire kparse_generated_headers)
-target_include_directories(kparse_wire PUBLIC ${generated}/include)
-
-kparse_layer(schema
-  SOURCES defaults.cpp lookup.cpp header_version.cpp enums.cpp releases.cpp secrets.cpp
-  USES wire
-)
-target_sources(kparse_schema PRIVATE ${generated}/schema_tables.cpp ${generated}/include/kparse/node.h)
-target_include_directories(kparse_schema PUBLIC ${generated})
-target_include_directories(kparse PUBLIC $<BUILD_INTERFACE:${generated}/include>)
-add_dependencies(kparse kparse_schema)
+target_sources(kparse_schema PRIVATE ${generated}/schema_tables.cpp)
 # The table of fields is one long constant; optimising it costs time and gains nothing.
 set_source_files_properties(${generated}/schema_tables.cpp PROPERTIES COMPILE_OPTIONS "-O0;-U_FORTIFY_SOURCE")
 install(FILES ${generated}/include/kparse/node.h ${generated}/include/kparse/api_key.h ${generated}/include/kparse/version.h

@@ -7,7 +7,7 @@
 #include <chrono>
 #include <cmath>
 
-#include "support/read_number.h"
+#include "base/support/read_number.h"
 
 namespace kparse::serde {
 namespace {

@@ -9,7 +9,7 @@
 #include "serde/avro_container.h"
 #include "serde/inflate.h"
 #include "serde/schema_ids.h"
-#include "wire/schema_id.h"
+#include "base/wire/schema_id.h"
 
 namespace kparse::serde {
 namespace {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string_view>
 
-#include "compress/deflate.h"
+#include "protocol/compress/deflate.h"
 
 namespace kparse::serde {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "support/json_dom.h"
+#include "base/support/json_dom.h"
 
 namespace kparse::serde {
 

@@ -6,7 +6,7 @@
 #include "kparse/convert.h"
 #include "kparse/wrappers.h"
 #include "serde/schema.h"
-#include "wire/proto_wire.h"
+#include "base/wire/proto_wire.h"
 
 namespace kparse::serde {
 namespace {

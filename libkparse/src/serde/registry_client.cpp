@@ -18,7 +18,7 @@
 
 #include "kparse/version.h"
 #include "serde/schema_sources.h"
-#include "support/url.h"
+#include "base/support/url.h"
 
 namespace kparse::serde {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "tls/cursor.h"
 #include "tls/handshake.h"
-#include "wire/inet.h"
+#include "base/wire/inet.h"
 
 namespace kparse::tls {
 namespace {

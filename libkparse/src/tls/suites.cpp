@@ -10,7 +10,7 @@ namespace {
 constexpr auto gcm = Suite::Kind::gcm, chacha = Suite::Kind::chacha, cbc = Suite::Kind::cbc;
 constexpr auto sha1 = Hash::sha1, sha256 = Hash::sha256, sha384 = Hash::sha384;
 
-/// Ascending by number. Names: wire/tls_info.cpp.
+/// Ascending by number. Names: base/wire/tls_info.cpp.
 constexpr Suite suites[] = {
     {0x002f, false, cbc, 16, sha256, sha1, true},
     {0x0032, false, cbc, 16, sha256, sha1},

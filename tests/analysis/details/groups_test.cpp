@@ -4,7 +4,7 @@
 #include "analysis/groups/group_observer.h"
 #include "analysis/groups/group_out.h"
 #include "rig.h"
-#include "support.h"
+#include "../../model/support.h"
 
 namespace kparse::analysis::groups {
 namespace {

@@ -177,7 +177,7 @@ class Members(Case):
 
     def test_version_4_opens(self):
         # Saved with --details from two equal descriptions of a and b, and one of a alone. Never write it anew.
-        (group,) = self.merged(TESTS / "analysis/parts/version4.kps")["details"]["groups"]
+        (group,) = self.merged(TESTS / "analysis/saved/version4.kps")["details"]["groups"]
         self.assertEqual((group["members"], group["currentMembers"]), (2, 1))
 
     def test_a_first_join_has_the_client_id(self):

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <gtest/gtest.h>
 
-#include "headers/trace_context.h"
+#include "protocol/headers/trace_context.h"
 #include "kparse/record_walk.h"
 #include "rig.h"
-#include "support.h"
+#include "../../model/support.h"
 #include "analysis/trace/trace_observer.h"
 #include "analysis/trace/ways.h"
 

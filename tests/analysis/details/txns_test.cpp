@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "rig.h"
-#include "support.h"
+#include "../../model/support.h"
 #include "analysis/transactions/txn_observer.h"
 
 namespace kparse::analysis::txns {

@@ -4,8 +4,8 @@
 #include <deque>
 
 #include "kparse/tls_info.h"
-#include "model/brokers.h"
-#include "model/connections.h"
+#include "model/cluster/brokers.h"
+#include "model/network/connections.h"
 
 namespace kparse::model {
 namespace {

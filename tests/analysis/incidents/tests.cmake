@@ -6,7 +6,7 @@ foreach(script simulated real_captures timeline symptoms identities retransmissi
   kparse_script_test(incidents_${script} ${script}_test.py ${shared}/captures)
 endforeach()
 kparse_script_test(incidents_browser browser_test.py)
-kparse_test(brokers_test SOURCES brokers_test.cpp USES kparse_model)
+kparse_test(brokers_test SOURCES brokers_test.cpp USES kparse kparse_private)
 if(TARGET kparse_analysis_private)
   kparse_test(causes_test SOURCES causes_test.cpp USES kparse_analysis_private)
   add_executable(without_detector ${CMAKE_CURRENT_LIST_DIR}/without_detector.cpp)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/delayed_info.h"
+#include "analysis/pipeline/delayed_info.h"
 
 #include <gtest/gtest.h>
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "pipeline/filter.h"
+#include "analysis/pipeline/filter.h"
 
 using namespace kparse;
 using namespace kparse::analysis;

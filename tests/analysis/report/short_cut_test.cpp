@@ -4,7 +4,7 @@
 
 #include <functional>
 
-#include "../../core/session/build.h"
+#include "../../stream/session/build.h"
 #include "kparse/interpreter.h"
 #include "support.h"
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "../story/rig.h"
+#include "../details/rig.h"
 #include "kparse/analysis/render.h"
 #include "kparse/crc.h"
 #include "kparse/events.h"

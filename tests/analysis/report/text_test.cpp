@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "pipeline/not_seen.h"
+#include "analysis/pipeline/not_seen.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 #include "support.h"

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "analysis/report/report.h"
-#include "render/json_renderer.h"
+#include "analysis/render/json_renderer.h"
 #include "support.h"
 
 namespace kparse::analysis::report {

@@ -15,7 +15,7 @@
 #include <tuple>
 #include <vector>
 
-#include "diagnose/diagnoser.h"
+#include "checks/diagnose/diagnoser.h"
 #include "kparse/compress.h"
 #include "kparse/convert.h"
 

@@ -130,7 +130,7 @@ class Output(PartsCase):
         self.assertIn("only within each", self.text("merge", *parts))
 
     def test_the_incident_explains_a_loss(self):
-        fixture = (TESTS / "lint/fixtures/KP-RECORDS-LOST.yaml").read_text()
+        fixture = (TESTS / "checks/lint/fixtures/KP-RECORDS-LOST.yaml").read_text()
         script = textwrap.dedent(fixture.split("hit:")[1].split("miss:")[0])
         self.run_kparse("craft", "-", "lost.pcapng", stdin=script.encode())
         explained = {incident["cause"]: incident["findings"] for incident in self.report("lost.pcapng")["incidents"]}

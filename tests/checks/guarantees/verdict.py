@@ -36,7 +36,7 @@ class Verdict:
 
 
 def causes_in(table):
-    text = (ROOT / "libkparse/src/model/history" / table).read_text()
+    text = (ROOT / "libkparse/src/checks/guarantees" / table).read_text()
     return set(re.findall(r'\w\{\s*"([a-z-]+)",', text))
 
 

@@ -2,7 +2,7 @@
 // Verdicts against KIP-896 and what 4.1 takes; libraries; what the observer tells apart.
 #include <gtest/gtest.h>
 
-#include "../analysis/story/rig.h"
+#include "../../analysis/details/rig.h"
 #include "analysis/audit/audit.h"
 #include "analysis/audit/audit_observer.h"
 #include "kparse/releases.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Which findings a baseline hides, in both versions of the format.
-#include "common/lint/baseline.h"
+#include "options/lint/baseline.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

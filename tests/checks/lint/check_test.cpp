@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "diagnose/diagnoser.h"
+#include "checks/diagnose/diagnoser.h"
 
 namespace kparse {
 namespace {

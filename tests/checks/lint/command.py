@@ -146,7 +146,7 @@ for other in 'otel-traceparent.pcap', 'java-4.3-headers-lz4.pcap', path('runs.pc
 check('report without', 'findings' not in json.loads(run('report', '--no-lint', '--format', 'json', capture)[1]))
 
 # Release 0.2.0 reported this batch as KP-REC-HDR.
-moved = os.path.join(os.path.dirname(os.path.abspath(__file__)), '../data/captures/mistakes/record-characters-a.pcapng')
+moved = os.path.join(os.path.dirname(os.path.abspath(__file__)), '../../data/captures/mistakes/record-characters-a.pcapng')
 check('a moved finding', run('lint', '--fail-on', 'error', moved)[0] == 1 and 'KP-ENCODING' in run('lint', moved)[1])
 for version in 1, 2:
     for rule, topic, expected in ('KP-REC-HDR', 'orders', 0), ('KP-REC-HDR', 'other', 1), ('KP-BATCH-COUNT', 'orders', 1):

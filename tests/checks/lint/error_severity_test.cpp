@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The table of error codes against Kafka's own list, and what it says of APIs and rules.
-#include "lint/common/error_severity.h"
+#include "checks/lint/errors/error_severity.h"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 #include <string>
 
 #include "kparse/schema.h"
-#include "lint/common/error_rule.h"
+#include "checks/lint/errors/error_rule.h"
 
 namespace kparse::lint {
 namespace {

@@ -7,10 +7,10 @@
 #include <fstream>
 #include <sstream>
 
-#include "common/lint/catalogue.h"
+#include "options/lint/catalogue.h"
 #include "analysis/findings/findings_out.h"
 #include "kparse/analysis/render.h"
-#include "common/process/diagnostics.h"
+#include "process/diagnostics.h"
 
 namespace kparse::findings {
 namespace {

@@ -2,8 +2,8 @@
 // Lints connections with one planted mistake, which must give one finding and leave no trace in the events.
 #include <set>
 
-#include "../core/diagnose/planted_batches.h"
-#include "../core/diagnose/planted_messages.h"
+#include "../diagnose/planted_batches.h"
+#include "../diagnose/planted_messages.h"
 #include "kparse/interpreter.h"
 #include "kparse/lint.h"
 

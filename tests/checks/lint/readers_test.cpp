@@ -4,8 +4,8 @@
 #include <deque>
 
 #include "kparse/api_key.h"
-#include "lint/engine/engine.h"
-#include "model/readers.h"
+#include "checks/lint/engine/engine.h"
+#include "model/consumers/readers.h"
 
 namespace kparse::test {
 namespace {

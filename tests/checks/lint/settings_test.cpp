@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "common/lint/settings.h"
+#include "options/lint/settings.h"
 
 namespace kparse::findings {
 namespace {

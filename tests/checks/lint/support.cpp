@@ -10,12 +10,12 @@
 #include <stdexcept>
 
 #include "capture/file/pcapng_writer.h"
-#include "command/craft/item.h"
-#include "command/craft/script.h"
-#include "command/craft/timeline.h"
-#include "command/craft/yaml.h"
+#include "rewrite/craft/item.h"
+#include "rewrite/craft/script.h"
+#include "rewrite/craft/timeline.h"
+#include "rewrite/craft/yaml.h"
 #include "kparse/json.h"
-#include "pipeline/event_source.h"
+#include "analysis/pipeline/event_source.h"
 
 namespace kparse::test {
 namespace {
@@ -71,7 +71,7 @@ class TemporaryFile {
 
 }  // namespace
 
-std::string lint_folder(const std::string& name) { return std::string(KPARSE_SOURCE_DIR) + "/tests/lint/" + name; }
+std::string lint_folder(const std::string& name) { return std::string(KPARSE_SOURCE_DIR) + "/tests/checks/lint/" + name; }
 
 std::vector<std::string> fixtures_of(const std::string& folder) {
   std::vector<std::string> names;

@@ -23,7 +23,7 @@ struct Fixture {
   std::shared_ptr<serde::SchemaDecoder> decoder;  ///< Of the Avro schemas in `schemas`, by id; `options` points to it.
 };
 
-/// tests/lint/NAME.
+/// tests/checks/lint/NAME.
 [[nodiscard]] std::string lint_folder(const std::string& name);
 /// Files NAME.yaml of a folder, without .yaml, sorted.
 [[nodiscard]] std::vector<std::string> fixtures_of(const std::string& folder);

@@ -5,7 +5,7 @@
 #include <map>
 #include <random>
 
-#include "lint/engine/finding_table.h"
+#include "checks/lint/engine/finding_table.h"
 
 namespace kparse::lint {
 namespace {

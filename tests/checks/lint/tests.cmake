@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: MIT
 # Lint: a fixture for each rule, traffic that must stay quiet, the model-labelled findings of real captures, the catalogue page.
-kparse_test(lint_tables_test SOURCES check_test.cpp limits_test.cpp readers_test.cpp tables_test.cpp USES kparse_lint)
-kparse_test(lint_planted_test SOURCES planted_test.cpp USES kparse_lint)
+kparse_test(lint_tables_test SOURCES check_test.cpp limits_test.cpp readers_test.cpp tables_test.cpp USES kparse kparse_private)
+kparse_test(lint_planted_test SOURCES planted_test.cpp USES kparse kparse_private)
+kparse_test(lint_errors_test SOURCES error_severity_test.cpp USES kparse kparse_private)
 if(KPARSE_TOOLS)
   kparse_test(lint_fixtures_test SOURCES broker_messages_test.cpp fixtures_test.cpp quiet_test.cpp rates_test.cpp routine_test.cpp variants_test.cpp support.cpp
     USES kparse_tool_craft kparse_analysis_private kparse_serde)

@@ -8,7 +8,7 @@ import textwrap
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
-TABLE = ROOT / "tools/common/options/abbreviations.inc"
+TABLE = ROOT / "tools/options/abbreviations.inc"
 HEAD = """// SPDX-License-Identifier: MIT
 // The released options of each command, with "|" after the shortest abbreviation that worked. No later option can take
 // these. After recording a release, run tests/command/cli/abbreviations.py with --update.

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from kit.kparse_case import KparseCase
 
-FIXTURES = Path(__file__).resolve().parents[2] / "lint" / "fixtures"
+FIXTURES = Path(__file__).resolve().parents[2] / "checks" / "lint" / "fixtures"
 
 
 class Assignments(KparseCase):

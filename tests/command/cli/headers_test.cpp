@@ -27,7 +27,7 @@ const std::string& vector(const std::string& name) {
   static const auto all = [] {
     std::map<std::string, std::string> out;
     Document d;
-    d.Parse(read_file(fs::path(KPARSE_SOURCE_DIR) / "tests/core/headers/data/vectors.json").c_str());
+    d.Parse(read_file(fs::path(KPARSE_SOURCE_DIR) / "tests/protocol/headers/data/vectors.json").c_str());
     for (const auto& m : d.GetObject()) out[m.name.GetString()] = m.value.GetString();
     return out;
   }();

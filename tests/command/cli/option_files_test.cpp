@@ -10,8 +10,8 @@
 #include <gtest/gtest.h>
 
 #include "command/command_spec.h"
-#include "common/options/arguments.h"
-#include "common/options/command.h"
+#include "options/arguments.h"
+#include "options/command.h"
 #include "process.h"
 
 namespace kparse::cli {

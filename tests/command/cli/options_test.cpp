@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include "common/options/options.h"
+#include "options/options.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 #include <vector>
 
-#include "common/options/arguments.h"
-#include "common/options/command_line.h"
+#include "options/arguments.h"
+#include "options/command_line.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/time_text.h"
-#include "common/options/parse.h"
-#include "pipeline/selection_values.h"
+#include "process/time_text.h"
+#include "options/parse.h"
+#include "analysis/pipeline/selection_values.h"
 
 #include <gtest/gtest.h>
 

@@ -5,7 +5,7 @@
 #include <random>
 #include <string>
 
-#include "command/extract/redact_records.h"
+#include "rewrite/extract/redact_records.h"
 #include "kparse/record_walk.h"
 #include "kparse/record_writer.h"
 

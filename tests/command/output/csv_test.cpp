@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "render/csv.h"
+#include "analysis/render/csv.h"
 
 #include <gtest/gtest.h>
 
@@ -7,8 +7,8 @@
 #include <limits>
 #include <string>
 
-#include "common/process/diagnostics.h"
-#include "common/process/file_output.h"
+#include "process/diagnostics.h"
+#include "process/file_output.h"
 
 namespace kparse::cli {
 namespace {

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "kparse/analysis/render.h"
-#include "render/fitted_table.h"
-#include "render/page.h"
-#include "render/reflow.h"
+#include "analysis/render/fitted_table.h"
+#include "analysis/render/page.h"
+#include "analysis/render/reflow.h"
 
 namespace kparse::analysis {
 namespace {

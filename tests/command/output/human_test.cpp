@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/file_output.h"
+#include "process/file_output.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -12,7 +12,7 @@
 #include <sstream>
 #include <string>
 
-#include "common/process/diagnostics.h"
+#include "process/diagnostics.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The colour sequences are those of ECMA-48, section 8.3.117: 1 is bold, 31 is red, and 0 ends both.
-#include "render/page.h"
+#include "analysis/render/page.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 #include <algorithm>
 #include <random>

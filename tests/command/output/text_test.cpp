@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: MIT
-#include "render/text.h"
+#include "analysis/render/text.h"
 
 #include <gtest/gtest.h>
 
 #include <cstdlib>
 #include <string>
 
-#include "common/process/color.h"
-#include "common/process/diagnostics.h"
-#include "common/process/file_output.h"
-#include "render/table.h"
+#include "process/color.h"
+#include "process/diagnostics.h"
+#include "process/file_output.h"
+#include "analysis/render/table.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/whole_file.h"
+#include "process/whole_file.h"
 
 #include <gtest/gtest.h>
 

@@ -17,7 +17,7 @@ need("tshark")
 class Extcap(ProxyTest):
     def tshark(self, *options):
         (self.folder / "extcap").mkdir()
-        shutil.copy(Path(__file__).parents[3] / "tools/command/proxy/kparse-proxy", self.folder / "extcap")
+        shutil.copy(Path(__file__).parents[3] / "tools/proxy/kparse-proxy", self.folder / "extcap")
         # The second variable keeps the system's other extcap programs from being started.
         folders = {"WIRESHARK_CONFIG_DIR": str(self.folder), "WIRESHARK_EXTCAP_DIR": str(self.folder / "extcap")}
         environment = {**os.environ, **folders, "KPARSE": KPARSE}

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 // Refusals and address rewriting for every version of every API.
-#include "command/proxy/refusal.h"
+#include "proxy/refusal.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 #include <string>
 
-#include "command/proxy/rewrite.h"
+#include "proxy/rewrite.h"
 #include "kparse/builder.h"
 
 namespace kparse::proxy {

@@ -4,12 +4,12 @@ find_package(RapidJSON REQUIRED)
 set(interop ${CMAKE_CURRENT_LIST_DIR})
 add_executable(interop
   ${interop}/main.cpp ${interop}/records.cpp ${interop}/xerial.cpp ${interop}/messages.cpp
-  ${interop}/../../core/encode/encoding.cpp ${interop}/../../core/encode/generator.cpp ${interop}/../../core/decode/support.cpp
-  ${interop}/../../core/dump/json_check.cpp ${interop}/../../../tools/common/commands/json_source.cpp)
+  ${interop}/../../protocol/encode/encoding.cpp ${interop}/../../protocol/encode/generator.cpp ${interop}/../../protocol/decode/support.cpp
+  ${interop}/../../protocol/dump/json_check.cpp ${interop}/../../../tools/command/shared/json_source.cpp)
 set_target_properties(interop PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-target_link_libraries(interop PRIVATE kparse_records kparse_encode kparse_dump GTest::gtest)
+target_link_libraries(interop PRIVATE kparse_protocol kparse_private GTest::gtest)
 target_include_directories(interop SYSTEM PRIVATE ${RAPIDJSON_INCLUDE_DIRS})
-target_include_directories(interop PRIVATE ${interop}/../../core/encode ${interop}/../../core/decode ${interop}/../../core/dump
+target_include_directories(interop PRIVATE ${interop}/../../protocol/encode ${interop}/../../protocol/decode ${interop}/../../protocol/dump
                                            ${PROJECT_SOURCE_DIR}/tools)
 target_compile_definitions(interop PRIVATE KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" KPARSE_BINARY_DIR="${CMAKE_BINARY_DIR}")
 add_test(NAME interop_kafka_clients

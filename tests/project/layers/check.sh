@@ -67,19 +67,19 @@ done
 while read -r hit; do fault "$hit: not in the library"; done < <(
   grep -rnE '^ *# *include +[<"](absl|fmt|rapidjson|CLI|pcap)' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
     grep -vE "$analysis|^libkparse/src/serde/.*<rapidjson/|^libkparse/src/serde/protobuf/versions.h:.*<absl/log/")
-while read -r hit; do fault "$hit: Abseil's containers are not exception-safe; use support/hash_table.h"; done < <(
+while read -r hit; do fault "$hit: Abseil's containers are not exception-safe; use base/support/hash_table.h"; done < <(
   grep -rnE '^ *# *include +[<"]absl/container' --exclude=hash_table.h libkparse/src)
 while read -r hit; do fault "$hit: OpenSSL belongs to the layer tls and to the proxy's channel"; done < <(
   grep -rnE '^ *# *include +[<"]openssl/' --include='*.h' --include='*.cpp' libkparse dissector tools |
-    grep -vE '^(libkparse/src/tls/|tools/command/proxy/((channel|tls_stores|pkcs12_store|java_keys).cpp|key_stores.h):)')
+    grep -vE '^(libkparse/src/tls/|tools/proxy/((channel|tls_stores|pkcs12_store|java_keys).cpp|key_stores.h):)')
 while read -r hit; do fault "$hit: the library neither prints nor ends the program nor throws"; done < <(
   grep -rnE '\b(std::(cout|cerr|printf|abort|exit|terminate)|printf *\(|throw |abort *\()' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
-    grep -vE 'wire/error.cpp:.*throw std::bad_alloc|serde/schema.h:.*throw Failure|^[^:]*:[0-9]+: *(//|\*)|//.*(throw|abort|print)|"[^"]*(throw|abort|print)[^"]*"')
+    grep -vE 'base/wire/error.cpp:.*throw std::bad_alloc|serde/schema.h:.*throw Failure|^[^:]*:[0-9]+: *(//|\*)|//.*(throw|abort|print)|"[^"]*(throw|abort|print)[^"]*"')
 while read -r hit; do fault "$hit: settings of the process belong to the command"; done < <(
   grep -rnE '\b(getenv|setenv|mallopt|malloc_trim|madvise|sigaction|signal|pthread_sigmask|sigprocmask|set_terminate|set_new_handler|setlocale|atexit) *\(' \
     --include='*.h' --include='*.cpp' libkparse/src libkparse/include)
 while read -r hit; do fault "$hit: rules and detectors use the model's PerConnection and PerRequest"; done < <(
-  grep -rnE '\b(Connection|Request)Map\b|(connection|request)_map\.h' libkparse/src/lint libkparse/src/analysis/incidents)
+  grep -rnE '\b(Connection|Request)Map\b|(connection|request)_map\.h' libkparse/src/checks/lint libkparse/src/analysis/incidents)
 while read -r hit; do fault "$hit: nothing includes tests"; done < <(
   grep -rnE '^ *# *include +"(\.\./)*tests/' --include='*.h' --include='*.cpp' libkparse tools dissector samples)
 

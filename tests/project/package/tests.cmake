@@ -4,7 +4,7 @@
 if(NOT KPARSE_SANITIZE)
   # A shared library that lacks a dependency fails to link. Otherwise only a release would show it.
   add_custom_target(shared_libraries ALL)
-  foreach(library kparse_shared kparse_tls_shared kparse_analysis_shared kparse_serde_shared)
+  foreach(library kparse_protocol_shared kparse_shared kparse_tls_shared kparse_analysis_shared kparse_serde_shared)
     if(TARGET ${library})
       add_dependencies(shared_libraries ${library})
     endif()

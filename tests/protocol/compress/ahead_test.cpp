@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "compress/decompressed_ahead.h"
+#include "protocol/compress/decompressed_ahead.h"
 #include "support.h"
 
 namespace kparse::test {

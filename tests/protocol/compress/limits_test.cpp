@@ -9,7 +9,7 @@
 
 #include <random>
 
-#include "compress/scratch.h"
+#include "protocol/compress/scratch.h"
 #include "support.h"
 
 namespace kparse::test {

@@ -3,7 +3,7 @@
 
 #include "json_check.h"
 #include "kparse/payload.h"
-#include "schema/secrets.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse::test {
 namespace {

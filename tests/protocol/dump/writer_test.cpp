@@ -7,7 +7,7 @@
 #include <memory>
 #include <random>
 
-#include "dump/easy_run.h"
+#include "protocol/dump/easy_run.h"
 #include "json_check.h"
 #include "kparse/header_writer.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "encoding.h"
 
-#include "common/commands/json_source.h"
+#include "command/shared/json_source.h"
 
 namespace kparse::test {
 

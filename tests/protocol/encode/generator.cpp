@@ -4,8 +4,8 @@
 #include <rapidjson/stringbuffer.h>
 #include <rapidjson/writer.h>
 
-#include "encode/fields.h"
-#include "encode/scalar.h"
+#include "protocol/encode/fields.h"
+#include "protocol/encode/scalar.h"
 #include "kparse/json.h"
 
 namespace kparse::test {

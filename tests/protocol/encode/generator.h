@@ -7,7 +7,7 @@
 #include <random>
 #include <string>
 
-#include "common/commands/json_source.h"
+#include "command/shared/json_source.h"
 #include "kparse/schema.h"
 
 namespace kparse::test {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "encode/fields.h"
+#include "protocol/encode/fields.h"
 #include "encoding.h"
 
 namespace kparse::test {

@@ -281,9 +281,9 @@ TEST(Carriers, WhatCoordinatorsKeepIsNone) {
   EXPECT_EQ(found(r), "");
 }
 
-/// Lines "timestamp hex" of tests/core/headers/data/plain_values.txt.
+/// Lines "timestamp hex" of tests/protocol/headers/data/plain_values.txt.
 TEST(Carriers, PlainValuesOfRealProgramsAreNone) {
-  std::ifstream in(std::string(KPARSE_SOURCE_DIR) + "/tests/core/headers/data/plain_values.txt");
+  std::ifstream in(std::string(KPARSE_SOURCE_DIR) + "/tests/protocol/headers/data/plain_values.txt");
   int values = 0;
   for (std::string line; std::getline(in, line);) {
     if (line.empty() || line[0] == '#') continue;

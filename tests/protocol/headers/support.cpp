@@ -14,7 +14,7 @@ namespace {
 
 const rapidjson::Document& document() {
   static const rapidjson::Document parsed = [] {
-    std::ifstream in(std::string(KPARSE_SOURCE_DIR) + "/tests/core/headers/data/vectors.json");
+    std::ifstream in(std::string(KPARSE_SOURCE_DIR) + "/tests/protocol/headers/data/vectors.json");
     const std::string text(std::istreambuf_iterator<char>(in), {});
     rapidjson::Document d;
     d.Parse(text.c_str());

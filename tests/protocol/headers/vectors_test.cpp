@@ -323,7 +323,7 @@ TEST(Vectors, AreThoseOfTheFormatDescription) {
     std::ifstream in(p, std::ios::binary);
     return std::string(std::istreambuf_iterator<char>(in), {});
   };
-  EXPECT_EQ(read(KPARSE_SOURCE_DIR "/tests/core/headers/data/vectors.json"), read(theirs));
+  EXPECT_EQ(read(KPARSE_SOURCE_DIR "/tests/protocol/headers/data/vectors.json"), read(theirs));
 }
 
 }  // namespace

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "command/schema_about.h"
-#include "common/options/schema_find.h"
+#include "options/schema_find.h"
 #include "command/schema_json.h"
 
 namespace kparse::cli {

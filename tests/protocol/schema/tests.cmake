@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 kparse_test(schema_test
   SOURCES layout_test.cpp lookup_test.cpp releases_test.cpp marks_test.cpp
-  USES kparse_schema)
+  USES kparse_protocol kparse_private)
 if(RapidJSON_FOUND)
   kparse_test(kschema_test
     SOURCES compile_test.cpp import_test.cpp

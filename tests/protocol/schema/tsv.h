@@ -9,7 +9,7 @@
 namespace kparse::test {
 
 inline std::vector<std::vector<std::string>> read_tsv(const std::string& name, bool heading = false) {
-  std::ifstream in(std::string(KPARSE_SOURCE_DIR) + "/tests/core/schema/data/" + name);
+  std::ifstream in(std::string(KPARSE_SOURCE_DIR) + "/tests/protocol/schema/data/" + name);
   std::vector<std::vector<std::string>> rows;
   std::string line;
   if (!heading) std::getline(in, line);

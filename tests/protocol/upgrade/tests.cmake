@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: MIT
 kparse_test(upgrade_test
   SOURCES upgrade_test.cpp
-  USES kparse_schema)
+  USES kparse_protocol kparse_private)

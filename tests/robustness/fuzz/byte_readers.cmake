@@ -9,7 +9,7 @@ add_executable(byte_readers_test
   ${folder}/messages.cpp ${folder}/payloads.cpp ${folder}/records.cpp ${folder}/replay_test.cpp ${folder}/talk.cpp ${json_source})
 set_target_properties(byte_readers_test PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 target_link_libraries(byte_readers_test PRIVATE
-  kparse_dump kparse_encode kparse_frame kparse_headers kparse_capture GTest::gtest_main)
+  kparse_frame kparse_capture GTest::gtest_main)
 target_include_directories(byte_readers_test PRIVATE $<TARGET_PROPERTY:kparse_fuzz_targets,INCLUDE_DIRECTORIES>)
 target_compile_definitions(byte_readers_test PRIVATE KPARSE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 kparse_unoptimised(byte_readers_test)

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <optional>
 
-#include "../../core/session/recorder.h"
+#include "../../stream/session/recorder.h"
 #include "analysis/diff/profile.h"
 #include "observed.h"
-#include "render/text.h"
+#include "analysis/render/text.h"
 #include "paper.h"
 #include "analysis/records/record_json.h"
 #include "analysis/records/record_observer.h"

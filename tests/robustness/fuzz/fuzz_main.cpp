@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// libFuzzer's entry: KPARSE_FUZZ_TARGET is a function of targets.h, or of fuzz.h in tests/core/tls.
+// libFuzzer's entry: KPARSE_FUZZ_TARGET is a function of targets.h, or of fuzz.h in tests/tls.
 #include <cstddef>
 #include <cstdint>
 

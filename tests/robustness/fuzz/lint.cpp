@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/lint.h"
 
-#include "common/lint/baseline.h"
+#include "options/lint/baseline.h"
 #include "analysis/findings/findings_out.h"
 #include "memory_file.h"
 #include "observed.h"

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "dump/internal_log.h"
+#include "protocol/dump/internal_log.h"
 #include "kparse/analysis/listing.h"
 #include "memory_file.h"
 #include "targets.h"

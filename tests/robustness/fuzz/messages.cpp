@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "common/commands/json_source.h"
+#include "command/shared/json_source.h"
 #include "kparse/encode.h"
 #include "kparse/json.h"
 #include "kparse/tree.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "diagnose/diagnoser.h"
+#include "checks/diagnose/diagnoser.h"
 #include "input.h"
 #include "kparse/check.h"
 #include "kparse/convert.h"

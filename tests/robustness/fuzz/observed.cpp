@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "observed.h"
 
-#include "pipeline/dialog.h"
+#include "analysis/pipeline/dialog.h"
 
 namespace kparse::fuzz {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "kparse/crc.h"
-#include "model/explanation.h"
+#include "model/core/explanation.h"
 #include "summaries.h"
 #include "targets.h"
 

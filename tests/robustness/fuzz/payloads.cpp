@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "dump/typed_headers.h"
-#include "headers/amqp_value.h"
+#include "protocol/dump/typed_headers.h"
+#include "protocol/headers/amqp_value.h"
 #include "input.h"
 #include "kparse/carriers.h"
 #include "kparse/draft_headers.h"

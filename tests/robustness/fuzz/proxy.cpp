@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "command/conform/judge.h"
-#include "command/proxy/java_store.h"
-#include "command/proxy/properties.h"
-#include "command/proxy/relay.h"
+#include "proxy/conform/judge.h"
+#include "proxy/java_store.h"
+#include "proxy/properties.h"
+#include "proxy/relay.h"
 #include "input.h"
 #include "targets.h"
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/records.h"
 
-#include "decode/cut_records.h"
+#include "protocol/decode/cut_records.h"
 #include "input.h"
 #include "kparse/draft_headers.h"
 #include "kparse/json.h"
 #include "kparse/record_walk.h"
 #include "paper.h"
-#include "records/cut_batch.h"
+#include "protocol/records/cut_batch.h"
 #include "targets.h"
 
 namespace kparse::fuzz {

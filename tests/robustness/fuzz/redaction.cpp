@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "capture/net/decoder.h"
-#include "command/extract/envelope.h"
-#include "command/extract/packet_redactor.h"
-#include "command/extract/padding.h"
+#include "rewrite/extract/envelope.h"
+#include "rewrite/extract/packet_redactor.h"
+#include "rewrite/extract/padding.h"
 #include "input.h"
 #include "targets.h"
 

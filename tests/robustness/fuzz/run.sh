@@ -27,7 +27,7 @@ mkdir -p "$findings"
 
 corpus_of() {
   case $1 in
-    tls_*) echo "tests/core/tls/data/${1#tls_}.corpus" ;;
+    tls_*) echo "tests/tls/data/${1#tls_}.corpus" ;;
     *) echo "tests/robustness/fuzz/corpus/$1.corpus" ;;
   esac
 }

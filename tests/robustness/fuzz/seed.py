@@ -168,7 +168,7 @@ def records(shared, out):
 
 def texts(out):
     root = os.path.join(HERE, "..", "..", "..")
-    for path in glob.glob(os.path.join(root, "samples", "captures", "crafted", "*")) + glob.glob(os.path.join(root, "tests", "lint", "fixtures", "*.yaml")):
+    for path in glob.glob(os.path.join(root, "samples", "captures", "crafted", "*")) + glob.glob(os.path.join(root, "tests", "checks", "lint", "fixtures", "*.yaml")):
         with open(path, "rb") as f:
             out.add("craft", f.read())
     register = b"# ours\nkey 4711 acme.tenant whom it belongs to\nkey 0x00110010 app.name\nkey -3 x\nheader x-acme-* acme our gateway's\n"

@@ -7,9 +7,9 @@
 
 #include "input.h"
 #include "kparse/json.h"
-#include "support/json_dom.h"
+#include "base/support/json_dom.h"
 #include "targets.h"
-#include "wire/schema_id.h"
+#include "base/wire/schema_id.h"
 
 namespace kparse::fuzz {
 namespace {

@@ -8,14 +8,14 @@ if(KPARSE_TOOLS)
   add_library(kparse_fuzz_targets STATIC EXCLUDE_FROM_ALL
     ${folder}/captures.cpp ${folder}/codecs.cpp ${folder}/corpus.cpp ${folder}/dialogue.cpp ${folder}/frames.cpp ${folder}/lint.cpp
     ${folder}/messages.cpp ${folder}/mistakes.cpp ${folder}/observed.cpp ${folder}/parts.cpp ${folder}/payloads.cpp ${folder}/proxy.cpp ${folder}/records.cpp ${folder}/serde.cpp ${folder}/talk.cpp
-    ${folder}/summaries.cpp ${folder}/targets.cpp ${folder}/texts.cpp ${folder}/typed.cpp ${PROJECT_SOURCE_DIR}/tools/common/commands/json_source.cpp
+    ${folder}/summaries.cpp ${folder}/targets.cpp ${folder}/texts.cpp ${folder}/typed.cpp ${PROJECT_SOURCE_DIR}/tools/command/shared/json_source.cpp
     ${folder}/frame_records.cpp ${folder}/log_segment.cpp ${folder}/redaction.cpp ${folder}/unmatched.cpp ${folder}/plugin.cpp ${PROJECT_SOURCE_DIR}/dissector/records/content_type.cpp ${PROJECT_SOURCE_DIR}/dissector/stream/segment_search.cpp
     ${PROJECT_SOURCE_DIR}/dissector/records/broken_record.cpp ${PROJECT_SOURCE_DIR}/dissector/common/tshark_options.cpp
     ${PROJECT_SOURCE_DIR}/dissector/records/header_field_names.cpp)
   target_include_directories(kparse_fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/dissector/common
     ${PROJECT_SOURCE_DIR}/dissector/records
     ${PROJECT_SOURCE_DIR}/dissector/stream)
-  target_link_libraries(kparse_fuzz_targets PUBLIC kparse_lint kparse_headers kparse_encode kparse_analysis_private kparse_tool_lint kparse_tool_craft kparse_tool_paste
+  target_link_libraries(kparse_fuzz_targets PUBLIC kparse_analysis_private kparse_tool_lint kparse_tool_craft kparse_tool_paste
     kparse_tool_extract kparse_tool_relay kparse_tool_verdicts kparse_serde)
   target_include_directories(kparse_fuzz_targets SYSTEM PUBLIC ${RAPIDJSON_INCLUDE_DIRS})
 

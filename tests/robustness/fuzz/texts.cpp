@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 // Files that people write.
-#include "common/process/topic_list.h"
-#include "command/craft/item.h"
-#include "command/craft/script.h"
-#include "command/craft/timeline.h"
+#include "process/topic_list.h"
+#include "rewrite/craft/item.h"
+#include "rewrite/craft/script.h"
+#include "rewrite/craft/timeline.h"
 #include "input.h"
 #include "kparse/convert.h"
 #include "kparse/header_register.h"
-#include "common/lint/baseline.h"
-#include "common/lint/settings.h"
+#include "options/lint/baseline.h"
+#include "options/lint/settings.h"
 #include "memory_file.h"
 #include "targets.h"
 

@@ -22,7 +22,7 @@ RUNS = {
     "lint": [["--all"], []],
     "audit": [[]],
     "decode": None, "encode": None, "schema": None, "headers": None, "xerial": None, "rules": None, "craft": None,
-    "merge": None,      # tests/analysis/parts has it
+    "merge": None,      # tests/analysis/saved has it
     "man": None, "completions": None,
     "conform": None,    # reads no capture
     "proxy": None,      # reads no capture

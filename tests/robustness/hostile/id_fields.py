@@ -9,7 +9,7 @@ from kit.paths import ROOT
 
 LIBRARY = ROOT / "libkparse"
 
-# The kind of id that a mark, an entity or a Part of session/parts.cpp stands for. An unlisted one is an error.
+# The kind of id that a mark, an entity or a Part of stream/session/parts.cpp stands for. An unlisted one is an error.
 KINDS = {
     "topic": "topic topicName topics row_topic",
     "topic_id": "topicId row_topic_id",
@@ -72,14 +72,14 @@ def kind_of(word):
 
 
 def read_parts():
-    """For each API key in session/parts.cpp, the kind of each path that is read."""
-    source = (LIBRARY / "src/session/parts.cpp").read_text()
+    """For each API key in stream/session/parts.cpp, the kind of each path that is read."""
+    source = (LIBRARY / "src/stream/session/parts.cpp").read_text()
     tables = {
         name: {path: kind_of(part) for path, part in re.findall(r'\{"([\w.]+)", Part::(\w+)\}', rows)}
         for name, rows in re.findall(r"constexpr Named (\w+)\[\] = \{(.*?)\n\};", source, re.S)
     }
     parts = {int(key): tables[name] for key, name in re.findall(r"\{(\d+), (\w+)\}", source)}
-    assert parts and all(parts.values()), "the tables of session/parts.cpp were not found"
+    assert parts and all(parts.values()), "the tables of stream/session/parts.cpp were not found"
     return parts
 
 
@@ -114,8 +114,8 @@ def read_apis(parts):
 
 def read_by_model(apis, parts):
     """The APIs for which the session layer emits events of their own, or of which the model names a field."""
-    words = set(re.findall(r"api_key::(\w+)", (LIBRARY / "src/session/detail_reader.cpp").read_text()))
-    for path in [*(LIBRARY / "src/model").rglob("*.*"), *(LIBRARY / "src/session").iterdir()]:
+    words = set(re.findall(r"api_key::(\w+)", (LIBRARY / "src/stream/session/detail_reader.cpp").read_text()))
+    for path in [*(LIBRARY / "src/model").rglob("*.*"), *(LIBRARY / "src/checks/guarantees").iterdir(), *(LIBRARY / "src/stream/session").iterdir()]:
         words |= set(re.findall(r"node::(\w+)_(?:request|response)\b", path.read_text()))
     names = {word.replace("_", "") for word in words}
     return [api for api in apis.values() if api.key in parts or api.name.lower() in names]

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # The command against captures that mean it ill, or that lack something. The scripts make their own.
-kparse_test(hostile_classes_test SOURCES classes_test.cpp USES kparse_dump kparse_records kparse_encode kparse_decode)
+kparse_test(hostile_classes_test SOURCES classes_test.cpp USES kparse_protocol kparse_private)
 foreach(test secrets escapes limits)
   kparse_script_test(hostile_${test} ${test}.py)
 endforeach()

@@ -8,7 +8,7 @@
 #include <random>
 #include <set>
 
-#include "../decode/support.h"
+#include "../../protocol/decode/support.h"
 #include "kparse/connection.h"
 #include "kparse/encode.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "frame/spare_buffers.h"
+#include "stream/frame/spare_buffers.h"
 
 #include <gtest/gtest.h>
 

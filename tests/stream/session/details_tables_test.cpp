@@ -2,8 +2,8 @@
 // What connections know together of sessions and producers, and the requests that are kept: how they follow, and their bounds.
 #include <gtest/gtest.h>
 
-#include "session/cluster_state.h"
-#include "session/kept_requests.h"
+#include "stream/session/cluster_state.h"
+#include "stream/session/kept_requests.h"
 
 namespace kparse {
 namespace {

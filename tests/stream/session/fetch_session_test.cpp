@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "session/cluster_state.h"
+#include "stream/session/cluster_state.h"
 
 namespace kparse::test {
 namespace {

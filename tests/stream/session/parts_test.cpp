@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/parts.h"
+#include "stream/session/parts.h"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@ namespace {
 
 TEST(FieldParts, EveryPathMatchesAField) {
   for (const std::string_view path : unmatched_part_paths())
-    ADD_FAILURE() << "session/parts.cpp names " << path << ", which matches no field of the schema";
+    ADD_FAILURE() << "stream/session/parts.cpp names " << path << ", which matches no field of the schema";
 }
 
 }  // namespace

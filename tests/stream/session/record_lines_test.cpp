@@ -12,7 +12,7 @@
 #include "analysis/records/record_json.h"
 #include "analysis/records/record_rows.h"
 #include "analysis/records/record_text.h"
-#include "render/csv_renderer.h"
+#include "analysis/render/csv_renderer.h"
 
 namespace kparse::analysis {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/routine_body.h"
+#include "stream/session/routine_body.h"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "common/options/option_table.h"
+#include "options/option_table.h"
 #include "kparse/lint.h"
 
 namespace kparse::c {

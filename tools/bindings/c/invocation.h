@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "bindings/c/result.h"
-#include "common/options/report_setup.h"
+#include "options/report_setup.h"
 
 namespace kparse::c {
 

@@ -8,12 +8,12 @@
 #include "analysis/sheets/tables.h"
 #include "bindings/c/invocation.h"
 #include "bindings/c/summary.h"
-#include "common/options/option_kinds.h"
+#include "options/option_kinds.h"
 #include "kparse/analysis/inputs.h"
-#include "pipeline/not_seen.h"
-#include "render/csv_renderer.h"
-#include "render/json_renderer.h"
-#include "support/url.h"
+#include "analysis/pipeline/not_seen.h"
+#include "analysis/render/csv_renderer.h"
+#include "analysis/render/json_renderer.h"
+#include "base/support/url.h"
 
 using namespace kparse;
 using namespace kparse::c;

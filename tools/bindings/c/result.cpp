@@ -5,8 +5,8 @@
 #include <new>
 
 #include "kparse/version.h"
-#include "render/text.h"
-#include "support/url.h"
+#include "analysis/render/text.h"
+#include "base/support/url.h"
 
 namespace kparse::c {
 namespace {

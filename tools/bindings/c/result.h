@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "common/process/library.h"
+#include "process/library.h"
 #include "kparse/analysis/status.h"
 #include "kparse/c.h"
 

@@ -10,7 +10,7 @@
 
 #include "bindings/c/arrow_builder.h"
 #include "bindings/c/invocation.h"
-#include "common/options/output_guard.h"
+#include "options/output_guard.h"
 
 using namespace kparse;
 using namespace kparse::c;

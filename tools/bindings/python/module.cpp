@@ -13,7 +13,7 @@
 
 #include "bindings/python/interpreter.h"
 #include "bindings/python/rows.h"
-#include "support/url.h"
+#include "base/support/url.h"
 
 namespace nb = nanobind;
 

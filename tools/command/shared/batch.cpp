@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "common/commands/batch.h"
+#include "command/shared/batch.h"
 
-#include "common/commands/byte_input.h"
-#include "common/commands/json_brackets.h"
-#include "common/process/interrupt.h"
-#include "common/process/memory_file.h"
+#include "command/shared/byte_input.h"
+#include "command/shared/json_brackets.h"
+#include "process/interrupt.h"
+#include "process/memory_file.h"
 
 #include <sys/stat.h>
 

@@ -11,7 +11,7 @@
 #include <rapidjson/document.h>
 
 #include "kparse/json.h"
-#include "common/options/command.h"
+#include "options/command.h"
 
 namespace kparse::cli {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/commands/byte_input.h"
+#include "command/shared/byte_input.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "common/process/words.h"
-#include "common/commands/batch.h"
-#include "common/commands/byte_input.h"
-#include "common/commands/decode_command.h"
+#include "process/words.h"
+#include "command/shared/batch.h"
+#include "command/shared/byte_input.h"
+#include "command/shared/decode_command.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // kparse decode: message bytes, record batches and payloads to JSON, without a capture.
-#include "common/commands/decode_command.h"
+#include "command/shared/decode_command.h"
 
 #include <unistd.h>
 
@@ -12,18 +12,18 @@
 #include <fmt/format.h>
 
 #include "capture/file/log_segment.h"
-#include "common/commands/batch.h"
-#include "common/commands/byte_input.h"
-#include "common/commands/check_status.h"
-#include "common/options/command.h"
-#include "common/commands/decode_input.h"
-#include "common/commands/decode_printer.h"
-#include "common/options/header_setup.h"
-#include "common/commands/message_name.h"
-#include "common/options/option_kinds.h"
-#include "common/options/schema_find.h"
-#include "common/lint/settings.h"
-#include "pipeline/log_segment_files.h"
+#include "command/shared/batch.h"
+#include "command/shared/byte_input.h"
+#include "options/check_status.h"
+#include "options/command.h"
+#include "command/shared/decode_input.h"
+#include "command/shared/decode_printer.h"
+#include "options/header_setup.h"
+#include "command/shared/message_name.h"
+#include "options/option_kinds.h"
+#include "options/schema_find.h"
+#include "options/lint/settings.h"
+#include "analysis/pipeline/log_segment_files.h"
 
 namespace kparse::cli {
 namespace {

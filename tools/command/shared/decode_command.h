@@ -10,8 +10,8 @@
 
 #include "kparse/decode.h"
 #include "kparse/json.h"
-#include "common/process/file_output.h"
-#include "common/commands/decode_findings.h"
+#include "process/file_output.h"
+#include "command/shared/decode_findings.h"
 
 namespace kparse::cli {
 

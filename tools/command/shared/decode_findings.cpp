@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/commands/decode_findings.h"
+#include "command/shared/decode_findings.h"
 
 #include <algorithm>
 

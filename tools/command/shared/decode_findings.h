@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "common/paste/readings.h"
-#include "common/process/diagnostics.h"
+#include "paste/readings.h"
+#include "process/diagnostics.h"
 #include "kparse/json.h"
-#include "lint/engine/checker.h"
+#include "checks/lint/engine/checker.h"
 
 namespace kparse::cli {
 

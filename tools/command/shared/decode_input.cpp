@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/commands/decode_input.h"
+#include "command/shared/decode_input.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -11,9 +11,9 @@
 
 #include "capture/file/head.h"
 #include "capture/file/other_files.h"
-#include "common/commands/byte_input.h"
-#include "common/paste/readings.h"
-#include "support/url.h"
+#include "command/shared/byte_input.h"
+#include "paste/readings.h"
+#include "base/support/url.h"
 
 namespace kparse::cli {
 namespace {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "common/options/command.h"
-#include "common/paste/paste.h"
+#include "options/command.h"
+#include "paste/paste.h"
 
 namespace kparse::cli {
 

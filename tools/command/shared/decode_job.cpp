@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
-#include "common/commands/decode_command.h"
-#include "common/commands/message_name.h"
-#include "common/paste/cut_body.h"
-#include "decode/misread.h"
-#include "dump/internal_log.h"
+#include "command/shared/decode_command.h"
+#include "command/shared/message_name.h"
+#include "paste/cut_body.h"
+#include "protocol/decode/misread.h"
+#include "protocol/dump/internal_log.h"
 #include "kparse/payload.h"
 
 namespace kparse::cli {

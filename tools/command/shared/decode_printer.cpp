@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: MIT
-#include "common/commands/decode_printer.h"
+#include "command/shared/decode_printer.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "common/paste/cut_body.h"
-#include "common/paste/recognise.h"
-#include "common/process/words.h"
-#include "decode/error_text.h"
-#include "render/human.h"
+#include "paste/cut_body.h"
+#include "paste/recognise.h"
+#include "process/words.h"
+#include "protocol/decode/error_text.h"
+#include "analysis/render/human.h"
 
 namespace kparse::cli {
 namespace {

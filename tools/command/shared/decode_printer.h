@@ -4,11 +4,11 @@
 
 #include <vector>
 
-#include "common/commands/decode_command.h"
-#include "common/options/command.h"
-#include "common/paste/hex_view.h"
-#include "common/paste/paste.h"
-#include "common/paste/readings.h"
+#include "command/shared/decode_command.h"
+#include "options/command.h"
+#include "paste/hex_view.h"
+#include "paste/paste.h"
+#include "paste/readings.h"
 
 namespace kparse::cli {
 

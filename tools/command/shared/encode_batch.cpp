@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "common/commands/batch.h"
-#include "common/commands/encode_command.h"
+#include "command/shared/batch.h"
+#include "command/shared/encode_command.h"
 
 namespace kparse::cli {
 namespace {

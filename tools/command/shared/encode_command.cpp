@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // kparse encode: Kafka's JSON to message bytes.
-#include "common/commands/encode_command.h"
+#include "command/shared/encode_command.h"
 
 #include <cerrno>
 #include <cstring>
@@ -8,11 +8,11 @@
 
 #include <fmt/format.h>
 
-#include "common/commands/batch.h"
-#include "common/commands/byte_input.h"
-#include "common/commands/json_brackets.h"
-#include "common/options/command.h"
-#include "common/options/option_kinds.h"
+#include "command/shared/batch.h"
+#include "command/shared/byte_input.h"
+#include "command/shared/json_brackets.h"
+#include "options/command.h"
+#include "options/option_kinds.h"
 #include "kparse/convert.h"
 
 namespace kparse::cli {

@@ -9,10 +9,10 @@
 
 #include <rapidjson/document.h>
 
-#include "common/commands/json_source.h"
+#include "command/shared/json_source.h"
 #include "kparse/encode.h"
 #include "kparse/json.h"
-#include "common/process/file_output.h"
+#include "process/file_output.h"
 
 namespace kparse::cli {
 

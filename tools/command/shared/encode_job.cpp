@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <fmt/format.h>
 
-#include "common/commands/batch.h"
-#include "common/commands/encode_command.h"
-#include "common/commands/message_name.h"
+#include "command/shared/batch.h"
+#include "command/shared/encode_command.h"
+#include "command/shared/message_name.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/commands/finding_stream.h"
+#include "command/shared/finding_stream.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "analysis/findings/findings_out.h"
-#include "pipeline/reading.h"
-#include "render/json_renderer.h"
+#include "analysis/pipeline/reading.h"
+#include "analysis/render/json_renderer.h"
 
 namespace kparse::cli {
 

@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
-#include "common/lint/baseline.h"
-#include "common/options/command.h"
+#include "options/lint/baseline.h"
+#include "options/command.h"
 #include "kparse/lint.h"
 
 namespace kparse::cli {

@@ -2,10 +2,10 @@
 // kparse frames: one line per request and response.
 #include <memory>
 
-#include "common/options/command.h"
-#include "common/options/header_setup.h"
-#include "common/options/option_kinds.h"
-#include "common/options/packet_option.h"
+#include "options/command.h"
+#include "options/header_setup.h"
+#include "options/option_kinds.h"
+#include "options/packet_option.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/commands/json_source.h"
+#include "command/shared/json_source.h"
 
 namespace kparse::cli {
 namespace {

@@ -2,9 +2,9 @@
 // kparse lint: what is wrong or risky.
 #include <memory>
 
-#include "common/options/command.h"
-#include "common/options/header_setup.h"
-#include "common/commands/lint_run.h"
+#include "options/command.h"
+#include "options/header_setup.h"
+#include "command/shared/lint_run.h"
 
 namespace kparse::cli {
 namespace {

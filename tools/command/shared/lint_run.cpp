@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: MIT
-#include "common/commands/lint_run.h"
+#include "command/shared/lint_run.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
 #include "analysis/findings/findings_out.h"
-#include "common/commands/check_status.h"
-#include "common/commands/finding_stream.h"
-#include "common/options/live_input.h"
-#include "common/options/option_kinds.h"
+#include "options/check_status.h"
+#include "command/shared/finding_stream.h"
+#include "options/live_input.h"
+#include "options/option_kinds.h"
 #include "kparse/analysis/rows.h"
 
 namespace kparse::cli {

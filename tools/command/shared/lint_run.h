@@ -7,9 +7,9 @@
 #include <string>
 #include <utility>
 
-#include "common/lint/baseline.h"
-#include "common/options/command.h"
-#include "common/options/lint_setup.h"
+#include "options/lint/baseline.h"
+#include "options/command.h"
+#include "options/lint_setup.h"
 #include "kparse/analysis/pipeline.h"
 
 namespace kparse::cli {

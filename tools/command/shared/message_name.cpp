@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "common/commands/message_name.h"
+#include "command/shared/message_name.h"
 
 #include <fmt/format.h>
 
-#include "common/options/arguments.h"
-#include "common/options/schema_find.h"
+#include "options/arguments.h"
+#include "options/schema_find.h"
 
 namespace kparse::cli {
 

@@ -4,13 +4,13 @@
 
 #include <fmt/format.h>
 
-#include "common/options/command.h"
-#include "common/options/header_setup.h"
-#include "common/options/option_kinds.h"
-#include "common/options/parse.h"
-#include "common/options/record_options.h"
-#include "dump/typed_headers.h"
-#include "support/url.h"
+#include "options/command.h"
+#include "options/header_setup.h"
+#include "options/option_kinds.h"
+#include "options/parse.h"
+#include "options/record_options.h"
+#include "protocol/dump/typed_headers.h"
+#include "base/support/url.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "common/lint/baseline.h"
+#include "options/lint/baseline.h"
 
 #include <algorithm>
 #include <charconv>
@@ -15,7 +15,7 @@
 #include "kparse/json.h"
 #include "kparse/schema.h"
 #include "kparse/version.h"
-#include "common/process/whole_file.h"
+#include "process/whole_file.h"
 
 namespace kparse::findings {
 namespace {

@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "analysis/findings/fingerprint.h"
-#include "common/process/library.h"
+#include "process/library.h"
 #include "kparse/analysis/findings.h"
 #include "kparse/analysis/topics.h"
 #include "kparse/cluster.h"

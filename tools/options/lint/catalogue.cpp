@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include "common/lint/catalogue.h"
+#include "options/lint/catalogue.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
 #include "analysis/findings/findings_out.h"
-#include "render/reflow.h"
-#include "render/table.h"
+#include "analysis/render/reflow.h"
+#include "analysis/render/table.h"
 
 namespace kparse::findings {
 namespace {

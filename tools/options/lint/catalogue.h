@@ -7,12 +7,12 @@
 #include <string_view>
 #include <vector>
 
-#include "common/process/library.h"
+#include "process/library.h"
 #include "analysis/findings/findings_out.h"
 #include "kparse/lint.h"
-#include "common/process/file_output.h"
-#include "lint/common/guarantee_tables.h"
-#include "render/text.h"
+#include "process/file_output.h"
+#include "checks/lint/responses/guarantee_tables.h"
+#include "analysis/render/text.h"
 
 namespace kparse::findings {
 

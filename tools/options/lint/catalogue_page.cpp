@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "common/lint/catalogue.h"
+#include "options/lint/catalogue.h"
 #include "analysis/findings/findings_out.h"
-#include "render/reflow.h"
+#include "analysis/render/reflow.h"
 
 namespace kparse::findings {
 namespace {

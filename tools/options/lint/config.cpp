@@ -26,9 +26,9 @@
 #include <toml++/toml.h>
 
 #include "kparse/releases.h"
-#include "common/lint/settings.h"
-#include "common/process/whole_file.h"
-#include "support/url.h"
+#include "options/lint/settings.h"
+#include "process/whole_file.h"
+#include "base/support/url.h"
 
 namespace kparse::findings {
 namespace {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "common/lint/settings.h"
+#include "options/lint/settings.h"
 
 #include <charconv>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "support/read_number.h"
+#include "base/support/read_number.h"
 
 namespace kparse::findings {
 

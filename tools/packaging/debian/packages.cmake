@@ -12,7 +12,7 @@ if(CMAKE_CXX_FLAGS MATCHES "-ffat-lto-objects")  # from tools/packaging/profile.
 endif()
 add_custom_target(kparse_package_contents)
 add_dependencies(kparse_package_contents kparse_packaged_command kparse_manual kparse_c kparse_shared kparse_tls_shared
-  kparse_analysis_shared kparse_serde_shared)
+  kparse_protocol_shared kparse_analysis_shared kparse_serde_shared)
 
 set(CPACK_KPARSE_BUILD ${PROJECT_BINARY_DIR})
 set(CPACK_KPARSE_SOURCE ${PROJECT_SOURCE_DIR})
@@ -65,7 +65,8 @@ kparse_package(kparse net "This package has the command, which reads captures an
   COMPONENTS command DEPENDS ${loaded_on_demand})
 kparse_package(libkparse${abi} libs "This package has the shared C++ libraries."
   COMPONENTS library DEPENDS ${loaded_on_demand}
-  SHLIBS "libkparse ${abi}" "libkparse_tls ${abi}" "libkparse_analysis ${abi}" "libkparse_serde ${abi}")
+  SHLIBS "libkparse ${abi}" "libkparse_protocol ${abi}" "libkparse_tls ${abi}"
+         "libkparse_analysis ${abi}" "libkparse_serde ${abi}")
 kparse_package(libkparse-c1 libs "This package has the shared library with the C interface."
   COMPONENTS c_library DEPENDS ${loaded_on_demand} SHLIBS "libkparse_c 1")
 set(links library_links)

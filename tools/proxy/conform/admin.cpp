@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/conform/admin.h"
+#include "proxy/conform/admin.h"
 
 #include <netdb.h>
 #include <poll.h>
@@ -13,9 +13,9 @@
 
 #include <fmt/format.h>
 
-#include "command/proxy/bounds.h"
-#include "command/proxy/buffer.h"
-#include "command/proxy/fields.h"
+#include "proxy/bounds.h"
+#include "proxy/buffer.h"
+#include "proxy/fields.h"
 #include "kparse/api_key.h"
 #include "kparse/builder.h"
 #include "kparse/record_walk.h"

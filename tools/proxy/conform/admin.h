@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "command/proxy/server.h"
+#include "proxy/server.h"
 
 namespace kparse::conform {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/conform/judge.h"
+#include "proxy/conform/judge.h"
 
 #include <cstring>
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "command/conform/results.h"
-#include "command/conform/scenarios.h"
+#include "proxy/conform/results.h"
+#include "proxy/conform/scenarios.h"
 
 namespace kparse::conform {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/conform/producer.h"
+#include "proxy/conform/producer.h"
 
 #include <sys/wait.h>
 
@@ -8,9 +8,9 @@
 #include <filesystem>
 #include <thread>
 
-#include "command/conform/admin.h"
-#include "command/proxy/spawn.h"
-#include "common/process/words.h"
+#include "proxy/conform/admin.h"
+#include "proxy/spawn.h"
+#include "process/words.h"
 
 namespace kparse::conform {
 

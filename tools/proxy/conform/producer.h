@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "command/conform/judge.h"
+#include "proxy/conform/judge.h"
 
 namespace kparse::conform {
 

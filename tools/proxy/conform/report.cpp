@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include "command/conform/report.h"
+#include "proxy/conform/report.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "render/table.h"
-#include "render/text.h"
+#include "analysis/render/table.h"
+#include "analysis/render/text.h"
 
 namespace kparse::conform {
 namespace {

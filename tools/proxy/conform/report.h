@@ -2,8 +2,8 @@
 // The result of a run, for people and for programs.
 #pragma once
 
-#include "command/conform/run.h"
-#include "common/process/file_output.h"
+#include "proxy/conform/run.h"
+#include "process/file_output.h"
 #include "kparse/json.h"
 
 namespace kparse::conform {

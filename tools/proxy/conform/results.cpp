@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "command/conform/results.h"
+#include "proxy/conform/results.h"
 
 #include <charconv>
 
 #include <fmt/format.h>
 
-#include "common/process/words.h"
+#include "process/words.h"
 
 namespace kparse::conform {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/conform/run.h"
+#include "proxy/conform/run.h"
 
 #include <csignal>
 #include <filesystem>
@@ -8,11 +8,11 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
-#include "command/conform/admin.h"
-#include "command/conform/producer.h"
-#include "command/conform/traffic.h"
-#include "command/proxy/bounds.h"
-#include "common/live/recorder.h"
+#include "proxy/conform/admin.h"
+#include "proxy/conform/producer.h"
+#include "proxy/conform/traffic.h"
+#include "proxy/bounds.h"
+#include "live/recorder.h"
 
 namespace kparse::conform {
 namespace {

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "command/conform/judge.h"
-#include "command/proxy/server.h"
-#include "common/process/diagnostics.h"
+#include "proxy/conform/judge.h"
+#include "proxy/server.h"
+#include "process/diagnostics.h"
 
 namespace kparse::conform {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/conform/traffic.h"
+#include "proxy/conform/traffic.h"
 
 #include <fmt/format.h>
 

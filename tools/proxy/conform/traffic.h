@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "command/conform/judge.h"
+#include "proxy/conform/judge.h"
 
 namespace kparse::conform {
 

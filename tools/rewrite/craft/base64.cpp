@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "command/craft/base64.h"
+#include "rewrite/craft/base64.h"
 
-#include "command/craft/item.h"
+#include "rewrite/craft/item.h"
 #include "kparse/convert.h"
 
 namespace kparse::craft {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/craft/item.h"
+#include "rewrite/craft/item.h"
 
 #include <algorithm>
 #include <charconv>
@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "support/read_number.h"
+#include "base/support/read_number.h"
 
 namespace kparse::craft {
 

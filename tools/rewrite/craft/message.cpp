@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include "command/craft/message.h"
+#include "rewrite/craft/message.h"
 
 #include <algorithm>
 #include <charconv>
 
 #include <fmt/format.h>
 
-#include "command/craft/base64.h"
-#include "command/craft/yaml.h"
+#include "rewrite/craft/base64.h"
+#include "rewrite/craft/yaml.h"
 
 namespace kparse::craft {
 namespace {

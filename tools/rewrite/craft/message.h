@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "command/craft/item.h"
+#include "rewrite/craft/item.h"
 #include "kparse/encode.h"
 #include "kparse/schema.h"
 

@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "command/craft/message.h"
-#include "command/craft/yaml.h"
+#include "rewrite/craft/message.h"
+#include "rewrite/craft/yaml.h"
 #include "kparse/draft_headers.h"
 #include "kparse/record_writer.h"
 

@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "command/craft/message.h"
-#include "command/craft/script.h"
-#include "command/craft/time.h"
-#include "command/craft/yaml.h"
+#include "rewrite/craft/message.h"
+#include "rewrite/craft/script.h"
+#include "rewrite/craft/time.h"
+#include "rewrite/craft/yaml.h"
 
 namespace kparse::craft {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "command/craft/time.h"
+#include "rewrite/craft/time.h"
 
-#include "common/process/time_text.h"
-#include "command/craft/item.h"
+#include "process/time_text.h"
+#include "rewrite/craft/item.h"
 
 namespace kparse::craft {
 

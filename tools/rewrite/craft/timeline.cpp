@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/craft/timeline.h"
+#include "rewrite/craft/timeline.h"
 
 #include <algorithm>
 #include <array>

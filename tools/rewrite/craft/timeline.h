@@ -5,7 +5,7 @@
 #include <cstdint>
 
 #include "capture/file/pcapng_writer.h"
-#include "command/craft/script.h"
+#include "rewrite/craft/script.h"
 
 namespace kparse::craft {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/craft/yaml.h"
+#include "rewrite/craft/yaml.h"
 
 #include <algorithm>
 #include <charconv>
@@ -10,10 +10,10 @@
 #include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/yaml.h>
 
-#include "common/process/words.h"
-#include "command/craft/base64.h"
+#include "process/words.h"
+#include "rewrite/craft/base64.h"
 #include "kparse/convert.h"
-#include "support/read_number.h"
+#include "base/support/read_number.h"
 
 namespace kparse::craft {
 namespace {

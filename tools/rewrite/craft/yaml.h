@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "command/craft/item.h"
+#include "rewrite/craft/item.h"
 
 namespace kparse::craft {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/decrypt/embed.h"
+#include "rewrite/decrypt/embed.h"
 
 #include <filesystem>
 #include <fstream>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/decrypt/inner_capture.h"
+#include "rewrite/decrypt/inner_capture.h"
 
 namespace kparse::cli {
 

@@ -6,13 +6,13 @@
 #include <memory>
 #include <set>
 
-#include "common/process/library.h"
+#include "process/library.h"
 #include "capture/tcp/tcp.h"
 #include "kparse/tls.h"
 #include "kparse/analysis/options.h"
-#include "pipeline/selection_check.h"
+#include "analysis/pipeline/selection_check.h"
 #include "kparse/analysis/run_stats.h"
-#include "pipeline/tls_gate.h"
+#include "analysis/pipeline/tls_gate.h"
 
 namespace kparse::cli {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/decrypt/packets.h"
+#include "rewrite/decrypt/packets.h"
 
 #include <algorithm>
 #include <string>

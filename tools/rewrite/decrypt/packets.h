@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "capture/file/pcapng_writer.h"
-#include "command/decrypt/inner_capture.h"
+#include "rewrite/decrypt/inner_capture.h"
 
 namespace kparse::cli {
 

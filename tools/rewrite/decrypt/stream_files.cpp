@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/decrypt/stream_files.h"
+#include "rewrite/decrypt/stream_files.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -14,7 +14,7 @@
 
 #include <fmt/format.h>
 
-#include "common/process/diagnostics.h"
+#include "process/diagnostics.h"
 
 namespace kparse::cli {
 namespace {

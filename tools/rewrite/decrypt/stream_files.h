@@ -8,8 +8,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "command/decrypt/inner_capture.h"
-#include "common/process/pending_result.h"
+#include "rewrite/decrypt/inner_capture.h"
+#include "process/pending_result.h"
 
 namespace kparse::cli {
 

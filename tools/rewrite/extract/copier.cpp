@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "command/extract/copier.h"
+#include "rewrite/extract/copier.h"
 
 #include <algorithm>
 
-#include "schema/secrets.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse::cli {
 namespace {

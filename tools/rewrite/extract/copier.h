@@ -7,10 +7,10 @@
 #include <memory>
 #include <vector>
 
-#include "command/decrypt/packets.h"
-#include "command/extract/message_tally.h"
-#include "command/extract/redact_frame.h"
-#include "command/extract/selection.h"
+#include "rewrite/decrypt/packets.h"
+#include "rewrite/extract/message_tally.h"
+#include "rewrite/extract/redact_frame.h"
+#include "rewrite/extract/selection.h"
 #include "kparse/events.h"
 
 namespace kparse::cli {

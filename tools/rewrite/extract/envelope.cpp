@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Sources: HAProxy's proxy-protocol.txt; RFC 8446, 5.1.
-#include "command/extract/envelope.h"
+#include "rewrite/extract/envelope.h"
 
 #include <algorithm>
 #include <string>

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "command/extract/names.h"
+#include "rewrite/extract/names.h"
 #include "kparse/bytes.h"
 
 namespace kparse::cli {

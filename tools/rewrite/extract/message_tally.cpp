@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/extract/message_tally.h"
+#include "rewrite/extract/message_tally.h"
 
 #include <algorithm>
 #include <functional>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "command/extract/names.h"
+#include "rewrite/extract/names.h"
 
 #include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "wire/inet.h"
+#include "base/wire/inet.h"
 
 namespace kparse::cli {
 namespace {

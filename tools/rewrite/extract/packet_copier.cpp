@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/extract/packet_copier.h"
+#include "rewrite/extract/packet_copier.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -8,11 +8,11 @@
 
 #include "capture/capture.h"
 #include "capture/net/segment_writer.h"
-#include "command/extract/envelope.h"
-#include "command/extract/packet_redactor.h"
-#include "command/extract/recent_map.h"
+#include "rewrite/extract/envelope.h"
+#include "rewrite/extract/packet_redactor.h"
+#include "rewrite/extract/recent_map.h"
 #include "kparse/analysis/output.h"
-#include "pipeline/tls_gate.h"
+#include "analysis/pipeline/tls_gate.h"
 
 namespace kparse::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include <tuple>
 
 #include "capture/file/pcapng_writer.h"
-#include "command/extract/stream_redactor.h"
+#include "rewrite/extract/stream_redactor.h"
 #include "kparse/analysis/options.h"
 
 namespace kparse::cli {

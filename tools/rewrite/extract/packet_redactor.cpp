@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 // Sources: RFC 791, 8200, 9293 and 1071; https://www.tcpdump.org/linktypes.html.
-#include "command/extract/packet_redactor.h"
+#include "rewrite/extract/packet_redactor.h"
 
 #include <algorithm>
 #include <optional>
 #include <span>
 
 #include "capture/net/segment_writer.h"
-#include "support/proxy_comments.h"
+#include "base/support/proxy_comments.h"
 
 namespace kparse::cli {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "capture/net/segment.h"
-#include "command/extract/names.h"
+#include "rewrite/extract/names.h"
 #include "kparse/analysis/packet.h"
 
 namespace kparse::cli {

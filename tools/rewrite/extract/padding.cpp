@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Sources: RFC 1952, RFC 8878, the LZ4 frame and block formats, and Snappy's format_description.txt.
 // A second member or frame would be simpler, but some of Kafka's clients cannot read that.
-#include "command/extract/padding.h"
+#include "rewrite/extract/padding.h"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: MIT
-#include "decode/misread.h"
-#include "command/extract/redact_frame.h"
+#include "protocol/decode/misread.h"
+#include "rewrite/extract/redact_frame.h"
 
 #include <algorithm>
 #include <cstring>
 
-#include "command/extract/stand_ins.h"
-#include "command/extract/trusted_part.h"
-#include "diagnose/diagnoser.h"
+#include "rewrite/extract/stand_ins.h"
+#include "rewrite/extract/trusted_part.h"
+#include "checks/diagnose/diagnoser.h"
 #include "kparse/api_key.h"
-#include "schema/field_class.h"
+#include "protocol/schema/field_class.h"
 
 namespace kparse::cli {
 namespace {

@@ -7,8 +7,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "command/extract/names.h"
-#include "command/extract/redact_records.h"
+#include "rewrite/extract/names.h"
+#include "rewrite/extract/redact_records.h"
 #include "kparse/connection.h"
 #include "kparse/decode.h"
 #include "kparse/payload.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/extract/redact_records.h"
+#include "rewrite/extract/redact_records.h"
 
 #include <algorithm>
 #include <array>
@@ -7,10 +7,10 @@
 #include <tuple>
 #include <vector>
 
-#include "command/extract/padding.h"
+#include "rewrite/extract/padding.h"
 #include "kparse/crc.h"
 #include "kparse/record_walk.h"
-#include "support/extract_comments.h"
+#include "base/support/extract_comments.h"
 
 namespace kparse::cli {
 namespace {

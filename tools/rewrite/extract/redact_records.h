@@ -6,8 +6,8 @@
 #include <optional>
 #include <string_view>
 
-#include "command/extract/names.h"
-#include "command/extract/recent_map.h"
+#include "rewrite/extract/names.h"
+#include "rewrite/extract/recent_map.h"
 #include "kparse/compress.h"
 #include "kparse/draft_headers.h"
 #include "kparse/records.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/extract/selection.h"
+#include "rewrite/extract/selection.h"
 
 #include <algorithm>
 

@@ -11,11 +11,11 @@
 #include <string_view>
 #include <vector>
 
-#include "common/process/library.h"
+#include "process/library.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
-#include "pipeline/asked_packets.h"
-#include "pipeline/filter.h"
+#include "analysis/pipeline/asked_packets.h"
+#include "analysis/pipeline/filter.h"
 #include "kparse/analysis/options.h"
 
 namespace kparse::cli {

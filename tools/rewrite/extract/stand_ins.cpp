@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "command/extract/stand_ins.h"
+#include "rewrite/extract/stand_ins.h"
 
 #include <algorithm>
 #include <string_view>
 
-#include "frame/sasl_mechanism.h"
+#include "stream/frame/sasl_mechanism.h"
 #include "kparse/crc.h"
 
 namespace kparse::cli {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/extract/stream_redactor.h"
+#include "rewrite/extract/stream_redactor.h"
 
 #include <algorithm>
 #include <new>

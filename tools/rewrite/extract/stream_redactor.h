@@ -6,12 +6,12 @@
 #include <set>
 #include <string>
 
-#include "command/extract/message_tally.h"
-#include "command/extract/redact_frame.h"
-#include "command/extract/stream_store.h"
+#include "rewrite/extract/message_tally.h"
+#include "rewrite/extract/redact_frame.h"
+#include "rewrite/extract/stream_store.h"
 #include "kparse/analysis/options.h"
 #include "kparse/events.h"
-#include "model/ports.h"
+#include "model/network/ports.h"
 
 namespace kparse::cli {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/extract/stream_store.h"
+#include "rewrite/extract/stream_store.h"
 
 #include <algorithm>
 #include <cstddef>

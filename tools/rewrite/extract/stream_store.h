@@ -7,8 +7,8 @@
 #include <span>
 #include <string>
 
-#include "command/extract/envelope.h"
-#include "command/extract/temporary_file.h"
+#include "rewrite/extract/envelope.h"
+#include "rewrite/extract/temporary_file.h"
 
 namespace kparse::cli {
 

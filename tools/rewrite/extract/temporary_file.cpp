@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/extract/temporary_file.h"
+#include "rewrite/extract/temporary_file.h"
 
 #include <unistd.h>
 
@@ -8,7 +8,7 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "support/url.h"
+#include "base/support/url.h"
 
 namespace kparse::cli {
 namespace {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "command/extract/trusted_part.h"
+#include "rewrite/extract/trusted_part.h"
 
 #include <algorithm>
 #include <cstdint>
 
 #include "kparse/walker.h"
-#include "schema/field_class.h"
+#include "protocol/schema/field_class.h"
 
 namespace kparse::cli {
 namespace {

@@ -7,8 +7,8 @@
 
 #include "analysis/audit/clients.h"
 #include "kparse/releases.h"
-#include "render/human.h"
-#include "render/sort_rows.h"
+#include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::audit {
 namespace {

@@ -13,7 +13,7 @@
 #include "kparse/analysis/run_stats.h"
 #include "analysis/common/check_result.h"
 #include "analysis/common/describe.h"
-#include "render/page.h"
+#include "analysis/render/page.h"
 
 namespace kparse::analysis::audit {
 

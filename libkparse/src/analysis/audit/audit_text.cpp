@@ -5,7 +5,7 @@
 
 #include "analysis/audit/audit.h"
 #include "kparse/releases.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis::audit {
 namespace {

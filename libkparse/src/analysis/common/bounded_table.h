@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "support/hash_table.h"
+#include "base/support/hash_table.h"
 #include "kparse/analysis/bounded.h"
-#include "model/budget.h"
+#include "model/core/budget.h"
 
 namespace kparse::analysis {
 

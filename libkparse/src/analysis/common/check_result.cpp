@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "capture/file/damage.h"
-#include "pipeline/message_matcher.h"
-#include "pipeline/selected_traffic.h"
-#include "render/human.h"
-#include "render/text.h"
+#include "analysis/pipeline/message_matcher.h"
+#include "analysis/pipeline/selected_traffic.h"
+#include "analysis/render/human.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 namespace {

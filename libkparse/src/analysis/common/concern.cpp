@@ -7,8 +7,8 @@
 #include "analysis/common/topic_index.h"
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
-#include "pipeline/matching.h"
-#include "support/url.h"
+#include "analysis/pipeline/matching.h"
+#include "base/support/url.h"
 
 namespace kparse::analysis {
 namespace {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "kparse/analysis/summary.h"
-#include "pipeline/unnamed_topics.h"
+#include "analysis/pipeline/unnamed_topics.h"
 
 namespace kparse::analysis {
 

@@ -10,8 +10,8 @@
 #include <utility>
 
 #include "kparse/analysis/output.h"
-#include "render/human.h"
-#include "render/text.h"
+#include "analysis/render/human.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <map>
 
-#include "model/offsets.h"
+#include "model/consumers/offsets.h"
 
 namespace kparse::analysis {
 

@@ -5,8 +5,8 @@
 #include "analysis/common/people.h"
 #include "analysis/common/topic_index.h"
 #include "kparse/analysis/table_limit.h"
-#include "model/brokers.h"
-#include "model/connections.h"
+#include "model/cluster/brokers.h"
+#include "model/network/connections.h"
 
 namespace kparse::analysis {
 

@@ -8,7 +8,7 @@
 #include <numeric>
 #include <vector>
 
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis {
 

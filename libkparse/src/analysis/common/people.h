@@ -10,7 +10,7 @@
 #include "kparse/analysis/client.h"
 #include "kparse/convert.h"
 #include "kparse/events.h"
-#include "model/connections.h"
+#include "model/network/connections.h"
 
 namespace kparse::analysis {
 

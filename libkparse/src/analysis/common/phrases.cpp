@@ -8,8 +8,8 @@
 
 #include "analysis/common/topic_index.h"
 #include "kparse/schema.h"
-#include "render/human.h"
-#include "render/text.h"
+#include "analysis/render/human.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 

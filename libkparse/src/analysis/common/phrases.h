@@ -12,7 +12,7 @@
 #include "kparse/analysis/table_limit.h"
 #include "kparse/analysis/topics.h"
 #include "kparse/enums.h"
-#include "render/page.h"
+#include "analysis/render/page.h"
 
 namespace kparse::analysis {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/common/model.h"
-#include "model/partitions.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::analysis {
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "kparse/analysis/summary.h"
-#include "model/topics.h"
-#include "render/guard.h"
+#include "model/cluster/topics.h"
+#include "analysis/render/guard.h"
 
 namespace kparse::analysis {
 

@@ -8,7 +8,7 @@
 #include "analysis/common/topic_labels.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/details.h"
-#include "lint/common/stuck_fetches.h"
+#include "checks/lint/consumers/stuck_fetches.h"
 
 namespace kparse::analysis::details {
 

@@ -8,8 +8,8 @@
 #include "analysis/details/everything.h"
 #include "analysis/trace/trace_out.h"
 #include "kparse/convert.h"
-#include "render/human.h"
-#include "render/sort_rows.h"
+#include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::details {
 namespace {

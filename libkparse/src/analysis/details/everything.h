@@ -7,7 +7,7 @@
 
 #include "analysis/common/describe.h"
 #include "kparse/analysis/summary.h"
-#include "render/page.h"
+#include "analysis/render/page.h"
 
 namespace kparse::analysis::details {
 

@@ -5,8 +5,8 @@
 
 #include "kparse/analysis/summary.h"
 #include "kparse/saturate.h"
-#include "model/brokers.h"
-#include "model/ports.h"
+#include "model/cluster/brokers.h"
+#include "model/network/ports.h"
 
 namespace kparse::analysis::details {
 

@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "render/human.h"
-#include "render/sort_rows.h"
+#include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::details {
 namespace {

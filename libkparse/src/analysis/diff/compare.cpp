@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "analysis/diff/comparer.h"
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::diff {
 namespace {

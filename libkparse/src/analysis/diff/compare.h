@@ -8,7 +8,7 @@
 
 #include "analysis/diff/profile.h"
 #include "kparse/analysis/diff.h"
-#include "support/json_dom.h"
+#include "base/support/json_dom.h"
 
 namespace kparse::analysis::diff {
 

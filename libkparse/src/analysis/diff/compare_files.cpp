@@ -13,13 +13,13 @@
 #include "kparse/analysis/diff.h"
 #include "kparse/analysis/pipeline.h"
 #include "kparse/convert.h"
-#include "pipeline/message_matcher.h"
-#include "pipeline/not_seen.h"
-#include "pipeline/reading.h"
-#include "pipeline/selected_traffic.h"
-#include "render/guard.h"
-#include "render/json_renderer.h"
-#include "render/text_renderer.h"
+#include "analysis/pipeline/message_matcher.h"
+#include "analysis/pipeline/not_seen.h"
+#include "analysis/pipeline/reading.h"
+#include "analysis/pipeline/selected_traffic.h"
+#include "analysis/render/guard.h"
+#include "analysis/render/json_renderer.h"
+#include "analysis/render/text_renderer.h"
 
 namespace kparse::analysis::diff {
 namespace {

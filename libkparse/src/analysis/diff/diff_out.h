@@ -4,7 +4,7 @@
 
 #include "analysis/common/describe.h"
 #include "analysis/diff/compare.h"
-#include "render/page.h"
+#include "analysis/render/page.h"
 
 namespace kparse::analysis::diff {
 

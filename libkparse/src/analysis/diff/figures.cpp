@@ -9,8 +9,8 @@
 
 #include <fmt/format.h>
 
-#include "dump/record_match.h"
-#include "model/offsets.h"
+#include "protocol/dump/record_match.h"
+#include "model/consumers/offsets.h"
 
 namespace kparse::analysis::diff {
 namespace {

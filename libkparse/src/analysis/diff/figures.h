@@ -10,7 +10,7 @@
 
 #include "analysis/diff/compare.h"
 #include "analysis/diff/variation.h"
-#include "support/json_dom.h"
+#include "base/support/json_dom.h"
 
 namespace kparse::analysis::diff {
 

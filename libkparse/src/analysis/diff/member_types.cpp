@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "render/text.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis::diff {
 namespace {

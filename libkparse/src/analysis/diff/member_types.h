@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "support/json_dom.h"
+#include "base/support/json_dom.h"
 
 namespace kparse::analysis::diff {
 

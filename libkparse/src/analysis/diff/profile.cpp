@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/diff/profile.h"
-#include "decode/misread.h"
+#include "protocol/decode/misread.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "analysis/findings/findings_out.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis {
 

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "analysis/findings/findings_out.h"
-#include "diagnose/diagnoser.h"
+#include "checks/diagnose/diagnoser.h"
 
 namespace kparse::analysis {
 

@@ -12,7 +12,7 @@
 #include "kparse/analysis/findings.h"
 #include "kparse/analysis/output.h"
 #include "kparse/analysis/summary.h"
-#include "render/page.h"
+#include "analysis/render/page.h"
 
 namespace kparse::analysis {
 

@@ -8,8 +8,8 @@
 
 #include "analysis/findings/findings_out.h"
 #include "analysis/findings/fingerprint.h"
-#include "lint/common/guarantee_tables.h"
-#include "render/human.h"
+#include "checks/lint/responses/guarantee_tables.h"
+#include "analysis/render/human.h"
 #include "kparse/version.h"
 #include "kparse/json.h"
 

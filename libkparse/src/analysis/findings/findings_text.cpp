@@ -9,9 +9,9 @@
 
 #include "analysis/common/phrases.h"
 #include "analysis/findings/findings_out.h"
-#include "lint/common/guarantee_tables.h"
-#include "lint/common/settings.h"
-#include "render/human.h"
+#include "checks/lint/responses/guarantee_tables.h"
+#include "checks/lint/text/settings.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "model/brokers.h"
+#include "model/cluster/brokers.h"
 
 namespace kparse::analysis {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "analysis/frames/connection_end.h"
 #include "kparse/analysis/options.h"
-#include "model/connections.h"
-#include "model/tcp.h"
+#include "model/network/connections.h"
+#include "model/network/tcp.h"
 
 namespace kparse::analysis {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/frames/frame_row.h"
 #include "analysis/frames/frame_rows.h"
-#include "render/csv_renderer.h"
+#include "analysis/render/csv_renderer.h"
 
 namespace kparse::analysis {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/frames/frame_line.h"
 
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis {
 namespace {

@@ -8,8 +8,8 @@
 #include "analysis/common/fitted_line.h"
 #include "analysis/frames/frame_line.h"
 #include "analysis/frames/frame_rows.h"
-#include "render/human.h"
-#include "render/text.h"
+#include "analysis/render/human.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 

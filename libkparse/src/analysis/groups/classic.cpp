@@ -6,7 +6,7 @@
 #include "analysis/groups/group_state.h"
 
 #include "kparse/saturate.h"
-#include "session/consumer_protocol.h"
+#include "stream/session/consumer_protocol.h"
 
 namespace kparse::analysis::groups {
 namespace {

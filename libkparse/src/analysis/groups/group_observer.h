@@ -9,7 +9,7 @@
 #include "analysis/groups/group_state.h"
 #include "kparse/analysis/analyzer.h"
 #include "analysis/common/model.h"
-#include "model/offsets.h"
+#include "model/consumers/offsets.h"
 
 namespace kparse::analysis::groups {
 

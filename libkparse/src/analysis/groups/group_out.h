@@ -7,7 +7,7 @@
 
 #include "kparse/analysis/groups.h"
 #include "analysis/common/describe.h"
-#include "render/page.h"
+#include "analysis/render/page.h"
 
 namespace kparse::analysis::groups {
 

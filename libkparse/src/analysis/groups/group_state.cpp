@@ -7,7 +7,7 @@
 #include "kparse/saturate.h"
 
 #include "kparse/enums.h"
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::groups {
 

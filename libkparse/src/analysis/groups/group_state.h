@@ -11,7 +11,7 @@
 #include "analysis/common/topic_labels.h"
 #include "kparse/analysis/groups.h"
 #include "kparse/quota.h"
-#include "model/assignments.h"
+#include "model/consumers/assignments.h"
 
 namespace kparse::analysis::groups {
 

@@ -12,8 +12,8 @@
 #include "analysis/groups/group_out.h"
 #include "kparse/events.h"
 #include "kparse/saturate.h"
-#include "render/human.h"
-#include "render/sort_rows.h"
+#include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::groups {
 namespace {

@@ -12,8 +12,8 @@
 #include "analysis/common/most_important.h"
 #include "analysis/common/phrases.h"
 #include "analysis/report/text_parts.h"
-#include "render/html.h"
-#include "render/sparkline.h"
+#include "analysis/render/html.h"
+#include "analysis/render/sparkline.h"
 
 namespace kparse::analysis::html {
 namespace {

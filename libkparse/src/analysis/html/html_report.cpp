@@ -14,7 +14,7 @@
 #include "html_assets.h"
 #include "kparse/convert.h"
 #include "kparse/version.h"
-#include "render/html.h"
+#include "analysis/render/html.h"
 
 namespace kparse::analysis::html {
 namespace {

@@ -13,8 +13,8 @@
 #include "analysis/findings/findings_out.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/report/text_parts.h"
-#include "render/html.h"
-#include "render/shell.h"
+#include "analysis/render/html.h"
+#include "analysis/render/shell.h"
 
 namespace kparse::analysis::html {
 namespace {

@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 
 #include "kparse/api_key.h"
-#include "lint/common/error_severity.h"
-#include "lint/engine/audience.h"
+#include "checks/lint/errors/error_severity.h"
+#include "checks/lint/engine/audience.h"
 
 namespace kparse::analysis::incidents {
 namespace {

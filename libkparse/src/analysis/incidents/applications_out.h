@@ -4,7 +4,7 @@
 
 #include "analysis/common/describe.h"
 #include "analysis/incidents/application.h"
-#include "render/page.h"
+#include "analysis/render/page.h"
 
 namespace kparse::analysis::incidents {
 

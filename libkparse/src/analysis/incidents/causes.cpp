@@ -9,8 +9,8 @@
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/selected_incidents.h"
 #include "kparse/convert.h"
-#include "lint/common/error_severity.h"
-#include "lint/common/guarantee_tables.h"
+#include "checks/lint/errors/error_severity.h"
+#include "checks/lint/responses/guarantee_tables.h"
 #include "model/error_code.h"
 
 namespace kparse::analysis::incidents {

@@ -12,7 +12,7 @@
 #include "analysis/incidents/facts.h"
 #include "analysis/incidents/signals.h"
 #include "kparse/saturate.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis::incidents {
 

@@ -10,8 +10,8 @@
 #include "analysis/incidents/signals.h"
 #include "kparse/analysis/packet.h"
 #include "kparse/convert.h"
-#include "model/offsets.h"
-#include "render/human.h"
+#include "model/consumers/offsets.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis::incidents {
 namespace {

@@ -11,7 +11,7 @@
 #include "analysis/incidents/waits.h"
 #include "analysis/report/report.h"
 #include "kparse/analysis/summary.h"
-#include "model/ports.h"
+#include "model/network/ports.h"
 
 namespace kparse::analysis::incidents {
 

@@ -11,9 +11,9 @@
 #include "analysis/incidents/applications_out.h"
 #include "analysis/incidents/signals.h"
 #include "analysis/report/text_parts.h"
-#include "render/human.h"
-#include "render/text.h"
-#include "support/extract_inputs.h"
+#include "analysis/render/human.h"
+#include "analysis/render/text.h"
+#include "base/support/extract_inputs.h"
 
 namespace kparse::analysis::incidents {
 namespace {

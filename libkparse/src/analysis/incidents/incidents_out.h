@@ -9,7 +9,7 @@
 #include "analysis/incidents/verdict.h"
 #include "analysis/report/report.h"
 #include "kparse/analysis/summary.h"
-#include "render/page.h"
+#include "analysis/render/page.h"
 
 namespace kparse::analysis::incidents {
 

@@ -11,9 +11,9 @@
 #include "analysis/incidents/selected_incidents.h"
 #include "analysis/incidents/work/work.h"
 #include "model/error_code.h"
-#include "model/offsets.h"
-#include "render/guard.h"
-#include "support/extract_inputs.h"
+#include "model/consumers/offsets.h"
+#include "analysis/render/guard.h"
+#include "base/support/extract_inputs.h"
 
 namespace kparse::analysis {
 namespace incidents {

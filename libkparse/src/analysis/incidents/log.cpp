@@ -3,7 +3,7 @@
 
 #include "analysis/common/merge_limits.h"
 #include "kparse/saturate.h"
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::incidents {
 namespace {

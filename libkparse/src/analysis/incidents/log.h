@@ -5,7 +5,7 @@
 #include <unordered_map>
 
 #include "analysis/incidents/rows.h"
-#include "model/brokers.h"
+#include "model/cluster/brokers.h"
 
 namespace kparse::analysis::incidents {
 

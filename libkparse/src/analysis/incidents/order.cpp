@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "analysis/common/phrases.h"
-#include "lint/common/error_severity.h"
+#include "checks/lint/errors/error_severity.h"
 
 namespace kparse::analysis::incidents {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "analysis/incidents/adapter.h"
 #include "analysis/incidents/thresholds.h"
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::incidents {
 

@@ -7,7 +7,7 @@
 
 #include "analysis/common/merge_limits.h"
 #include "analysis/incidents/incidents_out.h"
-#include "model/offsets.h"
+#include "model/consumers/offsets.h"
 
 namespace kparse::analysis::incidents {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/asked_packets.h"
+#include "analysis/pipeline/asked_packets.h"
 
 #include <algorithm>
 #include <utility>
@@ -8,7 +8,7 @@
 
 #include "capture/file/source.h"
 #include "capture/net/decoder.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis {
 namespace {

@@ -3,8 +3,8 @@
 
 #include "capture/file/timeline.h"
 #include "kparse/analysis/packet_source.h"
-#include "pipeline/event_source.h"
-#include "render/guard.h"
+#include "analysis/pipeline/event_source.h"
+#include "analysis/render/guard.h"
 
 namespace kparse::analysis {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/capture_notes.h"
+#include "analysis/pipeline/capture_notes.h"
 
 #include <algorithm>
 #include <string>
@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 
 #include "capture/elapsed.h"
-#include "pipeline/event_queue.h"
-#include "render/human.h"
-#include "render/text.h"
+#include "analysis/pipeline/event_queue.h"
+#include "analysis/render/human.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/chooser.h"
+#include "analysis/pipeline/chooser.h"
 
 namespace kparse::analysis {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "kparse/forwarding_observer.h"
-#include "pipeline/message_matcher.h"
+#include "analysis/pipeline/message_matcher.h"
 
 namespace kparse::analysis {
 

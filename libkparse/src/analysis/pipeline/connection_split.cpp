@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/connection_split.h"
+#include "analysis/pipeline/connection_split.h"
 
 #include <algorithm>
 #include <optional>
@@ -10,9 +10,9 @@
 #include "capture/net/decoder.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/convert.h"
-#include "model/ports.h"
-#include "render/guard.h"
-#include "render/text.h"
+#include "model/network/ports.h"
+#include "analysis/render/guard.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/coverage.h"
+#include "analysis/pipeline/coverage.h"
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/record_walk.h"
 

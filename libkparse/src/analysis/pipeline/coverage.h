@@ -13,7 +13,7 @@
 #include "capture/tcp/conn.h"
 #include "kparse/analysis/run_stats.h"
 #include "kparse/decode.h"
-#include "pipeline/selection_check.h"
+#include "analysis/pipeline/selection_check.h"
 
 namespace kparse::analysis {
 

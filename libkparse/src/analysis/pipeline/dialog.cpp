@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/dialog.h"
+#include "analysis/pipeline/dialog.h"
 
 #include <algorithm>
 #include <utility>

@@ -11,12 +11,12 @@
 #include "kparse/connection.h"
 #include "kparse/events.h"
 #include "kparse/prefetch.h"
-#include "pipeline/coverage.h"
-#include "pipeline/dialog_shared.h"
-#include "pipeline/event_order.h"
-#include "pipeline/lane.h"
-#include "pipeline/later_stages.h"
-#include "pipeline/tls_gate.h"
+#include "analysis/pipeline/coverage.h"
+#include "analysis/pipeline/dialog_shared.h"
+#include "analysis/pipeline/event_order.h"
+#include "analysis/pipeline/lane.h"
+#include "analysis/pipeline/later_stages.h"
+#include "analysis/pipeline/tls_gate.h"
 
 namespace kparse::analysis {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/dialog_shared.h"
+#include "analysis/pipeline/dialog_shared.h"
 
 #include <limits>
 
-#include "pipeline/dialog.h"
+#include "analysis/pipeline/dialog.h"
 
 namespace kparse::analysis {
 

@@ -8,10 +8,10 @@
 
 #include "capture/tcp/waits.h"
 #include "kparse/analysis/run_stats.h"
-#include "pipeline/coverage.h"
-#include "pipeline/event_queue.h"
-#include "pipeline/path_finder.h"
-#include "support/hash_table.h"
+#include "analysis/pipeline/coverage.h"
+#include "analysis/pipeline/event_queue.h"
+#include "analysis/pipeline/path_finder.h"
+#include "base/support/hash_table.h"
 
 namespace kparse::analysis {
 

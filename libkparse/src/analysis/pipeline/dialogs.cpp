@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/dialogs.h"
+#include "analysis/pipeline/dialogs.h"
 
 #include <optional>
 #include <vector>
 
-#include "model/ports.h"
-#include "pipeline/dialog.h"
-#include "pipeline/stream_tap.h"
-#include "support/proxy_comments.h"
+#include "model/network/ports.h"
+#include "analysis/pipeline/dialog.h"
+#include "analysis/pipeline/stream_tap.h"
+#include "base/support/proxy_comments.h"
 
 namespace kparse::analysis {
 namespace {

@@ -9,10 +9,10 @@
 #include "kparse/analysis/run_stats.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
-#include "pipeline/connection_split.h"
-#include "pipeline/coverage.h"
-#include "pipeline/lane.h"
-#include "pipeline/tls_gate.h"
+#include "analysis/pipeline/connection_split.h"
+#include "analysis/pipeline/coverage.h"
+#include "analysis/pipeline/lane.h"
+#include "analysis/pipeline/tls_gate.h"
 
 namespace kparse::analysis {
 

@@ -9,7 +9,7 @@
 #include <type_traits>
 #include <vector>
 
-#include "pipeline/event_queue.h"
+#include "analysis/pipeline/event_queue.h"
 
 namespace kparse::analysis {
 

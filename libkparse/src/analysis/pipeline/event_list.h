@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "kparse/frame_memory.h"
-#include "pipeline/delayed_info.h"
-#include "pipeline/event_copier.h"
-#include "pipeline/event_queue.h"
+#include "analysis/pipeline/delayed_info.h"
+#include "analysis/pipeline/event_copier.h"
+#include "analysis/pipeline/event_queue.h"
 
 namespace kparse::analysis {
 

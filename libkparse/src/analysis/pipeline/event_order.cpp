@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/event_order.h"
+#include "analysis/pipeline/event_order.h"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 
 #include "capture/tcp/waits.h"
-#include "pipeline/event_queue.h"
+#include "analysis/pipeline/event_queue.h"
 
 namespace kparse::analysis {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/event_queue.h"
+#include "analysis/pipeline/event_queue.h"
 
 #include <algorithm>
 #include <tuple>
 
 #include "kparse/analysis/run_stats.h"
-#include "pipeline/event_copier.h"
+#include "analysis/pipeline/event_copier.h"
 
 namespace kparse::analysis {
 namespace {

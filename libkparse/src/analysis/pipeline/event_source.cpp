@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/event_source.h"
+#include "analysis/pipeline/event_source.h"
 
 #include <algorithm>
 #include <filesystem>
 #include <utility>
 
-#include "model/topic_inference.h"
-#include "pipeline/coverage.h"
-#include "pipeline/dialogs.h"
-#include "pipeline/later_stages.h"
-#include "pipeline/not_seen.h"
-#include "pipeline/reading.h"
-#include "pipeline/reading_listener.h"
-#include "pipeline/secret_store.h"
-#include "pipeline/selected_traffic.h"
-#include "pipeline/selecting_observers.h"
-#include "session/cluster_state.h"
+#include "model/cluster/topic_inference.h"
+#include "analysis/pipeline/coverage.h"
+#include "analysis/pipeline/dialogs.h"
+#include "analysis/pipeline/later_stages.h"
+#include "analysis/pipeline/not_seen.h"
+#include "analysis/pipeline/reading.h"
+#include "analysis/pipeline/reading_listener.h"
+#include "analysis/pipeline/secret_store.h"
+#include "analysis/pipeline/selected_traffic.h"
+#include "analysis/pipeline/selecting_observers.h"
+#include "stream/session/cluster_state.h"
 
 namespace kparse::analysis {
 namespace {

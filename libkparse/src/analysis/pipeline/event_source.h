@@ -16,7 +16,7 @@
 #include "kparse/analysis/topics.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
-#include "model/budget.h"
+#include "model/core/budget.h"
 
 namespace kparse::analysis {
 

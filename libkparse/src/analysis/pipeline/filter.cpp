@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/filter.h"
+#include "analysis/pipeline/filter.h"
 
 #include "kparse/api_key.h"
 

@@ -9,7 +9,7 @@
 
 #include "kparse/cluster.h"
 #include "kparse/forwarding_observer.h"
-#include "pipeline/message_matcher.h"
+#include "analysis/pipeline/message_matcher.h"
 
 namespace kparse::analysis {
 

@@ -16,10 +16,10 @@
 #include "capture/file/other_files.h"
 #include "capture/file/unwrap.h"
 #include "capture/file/virtual_file.h"
-#include "pipeline/log_segment_files.h"
-#include "pipeline/reading.h"
-#include "render/guard.h"
-#include "render/human.h"
+#include "analysis/pipeline/log_segment_files.h"
+#include "analysis/pipeline/reading.h"
+#include "analysis/render/guard.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis {
 namespace {

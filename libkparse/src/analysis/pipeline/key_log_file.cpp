@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/key_log_file.h"
+#include "analysis/pipeline/key_log_file.h"
 
 #include <fcntl.h>
 #include <poll.h>

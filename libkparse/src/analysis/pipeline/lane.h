@@ -5,8 +5,8 @@
 #include <memory>
 
 #include "kparse/interpreter.h"
-#include "pipeline/delayed_info.h"
-#include "pipeline/event_queue.h"
+#include "analysis/pipeline/delayed_info.h"
+#include "analysis/pipeline/event_queue.h"
 
 namespace kparse::analysis {
 

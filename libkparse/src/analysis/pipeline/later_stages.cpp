@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/later_stages.h"
+#include "analysis/pipeline/later_stages.h"
 
 #include <algorithm>
 #include <new>
 #include <utility>
 #include <vector>
 
-#include "compress/decompressed_ahead.h"
+#include "protocol/compress/decompressed_ahead.h"
 #include "kparse/api_key.h"
 #include "kparse/prefetch.h"
 #include "kparse/record_walk.h"
-#include "pipeline/dialog.h"
-#include "session/routine_body.h"
+#include "analysis/pipeline/dialog.h"
+#include "stream/session/routine_body.h"
 
 namespace kparse::analysis {
 namespace {

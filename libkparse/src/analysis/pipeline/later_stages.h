@@ -23,7 +23,7 @@
 
 #include "capture/side_work.h"
 #include "kparse/records.h"
-#include "pipeline/event_list.h"
+#include "analysis/pipeline/event_list.h"
 
 namespace kparse::analysis {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/log_segment_files.h"
+#include "analysis/pipeline/log_segment_files.h"
 
 #include <fcntl.h>
 #include <glob.h>
@@ -17,13 +17,13 @@
 
 #include "capture/file/head.h"
 #include "capture/file/log_segment.h"
-#include "dump/internal_log.h"
+#include "protocol/dump/internal_log.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
-#include "pipeline/reading.h"
-#include "pipeline/selection_values.h"
-#include "render/human.h"
-#include "schema/secrets.h"
+#include "analysis/pipeline/reading.h"
+#include "analysis/pipeline/selection_values.h"
+#include "analysis/render/human.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse::analysis {
 namespace log_files {

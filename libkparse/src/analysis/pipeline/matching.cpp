@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/matching.h"
+#include "analysis/pipeline/matching.h"
 
 #include <algorithm>
 #include <limits>
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/convert.h"
-#include "render/human.h"
-#include "render/text.h"
-#include "support/url.h"
+#include "analysis/render/human.h"
+#include "analysis/render/text.h"
+#include "base/support/url.h"
 
 namespace kparse::analysis {
 namespace {

@@ -11,7 +11,7 @@
 #include "kparse/cluster.h"
 #include "kparse/decode.h"
 #include "kparse/events.h"
-#include "pipeline/selection_values.h"
+#include "analysis/pipeline/selection_values.h"
 
 namespace kparse::analysis {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/message_matcher.h"
+#include "analysis/pipeline/message_matcher.h"
 
 namespace kparse::analysis {
 

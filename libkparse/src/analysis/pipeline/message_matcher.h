@@ -7,7 +7,7 @@
 
 #include "kparse/connection_map.h"
 #include "kparse/request_map.h"
-#include "pipeline/matching.h"
+#include "analysis/pipeline/matching.h"
 
 namespace kparse::analysis {
 

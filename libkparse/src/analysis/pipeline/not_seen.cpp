@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/not_seen.h"
+#include "analysis/pipeline/not_seen.h"
 
 #include <algorithm>
 #include <string>
@@ -7,10 +7,10 @@
 
 #include <fmt/format.h>
 
-#include "pipeline/capture_notes.h"
-#include "render/human.h"
-#include "render/sort_rows.h"
-#include "render/text.h"
+#include "analysis/pipeline/capture_notes.h"
+#include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 namespace {

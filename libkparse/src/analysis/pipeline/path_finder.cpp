@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/path_finder.h"
+#include "analysis/pipeline/path_finder.h"
 
 #include <algorithm>
 #include <string_view>

@@ -9,7 +9,7 @@
 
 #include "kparse/analysis/paths.h"
 #include "kparse/events.h"
-#include "pipeline/matching.h"
+#include "analysis/pipeline/matching.h"
 
 namespace kparse::analysis {
 

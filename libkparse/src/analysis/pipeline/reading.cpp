@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/reading.h"
+#include "analysis/pipeline/reading.h"
 
 #include <algorithm>
 #include <thread>
@@ -7,7 +7,7 @@
 #include "capture/turns.h"
 #include "capture/file/virtual_file.h"
 #include "kparse/analysis/output.h"
-#include "pipeline/selection_check.h"
+#include "analysis/pipeline/selection_check.h"
 
 namespace kparse::analysis {
 namespace {

@@ -11,9 +11,9 @@
 #include "capture/side_work.h"
 #include "kparse/analysis/packet_source.h"
 #include "kparse/analysis/options.h"
-#include "pipeline/secret_store.h"
+#include "analysis/pipeline/secret_store.h"
 #include "kparse/analysis/run_stats.h"
-#include "pipeline/tls_gate.h"
+#include "analysis/pipeline/tls_gate.h"
 
 namespace kparse::analysis {
 

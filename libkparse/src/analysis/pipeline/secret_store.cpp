@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/secret_store.h"
+#include "analysis/pipeline/secret_store.h"
 
 #include <algorithm>
 #include <chrono>
@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 
 #include "capture/file/secrets.h"
-#include "pipeline/reading.h"
+#include "analysis/pipeline/reading.h"
 
 namespace kparse::analysis {
 namespace {

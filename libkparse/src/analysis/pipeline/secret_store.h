@@ -14,7 +14,7 @@
 #include "kparse/analysis/file_info.h"
 #include "kparse/analysis/options.h"
 #include "kparse/key_log.h"
-#include "pipeline/key_log_file.h"
+#include "analysis/pipeline/key_log_file.h"
 
 namespace kparse::analysis {
 

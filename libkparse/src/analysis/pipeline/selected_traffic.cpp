@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/selected_traffic.h"
+#include "analysis/pipeline/selected_traffic.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "render/human.h"
-#include "render/shell.h"
-#include "support/url.h"
+#include "analysis/render/human.h"
+#include "analysis/render/shell.h"
+#include "base/support/url.h"
 
 namespace kparse::analysis {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/selecting_observers.h"
+#include "analysis/pipeline/selecting_observers.h"
 
 namespace kparse::analysis {
 

@@ -12,9 +12,9 @@
 
 #include "kparse/analysis/run_stats.h"
 #include "kparse/tee.h"
-#include "pipeline/chooser.h"
-#include "pipeline/filter.h"
-#include "pipeline/unnamed_topics.h"
+#include "analysis/pipeline/chooser.h"
+#include "analysis/pipeline/filter.h"
+#include "analysis/pipeline/unnamed_topics.h"
 
 namespace kparse::analysis {
 

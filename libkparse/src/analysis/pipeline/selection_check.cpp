@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/selection_check.h"
+#include "analysis/pipeline/selection_check.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
 #include "kparse/convert.h"
-#include "render/human.h"
-#include "render/sort_rows.h"
-#include "render/text.h"
-#include "support/url.h"
+#include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
+#include "analysis/render/text.h"
+#include "base/support/url.h"
 
 namespace kparse::analysis {
 namespace {

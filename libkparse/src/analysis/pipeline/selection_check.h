@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "capture/tcp/conn.h"
-#include "pipeline/matching.h"
+#include "analysis/pipeline/matching.h"
 
 namespace kparse::analysis {
 

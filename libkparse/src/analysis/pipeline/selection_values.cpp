@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/selection_values.h"
+#include "analysis/pipeline/selection_values.h"
 
 #include <algorithm>
 #include <charconv>

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "capture/net/endpoint.h"
-#include "dump/record_match.h"
+#include "protocol/dump/record_match.h"
 
 namespace kparse::analysis {
 

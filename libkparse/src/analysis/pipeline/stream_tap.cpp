@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/stream_tap.h"
+#include "analysis/pipeline/stream_tap.h"
 
 #include <array>
 #include <string>

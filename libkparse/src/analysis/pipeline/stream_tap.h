@@ -7,8 +7,8 @@
 
 #include "capture/tcp/tcp.h"
 #include "kparse/stream_listener.h"
-#include "pipeline/tls_gate.h"
-#include "support/hash_table.h"
+#include "analysis/pipeline/tls_gate.h"
+#include "base/support/hash_table.h"
 
 namespace kparse::analysis {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/tls_gate.h"
+#include "analysis/pipeline/tls_gate.h"
 
 #include <algorithm>
 #include <bit>
@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "kparse/detect.h"
-#include "model/ports.h"
+#include "model/network/ports.h"
 
 namespace kparse::analysis {
 namespace {

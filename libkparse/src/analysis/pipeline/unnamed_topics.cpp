@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "pipeline/unnamed_topics.h"
+#include "analysis/pipeline/unnamed_topics.h"
 
 #include <algorithm>
 

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "dump/record_match.h"
+#include "protocol/dump/record_match.h"
 #include "kparse/analysis/topics.h"
 #include "kparse/cluster.h"
 #include "kparse/fetch_session.h"

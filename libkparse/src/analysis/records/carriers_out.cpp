@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "render/short_escapes.h"
+#include "analysis/render/short_escapes.h"
 
 namespace kparse::analysis {
 namespace {

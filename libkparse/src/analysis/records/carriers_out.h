@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "dump/typed_headers.h"
+#include "protocol/dump/typed_headers.h"
 #include "kparse/carriers.h"
 #include "kparse/json.h"
 #include "kparse/records.h"

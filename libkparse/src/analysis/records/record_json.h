@@ -8,7 +8,7 @@
 #include "kparse/decimal.h"
 #include "kparse/json.h"
 #include "kparse/json.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 #include "kparse/analysis/output.h"
 #include "analysis/records/carriers_out.h"
 #include "analysis/records/internal_decoder.h"

@@ -5,13 +5,13 @@
 #include <span>
 #include <utility>
 
-#include "decode/unmatched_response.h"
+#include "protocol/decode/unmatched_response.h"
 #include "kparse/api_key.h"
 #include "kparse/prefetch.h"
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
-#include "records/first_batch.h"
-#include "schema/secrets.h"
+#include "protocol/records/first_batch.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse::analysis {
 namespace {

@@ -17,10 +17,10 @@
 #include "analysis/records/client_ids.h"
 #include "analysis/records/produce_hold.h"
 #include "analysis/records/record_out.h"
-#include "decode/cut_records.h"
-#include "decode/read_fields.h"
-#include "model/aborted_batches.h"
-#include "model/acquired_records.h"
+#include "protocol/decode/cut_records.h"
+#include "protocol/decode/read_fields.h"
+#include "model/consumers/aborted_batches.h"
+#include "model/consumers/acquired_records.h"
 
 namespace kparse::analysis {
 

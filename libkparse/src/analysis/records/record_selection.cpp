@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "render/human.h"
-#include "support/url.h"
+#include "analysis/render/human.h"
+#include "base/support/url.h"
 
 namespace kparse::analysis {
 namespace {

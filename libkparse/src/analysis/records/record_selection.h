@@ -11,7 +11,7 @@
 #include "analysis/records/internal_decoder.h"
 #include "analysis/records/record_out.h"
 #include "analysis/records/transaction_outcomes.h"
-#include "dump/record_match.h"
+#include "protocol/dump/record_match.h"
 #include "kparse/analysis/listing.h"
 #include "kparse/value_decoder.h"
 

@@ -7,9 +7,9 @@
 
 #include "kparse/analysis/listing.h"
 #include "kparse/convert.h"
-#include "render/human.h"
-#include "render/print.h"
-#include "render/short_escapes.h"
+#include "analysis/render/human.h"
+#include "analysis/render/print.h"
+#include "analysis/render/short_escapes.h"
 
 namespace kparse::analysis {
 namespace {

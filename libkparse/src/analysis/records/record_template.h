@@ -8,7 +8,7 @@
 
 #include "analysis/records/internal_decoder.h"
 #include "analysis/records/record_out.h"
-#include "dump/typed_headers.h"
+#include "protocol/dump/typed_headers.h"
 #include "kparse/analysis/output.h"
 #include "kparse/value_decoder.h"
 

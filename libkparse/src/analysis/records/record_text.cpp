@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "kparse/convert.h"
-#include "render/human.h"
-#include "render/short_escapes.h"
+#include "analysis/render/human.h"
+#include "analysis/render/short_escapes.h"
 
 namespace kparse::analysis {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "kparse/json.h"
 #include "kparse/analysis/output.h"
-#include "render/text.h"
+#include "analysis/render/text.h"
 #include "analysis/common/fitted_line.h"
 #include "analysis/records/carriers_out.h"
 #include "analysis/records/internal_decoder.h"

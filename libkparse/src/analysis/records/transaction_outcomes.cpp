@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "kparse/convert.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis {
 namespace {

@@ -10,7 +10,7 @@
 
 #include "analysis/records/record_out.h"
 #include "kparse/analysis/transactions.h"
-#include "model/placement.h"
+#include "model/cluster/placement.h"
 
 namespace kparse::analysis {
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "render/csv.h"
+#include "analysis/render/csv.h"
 
 #include <cmath>
 
 #include <fmt/format.h>
 
 #include "kparse/analysis/output.h"
-#include "render/text.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 namespace {

@@ -8,8 +8,8 @@
 #include <variant>
 
 #include "kparse/analysis/fields.h"
-#include "render/csv.h"
-#include "render/human.h"
+#include "analysis/render/csv.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "render/fitted_table.h"
+#include "analysis/render/fitted_table.h"
 
 #include <algorithm>
 #include <numeric>
@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "kparse/analysis/output.h"
-#include "render/reflow.h"
+#include "analysis/render/reflow.h"
 
 namespace kparse::analysis {
 namespace {

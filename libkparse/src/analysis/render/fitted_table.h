@@ -5,8 +5,8 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "render/table.h"
-#include "render/text.h"
+#include "analysis/render/table.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "render/html.h"
+#include "analysis/render/html.h"
 
 #include <array>
 #include <variant>
 
-#include "render/text.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "render/json_renderer.h"
+#include "analysis/render/json_renderer.h"
 
 #include <array>
 #include <cstdint>
@@ -7,7 +7,7 @@
 
 #include "kparse/analysis/render.h"
 #include "kparse/version.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis {
 namespace {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "render/json_text.h"
+#include "analysis/render/json_text.h"
 
 #include <rapidjson/memorystream.h>
 #include <rapidjson/reader.h>
 
 #include "kparse/schema.h"
-#include "support/json_dom.h"
-#include "render/short_escapes.h"
+#include "base/support/json_dom.h"
+#include "analysis/render/short_escapes.h"
 
 #include <charconv>
 #include <cstdint>

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "kparse/analysis/output.h"
-#include "render/text.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "render/page.h"
+#include "analysis/render/page.h"
 
 #include <algorithm>
 

@@ -11,8 +11,8 @@
 #include <fmt/format.h>
 
 #include "kparse/analysis/document.h"
-#include "render/table.h"
-#include "render/text.h"
+#include "analysis/render/table.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 

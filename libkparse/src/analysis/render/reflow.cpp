@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "render/reflow.h"
+#include "analysis/render/reflow.h"
 
 #include <algorithm>
 #include <initializer_list>
 #include <utility>
 
-#include "render/text.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "render/text.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "render/sparkline.h"
+#include "analysis/render/sparkline.h"
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "render/table.h"
+#include "analysis/render/table.h"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "render/text.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 

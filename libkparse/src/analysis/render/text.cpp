@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "render/text.h"
+#include "analysis/render/text.h"
 
 #include <cstring>
 #include <iterator>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "render/text_renderer.h"
+#include "analysis/render/text_renderer.h"
 
 #include <algorithm>
 #include <utility>
 #include <variant>
 #include <vector>
 
-#include "render/fitted_table.h"
-#include "render/reflow.h"
-#include "render/table.h"
+#include "analysis/render/fitted_table.h"
+#include "analysis/render/reflow.h"
+#include "analysis/render/table.h"
 
 namespace kparse::analysis {
 namespace {

@@ -8,8 +8,8 @@
 
 #include "kparse/analysis/document.h"
 #include "kparse/analysis/output.h"
-#include "render/fitted_table.h"
-#include "render/text.h"
+#include "analysis/render/fitted_table.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 

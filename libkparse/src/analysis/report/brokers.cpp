@@ -6,7 +6,7 @@
 
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::report {
 

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <utility>
 
-#include "support/hash_table.h"
+#include "base/support/hash_table.h"
 #include "kparse/events.h"
 #include "kparse/prefetch.h"
 #include "kparse/request_map.h"

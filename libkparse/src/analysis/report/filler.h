@@ -3,7 +3,7 @@
 #pragma once
 
 #include "kparse/analysis/summary.h"
-#include "support/extract_inputs.h"
+#include "base/support/extract_inputs.h"
 
 namespace kparse::analysis::report {
 

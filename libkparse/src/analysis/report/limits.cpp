@@ -7,9 +7,9 @@
 
 #include "analysis/common/bounded_table.h"
 #include "capture/tcp/tcp.h"
-#include "pipeline/event_queue.h"
-#include "render/human.h"
-#include "analysis/report/headers.h"
+#include "analysis/pipeline/event_queue.h"
+#include "analysis/render/human.h"
+#include "analysis/report/headers/headers.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 

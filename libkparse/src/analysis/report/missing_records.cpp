@@ -8,9 +8,9 @@
 #include <fmt/format.h>
 
 #include "analysis/report/report.h"
-#include "render/human.h"
-#include "render/shell.h"
-#include "render/text.h"
+#include "analysis/render/human.h"
+#include "analysis/render/shell.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis::report {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/header_use.h"
+#include "analysis/report/headers/header_use.h"
 
 namespace kparse::analysis::report {
 

@@ -2,7 +2,7 @@
 #include "analysis/report/nodes.h"
 
 #include "analysis/report/report.h"
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::report {
 

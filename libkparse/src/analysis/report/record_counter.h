@@ -5,12 +5,12 @@
 #include <map>
 #include <optional>
 
-#include "dump/record_match.h"
+#include "protocol/dump/record_match.h"
 #include "kparse/compress.h"
 #include "kparse/events.h"
 #include "kparse/record_listener.h"
 #include "kparse/records.h"
-#include "analysis/report/headers.h"
+#include "analysis/report/headers/headers.h"
 #include "kparse/analysis/totals.h"
 #include "analysis/report/topic_clients.h"
 #include "analysis/report/topics.h"

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "analysis/common/merge_limits.h"
-#include "model/budget.h"
+#include "model/core/budget.h"
 
 namespace kparse::analysis::report {
 

@@ -12,11 +12,11 @@
 #include <vector>
 
 #include "analysis/common/describe.h"
-#include "analysis/report/header_use.h"
+#include "analysis/report/headers/header_use.h"
 #include "analysis/report/nodes.h"
 #include "kparse/analysis/summary.h"
-#include "model/addresses.h"
-#include "render/page.h"
+#include "model/network/addresses.h"
+#include "analysis/render/page.h"
 
 namespace kparse::analysis::report {
 

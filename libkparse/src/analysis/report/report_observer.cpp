@@ -8,7 +8,7 @@
 #include "kparse/analysis/summary.h"
 #include "kparse/api_key.h"
 #include "kparse/long_poll.h"
-#include "model/header_support.h"
+#include "model/producers/header_support.h"
 
 namespace kparse::analysis::report {
 namespace {

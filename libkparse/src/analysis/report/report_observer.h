@@ -14,7 +14,7 @@
 #include "analysis/report/tables.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/connection_map.h"
-#include "model/request_facts.h"
+#include "model/core/request_facts.h"
 
 namespace kparse::analysis::report {
 

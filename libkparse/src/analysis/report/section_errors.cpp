@@ -7,10 +7,10 @@
 
 #include "analysis/common/people.h"
 #include "kparse/api_key.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis::report {
 namespace {

@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "pipeline/not_seen.h"
-#include "render/human.h"
+#include "analysis/pipeline/not_seen.h"
+#include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 

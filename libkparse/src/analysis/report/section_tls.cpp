@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "render/human.h"
+#include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {

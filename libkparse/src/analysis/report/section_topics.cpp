@@ -5,10 +5,10 @@
 
 #include "analysis/common/topic_index.h"
 #include "kparse/payload.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {

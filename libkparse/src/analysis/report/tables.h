@@ -14,7 +14,7 @@
 
 #include "analysis/common/bounded_table.h"
 #include "analysis/common/people.h"
-#include "analysis/report/headers.h"
+#include "analysis/report/headers/headers.h"
 #include "analysis/report/key.h"
 #include "analysis/report/topic_clients.h"
 #include "analysis/report/topics.h"

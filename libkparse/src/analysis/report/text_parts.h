@@ -10,7 +10,7 @@
 
 #include "analysis/common/phrases.h"
 #include "analysis/report/report.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis::report {
 

@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "analysis/report/text_parts.h"
-#include "render/human.h"
-#include "render/sort_rows.h"
+#include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis {
 

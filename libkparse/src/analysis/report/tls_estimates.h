@@ -6,8 +6,8 @@
 #include "analysis/common/model.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/summary.h"
-#include "model/estimates.h"
-#include "render/page.h"
+#include "model/network/estimates.h"
+#include "analysis/render/page.h"
 
 namespace kparse::analysis::report {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "analysis/common/bounded_table.h"
-#include "analysis/report/header_places.h"
+#include "analysis/report/headers/header_places.h"
 #include "analysis/report/key.h"
 #include "kparse/analysis/traffic.h"
 

@@ -9,7 +9,7 @@
 
 #include "kparse/compress.h"
 #include "analysis/common/bounded_table.h"
-#include "analysis/report/header_places.h"
+#include "analysis/report/headers/header_places.h"
 #include "analysis/common/topic_index.h"
 #include "analysis/report/key.h"
 #include "kparse/analysis/traffic.h"

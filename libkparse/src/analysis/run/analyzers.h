@@ -12,10 +12,10 @@
 #include "analysis/common/model.h"
 #include "analysis/details/detail_observer.h"
 #include "kparse/analysis/pipeline.h"
-#include "lint/engine/engine.h"
-#include "model/placement.h"
-#include "pipeline/event_source.h"
-#include "pipeline/filter.h"
+#include "checks/lint/engine/engine.h"
+#include "model/cluster/placement.h"
+#include "analysis/pipeline/event_source.h"
+#include "analysis/pipeline/filter.h"
 
 namespace kparse::analysis {
 

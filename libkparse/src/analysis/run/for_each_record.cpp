@@ -9,10 +9,10 @@
 #include "analysis/run/record_listing.h"
 #include "kparse/analysis/inputs.h"
 #include "kparse/convert.h"
-#include "pipeline/log_segment_files.h"
-#include "pipeline/reading.h"
-#include "render/guard.h"
-#include "render/text.h"
+#include "analysis/pipeline/log_segment_files.h"
+#include "analysis/pipeline/reading.h"
+#include "analysis/render/guard.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 namespace {

@@ -8,8 +8,8 @@
 #include "analysis/incidents/facts.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/report/tls_estimates.h"
-#include "render/reflow.h"
-#include "render/shell.h"
+#include "analysis/render/reflow.h"
+#include "analysis/render/shell.h"
 
 namespace kparse::analysis {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "pipeline/asked_packets.h"
+#include "analysis/pipeline/asked_packets.h"
 
 namespace kparse::analysis {
 

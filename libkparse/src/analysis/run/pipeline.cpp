@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "analysis/run/analyzers.h"
-#include "pipeline/connection_split.h"
-#include "pipeline/event_source.h"
-#include "pipeline/reading.h"
-#include "render/guard.h"
+#include "analysis/pipeline/connection_split.h"
+#include "analysis/pipeline/event_source.h"
+#include "analysis/pipeline/reading.h"
+#include "analysis/render/guard.h"
 
 namespace kparse::analysis {
 

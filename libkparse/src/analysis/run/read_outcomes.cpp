@@ -10,10 +10,10 @@
 #include "analysis/run/segment_records.h"
 #include "analysis/transactions/txn_observer.h"
 #include "kparse/saturate.h"
-#include "model/brokers.h"
-#include "model/topic_inference.h"
-#include "pipeline/chooser.h"
-#include "pipeline/event_source.h"
+#include "model/cluster/brokers.h"
+#include "model/cluster/topic_inference.h"
+#include "analysis/pipeline/chooser.h"
+#include "analysis/pipeline/event_source.h"
 
 namespace kparse::analysis {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "analysis/report/text_parts.h"
 #include "analysis/run/full_report.h"
-#include "render/human.h"
-#include "render/table.h"
+#include "analysis/render/human.h"
+#include "analysis/render/table.h"
 
 namespace kparse::analysis {
 namespace {

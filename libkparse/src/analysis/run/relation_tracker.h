@@ -5,8 +5,8 @@
 #include "analysis/common/model.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/summary.h"
-#include "model/assignments.h"
-#include "pipeline/matching.h"
+#include "model/consumers/assignments.h"
+#include "analysis/pipeline/matching.h"
 
 namespace kparse::analysis {
 

@@ -22,12 +22,12 @@
 #include "analysis/trace/trace_out.h"
 #include "analysis/transactions/txn_out.h"
 #include "kparse/releases.h"
-#include "pipeline/not_seen.h"
-#include "render/csv_renderer.h"
-#include "render/guard.h"
-#include "render/json_renderer.h"
-#include "render/text_renderer.h"
-#include "support/extract_inputs.h"
+#include "analysis/pipeline/not_seen.h"
+#include "analysis/render/csv_renderer.h"
+#include "analysis/render/guard.h"
+#include "analysis/render/json_renderer.h"
+#include "analysis/render/text_renderer.h"
+#include "base/support/extract_inputs.h"
 
 namespace kparse::analysis {
 namespace {

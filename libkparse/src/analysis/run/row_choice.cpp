@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/brokers.h"
-#include "pipeline/reading.h"
+#include "model/cluster/brokers.h"
+#include "analysis/pipeline/reading.h"
 
 namespace kparse::analysis {
 

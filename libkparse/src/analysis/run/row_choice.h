@@ -10,8 +10,8 @@
 #include <string_view>
 
 #include "kparse/analysis/summary.h"
-#include "model/connections.h"
-#include "pipeline/chooser.h"
+#include "model/network/connections.h"
+#include "analysis/pipeline/chooser.h"
 
 namespace kparse::analysis {
 

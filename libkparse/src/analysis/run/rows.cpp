@@ -8,7 +8,7 @@
 #include "analysis/records/record_rows.h"
 #include "analysis/timeline/timeline_view.h"
 #include "kparse/analysis/summary.h"
-#include "render/guard.h"
+#include "analysis/render/guard.h"
 
 namespace kparse::analysis {
 

@@ -8,13 +8,13 @@
 #include <fmt/format.h>
 
 #include "capture/file/log_segment.h"
-#include "dump/internal_log.h"
+#include "protocol/dump/internal_log.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
-#include "pipeline/log_segment_files.h"
-#include "pipeline/reading.h"
-#include "pipeline/selection_values.h"
-#include "render/human.h"
+#include "analysis/pipeline/log_segment_files.h"
+#include "analysis/pipeline/reading.h"
+#include "analysis/pipeline/selection_values.h"
+#include "analysis/render/human.h"
 
 namespace kparse::analysis {
 namespace {

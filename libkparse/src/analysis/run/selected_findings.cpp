@@ -4,7 +4,7 @@
 #include <new>
 #include <utility>
 
-#include "pipeline/selected_traffic.h"
+#include "analysis/pipeline/selected_traffic.h"
 
 namespace kparse::analysis {
 

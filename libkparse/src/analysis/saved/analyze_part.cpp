@@ -11,10 +11,10 @@
 #include "analysis/run/analyzers.h"
 #include "analysis/saved/change_recorder.h"
 #include "analysis/saved/recorder.h"
-#include "pipeline/selected_traffic.h"
-#include "render/guard.h"
-#include "render/human.h"
-#include "support/url.h"
+#include "analysis/pipeline/selected_traffic.h"
+#include "analysis/render/guard.h"
+#include "analysis/render/human.h"
+#include "base/support/url.h"
 
 namespace kparse::analysis {
 namespace {

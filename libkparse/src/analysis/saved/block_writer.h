@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "analysis/saved/events.h"
-#include "support/hash_table.h"
+#include "base/support/hash_table.h"
 
 namespace kparse::analysis::parts {
 

@@ -6,7 +6,7 @@
 
 #include "kparse/api_key.h"
 #include "kparse/saturate.h"
-#include "model/brokers.h"
+#include "model/cluster/brokers.h"
 #include "model/error_code.h"
 
 namespace kparse::analysis::parts {

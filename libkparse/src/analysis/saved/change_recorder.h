@@ -12,9 +12,9 @@
 
 #include "analysis/saved/descriptions.h"
 #include "analysis/saved/series_log.h"
-#include "model/offsets.h"
-#include "model/producers.h"
-#include "model/sequences.h"
+#include "model/consumers/offsets.h"
+#include "model/producers/producers.h"
+#include "model/producers/sequences.h"
 
 namespace kparse::analysis::parts {
 

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "analysis/saved/block_writer.h"
-#include "model/assignments.h"
+#include "model/consumers/assignments.h"
 
 namespace kparse::analysis::parts {
 

@@ -11,9 +11,9 @@
 #include "analysis/saved/consistent.h"
 #include "analysis/saved/stored.h"
 #include "kparse/convert.h"
-#include "render/guard.h"
-#include "render/text.h"
-#include "support/json_dom.h"
+#include "analysis/render/guard.h"
+#include "analysis/render/text.h"
+#include "base/support/json_dom.h"
 
 namespace kparse::analysis {
 namespace {

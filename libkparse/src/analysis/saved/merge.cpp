@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "analysis/saved/stored.h"
-#include "dump/record_match.h"
-#include "pipeline/not_seen.h"
-#include "pipeline/selected_traffic.h"
-#include "render/guard.h"
+#include "protocol/dump/record_match.h"
+#include "analysis/pipeline/not_seen.h"
+#include "analysis/pipeline/selected_traffic.h"
+#include "analysis/render/guard.h"
 
 namespace kparse::analysis {
 namespace {

@@ -11,9 +11,9 @@
 #include "analysis/saved/part_sets.h"
 #include "analysis/saved/replay.h"
 #include "analysis/saved/stored.h"
-#include "pipeline/not_seen.h"
-#include "render/guard.h"
-#include "render/text.h"
+#include "analysis/pipeline/not_seen.h"
+#include "analysis/render/guard.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 namespace {

@@ -13,7 +13,7 @@
 #include "analysis/saved/packing.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/crc.h"
-#include "render/guard.h"
+#include "analysis/render/guard.h"
 
 namespace kparse::analysis {
 namespace {

@@ -10,9 +10,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "render/human.h"
-#include "render/sort_rows.h"
-#include "render/text.h"
+#include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis::parts {
 namespace {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/saved/events.h"
-#include "model/partitions.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::analysis::parts {
 

@@ -17,8 +17,8 @@
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/partition_tracker.h"
 #include "analysis/transactions/txn_observer.h"
-#include "model/brokers.h"
-#include "model/topic_inference.h"
+#include "model/cluster/brokers.h"
+#include "model/cluster/topic_inference.h"
 
 namespace kparse::analysis::parts {
 namespace {

@@ -8,8 +8,8 @@
 
 #include "analysis/saved/stored.h"
 #include "kparse/version.h"
-#include "render/guard.h"
-#include "render/json_renderer.h"
+#include "analysis/render/guard.h"
+#include "analysis/render/json_renderer.h"
 
 namespace kparse::analysis {
 namespace {

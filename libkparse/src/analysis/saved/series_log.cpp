@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "kparse/saturate.h"
-#include "model/brokers.h"
+#include "model/cluster/brokers.h"
 
 namespace kparse::analysis::parts {
 namespace {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "analysis/saved/log_writer.h"
-#include "model/connections.h"
+#include "model/network/connections.h"
 
 namespace kparse::analysis::parts {
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "kparse/saturate.h"
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::timeline {
 namespace {

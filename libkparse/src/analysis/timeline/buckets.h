@@ -7,7 +7,7 @@
 
 #include "analysis/common/merge_limits.h"
 #include "kparse/analysis/timeline.h"
-#include "model/budget.h"
+#include "model/core/budget.h"
 
 namespace kparse::analysis::timeline {
 

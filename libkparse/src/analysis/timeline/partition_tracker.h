@@ -4,7 +4,7 @@
 
 #include "analysis/common/model.h"
 #include "kparse/analysis/timeline.h"
-#include "model/offsets.h"
+#include "model/consumers/offsets.h"
 
 namespace kparse::analysis::timeline {
 

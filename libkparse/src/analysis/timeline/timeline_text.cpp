@@ -8,8 +8,8 @@
 #include "analysis/report/text_parts.h"
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/timeline_view.h"
-#include "render/sort_rows.h"
-#include "render/sparkline.h"
+#include "analysis/render/sort_rows.h"
+#include "analysis/render/sparkline.h"
 
 namespace kparse::analysis::timeline {
 namespace {

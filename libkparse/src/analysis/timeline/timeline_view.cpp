@@ -9,7 +9,7 @@
 
 #include "analysis/common/topic_index.h"
 #include "analysis/timeline/buckets.h"
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::timeline {
 

@@ -12,8 +12,8 @@
 #include "analysis/common/describe.h"
 #include "analysis/report/report.h"
 #include "kparse/analysis/timeline.h"
-#include "render/page.h"
-#include "render/table.h"
+#include "analysis/render/page.h"
+#include "analysis/render/table.h"
 
 namespace kparse::analysis::timeline {
 

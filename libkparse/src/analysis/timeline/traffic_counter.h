@@ -9,7 +9,7 @@
 
 #include "analysis/common/model.h"
 #include "analysis/timeline/packed_row.h"
-#include "model/topics.h"
+#include "model/cluster/topics.h"
 
 namespace kparse::analysis::timeline {
 

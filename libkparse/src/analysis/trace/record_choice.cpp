@@ -5,7 +5,7 @@
 #include <map>
 
 #include "analysis/trace/ways.h"
-#include "dump/record_match.h"
+#include "protocol/dump/record_match.h"
 
 namespace kparse::analysis::trace {
 namespace {

@@ -5,11 +5,11 @@
 #include <tuple>
 #include <utility>
 
-#include "headers/trace_context.h"
+#include "protocol/headers/trace_context.h"
 #include "kparse/analysis/summary.h"
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
-#include "support/extract_inputs.h"
+#include "base/support/extract_inputs.h"
 
 namespace kparse::analysis::trace {
 

@@ -16,13 +16,13 @@
 #include "analysis/trace/origin.h"
 #include "analysis/trace/record_choice.h"
 #include "analysis/trace/totals.h"
-#include "dump/record_match.h"
+#include "protocol/dump/record_match.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/trace.h"
 #include "kparse/saturate.h"
 #include "kparse/value_decoder.h"
-#include "model/acquired_records.h"
-#include "model/sequences.h"
+#include "model/consumers/acquired_records.h"
+#include "model/producers/sequences.h"
 
 namespace kparse::analysis::trace {
 

@@ -6,7 +6,7 @@
 
 #include "analysis/common/describe.h"
 #include "kparse/analysis/trace.h"
-#include "render/page.h"
+#include "analysis/render/page.h"
 
 namespace kparse::analysis::trace {
 

@@ -7,10 +7,10 @@
 
 #include "analysis/common/most_important.h"
 #include "analysis/common/phrases.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 #include "analysis/trace/ways.h"
 #include "analysis/trace/trace_out.h"
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::trace {
 namespace {

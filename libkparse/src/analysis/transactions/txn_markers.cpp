@@ -6,7 +6,7 @@
 
 #include "analysis/transactions/txn_observer.h"
 #include "kparse/analysis/summary.h"
-#include "render/sort_rows.h"
+#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::txns {
 

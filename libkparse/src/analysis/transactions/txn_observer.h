@@ -13,8 +13,8 @@
 #include "analysis/common/topic_labels.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/transactions.h"
-#include "model/holds.h"
-#include "model/sequences.h"
+#include "model/producers/holds.h"
+#include "model/producers/sequences.h"
 
 namespace kparse::analysis::txns {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "analysis/common/describe.h"
-#include "render/page.h"
+#include "analysis/render/page.h"
 #include "kparse/analysis/transactions.h"
 
 namespace kparse::analysis::txns {

@@ -5,7 +5,7 @@
 
 #include "analysis/common/most_important.h"
 #include "analysis/common/phrases.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 #include "analysis/transactions/txn_out.h"
 
 namespace kparse::analysis::txns {

@@ -2,7 +2,7 @@
 // What `kparse extract` has done to any of the inputs of a run.
 #pragma once
 
-#include "support/extract_comments.h"
+#include "base/support/extract_comments.h"
 
 namespace kparse::extract_mark {
 

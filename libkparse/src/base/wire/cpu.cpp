@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/cpu.h"
 
-#include "wire/cpu.h"
+#include "base/wire/cpu.h"
 
 namespace kparse {
 

@@ -4,13 +4,13 @@
 #ifdef KPARSE_HAS_ISAL
 #include <isa-l/crc.h>
 #else
-#include "wire/portable_crc.h"
+#include "base/wire/portable_crc.h"
 #endif
 
 #include <algorithm>
 
-#include "wire/cpu.h"
-#include "wire/short_crc.h"
+#include "base/wire/cpu.h"
+#include "base/wire/short_crc.h"
 
 namespace kparse {
 namespace {

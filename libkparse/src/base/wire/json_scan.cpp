@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "wire/json_scan.h"
-#include "support/utf8_of.h"
+#include "base/wire/json_scan.h"
+#include "base/support/utf8_of.h"
 
 #include <algorithm>
 #include <charconv>

@@ -3,7 +3,7 @@
 
 #include <cstring>
 
-#include "wire/utf8.h"
+#include "base/wire/utf8.h"
 
 namespace kparse {
 

@@ -13,7 +13,7 @@
 #include "capture/net/fingerprint.h"
 #include "capture/tcp/tcp_options.h"
 #include "kparse/saturate.h"
-#include "support/hash_table.h"
+#include "base/support/hash_table.h"
 
 namespace kparse::capture {
 namespace {

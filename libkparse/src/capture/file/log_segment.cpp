@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "wire/batch_header.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::capture {
 namespace {

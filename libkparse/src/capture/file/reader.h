@@ -12,7 +12,7 @@
 #include "kparse/analysis/file_info.h"
 #include "kparse/analysis/packet.h"
 #include "capture/file/window.h"
-#include "support/extract_comments.h"
+#include "base/support/extract_comments.h"
 
 namespace kparse::capture {
 

@@ -4,7 +4,7 @@
 #include <charconv>
 #include <cstring>
 
-#include "wire/inet.h"
+#include "base/wire/inet.h"
 
 namespace kparse::capture {
 namespace {

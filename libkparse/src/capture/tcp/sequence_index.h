@@ -7,7 +7,7 @@
 #include <absl/functional/function_ref.h>
 
 #include "capture/tcp/conn.h"
-#include "support/hash_table.h"
+#include "base/support/hash_table.h"
 
 namespace kparse::capture {
 

@@ -9,7 +9,7 @@
 #include <span>
 #include <vector>
 
-#include "support/hash_table.h"
+#include "base/support/hash_table.h"
 #include "capture/tcp/conn.h"
 #include "capture/net/segment.h"
 #include "capture/tcp/sequence_index.h"

@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "kparse/stamp.h"
-#include "support/hash_table.h"
+#include "base/support/hash_table.h"
 
 namespace kparse::capture {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "diagnose/layout.h"
-#include "diagnose/verify.h"
+#include "checks/diagnose/layout.h"
+#include "checks/diagnose/verify.h"
 #include "kparse/crc.h"
 
 namespace kparse::diagnose {

@@ -2,8 +2,8 @@
 // Finds and diagnoses the broken batches of a message, for callers that do not read its records themselves.
 #include <algorithm>
 
-#include "decode/read_fields.h"
-#include "diagnose/diagnoser.h"
+#include "protocol/decode/read_fields.h"
+#include "checks/diagnose/diagnoser.h"
 #include "kparse/record_walk.h"
 
 namespace kparse::diagnose {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 // Sources: RFC 1950 (zlib), RFC 1952 (gzip), the LZ4 frame format, Snappy's framing_format.txt and snappy-java.
-#include "diagnose/containers.h"
+#include "checks/diagnose/containers.h"
 
 #include <algorithm>
 #include <vector>
 
-#include "diagnose/layout.h"
-#include "diagnose/verify.h"
+#include "checks/diagnose/layout.h"
+#include "checks/diagnose/verify.h"
 #include "kparse/framing.h"
 
 namespace kparse::diagnose {

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "diagnose/diagnoser.h"
+#include "checks/diagnose/diagnoser.h"
 
 #include <algorithm>
 #include <tuple>
 #include <utility>
 
-#include "diagnose/containers.h"
-#include "diagnose/crc_explanation.h"
-#include "diagnose/verify.h"
-#include "diagnose/wording.h"
+#include "checks/diagnose/containers.h"
+#include "checks/diagnose/crc_explanation.h"
+#include "checks/diagnose/verify.h"
+#include "checks/diagnose/wording.h"
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
 

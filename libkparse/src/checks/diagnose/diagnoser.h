@@ -14,7 +14,7 @@
 #include "kparse/json.h"
 #include "kparse/mistake.h"
 #include "kparse/records.h"
-#include "schema/secrets.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse::diagnose {
 

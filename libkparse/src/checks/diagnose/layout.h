@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "diagnose/diagnoser.h"
-#include "diagnose/probe.h"
+#include "checks/diagnose/diagnoser.h"
+#include "checks/diagnose/probe.h"
 #include "kparse/compress.h"
 
 namespace kparse::diagnose {

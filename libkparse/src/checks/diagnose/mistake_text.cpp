@@ -2,7 +2,7 @@
 // A diagnosis as text and as JSON.
 #include <algorithm>
 
-#include "diagnose/diagnoser.h"
+#include "checks/diagnose/diagnoser.h"
 
 namespace kparse {
 namespace {

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: MIT
-#include "diagnose/probe.h"
+#include "checks/diagnose/probe.h"
 
 #include <algorithm>
 #include <bit>
 #include <utility>
 
-#include "decode/plausible.h"
+#include "protocol/decode/plausible.h"
 #include "kparse/varint.h"
 #include "kparse/walker.h"
-#include "wire/batch_header.h"
-#include "wire/utf8.h"
+#include "base/wire/batch_header.h"
+#include "base/wire/utf8.h"
 
 namespace kparse::diagnose {
 namespace {

@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "diagnose/assumption.h"
-#include "diagnose/splices.h"
+#include "checks/diagnose/assumption.h"
+#include "checks/diagnose/splices.h"
 #include "kparse/bytes.h"
 
 namespace kparse::diagnose {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "diagnose/search.h"
+#include "checks/diagnose/search.h"
 
 #include <algorithm>
 #include <set>

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "diagnose/layout.h"
+#include "checks/diagnose/layout.h"
 
 namespace kparse::diagnose {
 

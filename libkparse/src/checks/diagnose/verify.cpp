@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "diagnose/verify.h"
+#include "checks/diagnose/verify.h"
 
 #include <algorithm>
 
-#include "diagnose/layout.h"
+#include "checks/diagnose/layout.h"
 #include "kparse/crc.h"
 #include "kparse/record_walk.h"
-#include "wire/batch_header.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::diagnose {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "diagnose/diagnoser.h"
+#include "checks/diagnose/diagnoser.h"
 
 namespace kparse::diagnose {
 

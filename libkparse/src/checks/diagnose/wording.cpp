@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "diagnose/wording.h"
+#include "checks/diagnose/wording.h"
 
 #include <algorithm>
 
-#include "diagnose/verify.h"
+#include "checks/diagnose/verify.h"
 #include "kparse/convert.h"
 
 namespace kparse::diagnose {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "diagnose/search.h"
+#include "checks/diagnose/search.h"
 #include "kparse/error.h"
 
 namespace kparse::diagnose {

@@ -2,9 +2,9 @@
 // Checks that committed offsets are read back. Progress has the likeliest offset, and follows every OffsetFetch
 // response, whereas this needs what the coordinator has promised.
 #include "kparse/node.h"
-#include "model/addresses.h"
-#include "model/history/memberships.h"
-#include "model/history/transaction_states.h"
+#include "model/network/addresses.h"
+#include "checks/guarantees/memberships.h"
+#include "checks/guarantees/transaction_states.h"
 
 namespace kparse::model::coordinated {
 namespace {

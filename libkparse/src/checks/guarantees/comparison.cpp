@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/comparison.h"
+#include "checks/guarantees/comparison.h"
 
 namespace kparse::model {
 namespace {

@@ -2,7 +2,7 @@
 // Whether two batches with common offsets have the same records there.
 #pragma once
 
-#include "model/history/log.h"
+#include "checks/guarantees/log.h"
 
 namespace kparse::model {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/contents.h"
+#include "checks/guarantees/contents.h"
 
 #include <utility>
 

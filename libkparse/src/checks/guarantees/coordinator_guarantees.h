@@ -8,7 +8,7 @@
 
 #include <array>
 
-#include "model/history/guarantee.h"
+#include "checks/guarantees/guarantee.h"
 
 namespace kparse::model::coordinator_guarantee {
 

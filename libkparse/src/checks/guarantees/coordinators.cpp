@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/coordinators.h"
+#include "checks/guarantees/coordinators.h"
 
 #include "kparse/api_key.h"
-#include "model/history/parts.h"
+#include "checks/guarantees/parts.h"
 
 namespace kparse::model {
 

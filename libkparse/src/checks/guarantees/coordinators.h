@@ -3,11 +3,11 @@
 // said since. The checks of coordinator_guarantees.h build on it.
 #pragma once
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "model/error_code.h"
-#include "model/groups.h"
-#include "model/history/coordinator_guarantees.h"
-#include "model/history/history.h"
+#include "model/consumers/groups.h"
+#include "checks/guarantees/coordinator_guarantees.h"
+#include "checks/guarantees/history.h"
 
 namespace kparse::model::coordinated {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/history.h"
+#include "checks/guarantees/history.h"
 
-#include "model/brokers.h"
-#include "model/proxy_notes.h"
+#include "model/cluster/brokers.h"
+#include "model/network/proxy_notes.h"
 
 namespace kparse::model {
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "model/history/guarantee.h"
-#include "model/partitions.h"
+#include "checks/guarantees/guarantee.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::model {
 

@@ -5,9 +5,9 @@
 #include <map>
 #include <memory>
 
-#include "model/history/contents.h"
-#include "model/history/history.h"
-#include "model/history/log_end.h"
+#include "checks/guarantees/contents.h"
+#include "checks/guarantees/history.h"
+#include "model/cluster/log_end.h"
 
 namespace kparse::model {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Enters acknowledged and fetched batches in their log, and compares them with those that are there.
 #include "kparse/crc.h"
-#include "model/history/logs.h"
+#include "checks/guarantees/logs.h"
 
 namespace kparse::model {
 namespace {

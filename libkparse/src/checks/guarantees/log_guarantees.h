@@ -4,7 +4,7 @@
 
 #include <array>
 
-#include "model/history/guarantee.h"
+#include "checks/guarantees/guarantee.h"
 
 namespace kparse::model::log_guarantee {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Checks that Fetch withholds no records.
-#include "model/history/logs.h"
-#include "model/readers.h"
+#include "checks/guarantees/logs.h"
+#include "model/consumers/readers.h"
 
 namespace kparse::model {
 namespace {

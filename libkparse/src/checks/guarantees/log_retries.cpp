@@ -2,7 +2,7 @@
 // Checks what becomes of batches whose write has failed: they may be stored all the same, twice, or out of order.
 #include "kparse/schema.h"
 #include "model/error_code.h"
-#include "model/history/logs.h"
+#include "checks/guarantees/logs.h"
 
 namespace kparse::model {
 namespace {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/logs.h"
+#include "checks/guarantees/logs.h"
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "model/error_code.h"
-#include "model/history/parts.h"
-#include "model/metadata_log.h"
+#include "checks/guarantees/parts.h"
+#include "model/cluster/metadata_log.h"
 
 namespace kparse::model {
 namespace {

@@ -2,9 +2,9 @@
 // The part of the model that knows which batch is at which offsets, and when such a fact ends.
 #pragma once
 
-#include "model/history/comparison.h"
-#include "model/history/history.h"
-#include "model/history/log_guarantees.h"
+#include "checks/guarantees/comparison.h"
+#include "checks/guarantees/history.h"
+#include "checks/guarantees/log_guarantees.h"
 
 namespace kparse::model {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/memberships.h"
+#include "checks/guarantees/memberships.h"
 
 #include "kparse/node.h"
 

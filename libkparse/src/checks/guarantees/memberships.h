@@ -7,8 +7,8 @@
 
 #include <memory>
 
-#include "model/assignments.h"
-#include "model/history/coordinators.h"
+#include "model/consumers/assignments.h"
+#include "checks/guarantees/coordinators.h"
 
 namespace kparse::model::coordinated {
 

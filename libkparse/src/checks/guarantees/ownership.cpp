@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Checks who is given a partition, and who acts as its owner. Assignments has the likeliest owner from all sources,
 // whereas this needs what each member itself was told.
-#include "model/history/memberships.h"
+#include "checks/guarantees/memberships.h"
 
 namespace kparse::model::coordinated {
 namespace {

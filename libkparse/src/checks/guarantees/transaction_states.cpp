@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/transaction_states.h"
+#include "checks/guarantees/transaction_states.h"
 
 #include "kparse/node.h"
 

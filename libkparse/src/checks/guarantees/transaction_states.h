@@ -4,8 +4,8 @@
 
 #include <memory>
 
-#include "model/history/coordinators.h"
-#include "model/producers.h"
+#include "checks/guarantees/coordinators.h"
+#include "model/producers/producers.h"
 
 namespace kparse::model::coordinated {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/brokers.h"
+#include "model/cluster/brokers.h"
 
 #include <algorithm>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "model/cluster_id.h"
+#include "model/cluster/cluster_id.h"
 
 #include <algorithm>
 #include <optional>
 
-#include "decode/read_fields.h"
-#include "decode/reliable_part.h"
+#include "protocol/decode/read_fields.h"
+#include "protocol/decode/reliable_part.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"

@@ -3,10 +3,10 @@
 #pragma once
 
 #include "kparse/api_key.h"
-#include "model/brokers.h"
+#include "model/cluster/brokers.h"
 #include "model/error_code.h"
-#include "model/partition_map.h"
-#include "model/witness.h"
+#include "model/core/partition_map.h"
+#include "model/core/witness.h"
 
 namespace kparse::model {
 

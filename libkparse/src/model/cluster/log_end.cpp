@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/history/log_end.h"
+#include "model/cluster/log_end.h"
 
 namespace kparse::model {
 

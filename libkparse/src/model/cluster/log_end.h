@@ -5,7 +5,7 @@
 #include <memory>
 #include <optional>
 
-#include "model/partitions.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::model {
 

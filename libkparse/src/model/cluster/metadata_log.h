@@ -6,7 +6,7 @@
 
 #include "kparse/same.h"
 #include "kparse/topic_ref.h"
-#include "schema/secrets.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse::model {
 

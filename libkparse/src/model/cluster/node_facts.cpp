@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "model/node_facts.h"
+#include "model/cluster/node_facts.h"
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"

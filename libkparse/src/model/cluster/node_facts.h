@@ -2,8 +2,8 @@
 // The part of the model that reads what messages state about a node: which one a server is, and its rack.
 #pragma once
 
-#include "model/brokers.h"
-#include "model/connections.h"
+#include "model/cluster/brokers.h"
+#include "model/network/connections.h"
 
 namespace kparse::model {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "model/operations.h"
+#include "model/cluster/operations.h"
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 

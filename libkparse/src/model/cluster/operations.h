@@ -2,7 +2,7 @@
 // The part of the model that reads planned operations from the requests that announce them.
 #pragma once
 
-#include "model/connections.h"
+#include "model/network/connections.h"
 
 namespace kparse::model {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/partitions.h"
+#include "model/cluster/partitions.h"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "model/topics.h"
+#include "model/cluster/topics.h"
 
 namespace kparse::model {
 

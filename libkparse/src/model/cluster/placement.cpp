@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "model/placement.h"
+#include "model/cluster/placement.h"
 
-#include "model/brokers.h"
-#include "model/connections.h"
+#include "model/cluster/brokers.h"
+#include "model/network/connections.h"
 
 namespace kparse::model {
 

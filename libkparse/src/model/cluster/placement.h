@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "model/connection.h"
+#include "model/network/connection.h"
 
 namespace kparse::model {
 

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "model/connections.h"
+#include "model/network/connections.h"
 
 namespace kparse::model {
 

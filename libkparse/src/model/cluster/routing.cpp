@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "model/routing.h"
-#include "model/brokers.h"
+#include "model/cluster/routing.h"
+#include "model/cluster/brokers.h"
 #include "model/error_code.h"
 
 namespace kparse::model {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "model/topic_inference.h"
+#include "model/cluster/topic_inference.h"
 
 #include <algorithm>
 #include <cstdlib>
 
 #include "kparse/saturate.h"
-#include "model/addresses.h"
+#include "model/network/addresses.h"
 
 namespace kparse::model {
 namespace {

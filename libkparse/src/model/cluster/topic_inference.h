@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/partitions.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::model {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "model/topics.h"
-#include "model/brokers.h"
-#include "session/cluster_state.h"
+#include "model/cluster/topics.h"
+#include "model/cluster/brokers.h"
+#include "stream/session/cluster_state.h"
 
 #include <algorithm>
 

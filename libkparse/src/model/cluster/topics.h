@@ -6,7 +6,7 @@
 #include <unordered_map>
 
 #include "kparse/fetch_session.h"
-#include "model/connections.h"
+#include "model/network/connections.h"
 
 namespace kparse::model {
 

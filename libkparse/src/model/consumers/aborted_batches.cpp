@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: MIT
-#include "model/aborted_batches.h"
+#include "model/consumers/aborted_batches.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "decode/cut_records.h"
-#include "decode/read_fields.h"
+#include "protocol/decode/cut_records.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
-#include "model/aborted_transactions.h"
+#include "model/consumers/aborted_transactions.h"
 
 namespace kparse {
 namespace {

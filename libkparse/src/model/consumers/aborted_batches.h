@@ -7,7 +7,7 @@
 
 #include "kparse/decode.h"
 #include "kparse/records.h"
-#include "records/cut_batch.h"  // IWYU pragma: export
+#include "protocol/records/cut_batch.h"  // IWYU pragma: export
 
 namespace kparse {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "model/acquired_records.h"
+#include "model/consumers/acquired_records.h"
 
 #include <utility>
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
 

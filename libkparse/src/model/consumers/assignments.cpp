@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "model/assignments.h"
+#include "model/consumers/assignments.h"
 
 #include <algorithm>
 #include <array>
 
-#include "wire/inet.h"
+#include "base/wire/inet.h"
 
 namespace kparse::model {
 namespace {

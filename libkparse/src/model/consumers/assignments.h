@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "model/group_description.h"
-#include "model/offsets.h"
+#include "model/consumers/group_description.h"
+#include "model/consumers/offsets.h"
 
 namespace kparse::model {
 

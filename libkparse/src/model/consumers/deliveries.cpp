@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "model/deliveries.h"
+#include "model/consumers/deliveries.h"
 
 #include <algorithm>
 #include <optional>
 
 #include "kparse/saturate.h"
-#include "model/aborted_transactions.h"
+#include "model/consumers/aborted_transactions.h"
 
 namespace kparse::model {
 

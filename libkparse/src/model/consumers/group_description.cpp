@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/group_description.h"
+#include "model/consumers/group_description.h"
 
 #include <map>
 #include <utility>

@@ -8,7 +8,7 @@
 #include "kparse/api_key.h"
 #include "kparse/connection.h"
 #include "kparse/group_events.h"
-#include "session/consumer_protocol.h"
+#include "stream/session/consumer_protocol.h"
 
 namespace kparse::model {
 

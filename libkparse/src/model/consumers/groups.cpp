@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "model/groups.h"
+#include "model/consumers/groups.h"
 
 #include <algorithm>
 
 #include "model/error_code.h"
-#include "model/group_description.h"
+#include "model/consumers/group_description.h"
 
 namespace kparse::model {
 namespace {

@@ -6,7 +6,7 @@
 #include <map>
 #include <optional>
 
-#include "model/connections.h"
+#include "model/network/connections.h"
 
 namespace kparse::model {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "model/offsets.h"
+#include "model/consumers/offsets.h"
 
 #include <algorithm>
 
-#include "model/brokers.h"
+#include "model/cluster/brokers.h"
 #include "model/error_code.h"
 
 namespace kparse::model {

@@ -9,9 +9,9 @@
 #include <tuple>
 #include <vector>
 
-#include "model/groups.h"
-#include "model/partitions.h"
-#include "model/sweeps.h"
+#include "model/consumers/groups.h"
+#include "model/cluster/partitions.h"
+#include "model/core/sweeps.h"
 
 namespace kparse::model {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/readers.h"
+#include "model/consumers/readers.h"
 
 #include <algorithm>
 #include <utility>

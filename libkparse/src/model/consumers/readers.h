@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
-#include "model/deliveries.h"
-#include "model/instances.h"
-#include "model/partition_map.h"
+#include "model/consumers/deliveries.h"
+#include "model/core/instances.h"
+#include "model/core/partition_map.h"
 
 namespace kparse::model {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/entity.h"
+#include "model/core/entity.h"
 
 namespace kparse::model {
 

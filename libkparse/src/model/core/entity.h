@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/model.h"
+#include "model/core/model.h"
 
 namespace kparse::model {
 

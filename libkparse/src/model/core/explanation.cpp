@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/explanation.h"
+#include "model/core/explanation.h"
 
 #include <algorithm>
 #include <cmath>

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "model/failure.h"
+#include "model/core/failure.h"
 
 namespace kparse::model {
 

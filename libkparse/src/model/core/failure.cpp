@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/failure.h"
+#include "model/core/failure.h"
 
 #include <charconv>
 

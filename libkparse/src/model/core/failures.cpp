@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "model/failures.h"
+#include "model/core/failures.h"
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/node.h"
 #include "model/error_code.h"
 

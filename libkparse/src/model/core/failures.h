@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: MIT
 // The part of the model that gathers the facts of failures, for findings and incidents alike. It uses only the traffic
-// of the client that failed. model/explanation.h puts the facts into words.
+// of the client that failed. model/core/explanation.h puts the facts into words.
 #pragma once
 
 #include <forward_list>
 #include <map>
 #include <memory>
 
-#include "model/failure.h"
-#include "model/groups.h"
-#include "model/producers.h"
+#include "model/core/failure.h"
+#include "model/consumers/groups.h"
+#include "model/producers/producers.h"
 
 namespace kparse::model {
 

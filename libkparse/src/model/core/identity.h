@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "model/entity.h"
+#include "model/core/entity.h"
 
 namespace kparse::model {
 

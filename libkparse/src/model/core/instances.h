@@ -7,7 +7,7 @@
 #include <memory>
 #include <vector>
 
-#include "model/connections.h"
+#include "model/network/connections.h"
 
 namespace kparse::model {
 

@@ -12,8 +12,8 @@
 
 #include "kparse/cluster.h"
 #include "kparse/quota.h"
-#include "model/budget.h"
-#include "model/observer_set.h"
+#include "model/core/budget.h"
+#include "model/core/observer_set.h"
 
 namespace kparse::model {
 

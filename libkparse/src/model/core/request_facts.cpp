@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "model/request_facts.h"
+#include "model/core/request_facts.h"
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/node.h"
 
 namespace kparse::model {

@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "frame/produce_acks.h"
+#include "stream/frame/produce_acks.h"
 #include "kparse/connection.h"
 #include "kparse/decode.h"
 

@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <string_view>
 
-#include "model/model.h"
+#include "model/core/model.h"
 
 namespace kparse::model {
 

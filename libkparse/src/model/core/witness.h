@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "model/connection.h"
+#include "model/network/connection.h"
 
 namespace kparse::model {
 

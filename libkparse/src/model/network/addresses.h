@@ -6,7 +6,7 @@
 
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
-#include "model/ports.h"
+#include "model/network/ports.h"
 
 namespace kparse::model {
 

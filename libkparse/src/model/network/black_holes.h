@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/connections.h"
+#include "model/network/connections.h"
 
 namespace kparse::model {
 

@@ -5,10 +5,10 @@
 #include <string>
 
 #include "kparse/convert.h"
-#include "model/exchange.h"
-#include "model/flow.h"
-#include "model/identity.h"
-#include "model/sasl_login.h"
+#include "model/network/exchange.h"
+#include "model/network/flow.h"
+#include "model/core/identity.h"
+#include "model/network/sasl_login.h"
 
 namespace kparse::model {
 

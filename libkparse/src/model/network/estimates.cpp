@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "model/estimates.h"
+#include "model/network/estimates.h"
 
 #include "kparse/api_key.h"
 #include "kparse/tls_info.h"
-#include "model/brokers.h"
+#include "model/cluster/brokers.h"
 
 namespace kparse::model {
 namespace {

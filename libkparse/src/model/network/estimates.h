@@ -2,8 +2,8 @@
 // The part of the model that estimates the requests of connections that stay encrypted.
 #pragma once
 
-#include "model/connections.h"
-#include "model/record_pattern.h"
+#include "model/network/connections.h"
+#include "model/network/record_pattern.h"
 
 namespace kparse::model {
 

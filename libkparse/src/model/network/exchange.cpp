@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "model/exchange.h"
+#include "model/network/exchange.h"
 
 #include <algorithm>
 
-#include "frame/produce_acks.h"
+#include "stream/frame/produce_acks.h"
 #include "kparse/api_key.h"
 #include "kparse/between_brokers.h"
 

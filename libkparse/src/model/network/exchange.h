@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "kparse/connection.h"
-#include "model/entity.h"
+#include "model/core/entity.h"
 
 namespace kparse::model {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// What TCP's segments show about a connection. model/tcp.h keeps it up to date.
+// What TCP's segments show about a connection. model/network/tcp.h keeps it up to date.
 #pragma once
 
 #include <array>
@@ -7,7 +7,7 @@
 #include <memory>
 
 #include "kparse/transport_events.h"
-#include "model/intervals.h"
+#include "model/core/intervals.h"
 
 namespace kparse::model {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/proxy_notes.h"
+#include "model/network/proxy_notes.h"
 
 #include <algorithm>
 #include <charconv>

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/connections.h"
-#include "support/proxy_comments.h"
+#include "model/network/connections.h"
+#include "base/support/proxy_comments.h"
 
 namespace kparse::model {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Sizes are TLS length fields. TLS 1.3 adds 17 bytes to the content, or 33 from Java, which pads. TLS 1.2 with AES-GCM
 // adds 24. Java and librdkafka write each buffer of a message as its own record, and other clients the whole message.
-#include "model/record_pattern.h"
+#include "model/network/record_pattern.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -7,7 +7,7 @@
 
 #include "kparse/connection.h"
 #include "kparse/transport_events.h"
-#include "model/request_pairing.h"
+#include "model/network/request_pairing.h"
 
 namespace kparse::model {
 

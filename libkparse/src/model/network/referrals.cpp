@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/referrals.h"
+#include "model/network/referrals.h"
 
 #include "kparse/api_key.h"
 

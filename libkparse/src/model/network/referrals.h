@@ -4,9 +4,9 @@
 
 #include <set>
 
-#include "model/brokers.h"
-#include "model/connections.h"
-#include "model/witness.h"
+#include "model/cluster/brokers.h"
+#include "model/network/connections.h"
+#include "model/core/witness.h"
 
 namespace kparse::model {
 

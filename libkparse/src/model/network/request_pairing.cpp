@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/request_pairing.h"
+#include "model/network/request_pairing.h"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/tcp.h"
+#include "model/network/tcp.h"
 
 #include <algorithm>
 

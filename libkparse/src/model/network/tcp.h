@@ -2,7 +2,7 @@
 // The part of the model that follows TCP's health. Connections passes it each segment.
 #pragma once
 
-#include "model/connection.h"
+#include "model/network/connection.h"
 
 namespace kparse::model {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/time_split.h"
+#include "model/network/time_split.h"
 
 namespace kparse::model {
 namespace {

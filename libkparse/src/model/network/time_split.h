@@ -5,7 +5,7 @@
 #include <string>
 
 #include "kparse/saturate.h"
-#include "model/connection.h"
+#include "model/network/connection.h"
 
 namespace kparse::model {
 

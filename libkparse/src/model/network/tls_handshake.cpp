@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/tls_handshake.h"
+#include "model/network/tls_handshake.h"
 
 #include "kparse/tls_info.h"
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "model/connection.h"
+#include "model/network/connection.h"
 
 namespace kparse::model {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/holds.h"
+#include "model/producers/holds.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "model/partitions.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::model {
 

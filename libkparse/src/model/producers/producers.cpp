@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "model/producers.h"
+#include "model/producers/producers.h"
 
 #include "kparse/api_key.h"
 #include "model/error_code.h"

@@ -5,7 +5,7 @@
 #include <map>
 #include <tuple>
 
-#include "model/partitions.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::model {
 

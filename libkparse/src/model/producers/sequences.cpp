@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "model/sequences.h"
+#include "model/producers/sequences.h"
 
 #include <algorithm>
 
 #include "kparse/api_key.h"
 #include "kparse/schema.h"
 #include "model/error_code.h"
-#include "model/proxy_notes.h"
+#include "model/network/proxy_notes.h"
 
 namespace kparse::model {
 namespace {

@@ -6,7 +6,7 @@
 #include <array>
 #include <optional>
 
-#include "model/producers.h"
+#include "model/producers/producers.h"
 
 namespace kparse::model {
 

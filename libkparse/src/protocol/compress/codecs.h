@@ -2,9 +2,9 @@
 // One function a codec and direction. Reading: writes what `in` holds to `out` and says where and why it stopped early.
 #pragma once
 
-#include "compress/deflate.h"
-#include "compress/output.h"
-#include "compress/scratch.h"
+#include "protocol/compress/deflate.h"
+#include "protocol/compress/output.h"
+#include "protocol/compress/scratch.h"
 #include "kparse/compress.h"
 
 namespace kparse {

@@ -3,8 +3,8 @@
 
 #include <array>
 
-#include "compress/codecs.h"
-#include "compress/decompressed_ahead.h"
+#include "protocol/compress/codecs.h"
+#include "protocol/compress/decompressed_ahead.h"
 
 namespace kparse {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "compress/decompressed_ahead.h"
+#include "protocol/compress/decompressed_ahead.h"
 
 #include <algorithm>
 #include <functional>

@@ -5,7 +5,7 @@
 #include <array>
 #include <initializer_list>
 
-#include "compress/codecs.h"
+#include "protocol/compress/codecs.h"
 #include "kparse/varint.h"
 
 namespace kparse {

@@ -7,8 +7,8 @@
 #include <limits>
 #include <new>
 
-#include "compress/codecs.h"
-#include "compress/gzip_member.h"
+#include "protocol/compress/codecs.h"
+#include "protocol/compress/gzip_member.h"
 
 namespace kparse {
 

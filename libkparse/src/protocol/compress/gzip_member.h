@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "compress/output.h"
+#include "protocol/compress/output.h"
 
 namespace kparse {
 

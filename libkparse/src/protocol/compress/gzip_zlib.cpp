@@ -9,8 +9,8 @@
 #include <memory>
 #include <new>
 
-#include "compress/codecs.h"
-#include "compress/gzip_member.h"
+#include "protocol/compress/codecs.h"
+#include "protocol/compress/gzip_member.h"
 
 namespace kparse {
 

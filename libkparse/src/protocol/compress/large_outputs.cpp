@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "compress/scratch.h"
+#include "protocol/compress/scratch.h"
 
 namespace kparse {
 

@@ -4,8 +4,8 @@
 #include <array>
 #include <cstring>
 
-#include "compress/codecs.h"
-#include "compress/xxh32.h"
+#include "protocol/compress/codecs.h"
+#include "protocol/compress/xxh32.h"
 
 namespace kparse {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <lz4frame.h>
 
-#include "compress/codecs.h"
-#include "compress/xxh32.h"
+#include "protocol/compress/codecs.h"
+#include "protocol/compress/xxh32.h"
 
 namespace kparse {
 namespace {

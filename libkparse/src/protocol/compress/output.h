@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "compress/buffer.h"
+#include "protocol/compress/buffer.h"
 #include "kparse/compress.h"
 
 namespace kparse {

@@ -7,7 +7,7 @@
 
 #include <memory>
 
-#include "compress/buffer.h"
+#include "protocol/compress/buffer.h"
 #include "kparse/compress.h"
 
 namespace kparse {

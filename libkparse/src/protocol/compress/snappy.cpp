@@ -4,7 +4,7 @@
 
 #include <cstring>
 
-#include "compress/codecs.h"
+#include "protocol/compress/codecs.h"
 
 namespace kparse {
 

@@ -5,7 +5,7 @@
 #include <limits>
 #include <new>
 
-#include "compress/codecs.h"
+#include "protocol/compress/codecs.h"
 
 namespace kparse {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "compress/xxh32.h"
+#include "protocol/compress/xxh32.h"
 
 #include <bit>
 

@@ -2,7 +2,7 @@
 // RFC 8878: any number of frames and skippable frames.
 #include <zstd_errors.h>
 
-#include "compress/codecs.h"
+#include "protocol/compress/codecs.h"
 
 namespace kparse {
 

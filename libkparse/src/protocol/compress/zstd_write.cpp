@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <zstd.h>
 
-#include "compress/codecs.h"
+#include "protocol/compress/codecs.h"
 
 namespace kparse {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "decode/cut_records.h"
+#include "protocol/decode/cut_records.h"
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "decode/error_text.h"
+#include "protocol/decode/error_text.h"
 
 #include <array>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/decode.h"
 #include "kparse/reader.h"
-#include "schema/secrets.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse {
 namespace {

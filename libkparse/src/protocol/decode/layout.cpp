@@ -4,8 +4,8 @@
 #include <bitset>
 #include <new>
 
-#include "decode/fit.h"
-#include "decode/thread_programs.h"
+#include "protocol/decode/fit.h"
+#include "protocol/decode/thread_programs.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
 

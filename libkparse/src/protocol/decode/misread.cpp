@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "decode/misread.h"
+#include "protocol/decode/misread.h"
 
 #include "kparse/walker.h"
 

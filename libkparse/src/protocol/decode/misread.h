@@ -3,7 +3,7 @@
 #pragma once
 
 #include "kparse/decode.h"
-#include "schema/secrets.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse {
 

@@ -2,7 +2,7 @@
 // The compiler: picks the rows of one version out of the schema and fuses what nobody wants.
 #include <algorithm>
 
-#include "decode/fixed_size.h"
+#include "protocol/decode/fixed_size.h"
 #include "kparse/decode.h"
 
 namespace kparse {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "decode/reliable_part.h"
+#include "protocol/decode/reliable_part.h"
 
 #include <algorithm>
 
-#include "decode/cut_records.h"
-#include "decode/plausible.h"
+#include "protocol/decode/cut_records.h"
+#include "protocol/decode/plausible.h"
 #include "kparse/walker.h"
 
 namespace kparse {

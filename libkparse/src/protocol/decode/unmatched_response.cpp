@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include "decode/unmatched_response.h"
+#include "protocol/decode/unmatched_response.h"
 
 #include <algorithm>
 
-#include "decode/cut_records.h"
-#include "decode/read_fields.h"
+#include "protocol/decode/cut_records.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
-#include "schema/secrets.h"
-#include "wire/batch_header.h"
+#include "protocol/schema/secrets.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse {
 namespace {

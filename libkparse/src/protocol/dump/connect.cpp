@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Protocol type "connect". Source: ConnectProtocol (version 0) and IncrementalCooperativeConnectProtocol (1, 2),
 // KIP-415, KIP-507.
-#include "dump/plain_reader.h"
+#include "protocol/dump/plain_reader.h"
 
 namespace kparse {
 namespace {

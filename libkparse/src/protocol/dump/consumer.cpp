@@ -3,7 +3,7 @@
 // Source: ConsumerProtocol, StickyAssignor, CooperativeStickyAssignor of kafka-clients.
 #include <algorithm>
 
-#include "dump/plain_reader.h"
+#include "protocol/dump/plain_reader.h"
 
 namespace kparse {
 

@@ -11,7 +11,7 @@
 #include <immintrin.h>
 #endif
 
-#include "wire/cpu.h"
+#include "base/wire/cpu.h"
 
 namespace kparse {
 

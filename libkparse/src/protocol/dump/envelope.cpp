@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Envelope (KIP-590): a request inside a request, header and body without a size.
-#include "decode/read_fields.h"
-#include "dump/json_sink.h"
-#include "dump/plain_reader.h"
+#include "protocol/decode/read_fields.h"
+#include "protocol/dump/json_sink.h"
+#include "protocol/dump/plain_reader.h"
 #include "kparse/api_key.h"
 
 namespace kparse {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "wire/utf8.h"
+#include "base/wire/utf8.h"
 #include "kparse/json.h"
 
 namespace kparse {

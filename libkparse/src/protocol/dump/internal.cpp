@@ -3,12 +3,12 @@
 // MetadataRecordSerde (KIP-631: three uvarints, then the message), ControlRecordUtils.
 #include <array>
 
-#include "dump/internal_log.h"
-#include "dump/plain_reader.h"
+#include "protocol/dump/internal_log.h"
+#include "protocol/dump/plain_reader.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
-#include "records/cut_batch.h"
-#include "schema/secrets.h"
+#include "protocol/records/cut_batch.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse {
 namespace {

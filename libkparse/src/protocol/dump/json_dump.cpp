@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <new>
 
-#include "decode/misread.h"
-#include "dump/json_sink.h"
-#include "dump/records_json.h"
+#include "protocol/decode/misread.h"
+#include "protocol/dump/json_sink.h"
+#include "protocol/dump/records_json.h"
 
 namespace kparse {
 namespace {

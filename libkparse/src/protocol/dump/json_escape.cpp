@@ -2,11 +2,11 @@
 #include <algorithm>
 #include <array>
 
-#include "dump/easy_run.h"
-#include "wire/utf8.h"
+#include "protocol/dump/easy_run.h"
+#include "base/wire/utf8.h"
 #include "kparse/convert.h"
 #include "kparse/json.h"
-#include "support/utf8_of.h"
+#include "base/support/utf8_of.h"
 
 namespace kparse {
 namespace {

@@ -2,7 +2,7 @@
 // NAME.decoded: which payload a bytes field holds.
 #include <new>
 
-#include "dump/json_sink.h"
+#include "protocol/dump/json_sink.h"
 #include "kparse/convert.h"
 #include "kparse/payload.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "dump/json_sink.h"
+#include "protocol/dump/json_sink.h"
 
-#include "dump/records_json.h"
+#include "protocol/dump/records_json.h"
 #include "kparse/api_key.h"
-#include "schema/defaults.h"
-#include "schema/secrets.h"
+#include "protocol/schema/defaults.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse {
 

@@ -5,8 +5,8 @@
 #include <array>
 #include <string_view>
 
-#include "decode/cut_records.h"
-#include "dump/payloads.h"
+#include "protocol/decode/cut_records.h"
+#include "protocol/dump/payloads.h"
 #include "kparse/payload.h"
 #include "kparse/walk.h"
 

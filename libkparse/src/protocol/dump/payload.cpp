@@ -4,7 +4,7 @@
 #include <array>
 #include <new>
 
-#include "dump/payloads.h"
+#include "protocol/dump/payloads.h"
 
 namespace kparse {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <string_view>
 
-#include "dump/shared.h"
+#include "protocol/dump/shared.h"
 #include "kparse/payload.h"
 #include "kparse/reader.h"
 

@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "dump/payloads.h"
+#include "protocol/dump/payloads.h"
 #include "kparse/reader.h"
 
 namespace kparse {

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "dump/record_match.h"
+#include "protocol/dump/record_match.h"
 
 #include <algorithm>
 #include <charconv>
 #include <cstring>
 #include <utility>
 
-#include "dump/typed_headers.h"
+#include "protocol/dump/typed_headers.h"
 #include "kparse/convert.h"
-#include "support/utf8_of.h"
+#include "base/support/utf8_of.h"
 
 namespace kparse {
 namespace {

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: MIT
-#include "dump/records_json.h"
+#include "protocol/dump/records_json.h"
 
 #include <algorithm>
 
-#include "dump/easy_run.h"
-#include "dump/payloads.h"
+#include "protocol/dump/easy_run.h"
+#include "protocol/dump/payloads.h"
 #include "kparse/framing.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
 #include "kparse/value_decoder.h"
-#include "records/cut_batch.h"
-#include "records/entry_fields.h"
-#include "support/extract_comments.h"
+#include "protocol/records/cut_batch.h"
+#include "protocol/records/entry_fields.h"
+#include "base/support/extract_comments.h"
 
 namespace kparse {
 namespace {

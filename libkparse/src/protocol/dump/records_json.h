@@ -2,8 +2,8 @@
 // Record sets as JSON, in the shape of `kparse decode --records`.
 #pragma once
 
-#include "decode/cut_records.h"
-#include "dump/shared.h"
+#include "protocol/decode/cut_records.h"
+#include "protocol/dump/shared.h"
 
 namespace kparse {
 

@@ -3,10 +3,10 @@
 #include <new>
 #include <optional>
 
-#include "dump/shared.h"
+#include "protocol/dump/shared.h"
 #include "kparse/convert.h"
 #include "kparse/payload.h"
-#include "wire/json_scan.h"
+#include "base/wire/json_scan.h"
 
 namespace kparse {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "dump/json_sink.h"
+#include "protocol/dump/json_sink.h"
 #include "kparse/payload.h"
-#include "schema/secrets.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse {
 

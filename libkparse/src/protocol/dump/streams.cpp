@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // User data of Kafka Streams' assignor. Source: SubscriptionInfo and AssignmentInfo of kafka-streams, versions 1 to 11.
-#include "dump/streams_reader.h"
+#include "protocol/dump/streams_reader.h"
 #include "kparse/convert.h"
 
 namespace kparse {

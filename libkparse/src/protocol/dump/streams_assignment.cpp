@@ -2,7 +2,7 @@
 // AssignmentInfo: written with java.io.DataOutputStream, not by Kafka's schemas.
 #include <limits>
 
-#include "dump/streams_reader.h"
+#include "protocol/dump/streams_reader.h"
 
 namespace kparse {
 namespace {

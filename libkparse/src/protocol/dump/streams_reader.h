@@ -2,7 +2,7 @@
 // What Streams' two payloads have in common.
 #pragma once
 
-#include "dump/plain_reader.h"
+#include "protocol/dump/plain_reader.h"
 
 namespace kparse {
 

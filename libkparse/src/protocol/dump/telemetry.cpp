@@ -3,8 +3,8 @@
 // Source: opentelemetry-proto metrics/v1/metrics.proto, field numbers as there.
 #include <bit>
 
-#include "dump/plain_reader.h"
-#include "wire/proto_wire.h"
+#include "protocol/dump/plain_reader.h"
+#include "base/wire/proto_wire.h"
 
 namespace kparse {
 namespace {

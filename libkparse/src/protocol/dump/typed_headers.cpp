@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "dump/typed_headers.h"
+#include "protocol/dump/typed_headers.h"
 
 #include <algorithm>
 
-#include "dump/record_match.h"
-#include "headers/amqp_value.h"
+#include "protocol/dump/record_match.h"
+#include "protocol/headers/amqp_value.h"
 #include "kparse/carriers.h"
 #include "kparse/text.h"
 

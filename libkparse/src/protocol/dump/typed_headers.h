@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "headers/header_value.h"
+#include "protocol/headers/header_value.h"
 #include "kparse/records.h"
 
 namespace kparse {

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "encode/fields.h"
-#include "encode/scalar.h"
-#include "encode/text.h"
+#include "protocol/encode/fields.h"
+#include "protocol/encode/scalar.h"
+#include "protocol/encode/text.h"
 
 namespace kparse {
 namespace {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "encode/encoder.h"
+#include "protocol/encode/encoder.h"
 
 #include <bit>
 #include <limits>
 #include <utility>
 
-#include "encode/scalar.h"
+#include "protocol/encode/scalar.h"
 #include "kparse/convert.h"
 #include "kparse/walker.h"
 

@@ -5,7 +5,7 @@
 #include <array>
 #include <string_view>
 
-#include "encode/fields.h"
+#include "protocol/encode/fields.h"
 #include "kparse/encode.h"
 
 namespace kparse {

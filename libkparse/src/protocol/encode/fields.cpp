@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "encode/fields.h"
+#include "protocol/encode/fields.h"
 
-#include "encode/scalar.h"
+#include "protocol/encode/scalar.h"
 #include "kparse/convert.h"
-#include "schema/defaults.h"
+#include "protocol/schema/defaults.h"
 
 namespace kparse {
 namespace {

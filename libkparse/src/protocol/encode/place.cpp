@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <iterator>
 
-#include "encode/text.h"
+#include "protocol/encode/text.h"
 #include "kparse/encode.h"
 
 namespace kparse {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "encode/scalar.h"
+#include "protocol/encode/scalar.h"
 
 #include <charconv>
 #include <limits>

@@ -5,8 +5,8 @@
 #include <limits>
 #include <utility>
 
-#include "encode/encoder.h"
-#include "encode/scalar.h"
+#include "protocol/encode/encoder.h"
+#include "protocol/encode/scalar.h"
 #include "kparse/convert.h"
 
 namespace kparse {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "encode/text.h"
+#include "protocol/encode/text.h"
 
-#include "encode/scalar.h"
+#include "protocol/encode/scalar.h"
 #include "kparse/encode.h"
 #include "kparse/walker.h"
 

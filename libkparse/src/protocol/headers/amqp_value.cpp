@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Sources: OASIS AMQP 1.0, part 1 (Types); IEEE 754-2008 for decimals; Azure's documentation of its described types.
-#include "headers/amqp_value.h"
+#include "protocol/headers/amqp_value.h"
 
 #include <algorithm>
 #include <charconv>

@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "headers/header_value.h"
+#include "protocol/headers/header_value.h"
 
 namespace kparse {
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "headers/marks.h"
+#include "protocol/headers/marks.h"
 
 namespace kparse {
 

@@ -4,16 +4,16 @@
 #include <array>
 #include <charconv>
 
-#include "headers/amqp_value.h"
-#include "headers/header_value.h"
-#include "headers/marks.h"
-#include "headers/trace_context.h"
+#include "protocol/headers/amqp_value.h"
+#include "protocol/headers/header_value.h"
+#include "protocol/headers/marks.h"
+#include "protocol/headers/trace_context.h"
 #include "kparse/carriers.h"
 #include "kparse/convert.h"
 #include "kparse/text.h"
 #include "kparse/wrappers.h"
-#include "wire/json_scan.h"
-#include "wire/utf8.h"
+#include "base/wire/json_scan.h"
+#include "base/wire/utf8.h"
 
 namespace kparse {
 

@@ -3,7 +3,7 @@
 #include <array>
 #include <iterator>
 
-#include "headers/draft.h"
+#include "protocol/headers/draft.h"
 #include "kparse/draft_headers.h"
 
 namespace kparse {

@@ -2,10 +2,10 @@
 // Draft messages for read_records: their headers in the encoding of shipped ones, so that all who read headers can.
 #include <charconv>
 
-#include "headers/draft.h"
+#include "protocol/headers/draft.h"
 #include "kparse/header_register.h"
 #include "kparse/wrappers.h"
-#include "records/magic_two.h"
+#include "protocol/records/magic_two.h"
 
 namespace kparse {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <limits>
 
-#include "headers/draft.h"
+#include "protocol/headers/draft.h"
 #include "kparse/crc.h"
 #include "kparse/draft_headers.h"
 

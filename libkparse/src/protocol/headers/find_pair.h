@@ -9,7 +9,7 @@
 #endif
 
 #include "kparse/bytes.h"
-#include "wire/cpu.h"
+#include "base/wire/cpu.h"
 
 namespace kparse {
 

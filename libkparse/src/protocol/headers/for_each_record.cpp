@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "decode/cut_records.h"
-#include "decode/error_text.h"
-#include "decode/read_fields.h"
-#include "decode/thread_programs.h"
+#include "protocol/decode/cut_records.h"
+#include "protocol/decode/error_text.h"
+#include "protocol/decode/read_fields.h"
+#include "protocol/decode/thread_programs.h"
 #include "kparse/convert.h"
-#include "records/first_batch.h"
+#include "protocol/records/first_batch.h"
 
 namespace kparse::detail {
 namespace {

@@ -9,7 +9,7 @@
 #include <new>
 #include <utility>
 
-#include "headers/marks.h"
+#include "protocol/headers/marks.h"
 
 namespace kparse {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Sources: Spring for Apache Kafka (DeadLetterPublishingRecoverer, RetryTopicHeaders, ReplyingKafkaTemplate), Spring
 // Cloud Stream's Kafka binder, Apicurio's DefaultHeadersHandler, and KIP-1191.
-#include "headers/header_value.h"
+#include "protocol/headers/header_value.h"
 
 #include <algorithm>
 #include <bit>
@@ -9,8 +9,8 @@
 #include <chrono>
 #include <cmath>
 
-#include "headers/amqp_value.h"
-#include "headers/marks.h"
+#include "protocol/headers/amqp_value.h"
+#include "protocol/headers/marks.h"
 #include "kparse/convert.h"
 #include "kparse/text.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 // A whole record: its headers by name and by what their values are, then its value.
-#include "headers/amqp_value.h"
-#include "headers/marks.h"
-#include "headers/string_map_shapes.h"
-#include "headers/trace_context.h"
+#include "protocol/headers/amqp_value.h"
+#include "protocol/headers/marks.h"
+#include "protocol/headers/string_map_shapes.h"
+#include "protocol/headers/trace_context.h"
 #include "kparse/carriers.h"
 #include "kparse/wrappers.h"
 

@@ -3,13 +3,13 @@
 // to mind: numbers, lengths, and times, which many serializers put at the front.
 #include <cstring>
 
-#include "headers/find_pair.h"
-#include "headers/string_map_shapes.h"
+#include "protocol/headers/find_pair.h"
+#include "protocol/headers/string_map_shapes.h"
 #include "kparse/carriers.h"
 #include "kparse/text.h"
 #include "kparse/wrappers.h"
-#include "wire/json_scan.h"
-#include "wire/schema_id.h"
+#include "base/wire/json_scan.h"
+#include "base/wire/schema_id.h"
 
 namespace kparse {
 

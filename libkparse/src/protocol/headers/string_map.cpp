@@ -6,7 +6,7 @@
 #include "kparse/convert.h"
 #include "kparse/varint.h"
 #include "kparse/wrappers.h"
-#include "wire/json_scan.h"
+#include "base/wire/json_scan.h"
 
 namespace kparse {
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "headers/string_map_shapes.h"
+#include "protocol/headers/string_map_shapes.h"
 
 #include <algorithm>
 #include <cstring>
 
 #include "kparse/text.h"
 #include "kparse/wrappers.h"
-#include "wire/json_scan.h"
+#include "base/wire/json_scan.h"
 
 namespace kparse {
 

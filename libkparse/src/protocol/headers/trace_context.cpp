@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "headers/trace_context.h"
+#include "protocol/headers/trace_context.h"
 
 #include <algorithm>
 #include <bit>
@@ -7,8 +7,8 @@
 #include <cstddef>
 #include <cstring>
 
-#include "headers/amqp_value.h"
-#include "headers/marks.h"
+#include "protocol/headers/amqp_value.h"
+#include "protocol/headers/marks.h"
 #include "kparse/carriers.h"
 #include "kparse/convert.h"
 #include "kparse/same.h"

@@ -2,9 +2,9 @@
 // Finds the entries of a record set and reads their headers. Source: Kafka's ByteBufferLogInputStream.
 #include "kparse/crc.h"
 #include "kparse/record_walk.h"
-#include "records/magic_two.h"
-#include "records/message.h"
-#include "wire/batch_header.h"
+#include "protocol/records/magic_two.h"
+#include "protocol/records/message.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::detail {
 

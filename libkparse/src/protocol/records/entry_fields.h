@@ -12,7 +12,7 @@
 
 #include "kparse/bytes.h"
 #include "kparse/varint.h"
-#include "wire/batch_header.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Messages inside a compressed message of magic 0 or 1. Source: Kafka's AbstractLegacyRecordBatch.DeepRecordsIterator.
 #include "kparse/record_walk.h"
-#include "records/message.h"
+#include "protocol/records/message.h"
 
 namespace kparse::detail {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "records/message.h"
+#include "protocol/records/message.h"
 
 #include "kparse/crc.h"
 

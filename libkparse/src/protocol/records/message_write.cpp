@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "records/message_write.h"
+#include "protocol/records/message_write.h"
 
 #include <limits>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "records/record_cursor.h"
+#include "protocol/records/record_cursor.h"
 
 namespace kparse::detail {
 

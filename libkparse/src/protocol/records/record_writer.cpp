@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "records/message_write.h"
+#include "protocol/records/message_write.h"
 
 namespace kparse {
 namespace {

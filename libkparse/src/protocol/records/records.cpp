@@ -4,7 +4,7 @@
 #include <array>
 
 #include "kparse/record_walk.h"
-#include "support/extract_comments.h"
+#include "base/support/extract_comments.h"
 
 namespace kparse {
 

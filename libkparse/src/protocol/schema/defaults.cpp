@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "schema/defaults.h"
+#include "protocol/schema/defaults.h"
 
 #include <algorithm>
 #include <charconv>
 
-#include "support/read_number.h"
+#include "base/support/read_number.h"
 
 namespace kparse {
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "schema/tables.h"
+#include "protocol/schema/tables.h"
 
 namespace kparse {
 

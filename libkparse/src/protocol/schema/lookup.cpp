@@ -3,7 +3,7 @@
 #include <tuple>
 
 #include "kparse/schema.h"
-#include "schema/tables.h"
+#include "protocol/schema/tables.h"
 
 namespace kparse {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/releases.h"
 
-#include "schema/tables.h"
+#include "protocol/schema/tables.h"
 
 namespace kparse {
 namespace {

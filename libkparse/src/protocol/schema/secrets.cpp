@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "schema/secrets.h"
+#include "protocol/schema/secrets.h"
 
 #include <algorithm>
 
-#include "schema/field_class.h"
-#include "schema/secret_names.h"
-#include "schema/tables.h"
+#include "protocol/schema/field_class.h"
+#include "protocol/schema/secret_names.h"
+#include "protocol/schema/tables.h"
 
 namespace kparse {
 namespace {

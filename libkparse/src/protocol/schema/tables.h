@@ -9,7 +9,7 @@
 #include "kparse/enums.h"
 #include "kparse/releases.h"
 #include "kparse/schema.h"
-#include "schema/field_class.h"
+#include "protocol/schema/field_class.h"
 
 namespace kparse::tables {
 

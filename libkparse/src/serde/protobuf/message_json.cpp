@@ -10,7 +10,7 @@
 
 #include "kparse/text.h"
 #include "serde/avro_logical.h"
-#include "wire/proto_wire.h"
+#include "base/wire/proto_wire.h"
 
 namespace kparse::serde {
 namespace {

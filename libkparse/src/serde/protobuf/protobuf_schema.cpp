@@ -9,7 +9,7 @@
 #include "kparse/wrappers.h"
 #include "serde/protobuf/descriptors.h"
 #include "serde/protobuf/message_json.h"
-#include "wire/proto_wire.h"
+#include "base/wire/proto_wire.h"
 
 namespace kparse::serde {
 namespace {

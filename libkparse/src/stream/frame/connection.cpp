@@ -6,8 +6,8 @@
 #include <optional>
 #include <utility>
 
-#include "frame/dialogue.h"
-#include "frame/prelude.h"
+#include "stream/frame/dialogue.h"
+#include "stream/frame/prelude.h"
 #include "kparse/detect.h"
 #include "kparse/prefetch.h"
 

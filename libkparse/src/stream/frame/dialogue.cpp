@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "frame/dialogue.h"
+#include "stream/frame/dialogue.h"
 
 #include <algorithm>
 #include <tuple>
 
-#include "frame/guess.h"
+#include "stream/frame/guess.h"
 #include "kparse/detect.h"
 
 namespace kparse::frame {

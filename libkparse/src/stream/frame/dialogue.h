@@ -6,8 +6,8 @@
 #include <optional>
 #include <string_view>
 
-#include "frame/held.h"
-#include "frame/seek.h"
+#include "stream/frame/held.h"
+#include "stream/frame/seek.h"
 #include "kparse/connection.h"
 #include "kparse/framer.h"
 #include "kparse/tracker.h"

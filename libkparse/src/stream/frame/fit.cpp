@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "frame/fit.h"
+#include "stream/frame/fit.h"
 
 #include <algorithm>
 
-#include "decode/plausible.h"
+#include "protocol/decode/plausible.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
 #include "kparse/node.h"

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "frame/head.h"
+#include "stream/frame/head.h"
 #include "kparse/bytes.h"
 #include "kparse/schema.h"
 

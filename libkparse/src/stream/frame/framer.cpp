@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "frame/stream_buffer.h"
+#include "stream/frame/stream_buffer.h"
 #include "kparse/prefetch.h"
 
 namespace kparse {

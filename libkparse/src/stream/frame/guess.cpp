@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "frame/guess.h"
+#include "stream/frame/guess.h"
 
 #include <algorithm>
 
-#include "decode/unmatched_response.h"
-#include "frame/fit.h"
+#include "protocol/decode/unmatched_response.h"
+#include "stream/frame/fit.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
 #include "kparse/varint.h"
-#include "wire/batch_header.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::frame {
 

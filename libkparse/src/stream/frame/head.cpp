@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "frame/head.h"
+#include "stream/frame/head.h"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "frame/pending.h"
+#include "stream/frame/pending.h"
 
 #include <algorithm>
 #include <new>

@@ -8,7 +8,7 @@
 #include <memory>
 #include <vector>
 
-#include "frame/pipelined.h"
+#include "stream/frame/pipelined.h"
 #include "kparse/connection.h"
 #include "kparse/prefetch.h"
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
-#include "frame/prelude.h"
+#include "stream/frame/prelude.h"
 
 #include <algorithm>
 #include <cstdlib>
 
-#include "frame/fit.h"
-#include "frame/guess.h"
-#include "frame/head.h"
-#include "frame/sasl.h"
+#include "stream/frame/fit.h"
+#include "stream/frame/guess.h"
+#include "stream/frame/head.h"
+#include "stream/frame/sasl.h"
 #include "kparse/api_key.h"
 #include "kparse/detect.h"
 

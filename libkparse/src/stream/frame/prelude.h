@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "frame/head.h"
-#include "frame/seek.h"
+#include "stream/frame/head.h"
+#include "stream/frame/seek.h"
 #include "kparse/bytes.h"
 #include "kparse/connection.h"
 #include "kparse/extent.h"

@@ -3,7 +3,7 @@
 #include <charconv>
 
 #include "kparse/detect.h"
-#include "wire/inet.h"
+#include "base/wire/inet.h"
 
 namespace kparse {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "frame/sasl.h"
+#include "stream/frame/sasl.h"
 
 #include <cstdlib>
 
-#include "frame/fit.h"
-#include "frame/seek.h"
+#include "stream/frame/fit.h"
+#include "stream/frame/seek.h"
 #include "kparse/api_key.h"
 
 namespace kparse::frame {

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "frame/head.h"
+#include "stream/frame/head.h"
 #include "kparse/connection.h"
 
 namespace kparse::frame {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <string_view>
 
-#include "frame/sasl.h"
+#include "stream/frame/sasl.h"
 #include "kparse/connection.h"
 
 namespace kparse {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "frame/fit.h"
-#include "frame/head.h"
-#include "frame/seek.h"
+#include "stream/frame/fit.h"
+#include "stream/frame/head.h"
+#include "stream/frame/seek.h"
 #include "kparse/api_key.h"
 
 namespace kparse::frame {

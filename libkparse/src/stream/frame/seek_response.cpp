@@ -3,9 +3,9 @@
 #include <array>
 #include <cstdlib>
 
-#include "frame/fit.h"
-#include "frame/guess.h"
-#include "frame/seek.h"
+#include "stream/frame/fit.h"
+#include "stream/frame/guess.h"
+#include "stream/frame/seek.h"
 
 namespace kparse::frame {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "frame/stream_buffer.h"
+#include "stream/frame/stream_buffer.h"
 
 #include <algorithm>
 #include <cstring>
 #include <new>
 
-#include "frame/spare_buffers.h"
+#include "stream/frame/spare_buffers.h"
 #include "kparse/error.h"
 
 namespace kparse::frame {

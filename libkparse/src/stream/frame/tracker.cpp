@@ -4,16 +4,16 @@
 #include <new>
 #include <string>
 
-#include "frame/fit.h"
-#include "frame/head.h"
-#include "frame/pending.h"
-#include "frame/produce_acks.h"
-#include "frame/sasl.h"
+#include "stream/frame/fit.h"
+#include "stream/frame/head.h"
+#include "stream/frame/pending.h"
+#include "stream/frame/produce_acks.h"
+#include "stream/frame/sasl.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
 #include "kparse/same.h"
 #include "kparse/varint.h"
-#include "schema/secrets.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse {
 

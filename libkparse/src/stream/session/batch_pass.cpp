@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/batch_pass.h"
+#include "stream/session/batch_pass.h"
 
 #include <new>
 

@@ -7,7 +7,7 @@
 #include "kparse/compress.h"
 #include "kparse/events.h"
 #include "kparse/record_listener.h"
-#include "session/cluster_state.h"
+#include "stream/session/cluster_state.h"
 
 namespace kparse {
 

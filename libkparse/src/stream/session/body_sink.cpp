@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/body_sink.h"
+#include "stream/session/body_sink.h"
 
 #include <algorithm>
 

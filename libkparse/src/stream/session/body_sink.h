@@ -7,14 +7,14 @@
 #include <optional>
 #include <string_view>
 
-#include "decode/cut_records.h"
+#include "protocol/decode/cut_records.h"
 #include "kparse/cluster.h"
 #include "kparse/decode.h"
 #include "kparse/events.h"
-#include "session/request_memory.h"
-#include "session/roles.h"
-#include "session/scope.h"
-#include "session/snapshot_joiner.h"
+#include "stream/session/request_memory.h"
+#include "stream/session/roles.h"
+#include "stream/session/scope.h"
+#include "stream/session/snapshot_joiner.h"
 
 namespace kparse {
 

@@ -5,7 +5,7 @@
 #include <cstring>
 #include <new>
 
-#include "session/cluster_state.h"
+#include "stream/session/cluster_state.h"
 
 namespace kparse {
 namespace {

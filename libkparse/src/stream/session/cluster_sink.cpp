@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/cluster_sink.h"
+#include "stream/session/cluster_sink.h"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/cluster_state.h"
+#include "stream/session/cluster_state.h"
 
 #include <algorithm>
 #include <cstring>

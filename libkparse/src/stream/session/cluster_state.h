@@ -13,7 +13,7 @@
 #include "kparse/cluster.h"
 #include "kparse/events.h"
 #include "kparse/fetch_session.h"
-#include "session/producers.h"
+#include "stream/session/producers.h"
 
 namespace kparse {
 

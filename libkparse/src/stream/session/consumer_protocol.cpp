@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "session/consumer_protocol.h"
+#include "stream/session/consumer_protocol.h"
 
 #include <algorithm>
 
-#include "decode/fit.h"
+#include "protocol/decode/fit.h"
 #include "kparse/node.h"
 
 namespace kparse {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "kparse/same.h"
-#include "session/detail_walk.h"
+#include "stream/session/detail_walk.h"
 
 namespace kparse {
 namespace {

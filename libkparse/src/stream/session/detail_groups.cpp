@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // DetailReader: calls of the group protocols and their answers.
 #include "kparse/api_key.h"
-#include "session/detail_walk.h"
+#include "stream/session/detail_walk.h"
 
 namespace kparse {
 namespace {

@@ -4,12 +4,12 @@
 
 #include "kparse/compress.h"
 #include "kparse/decode.h"
-#include "session/consumer_protocol.h"
-#include "session/fetch_sink.h"
-#include "session/group_sink.h"
-#include "session/parts.h"
-#include "session/row_sink.h"
-#include "session/share_sink.h"
+#include "stream/session/consumer_protocol.h"
+#include "stream/session/fetch_sink.h"
+#include "stream/session/group_sink.h"
+#include "stream/session/parts.h"
+#include "stream/session/row_sink.h"
+#include "stream/session/share_sink.h"
 
 namespace kparse {
 

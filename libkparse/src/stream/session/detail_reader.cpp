@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "session/detail_reader.h"
+#include "stream/session/detail_reader.h"
 
 #include "kparse/api_key.h"
-#include "session/cluster_sink.h"
-#include "session/detail_walk.h"
+#include "stream/session/cluster_sink.h"
+#include "stream/session/detail_walk.h"
 
 namespace kparse {
 namespace {

@@ -6,11 +6,11 @@
 #include <string>
 
 #include "kparse/events.h"
-#include "session/batch_pass.h"
-#include "session/cluster_state.h"
-#include "session/detail_programs.h"
-#include "session/kept_requests.h"
-#include "session/routine_body.h"
+#include "stream/session/batch_pass.h"
+#include "stream/session/cluster_state.h"
+#include "stream/session/detail_programs.h"
+#include "stream/session/kept_requests.h"
+#include "stream/session/routine_body.h"
 
 namespace kparse {
 

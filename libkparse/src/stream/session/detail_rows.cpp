@@ -3,7 +3,7 @@
 #include <cstring>
 
 #include "kparse/api_key.h"
-#include "session/detail_walk.h"
+#include "stream/session/detail_walk.h"
 
 namespace kparse {
 

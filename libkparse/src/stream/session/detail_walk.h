@@ -2,7 +2,7 @@
 // Walking a body with one of the detail sinks.
 #pragma once
 
-#include "session/detail_reader.h"
+#include "stream/session/detail_reader.h"
 
 namespace kparse {
 

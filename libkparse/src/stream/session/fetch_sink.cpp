@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/fetch_sink.h"
+#include "stream/session/fetch_sink.h"
 
 #include "kparse/node.h"
 

@@ -2,12 +2,12 @@
 // Fetch requests and answers.
 #pragma once
 
-#include "decode/cut_records.h"
+#include "protocol/decode/cut_records.h"
 #include "kparse/cluster.h"
 #include "kparse/decode.h"
 #include "kparse/events.h"
-#include "session/listing.h"
-#include "session/routine_body.h"
+#include "stream/session/listing.h"
+#include "stream/session/routine_body.h"
 
 namespace kparse {
 

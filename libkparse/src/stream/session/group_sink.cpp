@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/group_sink.h"
+#include "stream/session/group_sink.h"
 
 namespace kparse {
 namespace {

@@ -6,20 +6,20 @@
 #include <string>
 #include <utility>
 
-#include "decode/fit.h"
-#include "decode/misread.h"
-#include "decode/reliable_part.h"
-#include "frame/sasl_mechanism.h"
+#include "protocol/decode/fit.h"
+#include "protocol/decode/misread.h"
+#include "protocol/decode/reliable_part.h"
+#include "stream/frame/sasl_mechanism.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
 #include "kparse/payload.h"
-#include "session/body_sink.h"
-#include "session/detail_reader.h"
-#include "session/metadata_topics.h"
-#include "session/request_memory.h"
-#include "session/roles.h"
-#include "session/routine_body.h"
-#include "session/snapshot_joiner.h"
+#include "stream/session/body_sink.h"
+#include "stream/session/detail_reader.h"
+#include "stream/session/metadata_topics.h"
+#include "stream/session/request_memory.h"
+#include "stream/session/roles.h"
+#include "stream/session/routine_body.h"
+#include "stream/session/snapshot_joiner.h"
 
 namespace kparse {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/kept_requests.h"
+#include "stream/session/kept_requests.h"
 
 namespace kparse {
 namespace {

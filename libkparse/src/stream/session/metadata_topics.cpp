@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/metadata_topics.h"
+#include "stream/session/metadata_topics.h"
 
 #include "kparse/record_walk.h"
 #include "kparse/varint.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/parts.h"
+#include "stream/session/parts.h"
 
 #include <algorithm>
 #include <span>

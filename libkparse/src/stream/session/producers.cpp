@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Source: Kafka's ProducerStateEntry.findDuplicateBatch and ProducerAppendInfo. A broker recognises a duplicate by its
 // epoch and its first and last sequence number. Sequence numbers wrap from the largest int32 to 0.
-#include "session/producers.h"
+#include "stream/session/producers.h"
 
 #include <algorithm>
 #include <functional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/request_memory.h"
+#include "stream/session/request_memory.h"
 
 #include <utility>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/roles.h"
+#include "stream/session/roles.h"
 
 namespace kparse {
 

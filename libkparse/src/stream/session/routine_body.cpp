@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: MIT
-#include "session/routine_body.h"
+#include "stream/session/routine_body.h"
 
 #include <algorithm>
 #include <new>
 #include <type_traits>
 #include <utility>
 
-#include "decode/fixed_size.h"
+#include "protocol/decode/fixed_size.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/varint.h"
-#include "schema/rows.h"
-#include "session/roles.h"
+#include "protocol/schema/rows.h"
+#include "stream/session/roles.h"
 
 namespace kparse {
 namespace {

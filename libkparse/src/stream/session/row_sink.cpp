@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/row_sink.h"
+#include "stream/session/row_sink.h"
 
 namespace kparse {
 

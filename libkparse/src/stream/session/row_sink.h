@@ -5,8 +5,8 @@
 #include "kparse/cluster.h"
 #include "kparse/decode.h"
 #include "kparse/topic_ref.h"
-#include "session/listing.h"
-#include "session/parts.h"
+#include "stream/session/listing.h"
+#include "stream/session/parts.h"
 
 namespace kparse {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/share_sink.h"
+#include "stream/session/share_sink.h"
 
 #include "kparse/node.h"
 #include "kparse/saturate.h"

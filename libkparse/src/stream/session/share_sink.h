@@ -5,7 +5,7 @@
 #include "kparse/cluster.h"
 #include "kparse/decode.h"
 #include "kparse/events.h"
-#include "session/listing.h"
+#include "stream/session/listing.h"
 
 namespace kparse {
 

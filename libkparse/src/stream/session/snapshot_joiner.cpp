@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "session/snapshot_joiner.h"
+#include "stream/session/snapshot_joiner.h"
 
 #include <algorithm>
 

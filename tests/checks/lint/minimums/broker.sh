@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 # broker.sh FOLDER [VERSION]: runs an empty Kafka broker on 127.0.0.1:19492 until it is interrupted.
 set -eu
-jars=$("$(dirname "${BASH_SOURCE[0]}")/../../conformance/interop/broker_jars.sh" "$@")
+jars=$("$(dirname "${BASH_SOURCE[0]}")/../../../conformance/interop/broker_jars.sh" "$@")
 cd "$jars/.."
 
 cat >server.properties <<END

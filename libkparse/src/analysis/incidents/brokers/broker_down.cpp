@@ -3,8 +3,8 @@
 // and stops fetching as a follower; or a proxy in front of it closes every connection without a response.
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/network/addresses.h"
-#include "model/brokers.h"
-#include "model/tcp.h"
+#include "model/cluster/brokers.h"
+#include "model/network/tcp.h"
 
 namespace kparse::analysis::incidents::broker_down {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "analysis/incidents/detector.h"
 #include "kparse/analysis/packet.h"
-#include "model/estimates.h"
-#include "model/tcp.h"
+#include "model/network/estimates.h"
+#include "model/network/tcp.h"
 
 namespace kparse::analysis::incidents::broker_stall {
 namespace {

@@ -5,8 +5,8 @@
 #include "analysis/incidents/detector.h"
 #include "kparse/enums.h"
 #include "model/error_code.h"
-#include "model/producers.h"
-#include "model/topics.h"
+#include "model/producers/producers.h"
+#include "model/cluster/topics.h"
 
 namespace kparse::analysis::incidents::not_enough_replicas {
 namespace {

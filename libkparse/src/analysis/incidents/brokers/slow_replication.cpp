@@ -3,9 +3,9 @@
 // The pauses must fill half of the time, and do not count if most other followers are as slow.
 #include "analysis/incidents/detector.h"
 #include "kparse/api_key.h"
-#include "model/partitions.h"
-#include "model/replicas.h"
-#include "model/tcp.h"
+#include "model/cluster/partitions.h"
+#include "model/cluster/replicas.h"
+#include "model/network/tcp.h"
 
 namespace kparse::analysis::incidents::slow_replication {
 namespace {

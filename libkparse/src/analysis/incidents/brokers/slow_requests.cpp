@@ -5,7 +5,7 @@
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/network/slow_transfers.h"
-#include "model/estimates.h"
+#include "model/network/estimates.h"
 
 namespace kparse::analysis::incidents::slow_requests {
 namespace {

@@ -3,8 +3,8 @@
 // high. If several brokers are slow only for requests that wait for followers, the cause is slow-replication.
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
-#include "model/estimates.h"
-#include "model/time_split.h"
+#include "model/network/estimates.h"
+#include "model/network/time_split.h"
 
 namespace kparse::analysis::incidents::slow_responses {
 namespace {

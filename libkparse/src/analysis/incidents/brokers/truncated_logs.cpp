@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // records-lost: a partition's log continues below offsets that it had acknowledged or shown to consumers.
 #include "analysis/incidents/detector.h"
-#include "model/history/log_end.h"
+#include "model/cluster/log_end.h"
 
 namespace kparse::analysis::incidents::truncated_logs {
 namespace {

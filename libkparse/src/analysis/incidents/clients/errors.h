@@ -6,7 +6,7 @@
 #include "kparse/api_key.h"
 #include "kparse/lint.h"
 #include "model/error_code.h"
-#include "model/producers.h"
+#include "model/producers/producers.h"
 
 namespace kparse::analysis::incidents {
 

@@ -6,10 +6,10 @@
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/links.h"
 #include "analysis/incidents/network/addresses.h"
-#include "model/brokers.h"
-#include "model/failures.h"
-#include "model/tcp.h"
-#include "model/tls_handshake.h"
+#include "model/cluster/brokers.h"
+#include "model/core/failures.h"
+#include "model/network/tcp.h"
+#include "model/network/tls_handshake.h"
 
 namespace kparse::analysis::incidents::failed_connections {
 namespace {

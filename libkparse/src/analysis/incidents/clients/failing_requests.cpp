@@ -8,11 +8,11 @@
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/work/signals.h"
 #include "kparse/enums.h"
-#include "lint/common/error_severity.h"
+#include "checks/lint/errors/error_severity.h"
 #include "model/error_code.h"
-#include "model/failures.h"
-#include "model/offsets.h"
-#include "model/producers.h"
+#include "model/core/failures.h"
+#include "model/consumers/offsets.h"
+#include "model/producers/producers.h"
 
 namespace kparse::analysis::incidents::failing_requests {
 namespace {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/incidents/facts.h"
-#include "model/explanation.h"
+#include "model/core/explanation.h"
 
 namespace kparse::analysis::incidents {
 

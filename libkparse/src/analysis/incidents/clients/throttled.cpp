@@ -4,7 +4,7 @@
 #include "analysis/common/topic_index.h"
 #include "analysis/incidents/detector.h"
 #include "kparse/analysis/packet.h"
-#include "model/partitions.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::analysis::incidents::throttled {
 namespace {

@@ -3,8 +3,8 @@
 // none. Work is a write, an acknowledgement or a fetch with records.
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
-#include "model/estimates.h"
-#include "model/tcp.h"
+#include "model/network/estimates.h"
+#include "model/network/tcp.h"
 
 namespace kparse::analysis::incidents::useless_load {
 namespace {

@@ -3,9 +3,9 @@
 #include "analysis/incidents/context/identities.h"
 
 #include "analysis/incidents/detector.h"
-#include "model/node_facts.h"
-#include "model/referrals.h"
-#include "model/routing.h"
+#include "model/cluster/node_facts.h"
+#include "model/network/referrals.h"
+#include "model/cluster/routing.h"
 
 namespace kparse::analysis::incidents::identities {
 namespace {

@@ -4,7 +4,7 @@
 #include "analysis/incidents/context/injected_faults.h"
 
 #include "analysis/incidents/detector.h"
-#include "model/proxy_notes.h"
+#include "model/network/proxy_notes.h"
 
 namespace kparse::analysis::incidents::injected_faults {
 namespace {

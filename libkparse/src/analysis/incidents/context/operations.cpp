@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 // Lists reassignments, leader elections and rolling deploys as normal operations. It finds no incident.
-#include "model/operations.h"
+#include "model/cluster/operations.h"
 #include "analysis/incidents/detector.h"
 #include "model/error_code.h"
-#include "model/partitions.h"
-#include "model/proxy_notes.h"
+#include "model/cluster/partitions.h"
+#include "model/network/proxy_notes.h"
 
 namespace kparse::analysis::incidents::operations {
 namespace {

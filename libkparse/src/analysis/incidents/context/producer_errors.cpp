@@ -3,7 +3,7 @@
 // its connections to several brokers.
 #include "analysis/incidents/clients/failure_samples.h"
 #include "analysis/incidents/detector.h"
-#include "model/failures.h"
+#include "model/core/failures.h"
 
 namespace kparse::analysis::incidents::producer_errors {
 namespace {

@@ -4,8 +4,8 @@
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/links.h"
 #include "analysis/incidents/network/addresses.h"
-#include "model/brokers.h"
-#include "model/tcp.h"
+#include "model/cluster/brokers.h"
+#include "model/network/tcp.h"
 
 namespace kparse::analysis::incidents::dead_paths {
 namespace {

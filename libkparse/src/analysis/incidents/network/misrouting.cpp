@@ -5,9 +5,9 @@
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/network/addresses.h"
 #include "kparse/enums.h"
-#include "model/leader_denials.h"
-#include "model/node_facts.h"
-#include "model/routing.h"
+#include "model/cluster/leader_denials.h"
+#include "model/cluster/node_facts.h"
+#include "model/cluster/routing.h"
 
 namespace kparse::analysis::incidents::misrouting {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // mtu-black-hole: the path between a client and a server delivers small segments, and drops large ones. One stalled
-// connection is enough. The test and its thresholds are in model/black_holes.h and flow.h, which lint uses too.
+// connection is enough. The test and its thresholds are in model/network/black_holes.h and flow.h, which lint uses too.
 #include "analysis/incidents/detector.h"
-#include "model/black_holes.h"
+#include "model/network/black_holes.h"
 
 namespace kparse::analysis::incidents::mtu_black_hole {
 namespace {

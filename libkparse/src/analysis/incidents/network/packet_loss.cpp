@@ -2,7 +2,7 @@
 // packet-loss: TCP has to recover lost segments on the connections of one host. Of the two ends of a lossy path, it
 // blames the one whose other connections lose segments too.
 #include "analysis/incidents/detector.h"
-#include "model/tcp.h"
+#include "model/network/tcp.h"
 
 namespace kparse::analysis::incidents::packet_loss {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // slow-network: a host's TCP acknowledgements take long. The kernel sends them, so no application is to blame.
 #include "analysis/incidents/detector.h"
-#include "model/tcp.h"
+#include "model/network/tcp.h"
 
 namespace kparse::analysis::incidents::slow_network {
 namespace {

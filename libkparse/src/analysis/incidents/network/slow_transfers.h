@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/incidents/detector.h"
-#include "model/time_split.h"
+#include "model/network/time_split.h"
 
 namespace kparse::analysis::incidents::slow_transfers {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 // unreachable: a response sends a client to an address, and nobody ever gets through there. If the broker may just be
-// down, the incident of that outage only mentions the address. model/referrals.cpp has the thresholds, also for lint.
+// down, the incident of that outage only mentions the address. model/network/referrals.cpp has the thresholds, also for lint.
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/network/addresses.h"
-#include "model/referrals.h"
+#include "model/network/referrals.h"
 
 namespace kparse::analysis::incidents::wrong_addresses {
 namespace {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/incidents/readers/signals.h"
-#include "model/partitions.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::analysis::incidents::readers {
 

@@ -6,9 +6,9 @@
 
 #include "analysis/incidents/detector.h"
 #include "kparse/api_key.h"
-#include "model/estimates.h"
-#include "model/offsets.h"
-#include "model/tcp.h"
+#include "model/network/estimates.h"
+#include "model/consumers/offsets.h"
+#include "model/network/tcp.h"
 
 namespace kparse::analysis::incidents::consumer_stopped {
 namespace {

@@ -4,10 +4,10 @@
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/readers/backlog.h"
 #include "analysis/incidents/readers/reader.h"
-#include "model/readers.h"
-#include "model/replicas.h"
-#include "model/sweeps.h"
-#include "model/tcp.h"
+#include "model/consumers/readers.h"
+#include "model/cluster/replicas.h"
+#include "model/core/sweeps.h"
+#include "model/network/tcp.h"
 
 namespace kparse::analysis::incidents {
 namespace readers {

@@ -2,10 +2,10 @@
 // records-lost: a consumer's position is reset after OFFSET_OUT_OF_RANGE, or skips far ahead without an error. If its
 // group commits a far lower offset without an error, the cause is consumer-lag.
 #include "analysis/incidents/detector.h"
-#include "lint/common/error_severity.h"
+#include "checks/lint/errors/error_severity.h"
 #include "model/error_code.h"
-#include "model/offsets.h"
-#include "model/readers.h"
+#include "model/consumers/offsets.h"
+#include "model/consumers/readers.h"
 
 namespace kparse::analysis::incidents::offset_resets {
 namespace {

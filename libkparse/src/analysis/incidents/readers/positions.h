@@ -5,8 +5,8 @@
 
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/readers/signals.h"
-#include "model/assignments.h"
-#include "model/offsets.h"
+#include "model/consumers/assignments.h"
+#include "model/consumers/offsets.h"
 
 namespace kparse::analysis::incidents::readers {
 

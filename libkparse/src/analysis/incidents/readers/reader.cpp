@@ -5,7 +5,7 @@
 #include "analysis/incidents/signals.h"
 #include "kparse/convert.h"
 #include "kparse/saturate.h"
-#include "model/offsets.h"
+#include "model/consumers/offsets.h"
 
 namespace kparse::analysis::incidents::readers {
 namespace {

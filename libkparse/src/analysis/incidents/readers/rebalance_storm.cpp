@@ -3,7 +3,7 @@
 // is followed by host and client id. Many rebalances in a row count too, with low confidence.
 #include "analysis/incidents/detector.h"
 #include "model/error_code.h"
-#include "model/groups.h"
+#include "model/consumers/groups.h"
 
 namespace kparse::analysis::incidents::rebalance_storm {
 namespace {

@@ -3,8 +3,8 @@
 // shows how far the whole group has come, even if the capture lacks its other members.
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/readers/backlog.h"
-#include "model/groups.h"
-#include "model/partition_map.h"
+#include "model/consumers/groups.h"
+#include "model/core/partition_map.h"
 
 namespace kparse::analysis::incidents {
 namespace readers {

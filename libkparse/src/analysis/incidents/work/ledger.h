@@ -4,7 +4,7 @@
 
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/work/signals.h"
-#include "model/groups.h"
+#include "model/consumers/groups.h"
 
 namespace kparse::analysis::incidents::work {
 

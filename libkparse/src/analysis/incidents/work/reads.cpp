@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Enters what consumers and followers fetch in the ledger, and what share consumers make of it (KIP-932).
 #include "analysis/incidents/work/ledger.h"
-#include "model/readers.h"
+#include "model/consumers/readers.h"
 
 namespace kparse::analysis::incidents::read_work {
 namespace {

@@ -4,8 +4,8 @@
 #include "analysis/incidents/clients/errors.h"
 #include "analysis/incidents/network/slow_transfers.h"
 #include "analysis/incidents/work/ledger.h"
-#include "model/assignments.h"
-#include "model/tcp.h"
+#include "model/consumers/assignments.h"
+#include "model/network/tcp.h"
 
 namespace kparse::analysis::incidents::request_work {
 namespace {

@@ -2,7 +2,7 @@
 // Decides the records of a transaction when it ends. A leader sees that only in the coordinator's markers.
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/work/signals.h"
-#include "model/sequences.h"
+#include "model/producers/sequences.h"
 
 namespace kparse::analysis::incidents::transaction_work {
 namespace {

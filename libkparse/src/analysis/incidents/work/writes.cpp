@@ -2,8 +2,8 @@
 // Enters writes in the ledger, and follows refused batches until a retry or a split stores them.
 #include "analysis/incidents/clients/errors.h"
 #include "analysis/incidents/work/ledger.h"
-#include "model/partition_map.h"
-#include "model/sequences.h"
+#include "model/core/partition_map.h"
+#include "model/producers/sequences.h"
 
 namespace kparse::analysis::incidents::write_work {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // transactions-aborted: a producer's transactions keep aborting, so its records reach no consumer with read_committed.
 #include "analysis/incidents/detector.h"
-#include "model/producers.h"
+#include "model/producers/producers.h"
 
 namespace kparse::analysis::incidents::aborted_transactions {
 namespace {

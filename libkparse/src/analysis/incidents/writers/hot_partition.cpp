@@ -3,7 +3,7 @@
 // the topic must also be busier than usual, or have been balanced, or have a consumer that lags on that partition.
 // If the capture has no other time to compare with, an extreme skew is enough.
 #include "analysis/incidents/detector.h"
-#include "model/sequences.h"
+#include "model/producers/sequences.h"
 
 namespace kparse::analysis::incidents::hot_partition {
 namespace {

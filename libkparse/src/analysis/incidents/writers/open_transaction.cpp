@@ -5,8 +5,8 @@
 #include <tuple>
 
 #include "analysis/incidents/detector.h"
-#include "model/holds.h"
-#include "model/producers.h"
+#include "model/producers/holds.h"
+#include "model/producers/producers.h"
 
 namespace kparse::analysis::incidents::open_transaction {
 namespace {

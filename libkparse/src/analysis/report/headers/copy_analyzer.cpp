@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/copy_analyzer.h"
+#include "analysis/report/headers/copy_analyzer.h"
 
 #include <algorithm>
 
 #include "kparse/analysis/summary.h"
 #include "kparse/payload.h"
 #include "kparse/record_walk.h"
-#include "model/addresses.h"
+#include "model/network/addresses.h"
 
 namespace kparse::analysis::report {
 namespace {

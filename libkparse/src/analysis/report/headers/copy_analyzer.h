@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "analysis/common/topic_labels.h"
-#include "analysis/report/copy_matcher.h"
+#include "analysis/report/headers/copy_matcher.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/header_copies.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/copy_matcher.h"
+#include "analysis/report/headers/copy_matcher.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "headers/distinctive.h"
+#include "protocol/headers/distinctive.h"
 
 namespace kparse::analysis::report {
 namespace {

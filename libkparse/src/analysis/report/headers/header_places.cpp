@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/header_places.h"
+#include "analysis/report/headers/header_places.h"
 
 #include <span>
 

@@ -11,7 +11,7 @@
 #include "kparse/carriers.h"
 #include "kparse/header_layout.h"
 #include "kparse/records.h"
-#include "analysis/report/headers.h"
+#include "analysis/report/headers/headers.h"
 
 namespace kparse::analysis::report {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/header_use.h"
+#include "analysis/report/headers/header_use.h"
 
 #include <algorithm>
 #include <set>
@@ -8,15 +8,15 @@
 
 #include "analysis/common/topic_index.h"
 #include "analysis/report/report.h"
-#include "dump/record_match.h"
+#include "protocol/dump/record_match.h"
 #include "kparse/payload.h"
 #include "kparse/schema.h"
-#include "model/header_support.h"
-#include "pipeline/not_seen.h"
-#include "render/human.h"
-#include "render/sort_rows.h"
-#include "support/extract_inputs.h"
-#include "support/url.h"
+#include "model/producers/header_support.h"
+#include "analysis/pipeline/not_seen.h"
+#include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
+#include "base/support/extract_inputs.h"
+#include "base/support/url.h"
 
 namespace kparse::analysis::report {
 namespace {

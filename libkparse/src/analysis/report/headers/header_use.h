@@ -14,7 +14,7 @@
 #include "analysis/common/describe.h"
 #include "kparse/analysis/render.h"
 #include "kparse/analysis/summary.h"
-#include "render/page.h"
+#include "analysis/render/page.h"
 
 namespace kparse::analysis::report {
 

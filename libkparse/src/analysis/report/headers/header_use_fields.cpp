@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // HeaderUse as JSON and CSV.
-#include "analysis/report/header_use.h"
+#include "analysis/report/headers/header_use.h"
 #include "analysis/report/report.h"
 
 namespace kparse::analysis::report {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "analysis/report/headers.h"
+#include "analysis/report/headers/headers.h"
 
 #include <algorithm>
 

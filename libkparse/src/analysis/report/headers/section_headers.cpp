@@ -4,11 +4,11 @@
 #include <fmt/format.h>
 
 #include "kparse/carriers.h"
-#include "render/human.h"
+#include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
-#include "render/sort_rows.h"
-#include "support/extract_inputs.h"
+#include "analysis/render/sort_rows.h"
+#include "base/support/extract_inputs.h"
 
 namespace kparse::analysis::report {
 namespace {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/joined_streams.h"
+#include "checks/lint/compression/joined_streams.h"
 
 #include <algorithm>
 
 #include "kparse/framing.h"
-#include "lint/common/batch_rule.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint {
 namespace {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "kparse/compress.h"
-#include "lint/common/lz4_frame.h"
+#include "checks/lint/compression/lz4_frame.h"
 
 namespace kparse::lint {
 

@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "compress/xxh32.h"
+#include "protocol/compress/xxh32.h"
 #include "kparse/bytes.h"
 
 namespace kparse::lint {

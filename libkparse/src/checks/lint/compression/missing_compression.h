@@ -9,8 +9,8 @@
 
 #include "kparse/api_key.h"
 #include "kparse/compress.h"
-#include "lint/common/settings.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/text/settings.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint {
 

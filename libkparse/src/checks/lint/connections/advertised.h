@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "kparse/api_key.h"
-#include "lint/common/family.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/family.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint {
 

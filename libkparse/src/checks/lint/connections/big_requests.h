@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "lint/engine/rule.h"
-#include "lint/common/telling.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint {
 

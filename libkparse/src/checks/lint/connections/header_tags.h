@@ -3,7 +3,7 @@
 #pragma once
 
 #include "kparse/reader.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint {
 

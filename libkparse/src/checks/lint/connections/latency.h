@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "kparse/api_key.h"
-#include "lint/common/family.h"
+#include "checks/lint/engine/family.h"
 #include "model/error_code.h"
-#include "model/time_split.h"
+#include "model/network/time_split.h"
 
 namespace kparse::lint {
 

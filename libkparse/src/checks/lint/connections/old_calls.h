@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "lint/common/keys.h"
-#include "lint/common/telling.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint {
 

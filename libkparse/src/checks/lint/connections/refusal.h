@@ -6,7 +6,7 @@
 #include <string>
 
 #include "kparse/upgrade.h"
-#include "lint/common/advertised.h"
+#include "checks/lint/connections/advertised.h"
 
 namespace kparse::lint {
 

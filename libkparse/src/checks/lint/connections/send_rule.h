@@ -6,8 +6,8 @@
 #include <array>
 #include <vector>
 
-#include "lint/engine/rule.h"
-#include "model/tcp.h"
+#include "checks/lint/engine/rule.h"
+#include "model/network/tcp.h"
 
 namespace kparse::lint {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/tls_handshakes.h"
+#include "checks/lint/connections/tls_handshakes.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "lint/common/telling.h"
-#include "model/brokers.h"
+#include "checks/lint/text/telling.h"
+#include "model/cluster/brokers.h"
 
 namespace kparse::lint {
 namespace {

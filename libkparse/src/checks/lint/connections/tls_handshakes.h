@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "lint/engine/rule.h"
-#include "model/tls_handshake.h"
+#include "checks/lint/engine/rule.h"
+#include "model/network/tls_handshake.h"
 
 namespace kparse::lint {
 

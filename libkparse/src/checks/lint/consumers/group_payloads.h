@@ -6,10 +6,10 @@
 #include <string>
 #include <string_view>
 
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "model/groups.h"
-#include "session/consumer_protocol.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "model/consumers/groups.h"
+#include "stream/session/consumer_protocol.h"
 
 namespace kparse::lint {
 

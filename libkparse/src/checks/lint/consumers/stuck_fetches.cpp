@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/stuck_fetches.h"
+#include "checks/lint/consumers/stuck_fetches.h"
 
-#include "lint/engine/registry.h"
-#include "session/cluster_state.h"
+#include "checks/lint/engine/registry.h"
+#include "stream/session/cluster_state.h"
 
 namespace kparse::lint {
 

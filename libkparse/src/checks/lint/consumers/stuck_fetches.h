@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "kparse/lint.h"
-#include "model/readers.h"
+#include "model/consumers/readers.h"
 
 namespace kparse::lint {
 

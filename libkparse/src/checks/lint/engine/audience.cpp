@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/engine/audience.h"
+#include "checks/lint/engine/audience.h"
 
 #include <algorithm>
 #include <array>

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <string>
 
-#include "lint/common/settings.h"
-#include "lint/engine/text.h"
+#include "checks/lint/text/settings.h"
+#include "checks/lint/engine/text.h"
 
 namespace kparse::lint {
 

@@ -2,7 +2,7 @@
 // A rule that is called for one kind of the model's records.
 #pragma once
 
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint {
 

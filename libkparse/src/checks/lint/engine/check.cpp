@@ -6,10 +6,10 @@
 #include <iterator>
 #include <ostream>
 
-#include "frame/fit.h"
-#include "frame/produce_acks.h"
+#include "stream/frame/fit.h"
+#include "stream/frame/produce_acks.h"
 #include "kparse/api_key.h"
-#include "lint/engine/checker.h"
+#include "checks/lint/engine/checker.h"
 
 namespace kparse {
 namespace {

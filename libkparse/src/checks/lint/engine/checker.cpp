@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: MIT
-#include "lint/engine/checker.h"
+#include "checks/lint/engine/checker.h"
 
 #include <algorithm>
 #include <chrono>
 #include <functional>
 #include <map>
 
-#include "frame/fit.h"
-#include "frame/produce_acks.h"
+#include "stream/frame/fit.h"
+#include "stream/frame/produce_acks.h"
 #include "kparse/api_key.h"
 #include "kparse/check.h"
 #include "kparse/convert.h"
-#include "lint/common/strictness.h"
-#include "lint/engine/engine.h"
+#include "checks/lint/engine/strictness.h"
+#include "checks/lint/engine/engine.h"
 
 namespace kparse::lint {
 namespace {

@@ -5,7 +5,7 @@
 #include <span>
 #include <vector>
 
-#include "diagnose/diagnoser.h"
+#include "checks/diagnose/diagnoser.h"
 #include "kparse/interpreter.h"
 #include "kparse/lint.h"
 

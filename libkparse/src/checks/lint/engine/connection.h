@@ -2,9 +2,9 @@
 // The model's names, as rules use them.
 #pragma once
 
-#include "lint/engine/routine.h"
-#include "model/connections.h"
-#include "model/witness.h"
+#include "checks/lint/engine/routine.h"
+#include "model/network/connections.h"
+#include "model/core/witness.h"
 
 namespace kparse::lint {
 

@@ -4,11 +4,11 @@
 #include <tuple>
 #include <utility>
 
-#include "lint/engine/engine.h"
+#include "checks/lint/engine/engine.h"
 
 #include "kparse/api_key.h"
-#include "lint/common/tallies.h"
-#include "lint/engine/injected.h"
+#include "checks/lint/engine/tallies.h"
+#include "checks/lint/engine/injected.h"
 
 namespace kparse::lint {
 

@@ -8,17 +8,17 @@
 #include <optional>
 #include <utility>
 
-#include "lint/common/compaction.h"
-#include "lint/common/header_tags.h"
-#include "lint/engine/audience.h"
-#include "lint/engine/finding_table.h"
-#include "lint/engine/registry.h"
-#include "lint/engine/trust.h"
-#include "lint/passes/body_pass.h"
-#include "lint/passes/diagnoses.h"
-#include "lint/passes/record_pass.h"
-#include "model/proxy_notes.h"
-#include "support/extract_comments.h"
+#include "checks/lint/records/compaction.h"
+#include "checks/lint/connections/header_tags.h"
+#include "checks/lint/engine/audience.h"
+#include "checks/lint/engine/finding_table.h"
+#include "checks/lint/engine/registry.h"
+#include "checks/lint/engine/trust.h"
+#include "checks/lint/passes/body_pass.h"
+#include "checks/lint/passes/diagnoses.h"
+#include "checks/lint/passes/record_pass.h"
+#include "model/network/proxy_notes.h"
+#include "base/support/extract_comments.h"
 
 namespace kparse::lint {
 

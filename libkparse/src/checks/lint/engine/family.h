@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint {
 

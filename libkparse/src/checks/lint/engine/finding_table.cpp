@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/engine/finding_table.h"
+#include "checks/lint/engine/finding_table.h"
 
 #include <algorithm>
 #include <map>
@@ -8,9 +8,9 @@
 #include <tuple>
 
 #include "kparse/convert.h"
-#include "lint/common/guarantee_tables.h"
-#include "lint/common/keys.h"
-#include "lint/engine/place_index.h"
+#include "checks/lint/responses/guarantee_tables.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/place_index.h"
 
 namespace kparse::lint {
 namespace {

@@ -8,9 +8,9 @@
 #include <unordered_map>
 #include <vector>
 
-#include "lint/engine/registry.h"
-#include "lint/engine/rule.h"
-#include "lint/engine/topic_names.h"
+#include "checks/lint/engine/registry.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/engine/topic_names.h"
 
 namespace kparse::lint {
 

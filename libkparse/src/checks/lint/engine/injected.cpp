@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "lint/engine/injected.h"
+#include "checks/lint/engine/injected.h"
 
 #include <algorithm>
 
 #include "model/error_code.h"
-#include "model/proxy_notes.h"
+#include "model/network/proxy_notes.h"
 
 namespace kparse::lint {
 namespace {

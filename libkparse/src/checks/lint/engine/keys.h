@@ -10,7 +10,7 @@
 #include <string_view>
 
 #include "kparse/topic_ref.h"
-#include "lint/engine/connection.h"
+#include "checks/lint/engine/connection.h"
 
 namespace kparse::lint {
 

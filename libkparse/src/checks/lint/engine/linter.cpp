@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The public Linter: an Engine with a model of its own.
-#include "lint/engine/engine.h"
-#include "lint/common/stuck_fetches.h"
+#include "checks/lint/engine/engine.h"
+#include "checks/lint/consumers/stuck_fetches.h"
 
 namespace kparse {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/engine/registry.h"
+#include "checks/lint/engine/registry.h"
 
 #include <algorithm>
 #include <array>

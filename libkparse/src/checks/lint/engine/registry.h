@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint {
 

@@ -9,7 +9,7 @@
 #include <unordered_set>
 
 #include "kparse/quota.h"
-#include "model/budget.h"
+#include "model/core/budget.h"
 
 namespace kparse::lint {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/engine/roster.h"
+#include "checks/lint/engine/roster.h"
 
 namespace kparse::lint {
 

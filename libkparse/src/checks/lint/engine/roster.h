@@ -5,7 +5,7 @@
 #include <array>
 #include <vector>
 
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint {
 

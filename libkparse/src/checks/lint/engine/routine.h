@@ -38,7 +38,7 @@ inline constexpr std::int64_t routine_ahead_hours = 1;  ///< a produced record's
 
 enum class Hook : std::uint8_t {
 #define KPARSE_HOOK(name) name,
-#include "lint/engine/hooks.inc"
+#include "checks/lint/engine/hooks.inc"
 #undef KPARSE_HOOK
   count_
 };

@@ -17,12 +17,12 @@
 
 #include "kparse/decode.h"
 #include "kparse/lint.h"
-#include "lint/engine/connection.h"
-#include "lint/passes/facts.h"
-#include "lint/engine/room.h"
-#include "lint/engine/routine.h"
-#include "lint/engine/text.h"
-#include "model/witness.h"
+#include "checks/lint/engine/connection.h"
+#include "checks/lint/passes/facts.h"
+#include "checks/lint/engine/room.h"
+#include "checks/lint/engine/routine.h"
+#include "checks/lint/engine/text.h"
+#include "model/core/witness.h"
 
 namespace kparse::lint {
 
@@ -305,7 +305,7 @@ constexpr std::uint64_t hooks_of() {
   if constexpr (requires { &R::name; })                                    \
     if (!std::is_same_v<typename ClassOf<decltype(&R::name)>::type, Rule>) \
       mask |= std::uint64_t{1} << static_cast<unsigned>(Hook::name);
-#include "lint/engine/hooks.inc"
+#include "checks/lint/engine/hooks.inc"
 #undef KPARSE_HOOK
   return mask;
 }

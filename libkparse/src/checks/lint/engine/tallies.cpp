@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/tallies.h"
+#include "checks/lint/engine/tallies.h"
 
 #include <algorithm>
 #include <utility>

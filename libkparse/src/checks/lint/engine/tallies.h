@@ -5,8 +5,8 @@
 #include <map>
 #include <optional>
 
-#include "lint/engine/rule.h"
-#include "model/topics.h"
+#include "checks/lint/engine/rule.h"
+#include "model/cluster/topics.h"
 
 namespace kparse::lint {
 

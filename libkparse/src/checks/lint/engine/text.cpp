@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "lint/engine/text.h"
+#include "checks/lint/engine/text.h"
 
 #include <cstdio>
 
 #include "kparse/convert.h"
-#include "lint/common/settings.h"
+#include "checks/lint/text/settings.h"
 
 namespace kparse::lint {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "lint/engine/trust.h"
+#include "checks/lint/engine/trust.h"
 
 #include <utility>
 
-#include "decode/misread.h"
-#include "lint/passes/diagnoses.h"
-#include "model/history/parts.h"
+#include "protocol/decode/misread.h"
+#include "checks/lint/passes/diagnoses.h"
+#include "checks/guarantees/parts.h"
 
 namespace kparse::lint {
 

@@ -2,9 +2,9 @@
 // Decides whether a message means what it seems to, and tells the model's History.
 #pragma once
 
-#include "lint/engine/rule.h"
-#include "model/history/history.h"
-#include "model/proxy_notes.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/guarantees/history.h"
+#include "model/network/proxy_notes.h"
 
 namespace kparse::lint {
 

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/broker_messages.h"
+#include "checks/lint/errors/broker_messages.h"
 
 #include <algorithm>
 #include <optional>
 #include <unordered_map>
 #include <vector>
 
-#include "decode/misread.h"
-#include "decode/read_fields.h"
+#include "protocol/decode/misread.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
-#include "lint/common/keys.h"
-#include "lint/common/message_secrets.h"
-#include "schema/field_class.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/errors/message_secrets.h"
+#include "protocol/schema/field_class.h"
 
 namespace kparse::lint {
 namespace {

@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint {
 

@@ -9,12 +9,12 @@
 #include <vector>
 
 #include "kparse/api_key.h"
-#include "lint/common/broker_messages.h"
-#include "lint/common/error_severity.h"
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
-#include "model/explanation.h"
-#include "model/failures.h"
+#include "checks/lint/errors/broker_messages.h"
+#include "checks/lint/errors/error_severity.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
+#include "model/core/explanation.h"
+#include "model/core/failures.h"
 
 namespace kparse::lint {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/error_severity.h"
+#include "checks/lint/errors/error_severity.h"
 
 #include <algorithm>
 #include <array>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/message_secrets.h"
+#include "checks/lint/errors/message_secrets.h"
 
 #include <algorithm>
 
-#include "schema/secrets.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse::lint {
 namespace {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "lint/common/batch_rule.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint {
 

@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "lint/common/batch_rule.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/passes/body_pass.h"
+#include "checks/lint/passes/body_pass.h"
 
 #include "kparse/text.h"
 #include "kparse/walker.h"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "kparse/decode.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint {
 

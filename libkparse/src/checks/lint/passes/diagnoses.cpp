@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: MIT
-#include "lint/passes/diagnoses.h"
+#include "checks/lint/passes/diagnoses.h"
 
 #include <algorithm>
 
-#include "decode/plausible.h"
+#include "protocol/decode/plausible.h"
 #include "kparse/api_key.h"
 #include "kparse/detect.h"
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
-#include "lint/passes/diagnosis_rules.h"
-#include "model/brokers.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
+#include "checks/lint/passes/diagnosis_rules.h"
+#include "model/cluster/brokers.h"
 
 namespace kparse::lint {
 namespace {

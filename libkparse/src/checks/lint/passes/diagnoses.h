@@ -10,8 +10,8 @@
 #include <optional>
 #include <vector>
 
-#include "diagnose/diagnoser.h"
-#include "lint/engine/registry.h"
+#include "checks/diagnose/diagnoser.h"
+#include "checks/lint/engine/registry.h"
 
 namespace kparse::lint {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/passes/diagnosis_rules.h"
+#include "checks/lint/passes/diagnosis_rules.h"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "diagnose/diagnoser.h"
+#include "checks/diagnose/diagnoser.h"
 
 namespace kparse::lint {
 

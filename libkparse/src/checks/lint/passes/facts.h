@@ -5,8 +5,8 @@
 #include <cstdint>
 
 #include "kparse/records.h"
-#include "lint/passes/odd_varints.h"
-#include "lint/passes/schema_ids.h"
+#include "checks/lint/passes/odd_varints.h"
+#include "checks/lint/passes/schema_ids.h"
 
 namespace kparse::lint {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/passes/header_pass.h"
+#include "checks/lint/passes/header_pass.h"
 
 #include <algorithm>
 #include <bit>

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "lint/engine/roster.h"
+#include "checks/lint/engine/roster.h"
 
 namespace kparse::lint {
 

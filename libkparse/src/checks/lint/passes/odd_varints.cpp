@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/passes/odd_varints.h"
+#include "checks/lint/passes/odd_varints.h"
 
-#include "records/record_cursor.h"
+#include "protocol/records/record_cursor.h"
 
 namespace kparse::lint {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/passes/record_pass.h"
+#include "checks/lint/passes/record_pass.h"
 
 #include <algorithm>
 #include <limits>
@@ -8,8 +8,8 @@
 
 #include "kparse/carriers.h"
 #include "kparse/record_walk.h"
-#include "lint/common/joined_streams.h"
-#include "lint/passes/diagnoses.h"
+#include "checks/lint/compression/joined_streams.h"
+#include "checks/lint/passes/diagnoses.h"
 
 namespace kparse::lint {
 namespace {

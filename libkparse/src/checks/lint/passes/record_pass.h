@@ -5,8 +5,8 @@
 #include "kparse/compress.h"
 #include "kparse/record_listener.h"
 #include "kparse/record_summary.h"
-#include "lint/common/first_batch.h"
-#include "lint/passes/header_pass.h"
+#include "checks/lint/responses/first_batch.h"
+#include "checks/lint/passes/header_pass.h"
 
 namespace kparse::lint {
 

@@ -6,7 +6,7 @@
 #include <array>
 #include <cstdint>
 
-#include "wire/schema_id.h"
+#include "base/wire/schema_id.h"
 
 namespace kparse::lint {
 

@@ -5,10 +5,10 @@
 #include <string>
 #include <string_view>
 
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
-#include "lint/common/tallies.h"
-#include "lint/common/telling.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/engine/tallies.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint {
 

@@ -6,7 +6,7 @@
 #include <cmath>
 #include <string_view>
 
-#include "lint/passes/facts.h"
+#include "checks/lint/passes/facts.h"
 
 namespace kparse::lint {
 

@@ -6,8 +6,8 @@
 #include <cstdint>
 
 #include "kparse/record_walk.h"
-#include "lint/common/batch_rule.h"
-#include "records/record_cursor.h"
+#include "checks/lint/records/batch_rule.h"
+#include "protocol/records/record_cursor.h"
 
 namespace kparse::lint {
 

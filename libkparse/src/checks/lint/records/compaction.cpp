@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/compaction.h"
+#include "checks/lint/records/compaction.h"
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"

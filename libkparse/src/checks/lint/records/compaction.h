@@ -8,7 +8,7 @@
 
 #include "kparse/decode.h"
 #include "kparse/events.h"
-#include "lint/engine/room.h"
+#include "checks/lint/engine/room.h"
 
 namespace kparse::lint {
 

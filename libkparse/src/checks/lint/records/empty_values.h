@@ -2,7 +2,7 @@
 // Values of length 0 where a null may have been meant: one rule for topics that are compacted, one for the others.
 #pragma once
 
-#include "lint/common/batch_rule.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint {
 

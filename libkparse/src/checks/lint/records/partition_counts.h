@@ -7,8 +7,8 @@
 #include <cstdint>
 #include <string_view>
 
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint {
 

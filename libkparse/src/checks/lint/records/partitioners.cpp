@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/partitioners.h"
+#include "checks/lint/records/partitioners.h"
 
 #include <cstdlib>
 

@@ -2,13 +2,13 @@
 // KP-TOO-LARGE, KP-TOO-LARGE-SPLIT: a batch that was refused for its size, and what the client sent next.
 #pragma once
 
-#include "lint/common/broker_messages.h"
-#include "lint/common/family.h"
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
+#include "checks/lint/errors/broker_messages.h"
+#include "checks/lint/engine/family.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
 #include "model/error_code.h"
-#include "model/partitions.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::lint {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "kparse/record_walk.h"
-#include "lint/passes/facts.h"
+#include "checks/lint/passes/facts.h"
 
 namespace kparse::lint {
 

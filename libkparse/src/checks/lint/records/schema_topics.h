@@ -4,9 +4,9 @@
 
 #include <string_view>
 
-#include "lint/common/batch_rule.h"
-#include "lint/common/family.h"
-#include "lint/passes/schema_ids.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/engine/family.h"
+#include "checks/lint/passes/schema_ids.h"
 
 namespace kparse::lint {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/cluster_responses.h"
+#include "checks/lint/responses/cluster_responses.h"
 
 #include <algorithm>
 #include <set>
 #include <utility>
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"

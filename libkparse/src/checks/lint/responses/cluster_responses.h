@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "kparse/decode.h"
-#include "lint/common/guarantees.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/responses/guarantees.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint {
 

@@ -2,10 +2,10 @@
 // Since Fetch v3 the first batch of a response is whole, whatever the size limits are (KIP-74).
 #pragma once
 
-#include "decode/read_fields.h"
-#include "lint/engine/rule.h"
-#include "model/readers.h"
-#include "records/first_batch.h"
+#include "protocol/decode/read_fields.h"
+#include "checks/lint/engine/rule.h"
+#include "model/consumers/readers.h"
+#include "protocol/records/first_batch.h"
 
 namespace kparse::lint {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/group_responses.h"
+#include "checks/lint/responses/group_responses.h"
 
 #include <algorithm>
 #include <vector>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "kparse/group_events.h"
-#include "lint/common/guarantees.h"
+#include "checks/lint/responses/guarantees.h"
 
 namespace kparse::lint {
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/guarantee_rule.h"
+#include "checks/lint/responses/guarantee_rule.h"
 
 #include <string>
 #include <utility>
 
-#include "lint/common/guarantees.h"
-#include "lint/common/keys.h"
-#include "lint/common/telling.h"
-#include "lint/engine/registry.h"
-#include "model/brokers.h"
+#include "checks/lint/responses/guarantees.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/text/telling.h"
+#include "checks/lint/engine/registry.h"
+#include "model/cluster/brokers.h"
 
 namespace kparse::lint {
 namespace {

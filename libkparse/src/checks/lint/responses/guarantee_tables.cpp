@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/guarantee_tables.h"
+#include "checks/lint/responses/guarantee_tables.h"
 
 #include <algorithm>
 #include <span>
 
-#include "lint/common/guarantees.h"
-#include "model/history/coordinator_guarantees.h"
-#include "model/history/log_guarantees.h"
+#include "checks/lint/responses/guarantees.h"
+#include "checks/guarantees/coordinator_guarantees.h"
+#include "checks/guarantees/log_guarantees.h"
 
 namespace kparse::lint {
 

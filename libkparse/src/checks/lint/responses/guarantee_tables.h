@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "kparse/lint.h"
-#include "model/history/guarantee.h"
+#include "checks/guarantees/guarantee.h"
 
 namespace kparse::lint {
 

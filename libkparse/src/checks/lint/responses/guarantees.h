@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// What every Apache Kafka broker guarantees about one response. model/history has the guarantees across exchanges.
+// What every Apache Kafka broker guarantees about one response. checks/guarantees has the guarantees across exchanges.
 //
 // Some likely rows are absent, because real brokers break them. Under ZooKeeper a topic may lack a partition, a
 // leader may not be a replica during a reassignment, and a client may commit any offset, even a negative one.
@@ -11,8 +11,8 @@
 #include <string>
 #include <string_view>
 
-#include "lint/common/subject.h"
-#include "model/history/guarantee.h"
+#include "checks/lint/text/subject.h"
+#include "checks/guarantees/guarantee.h"
 
 namespace kparse::lint {
 

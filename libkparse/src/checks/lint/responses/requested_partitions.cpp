@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/requested_partitions.h"
+#include "checks/lint/responses/requested_partitions.h"
 
 #include <algorithm>
 #include <iterator>

@@ -6,9 +6,9 @@
 #include <span>
 #include <vector>
 
-#include "lint/common/family.h"
-#include "lint/common/keys.h"
-#include "model/topics.h"
+#include "checks/lint/engine/family.h"
+#include "checks/lint/engine/keys.h"
+#include "model/cluster/topics.h"
 
 namespace kparse::lint {
 

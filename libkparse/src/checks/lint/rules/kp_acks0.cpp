@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/engine/rule.h"
-#include "lint/common/tallies.h"
-#include "lint/common/telling.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/engine/tallies.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_acks0 {
 namespace {

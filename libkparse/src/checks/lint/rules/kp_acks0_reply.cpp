@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <array>
 
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint::kp_acks0_reply {
 namespace {

@@ -3,10 +3,10 @@
 
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "model/proxy_notes.h"
-#include "model/referrals.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "model/network/proxy_notes.h"
+#include "model/network/referrals.h"
 
 namespace kparse::lint::kp_advertised {
 namespace {

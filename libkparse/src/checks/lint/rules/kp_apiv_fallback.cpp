@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "decode/plausible.h"
+#include "protocol/decode/plausible.h"
 #include "kparse/api_key.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint::kp_apiv_fallback {
 namespace {

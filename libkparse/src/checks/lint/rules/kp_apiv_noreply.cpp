@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "kparse/api_key.h"
-#include "lint/common/telling.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_apiv_noreply {
 namespace {

@@ -6,9 +6,9 @@
 #include <unordered_set>
 #include <vector>
 
-#include "lint/common/group_payloads.h"
-#include "lint/common/partition_counts.h"
-#include "lint/common/subject.h"
+#include "checks/lint/consumers/group_payloads.h"
+#include "checks/lint/records/partition_counts.h"
+#include "checks/lint/text/subject.h"
 
 namespace kparse::lint::kp_assign_none {
 namespace {

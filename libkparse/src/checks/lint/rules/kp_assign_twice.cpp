@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <string>
 
-#include "lint/common/group_payloads.h"
-#include "lint/common/subject.h"
+#include "checks/lint/consumers/group_payloads.h"
+#include "checks/lint/text/subject.h"
 
 namespace kparse::lint::kp_assign_twice {
 namespace {

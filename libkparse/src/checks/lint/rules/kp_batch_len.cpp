@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "lint/common/batch_rule.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint::kp_batch_len {
 namespace {

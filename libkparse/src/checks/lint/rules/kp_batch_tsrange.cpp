@@ -2,8 +2,8 @@
 #include <ctime>
 #include <utility>
 
-#include "lint/common/batch_rule.h"
-#include "lint/common/batch_times.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/records/batch_times.h"
 
 namespace kparse::lint::kp_batch_tsrange {
 namespace {

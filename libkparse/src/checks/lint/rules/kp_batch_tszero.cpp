@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/batch_rule.h"
-#include "lint/common/batch_times.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/records/batch_times.h"
 
 namespace kparse::lint::kp_batch_tszero {
 namespace {

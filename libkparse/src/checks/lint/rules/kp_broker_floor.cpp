@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
 #include "kparse/releases.h"
-#include "lint/common/advertised.h"
-#include "lint/common/keys.h"
+#include "checks/lint/connections/advertised.h"
+#include "checks/lint/engine/keys.h"
 
 namespace kparse::lint::kp_broker_floor {
 namespace {

@@ -3,10 +3,10 @@
 #include <initializer_list>
 
 #include "kparse/record_walk.h"
-#include "lint/common/batch_rule.h"
-#include "lint/common/inner_messages.h"
-#include "lint/common/lz4_content_size.h"
-#include "lint/common/lz4_frame.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/records/inner_messages.h"
+#include "checks/lint/compression/lz4_content_size.h"
+#include "checks/lint/compression/lz4_frame.h"
 
 namespace kparse::lint::kp_codec_mismatch {
 namespace {

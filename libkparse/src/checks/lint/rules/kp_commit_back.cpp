@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
-#include "lint/engine/rule.h"
-#include "model/offsets.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
+#include "checks/lint/engine/rule.h"
+#include "model/consumers/offsets.h"
 
 namespace kparse::lint::kp_commit_back {
 namespace {

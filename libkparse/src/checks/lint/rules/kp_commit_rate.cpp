@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <list>
 
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "model/offsets.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "model/consumers/offsets.h"
 
 namespace kparse::lint::kp_commit_rate {
 namespace {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include <utility>
 
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
-#include "lint/engine/rule.h"
-#include "model/offsets.h"
-#include "model/readers.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
+#include "checks/lint/engine/rule.h"
+#include "model/consumers/offsets.h"
+#include "model/consumers/readers.h"
 
 namespace kparse::lint::kp_commit_short {
 namespace {

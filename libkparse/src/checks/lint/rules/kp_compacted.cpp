@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/record_walk.h"
-#include "lint/common/batch_rule.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint::kp_compacted {
 namespace {

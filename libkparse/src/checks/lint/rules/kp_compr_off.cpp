@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "lint/common/missing_compression.h"
-#include "lint/common/tallies.h"
-#include "lint/common/telling.h"
+#include "checks/lint/compression/missing_compression.h"
+#include "checks/lint/engine/tallies.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_compr_off {
 namespace {

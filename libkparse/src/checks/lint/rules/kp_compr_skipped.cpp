@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/batch_rule.h"
-#include "lint/common/missing_compression.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/compression/missing_compression.h"
 
 namespace kparse::lint::kp_compr_skipped {
 namespace {

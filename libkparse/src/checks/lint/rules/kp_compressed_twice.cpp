@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/framing.h"
-#include "lint/common/batch_rule.h"
-#include "lint/common/inner_messages.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/records/inner_messages.h"
 
 namespace kparse::lint::kp_compressed_twice {
 namespace {

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <vector>
 
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "lint/common/telling.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_conn_churn {
 namespace {

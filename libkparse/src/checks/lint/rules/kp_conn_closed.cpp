@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/keys.h"
-#include "lint/common/telling.h"
-#include "model/explanation.h"
-#include "model/failures.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/text/telling.h"
+#include "model/core/explanation.h"
+#include "model/core/failures.h"
 
 namespace kparse::lint::kp_conn_closed {
 namespace {

@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "kparse/api_key.h"
-#include "lint/common/advertised.h"
-#include "lint/common/keys.h"
-#include "lint/common/telling.h"
+#include "checks/lint/connections/advertised.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_controller_listener {
 namespace {

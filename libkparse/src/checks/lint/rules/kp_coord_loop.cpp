@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/broker_messages.h"
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
-#include "model/instances.h"
+#include "checks/lint/errors/broker_messages.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
+#include "model/core/instances.h"
 
 namespace kparse::lint::kp_coord_loop {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <array>
 
-#include "lint/common/out_of_turn.h"
+#include "checks/lint/connections/out_of_turn.h"
 
 namespace kparse::lint::kp_corr {
 namespace {

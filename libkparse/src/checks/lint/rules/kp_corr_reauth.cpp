@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
-#include "lint/engine/rule.h"
-#include "model/failures.h"
+#include "checks/lint/engine/rule.h"
+#include "model/core/failures.h"
 
 namespace kparse::lint::kp_corr_reauth {
 namespace {

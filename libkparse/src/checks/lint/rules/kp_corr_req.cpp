@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint::kp_corr_req {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
-#include "lint/common/out_of_turn.h"
+#include "checks/lint/connections/out_of_turn.h"
 
 namespace kparse::lint::kp_corr_skip {
 namespace {

@@ -2,9 +2,9 @@
 #include <cstdio>
 
 #include "kparse/crc.h"
-#include "lint/common/batch_rule.h"
-#include "lint/passes/diagnoses.h"
-#include "lint/common/inner_messages.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/passes/diagnoses.h"
+#include "checks/lint/records/inner_messages.h"
 
 namespace kparse::lint::kp_crc {
 namespace {

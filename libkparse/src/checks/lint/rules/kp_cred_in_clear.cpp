@@ -2,11 +2,11 @@
 #include <string>
 #include <vector>
 
-#include "decode/misread.h"
-#include "decode/read_fields.h"
+#include "protocol/decode/misread.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "lint/common/telling.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_cred_in_clear {
 namespace {

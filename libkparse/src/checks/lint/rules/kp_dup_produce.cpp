@@ -6,14 +6,14 @@
 
 #include "kparse/crc.h"
 #include "kparse/varint.h"
-#include "lint/common/error_severity.h"
-#include "lint/common/guarantee_rule.h"
-#include "lint/common/keys.h"
-#include "lint/common/refusal.h"
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
-#include "model/partitions.h"
+#include "checks/lint/errors/error_severity.h"
+#include "checks/lint/responses/guarantee_rule.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/connections/refusal.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::lint::kp_dup_produce {
 namespace {

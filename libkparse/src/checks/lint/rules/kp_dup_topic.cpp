@@ -4,11 +4,11 @@
 #include <utility>
 #include <vector>
 
-#include "decode/misread.h"
-#include "decode/read_fields.h"
+#include "protocol/decode/misread.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint::kp_dup_topic {
 namespace {

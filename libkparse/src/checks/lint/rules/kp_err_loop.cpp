@@ -4,14 +4,14 @@
 #include <iterator>
 
 #include "kparse/api_key.h"
-#include "lint/common/broker_messages.h"
-#include "lint/common/error_severity.h"
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
-#include "model/instances.h"
-#include "model/producers.h"
+#include "checks/lint/errors/broker_messages.h"
+#include "checks/lint/errors/error_severity.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
+#include "model/core/instances.h"
+#include "model/producers/producers.h"
 
 namespace kparse::lint::kp_err_loop {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/batch_rule.h"
-#include "lint/common/error_rule.h"
-#include "model/partitions.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/errors/error_rule.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::lint::kp_err_refused {
 namespace {

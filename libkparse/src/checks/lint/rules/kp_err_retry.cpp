@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/error_rule.h"
+#include "checks/lint/errors/error_rule.h"
 
 namespace kparse::lint::kp_err_retry {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/telling.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/text/telling.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint::kp_fetch_held {
 namespace {

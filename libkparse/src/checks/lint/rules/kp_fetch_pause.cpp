@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/keys.h"
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
-#include "lint/engine/rule.h"
-#include "model/readers.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
+#include "checks/lint/engine/rule.h"
+#include "model/consumers/readers.h"
 
 namespace kparse::lint::kp_fetch_pause {
 namespace {

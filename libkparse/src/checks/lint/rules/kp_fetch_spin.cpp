@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include <utility>
 
-#include "lint/common/change_rule.h"
-#include "lint/common/keys.h"
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
-#include "model/readers.h"
+#include "checks/lint/engine/change_rule.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
+#include "model/consumers/readers.h"
 
 namespace kparse::lint::kp_fetch_spin {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/change_rule.h"
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
-#include "model/readers.h"
+#include "checks/lint/engine/change_rule.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
+#include "model/consumers/readers.h"
 
 namespace kparse::lint::kp_fetch_stuck {
 namespace {

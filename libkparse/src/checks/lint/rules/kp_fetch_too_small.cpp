@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include <utility>
 
-#include "lint/common/first_batch.h"
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
-#include "model/readers.h"
+#include "checks/lint/responses/first_batch.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
+#include "model/consumers/readers.h"
 
 namespace kparse::lint::kp_fetch_too_small {
 namespace {

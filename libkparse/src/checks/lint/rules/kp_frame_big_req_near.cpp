@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/big_requests.h"
+#include "checks/lint/connections/big_requests.h"
 
 namespace kparse::lint::kp_frame_big_req_near {
 namespace {

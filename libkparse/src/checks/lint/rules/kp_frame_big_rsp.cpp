@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint::kp_frame_big_rsp {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <vector>
 
-#include "lint/engine/rule.h"
-#include "model/brokers.h"
+#include "checks/lint/engine/rule.h"
+#include "model/cluster/brokers.h"
 
 namespace kparse::lint::kp_frame_http {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/tls_handshakes.h"
-#include "model/proxy_notes.h"
+#include "checks/lint/connections/tls_handshakes.h"
+#include "model/network/proxy_notes.h"
 
 namespace kparse::lint::kp_frame_tls {
 namespace {

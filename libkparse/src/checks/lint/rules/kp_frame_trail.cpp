@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "diagnose/diagnoser.h"
-#include "lint/engine/rule.h"
-#include "lint/common/telling.h"
-#include "schema/secrets.h"
+#include "checks/diagnose/diagnoser.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/telling.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse::lint::kp_frame_trail {
 namespace {

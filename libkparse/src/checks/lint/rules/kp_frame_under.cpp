@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/engine/rule.h"
-#include "lint/common/telling.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_frame_under {
 namespace {
@@ -12,7 +12,7 @@ class Under final : public Rule {
  public:
   using Rule::Rule;
 
-  // lint/passes/diagnoses.cpp reports the other cases.
+  // checks/lint/passes/diagnoses.cpp reports the other cases.
   // With a client id that doesn't fit it is no frame at all.
   void on_not_a_frame(const Conn& c, const NotAFrame& n) override {
     if (n.from != Side::client || !n.kafka || c.lost[static_cast<std::size_t>(Side::client)] || n.bytes.size() < 14)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/group_payloads.h"
-#include "lint/common/strictness.h"
-#include "lint/common/telling.h"
+#include "checks/lint/consumers/group_payloads.h"
+#include "checks/lint/engine/strictness.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_group_payload {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/guarantee_rule.h"
+#include "checks/lint/responses/guarantee_rule.h"
 
 namespace kparse::lint::kp_guarantee_client {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
 #include "model/error_code.h"
-#include "model/offsets.h"
+#include "model/consumers/offsets.h"
 
 namespace kparse::lint::kp_hb_late {
 namespace {

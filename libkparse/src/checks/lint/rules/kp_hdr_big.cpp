@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/record_walk.h"
-#include "lint/common/batch_rule.h"
-#include "lint/common/dead_letters.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/headers/dead_letters.h"
 
 namespace kparse::lint::kp_hdr_big {
 namespace {

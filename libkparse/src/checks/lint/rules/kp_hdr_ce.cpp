@@ -3,8 +3,8 @@
 #include <string>
 #include <utility>
 
-#include "headers/marks.h"
-#include "lint/common/batch_rule.h"
+#include "protocol/headers/marks.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint::kp_hdr_ce {
 namespace {

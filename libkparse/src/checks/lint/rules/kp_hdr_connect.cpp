@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/marked_topics.h"
+#include "checks/lint/headers/marked_topics.h"
 
 namespace kparse::lint::kp_hdr_connect {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/dead_letters.h"
-#include "lint/common/marked_topics.h"
+#include "checks/lint/headers/dead_letters.h"
+#include "checks/lint/headers/marked_topics.h"
 
 namespace kparse::lint::kp_hdr_dlt {
 namespace {

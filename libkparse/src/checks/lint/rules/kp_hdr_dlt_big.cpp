@@ -3,8 +3,8 @@
 #include <array>
 #include <utility>
 
-#include "lint/common/batch_rule.h"
-#include "lint/common/dead_letters.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/headers/dead_letters.h"
 
 namespace kparse::lint::kp_hdr_dlt_big {
 namespace {

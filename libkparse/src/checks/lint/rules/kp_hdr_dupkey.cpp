@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/batch_rule.h"
-#include "lint/common/header_tallies.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/headers/header_tallies.h"
 
 namespace kparse::lint::kp_hdr_dupkey {
 namespace {

@@ -3,7 +3,7 @@
 #include <array>
 #include <utility>
 
-#include "lint/common/batch_rule.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint::kp_hdr_spring {
 namespace {

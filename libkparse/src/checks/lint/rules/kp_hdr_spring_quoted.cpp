@@ -2,7 +2,7 @@
 #include <charconv>
 #include <utility>
 
-#include "lint/common/batch_rule.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint::kp_hdr_spring_quoted {
 namespace {

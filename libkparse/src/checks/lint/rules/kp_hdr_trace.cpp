@@ -5,9 +5,9 @@
 #include <map>
 #include <utility>
 
-#include "headers/trace_context.h"
+#include "protocol/headers/trace_context.h"
 #include "kparse/carriers.h"
-#include "lint/common/batch_rule.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint::kp_hdr_trace {
 namespace {

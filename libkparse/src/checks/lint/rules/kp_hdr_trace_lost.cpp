@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <utility>
 
-#include "headers/distinctive.h"
-#include "headers/trace_context.h"
+#include "protocol/headers/distinctive.h"
+#include "protocol/headers/trace_context.h"
 #include "kparse/record_walk.h"
-#include "lint/common/batch_rule.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint::kp_hdr_trace_lost {
 namespace {

@@ -3,8 +3,8 @@
 #include <map>
 #include <vector>
 
-#include "lint/common/batch_rule.h"
-#include "model/partitions.h"
+#include "checks/lint/records/batch_rule.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::lint::kp_hot_partition {
 namespace {

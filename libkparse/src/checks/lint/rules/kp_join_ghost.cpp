@@ -4,10 +4,10 @@
 #include <tuple>
 #include <vector>
 
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
 #include "model/error_code.h"
-#include "model/groups.h"
+#include "model/consumers/groups.h"
 
 namespace kparse::lint::kp_join_ghost {
 namespace {

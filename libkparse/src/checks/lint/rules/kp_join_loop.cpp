@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
 
 namespace kparse::lint::kp_join_loop {
 namespace {

@@ -4,10 +4,10 @@
 #include <vector>
 
 #include "kparse/compress.h"
-#include "lint/common/batch_rule.h"
-#include "lint/common/partition_counts.h"
-#include "lint/common/partitioners.h"
-#include "lint/common/reread.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/records/partition_counts.h"
+#include "checks/lint/records/partitioners.h"
+#include "checks/lint/records/reread.h"
 
 namespace kparse::lint::kp_key_split {
 namespace {

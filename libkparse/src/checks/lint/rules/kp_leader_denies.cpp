@@ -5,11 +5,11 @@
 #include <vector>
 
 #include "kparse/api_key.h"
-#include "lint/common/broker_messages.h"
-#include "lint/common/keys.h"
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
-#include "model/leader_denials.h"
+#include "checks/lint/errors/broker_messages.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
+#include "model/cluster/leader_denials.h"
 
 namespace kparse::lint::kp_leader_denies {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/batch_rule.h"
-#include "lint/common/inner_messages.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/records/inner_messages.h"
 
 namespace kparse::lint::kp_legacy_inner {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "kparse/api_key.h"
 #include "kparse/payload.h"
-#include "lint/common/batch_rule.h"
-#include "model/header_support.h"
+#include "checks/lint/records/batch_rule.h"
+#include "model/producers/header_support.h"
 
 namespace kparse::lint::kp_legacy_stored {
 namespace {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
-#include "model/holds.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
+#include "model/producers/holds.h"
 
 namespace kparse::lint::kp_lso_stuck {
 namespace {

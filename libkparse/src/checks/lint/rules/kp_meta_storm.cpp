@@ -2,10 +2,10 @@
 #include <algorithm>
 
 #include "kparse/api_key.h"
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
-#include "model/instances.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
+#include "model/core/instances.h"
 
 namespace kparse::lint::kp_meta_storm {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/engine/rule.h"
-#include "model/black_holes.h"
-#include "model/brokers.h"
+#include "checks/lint/engine/rule.h"
+#include "model/network/black_holes.h"
+#include "model/cluster/brokers.h"
 
 namespace kparse::lint::kp_mtu {
 namespace {

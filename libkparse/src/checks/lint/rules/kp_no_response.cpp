@@ -2,8 +2,8 @@
 #include <vector>
 
 #include "kparse/api_key.h"
-#include "lint/common/keys.h"
-#include "lint/common/telling.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_no_response {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
-#include "lint/common/tallies.h"
-#include "lint/common/telling.h"
+#include "checks/lint/engine/tallies.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_noapiv {
 namespace {

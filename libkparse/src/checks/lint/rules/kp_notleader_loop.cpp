@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/broker_messages.h"
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
-#include "model/brokers.h"
-#include "model/instances.h"
-#include "model/partition_map.h"
+#include "checks/lint/errors/broker_messages.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
+#include "model/cluster/brokers.h"
+#include "model/core/instances.h"
+#include "model/core/partition_map.h"
 
 namespace kparse::lint::kp_notleader_loop {
 namespace {

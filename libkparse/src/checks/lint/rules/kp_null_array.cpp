@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/telling.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_null_array {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/empty_values.h"
+#include "checks/lint/records/empty_values.h"
 
 namespace kparse::lint::kp_null_empty {
 namespace {

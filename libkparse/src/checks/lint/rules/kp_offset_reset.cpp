@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/change_rule.h"
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
+#include "checks/lint/engine/change_rule.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
 #include "model/error_code.h"
-#include "model/readers.h"
+#include "model/consumers/readers.h"
 
 namespace kparse::lint::kp_offset_reset {
 namespace {

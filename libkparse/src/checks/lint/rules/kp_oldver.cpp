@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/upgrade.h"
-#include "lint/common/old_calls.h"
-#include "model/header_support.h"
+#include "checks/lint/connections/old_calls.h"
+#include "model/producers/header_support.h"
 
 namespace kparse::lint::kp_oldver {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/upgrade.h"
-#include "lint/common/old_calls.h"
+#include "checks/lint/connections/old_calls.h"
 
 namespace kparse::lint::kp_oldver_depr {
 namespace {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <string>
 
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "model/brokers.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "model/cluster/brokers.h"
 
 namespace kparse::lint::kp_one_way {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/batch_rule.h"
-#include "lint/common/first_batch.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/responses/first_batch.h"
 
 namespace kparse::lint::kp_partial {
 namespace {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "lint/common/batch_times.h"
-#include "lint/common/keys.h"
-#include "lint/common/telling.h"
-#include "lint/engine/rule.h"
-#include "model/partitions.h"
+#include "checks/lint/records/batch_times.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/text/telling.h"
+#include "checks/lint/engine/rule.h"
+#include "model/cluster/partitions.h"
 
 namespace kparse::lint::kp_produce_linger {
 namespace {

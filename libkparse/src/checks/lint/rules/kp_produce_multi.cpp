@@ -2,7 +2,7 @@
 #include <utility>
 
 #include "kparse/api_key.h"
-#include "lint/common/batch_rule.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint::kp_produce_multi {
 namespace {

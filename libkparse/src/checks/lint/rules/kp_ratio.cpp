@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/batch_rule.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint::kp_ratio {
 namespace {

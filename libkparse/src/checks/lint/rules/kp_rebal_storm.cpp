@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <list>
 
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "model/groups.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "model/consumers/groups.h"
 
 namespace kparse::lint::kp_rebal_storm {
 namespace {

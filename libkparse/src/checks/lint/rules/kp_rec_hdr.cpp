@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/batch_rule.h"
-#include "lint/common/broken_records.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/records/broken_records.h"
 
 namespace kparse::lint::kp_rec_hdr {
 namespace {

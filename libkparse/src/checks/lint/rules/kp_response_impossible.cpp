@@ -4,18 +4,18 @@
 #include <utility>
 #include <vector>
 
-#include "decode/misread.h"
+#include "protocol/decode/misread.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/saturate.h"
 #include "kparse/walker.h"
-#include "lint/common/batch_rule.h"
-#include "lint/common/cluster_responses.h"
-#include "lint/common/first_batch.h"
-#include "lint/common/group_responses.h"
-#include "lint/common/guarantee_rule.h"
-#include "lint/common/requested_partitions.h"
-#include "model/metadata_log.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/responses/cluster_responses.h"
+#include "checks/lint/responses/first_batch.h"
+#include "checks/lint/responses/group_responses.h"
+#include "checks/lint/responses/guarantee_rule.h"
+#include "checks/lint/responses/requested_partitions.h"
+#include "model/cluster/metadata_log.h"
 
 namespace kparse::lint::kp_response_impossible {
 namespace {

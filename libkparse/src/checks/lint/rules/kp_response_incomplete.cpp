@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/requested_partitions.h"
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
+#include "checks/lint/responses/requested_partitions.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_response_incomplete {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-// lint/passes/diagnoses.cpp reports all but a refused ApiVersions request.
-#include "decode/plausible.h"
+// checks/lint/passes/diagnoses.cpp reports all but a refused ApiVersions request.
+#include "protocol/decode/plausible.h"
 #include "kparse/api_key.h"
-#include "lint/common/telling.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_response_version {
 namespace {

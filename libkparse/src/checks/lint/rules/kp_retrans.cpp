@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint::kp_retrans {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
-#include "lint/common/broker_messages.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/errors/broker_messages.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint::kp_sasl_fail {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint::kp_sasl_mech {
 namespace {

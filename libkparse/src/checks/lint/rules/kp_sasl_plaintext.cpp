@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "frame/sasl_mechanism.h"
+#include "stream/frame/sasl_mechanism.h"
 #include "kparse/api_key.h"
 #include "kparse/payload.h"
-#include "lint/common/telling.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_sasl_plaintext {
 namespace {

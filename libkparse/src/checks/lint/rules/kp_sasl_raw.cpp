@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <string>
 
-#include "frame/sasl_mechanism.h"
+#include "stream/frame/sasl_mechanism.h"
 #include "kparse/api_key.h"
-#include "lint/common/telling.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_sasl_raw {
 namespace {

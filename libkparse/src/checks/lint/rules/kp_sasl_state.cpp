@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
-#include "lint/common/broker_messages.h"
-#include "lint/common/telling.h"
+#include "checks/lint/errors/broker_messages.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_sasl_state {
 namespace {

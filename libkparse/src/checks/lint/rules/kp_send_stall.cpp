@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/keys.h"
-#include "lint/common/send_rule.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/connections/send_rule.h"
 
 namespace kparse::lint::kp_send_stall {
 namespace {

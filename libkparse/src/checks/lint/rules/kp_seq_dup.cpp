@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
-#include "model/sequences.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
+#include "model/producers/sequences.h"
 
 namespace kparse::lint::kp_seq_dup {
 namespace {

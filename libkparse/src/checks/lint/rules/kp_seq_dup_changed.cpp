@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/error_severity.h"
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
-#include "model/sequences.h"
+#include "checks/lint/errors/error_severity.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
+#include "model/producers/sequences.h"
 
 namespace kparse::lint::kp_seq_dup_changed {
 namespace {

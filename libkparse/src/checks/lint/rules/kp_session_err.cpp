@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/node.h"
-#include "lint/common/broker_messages.h"
-#include "lint/common/change_rule.h"
-#include "lint/common/error_severity.h"
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
-#include "model/readers.h"
+#include "checks/lint/errors/broker_messages.h"
+#include "checks/lint/engine/change_rule.h"
+#include "checks/lint/errors/error_severity.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
+#include "model/consumers/readers.h"
 
 namespace kparse::lint::kp_session_err {
 namespace {

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "kparse/api_key.h"
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "lint/common/telling.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_silent {
 namespace {

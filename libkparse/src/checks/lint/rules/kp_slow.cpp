@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/latency.h"
+#include "checks/lint/connections/latency.h"
 
 namespace kparse::lint::kp_slow {
 namespace {

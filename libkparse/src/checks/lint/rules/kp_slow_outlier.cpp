@@ -4,7 +4,7 @@
 #include <bit>
 #include <vector>
 
-#include "lint/common/latency.h"
+#include "checks/lint/connections/latency.h"
 
 namespace kparse::lint::kp_slow_outlier {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/batch_rule.h"
-#include "lint/common/snappy_form.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/compression/snappy_form.h"
 
 namespace kparse::lint::kp_snappy_ambig {
 namespace {

@@ -4,8 +4,8 @@
 #include <span>
 
 #include "kparse/convert.h"
-#include "lint/common/batch_rule.h"
-#include "lint/common/schema_headers.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/headers/schema_headers.h"
 
 namespace kparse::lint::kp_sr_header {
 namespace {

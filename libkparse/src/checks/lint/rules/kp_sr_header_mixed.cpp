@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "kparse/record_walk.h"
-#include "lint/common/batch_rule.h"
-#include "lint/common/schema_headers.h"
-#include "wire/schema_id.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/headers/schema_headers.h"
+#include "base/wire/schema_id.h"
 
 namespace kparse::lint::kp_sr_header_mixed {
 namespace {

@@ -2,8 +2,8 @@
 #include <string>
 
 #include "kparse/value_decoder.h"
-#include "lint/common/batch_rule.h"
-#include "lint/common/reread.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/records/reread.h"
 
 namespace kparse::lint::kp_sr_mismatch {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/schema_topics.h"
+#include "checks/lint/records/schema_topics.h"
 
 namespace kparse::lint::kp_sr_prefix {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/broker_messages.h"
-#include "lint/engine/rule.h"
+#include "checks/lint/errors/broker_messages.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint::kp_static_fenced {
 namespace {

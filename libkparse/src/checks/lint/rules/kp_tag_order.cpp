@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/header_tags.h"
-#include "lint/common/telling.h"
+#include "checks/lint/connections/header_tags.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_tag_order {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-// lint/passes/diagnoses.cpp reports it.
-#include "lint/engine/rule.h"
+// checks/lint/passes/diagnoses.cpp reports it.
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint::kp_tagbuf {
 

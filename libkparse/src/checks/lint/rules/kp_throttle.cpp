@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "lint/common/subject.h"
-#include "lint/common/telling.h"
-#include "model/proxy_notes.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/subject.h"
+#include "checks/lint/text/telling.h"
+#include "model/network/proxy_notes.h"
 
 namespace kparse::lint::kp_throttle {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "lint/common/tls_handshakes.h"
-#include "model/proxy_notes.h"
+#include "checks/lint/connections/tls_handshakes.h"
+#include "model/network/proxy_notes.h"
 
 namespace kparse::lint::kp_tls_alert {
 namespace {

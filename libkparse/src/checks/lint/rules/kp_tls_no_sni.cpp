@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/tls_handshakes.h"
+#include "checks/lint/connections/tls_handshakes.h"
 
 namespace kparse::lint::kp_tls_no_sni {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/refused_batch.h"
-#include "lint/common/telling.h"
+#include "checks/lint/records/refused_batch.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_too_large {
 namespace {

@@ -3,7 +3,7 @@
 #include <cstring>
 #include <map>
 
-#include "lint/common/telling.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_topic_id_unknown {
 namespace {

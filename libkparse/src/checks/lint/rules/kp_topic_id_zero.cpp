@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "decode/read_fields.h"
+#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "lint/common/telling.h"
-#include "schema/defaults.h"
+#include "checks/lint/text/telling.h"
+#include "protocol/schema/defaults.h"
 
 namespace kparse::lint::kp_topic_id_zero {
 namespace {

@@ -6,7 +6,7 @@
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/text.h"
-#include "lint/common/telling.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_topic_recreated {
 namespace {

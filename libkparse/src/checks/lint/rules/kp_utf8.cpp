@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "kparse/text.h"
-#include "lint/common/telling.h"
-#include "schema/secrets.h"
+#include "checks/lint/text/telling.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse::lint::kp_utf8 {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "lint/common/telling.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_varint_range {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
-#include "lint/common/refusal.h"
-#include "lint/common/telling.h"
+#include "checks/lint/connections/refusal.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_ver_dropped {
 namespace {

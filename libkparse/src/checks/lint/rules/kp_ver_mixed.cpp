@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "kparse/api_key.h"
-#include "lint/common/advertised.h"
-#include "model/ports.h"
+#include "checks/lint/connections/advertised.h"
+#include "model/network/ports.h"
 
 namespace kparse::lint::kp_ver_mixed {
 namespace {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <vector>
 
-#include "lint/common/keys.h"
-#include "lint/engine/rule.h"
-#include "model/tcp.h"
+#include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
+#include "model/network/tcp.h"
 
 namespace kparse::lint::kp_zerowin {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/batch_rule.h"
-#include "lint/common/zstd_frames.h"
+#include "checks/lint/records/batch_rule.h"
+#include "checks/lint/compression/zstd_frames.h"
 
 namespace kparse::lint::kp_zstd_window {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "lint/common/settings.h"
+#include "checks/lint/text/settings.h"
 
 #include <algorithm>
 #include <array>

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <string_view>
 
-#include "lint/engine/connection.h"
-#include "lint/engine/text.h"
+#include "checks/lint/engine/connection.h"
+#include "checks/lint/engine/text.h"
 
 namespace kparse::lint {
 

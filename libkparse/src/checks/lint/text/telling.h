@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "lint/engine/rule.h"
+#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint {
 
