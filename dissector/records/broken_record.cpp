@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "protocol/records/record_cursor.h"
+
 namespace kparse::dissector {
 namespace {
 
@@ -20,14 +22,14 @@ class BrokenRecordReader {
 
   void read_record() {
     RecordCursor cursor(bytes_, next_, [this](const RecordField& field) {
-      add(field.kind, field.bytes.size(), field.number);
-      if (field.kind == Kind::header_value) ++header_;
+      add(kind_of(field), field.bytes.size(), field.number);
+      if (kind_of(field) == Kind::header_value) ++header_;
     });
     const Error error = cursor.read();
     result_.end = cursor.end();
     if (!error || error.code == Code::surplus) return;
-    if (cursor.field().bytes.empty()) return blame_unread(cursor.field().kind);
-    blame_length(cursor.field().kind, cursor.field().number);
+    if (cursor.field().bytes.empty()) return blame_unread(kind_of(cursor.field()));
+    blame_length(kind_of(cursor.field()), cursor.field().number);
   }
 
   /// The fields up to the attributes, for a message inside a compressed one.
@@ -43,7 +45,7 @@ class BrokenRecordReader {
   /// The fields after the attributes, of the message that starts at `begin`.
   void read_message(std::size_t begin, DraftProfile profile) {
     if (stopped()) return;
-    const int magic = bytes_[begin + 16];
+    const int magic = message_format::magic.read(bytes_.subspan(begin));
     if (magic > 0) number(Kind::timestamp, Encoding::int64);
     if (magic == 2) return read_draft(bytes_.subspan(begin, result_.end - begin), profile);
     sized(Kind::key_length, Kind::key, Encoding::int32);
@@ -65,6 +67,14 @@ class BrokenRecordReader {
 
  private:
   enum class Encoding : std::uint8_t { int8 = 1, int32 = 4, int64 = 8, messagepack, tfile };
+
+  static Kind kind_of(const RecordField& field) noexcept {
+    using enum Kind;
+    static constexpr std::array kinds{
+        length, attributes,   timestamp_delta,   offset_delta, key_length,          key,         value_length,
+        value,  header_count, header_key_length, header_name,  header_value_length, header_value};
+    return kinds[static_cast<std::size_t>(field.kind)];
+  }
 
   [[nodiscard]] bool stopped() const noexcept { return !problem_.empty(); }
 
@@ -206,14 +216,13 @@ std::optional<BrokenRecord> read_broken_record(const OpenedBatch& opened, Bytes 
   if (batch.magic < 2 && opened.error.code == Code::surplus) return std::nullopt;
   if (!outer && !batch.opened.data()) return std::nullopt;
 
-  constexpr std::size_t after_attributes = 18;
   const Bytes bytes = outer ? entry : batch.opened;
-  const std::size_t begin = outer ? after_attributes : opened.intact_end;
+  const std::size_t begin = outer ? message_format::attributes.end : opened.intact_end;
   const std::uint64_t stop =
       opened.error.offset - (compressed ? 0 : static_cast<std::size_t>(bytes.data() - entry.data()));
   if (stop < begin || stop > bytes.size()) return std::nullopt;
   // The library withholds all inner messages if it cannot find the last one, so the first one need not be at fault.
-  if (message && compressed && opened.error.limit == Limit::batch && stop - begin > 12) return std::nullopt;
+  if (message && compressed && opened.error.limit == Limit::batch && stop - begin > log_overhead) return std::nullopt;
 
   BrokenRecordReader reader(bytes, begin, stop, opened.error);
   if (!message) {

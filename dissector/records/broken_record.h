@@ -10,12 +10,18 @@
 
 #include "kparse/draft_headers.h"
 #include "record_set.h"
-#include "protocol/records/record_cursor.h"
 
 namespace kparse::dissector {
 
 struct BrokenRecord {
-  using Kind = RecordField::Kind;
+  // clang-format off
+  /// The fields of all record formats, in their order.
+  enum class Kind : std::uint8_t {
+    length, crc, magic, attributes, timestamp, timestamp_delta, offset_delta, key_length, key, value_length, value,
+    headers_length, header_map, header_count, header_key_length, header_name, header_key, header_value_length,
+    header_value
+  };
+  // clang-format on
   struct Field {
     Kind kind;
     std::size_t at, size;

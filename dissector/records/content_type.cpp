@@ -3,12 +3,11 @@
 
 #include <algorithm>
 
+#include "base/support/ascii.h"
 #include "kparse/wrappers.h"
 
 namespace kparse::dissector {
 namespace {
-
-char lower_case(char c) noexcept { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 
 std::string_view unquoted(std::string_view text) noexcept {
   constexpr std::string_view padding = " \t\r\n\"\\";
@@ -23,11 +22,6 @@ std::string_view take_until(std::string_view& text, char separator) noexcept {
   return unquoted(part);
 }
 
-bool is_parameter(std::string_view name, std::string_view lower) noexcept {
-  return std::equal(name.begin(), name.end(), lower.begin(), lower.end(),
-                    [](char a, char b) { return lower_case(a) == b; });
-}
-
 ValueFormat format_of(std::string_view type) noexcept {
   if (type.ends_with("/json") || type.ends_with("+json") || type.ends_with("/x-ndjson")) return ValueFormat::json;
   if (type.ends_with("/xml") || type.ends_with("+xml")) return ValueFormat::xml;
@@ -40,12 +34,13 @@ ContentType parse_content_type(std::string_view header) noexcept {
   ContentType result;
   const std::string_view type = take_until(header, ';');
   if (type.size() >= result.media_type.size() || type.find('\0') != std::string_view::npos) return result;
-  std::transform(type.begin(), type.end(), result.media_type.begin(), lower_case);
+  std::transform(type.begin(), type.end(), result.media_type.begin(), to_lower);
   result.format = format_of(result.media_type.data());
   while (!header.empty()) {
     std::string_view parameter = take_until(header, ';');
     const std::string_view name = take_until(parameter, '=');
-    if (is_parameter(name, "messagetype") || is_parameter(name, "proto")) result.message_type = unquoted(parameter);
+    if (equal_ignoring_case(name, "messagetype") || equal_ignoring_case(name, "proto"))
+      result.message_type = unquoted(parameter);
   }
   return result;
 }

@@ -3,8 +3,8 @@
 // stops at 1,024 tokens. This code calls nothing of Wireshark's.
 #pragma once
 
-#include "kparse/text.h"
 #include "base/wire/json_scan.h"
+#include "kparse/text.h"
 
 namespace kparse::dissector {
 

@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "base/wire/batch_header.h"
 #include "compression_items.h"
 #include "draft_items.h"
 #include "experts.h"
@@ -14,10 +15,12 @@
 namespace kparse::dissector {
 namespace {
 
-constexpr int magic_at = 16, attributes_at = 17, timestamp_at = 18;
+constexpr int size_at = message_format::message_size.at, crc_at = message_format::crc.at,
+              magic_at = message_format::magic.at, attributes_at = message_format::attributes.at,
+              timestamp_at = message_format::timestamp.at;
 
 bool is_draft(Bytes message) noexcept { return message[magic_at] == 2; }
-int key_length_at(Bytes message) noexcept { return message[magic_at] == 0 ? timestamp_at : timestamp_at + 8; }
+int key_length_at(Bytes message) noexcept { return static_cast<int>(message_format::header_size(message[magic_at])); }
 
 /// Takes an int32 length and its bytes from the front of `rest`.
 bool take_sized(Bytes& rest, Bytes& length_field, Bytes& content) noexcept {
@@ -113,10 +116,10 @@ void add_message_attributes(const ItemWriter& out, const AttributeFields& f, Byt
     inside.bits(fields.record.headers_present, at, 1, raw, DraftMessage::headers_present,
                 raw & DraftMessage::headers_present);
   if (has_time)
-    inside.bits(f.timestamp_type, at, 1, raw, 0x08, raw >> 3 & 1);
+    inside.bits(f.timestamp_type, at, 1, raw, batch_format::timestamp_type_bit, raw >> 3 & 1);
   else
     inside.unseen(f.timestamp_type, at, 1, -1);
-  inside.bits(f.codec, at, 1, raw, 0x07, raw & 0x07);
+  inside.bits(f.codec, at, 1, raw, batch_format::compression_bits, raw & batch_format::compression_bits);
   inside.twin(old.message_codec, at, 1, raw);
   inside.twin(old.message_timestamp_type, at, 1, raw);
 }
@@ -156,15 +159,15 @@ void add_inner_message(const RecordWants& wants, const Batch& batch, const Recor
     (void)out.for_content().made_up(f.offset, at, 8, row.record.offset);
   }
   out.twin(old.offset, at, 8, wire_offset);
-  const auto size = load_be<std::int32_t>(message.data() + 8);
-  (void)out.number(f.size, at + 8, 4, size);
-  out.twin(old.message_size, at + 8, 4, size);
-  const auto crc = load_be<std::uint32_t>(message.data() + 12);
-  proto_item* const crc_item = out.number(f.crc, at + 12, 4, crc);
+  const auto size = message_format::message_size.read(message);
+  (void)out.number(f.size, at + size_at, 4, size);
+  out.twin(old.message_size, at + size_at, 4, size);
+  const auto crc = message_format::crc.read(message);
+  proto_item* const crc_item = out.number(f.crc, at + crc_at, 4, crc);
   if (batch.inner_crc_bad > 0 && crc32(message.subspan(magic_at)) != crc)
     expert_add_info_format(place.pinfo, crc_item ? crc_item : out.tree, &experts.bad_crc,
                            "The message's CRC is 0x%08x, not 0x%08x", crc32(message.subspan(magic_at)), crc);
-  out.twin(old.message_crc, at + 12, 4, crc);
+  out.twin(old.message_crc, at + crc_at, 4, crc);
   (void)out.number(f.magic, at + magic_at, 1, message[magic_at]);
   out.twin(old.message_magic, at + magic_at, 1, message[magic_at]);
   add_message_attributes(out, {f.attributes, f.codec, f.timestamp_type, f.unused_attributes}, message, at);

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "decoded_values.h"
-#include "protocol/dump/record_match.h"
 #include "kparse/convert.h"
 #include "preferences.h"
+#include "protocol/dump/record_match.h"
 #include "typed_header_items.h"
 #include "value_kind.h"
 

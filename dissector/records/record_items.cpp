@@ -2,6 +2,7 @@
 #include "record_items.h"
 
 #include <algorithm>
+#include <array>
 
 #include "convention_items.h"
 #include "decoded_values.h"
@@ -10,10 +11,10 @@
 #include "item_writer.h"
 #include "kparse/payload.h"
 #include "kparse/text.h"
-#include "kparse/varint.h"
 #include "link_items.h"
 #include "payload_tree.h"
 #include "preferences.h"
+#include "protocol/records/record_cursor.h"
 #include "record_list.h"
 #include "record_names.h"
 #include "shorter_tree.h"
@@ -51,8 +52,9 @@ proto_item* add_part(const ItemWriter& out, const Part& p) {
   return item;
 }
 
-/// Steps through the fields of a record that the library has checked.
-struct RecordCursor {
+/// Where the fields of a record are in the tvb. The library has checked the record.
+struct RecordFields {
+  using Kind = RecordField::Kind;
   struct Number {
     int at, size;
     std::int64_t value;
@@ -60,58 +62,49 @@ struct RecordCursor {
 
   Bytes bytes;
   int base;  ///< of `bytes` in the tvb
-  std::size_t next;
+  std::array<Number, static_cast<std::size_t>(Kind::header_value) + 1> last = {};
 
-  [[nodiscard]] int at() const noexcept { return base + static_cast<int>(next); }
-
-  template <class T>
-  Number read(const std::uint8_t* (*reader)(const std::uint8_t*, const std::uint8_t*, T&) noexcept) noexcept {
-    T value = 0;
-    const std::uint8_t* const begin = bytes.data() + next;
-    const std::uint8_t* const end = reader(begin, bytes.data() + bytes.size(), value);
-    const Number number{at(), end ? static_cast<int>(end - begin) : 0, value};
-    next += static_cast<std::size_t>(number.size);
-    return number;
+  void operator()(const RecordField& f) noexcept {
+    last[static_cast<std::size_t>(f.kind)] = {base + static_cast<int>(f.bytes.data() - bytes.data()),
+                                              static_cast<int>(f.bytes.size()), f.number};
   }
-  Number varint() noexcept { return read<std::int32_t>(read_varint); }
-  Number varlong() noexcept { return read<std::int64_t>(read_varlong); }
+  const Number& operator[](Kind kind) const noexcept { return last[static_cast<std::size_t>(kind)]; }
 };
 
-void add_layout(const RecordWants& w, const ItemWriter& out, int field, const RecordCursor::Number& n) {
+void add_layout(const RecordWants& w, const ItemWriter& out, int field, const RecordFields::Number& n) {
   if (w.layout) (void)out.number(field, n.at, n.size, n.value);
 }
 
-void add_headers(const RecordItems& items, RecordCursor in) {
+void add_headers(const RecordItems& items, RecordCursor<RecordFields&>& cursor, const RecordFields& in) {
+  using enum RecordField::Kind;
   const Fields::Record& f = fields.record;
   const OldRecordNames& old = old_record_names();
   const ItemWriter& out = items.out;
-  add_layout(items.wants, out, f.header_count, in.varint());
+  add_layout(items.wants, out, f.header_count, in[headers_count]);
   TypedHeaders typed(items.record, &header_types());
   HeaderReader headers(items.record);
   for (RecordHeader h; headers.next(h);) {
     if (full(out.tree)) return;
-    const RecordCursor::Number name_length = in.varint();
-    const int name_at = in.at(), name_size = static_cast<int>(h.name.size());
-    in.next += h.name.size();
-    const RecordCursor::Number value_length = in.varint();
-    const int value_at = in.at();
-    in.next += h.value.size();
+    (void)cursor.read_header();
+    const RecordFields::Number name_length = in[header_key_length];
+    const int name_at = in[header_key].at, name_size = in[header_key].size;
+    const int value_at = in[header_value].at, end = value_at + in[header_value].size;
     ItemWriter one = out;
     proto_item* row = nullptr;
     if (out.for_content().wants(f.header) || out.wants_twin(old.header)) {
       const auto pair = header_pair(h, out.pinfo);
-      row = out.for_content().text(f.header, name_length.at, in.at() - name_length.at, pair);
+      row = out.for_content().text(f.header, name_length.at, end - name_length.at, pair);
       one = out.below(row, subtrees.record_headers);
-      one.twin_text(old.header, name_at, in.at() - name_at, pair);
+      one.twin_text(old.header, name_at, end - name_at, pair);
     }
     add_layout(items.wants, one, f.header_key_length, name_length);
     (void)one.text(f.header_name, name_at, name_size, h.name);
-    add_layout(items.wants, one, f.header_value_length, value_length);
+    add_layout(items.wants, one, f.header_value_length, in[header_value_length]);
     proto_item* const value = add_header_value(one, h, value_at);
     const TypedHeader read = typed.read(h);
     add_typed_header_items(one, row, h, read, value_at);
     if (items.wants.list)
-      list_header(out, {h.name, read.value ? read.value->bytes() : h.value}, h.name, name_length.at, in.at() - name_length.at);
+      list_header(out, {h.name, read.value ? read.value->bytes() : h.value}, h.name, name_length.at, end - name_length.at);
     if (items.wants.subdissect) dissect_header_value(one, value, h, value_at);
     show_header_value_as_text(one, value);
     one.twin_text(old.header_key, name_at, name_size, h.name);
@@ -202,32 +195,28 @@ void add_record(const RecordWants& w, const Batch& b, const RecordRow& row, cons
   RecordItems items(w, b, r, p, tree);
   items.open_row(row);
   const ItemWriter& out = items.out;
-  RecordCursor in{b.opened, p.at, row.at};
+  using enum RecordField::Kind;
+  RecordFields in{b.opened, p.at};
+  RecordCursor<RecordFields&> cursor(b.opened, row.at, in);
+  (void)(cursor.read_length() && cursor.read_to_headers());
 
-  const RecordCursor::Number size = in.varint();
-  (void)out.number(f.size, size.at, size.size, size.value);
-  const std::uint8_t attributes = b.opened[in.next];
-  (void)out.number(f.attributes, in.at(), 1, attributes);
-  out.twin(old.record_attributes, in.at(), 1, static_cast<std::int8_t>(attributes));
-  ++in.next;
-  const RecordCursor::Number time = in.varlong();
+  (void)out.number(f.size, in[length].at, in[length].size, in[length].value);
+  (void)out.number(f.attributes, in[attributes].at, 1, in[attributes].value);
+  out.twin(old.record_attributes, in[attributes].at, 1, static_cast<std::int8_t>(in[attributes].value));
+  const RecordFields::Number time = in[timestamp_delta], offset = in[offset_delta];
   add_layout(w, out, f.timestamp_delta, time);
   add_time(out.tree, out.made_up(f.timestamp, time.at, time.size, r.timestamp), p.tvb, time.at, time.size, r.timestamp);
   out.twin_time(old.message_timestamp, time.at, time.size, r.timestamp);
-  const RecordCursor::Number offset = in.varint();
   add_layout(w, out, f.offset_delta, offset);
   (void)out.for_content().made_up(f.offset, offset.at, offset.size, r.offset);
   out.twin(old.offset, offset.at, offset.size, r.offset);
   if (r.sequence >= 0) (void)out.made_up(f.sequence, offset.at, offset.size, r.sequence);
-  add_layout(w, out, f.key_length, in.varint());
-  items.add_key(in.at());
-  in.next += r.key.size();
-  add_layout(w, out, f.value_length, in.varint());
-  const int value_at = in.at();
-  items.add_value(value_at);
-  in.next += r.value.size();
-  if (w.headers) add_headers(items, in);
-  if (w.list) list_value(items, value_at);
+  add_layout(w, out, f.key_length, in[key_length]);
+  items.add_key(in[key].at);
+  add_layout(w, out, f.value_length, in[value_length]);
+  items.add_value(in[value].at);
+  if (w.headers) add_headers(items, cursor, in);
+  if (w.list) list_value(items, in[value].at);
   items.add_conventions();
 }
 

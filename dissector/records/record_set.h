@@ -9,6 +9,7 @@
 #include "kparse/records.h"
 #include "pdu.h"
 #include "model/consumers/aborted_batches.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::dissector {
 
@@ -64,14 +65,14 @@ void count_records(const RecordSet&, const RecordOptions&, RecordCount& count);
 
 /// Whether a readable batch is a CutBatch, whose records are unverified.
 [[nodiscard]] inline bool is_cut(const Batch& b) noexcept {
-  return b.magic == 2 && !b.draft && b.payload.size() + detail::batch_header < static_cast<std::size_t>(b.batch_length) + 12;
+  return b.magic == 2 && !b.draft && b.payload.size() + detail::batch_header < static_cast<std::size_t>(b.batch_length) + log_overhead;
 }
 
 /// Where a record ends that begins at `at` of its opened batch.
 [[nodiscard]] inline std::uint32_t record_end(const Batch& b, const Record& r, std::uint32_t at) noexcept {
   if (b.magic == 2 && !b.draft) return static_cast<std::uint32_t>(r.headers.data() + r.headers.size() - b.opened.data());
   if (b.codec == Codec::none) return static_cast<std::uint32_t>(b.opened.size());
-  return at + 12 + load_be<std::uint32_t>(b.opened.data() + at + 8);
+  return at + std::uint32_t{log_overhead} + static_cast<std::uint32_t>(message_format::message_size.read(b.opened.subspan(at)));
 }
 
 struct RecordRow {

@@ -31,7 +31,6 @@ namespace {
 
 // Upper bounds for the items in full detail, with their hidden twins.
 constexpr std::int64_t full_batch_cost = 100, full_record_cost = 120, full_header_cost = 14;
-constexpr int message_header_size = 18;  // of magic 0 and 1, up to the attributes
 
 struct SetItems {
   tvbuff_t* tvb;
@@ -87,7 +86,7 @@ void add_opened(const SetItems& s, const OpenedBatch& o, Bytes entry, const Brok
   (o.records.size() == preferences.max_records ? budget.omitted.surplus_records : budget.omitted.missing_records) += o.left_out;
 
   const ItemWriter out = place.writer(tree, RecordWants::of(tree));
-  std::size_t end = !is_plain_message(b) ? o.intact_end : o.intact > 0 ? entry.size() : message_header_size;
+  std::size_t end = !is_plain_message(b) ? o.intact_end : o.intact > 0 ? entry.size() : message_format::attributes.end;
   if (added > 0 && added < o.records.size() + o.left_out) {
     const std::size_t shown_end = o.records[added - 1].at + o.records[added - 1].size;
     out.undecoded(place.at + static_cast<int>(shown_end), static_cast<int>(end - shown_end));

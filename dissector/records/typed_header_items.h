@@ -2,8 +2,8 @@
 // Header values as numbers and text: kparse.record.header.decoded and its relatives.
 #pragma once
 
-#include "protocol/dump/typed_headers.h"
 #include "item_writer.h"
+#include "protocol/dump/typed_headers.h"
 
 namespace kparse::dissector {
 

@@ -3,14 +3,14 @@
 
 #include <vector>
 
-#include "protocol/decode/unmatched_response.h"
 #include "experts.h"
 #include "fields.h"
 #include "items.h"
 #include "open_capture.h"
+#include "protocol/decode/unmatched_response.h"
+#include "protocol/schema/secrets.h"
 #include "record_list.h"
 #include "record_tree.h"
-#include "protocol/schema/secrets.h"
 
 namespace kparse::dissector {
 namespace {

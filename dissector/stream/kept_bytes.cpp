@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "kept_bytes.h"
+#include "base/wire/batch_header.h"
 
 #include <algorithm>
 #include <cstring>
@@ -10,13 +11,9 @@ namespace kparse::dissector {
 
 namespace {
 
-constexpr std::uint32_t batch_length_at = 8, magic_at = 16, crc_at = 17, header_bytes = 21;
+constexpr std::uint32_t magic_at = batch_format::magic.at;
 constexpr std::uint32_t most = std::numeric_limits<std::int32_t>::max();
 constexpr std::uint32_t least_shared = 4096;  // below, looking for it costs more than it saves
-
-std::uint32_t load(const std::uint8_t* p) noexcept {
-  return std::uint32_t{p[0]} << 24 | std::uint32_t{p[1]} << 16 | std::uint32_t{p[2]} << 8 | p[3];
-}
 
 }  // namespace
 
@@ -30,9 +27,9 @@ void put_kept(const Kept& kept, std::uint8_t* to) noexcept {
 /// Those whose start is among the first `end` bytes of the frame. The checksum and the length find the one that is alike.
 void ByteStore::share_batches(Bytes data, Bytes records, std::uint32_t end) {
   if (records.data() < data.data() || records.data() + records.size() > data.data() + data.size()) return;
-  while (records.size() > header_bytes) {
-    const std::uint32_t length = load(records.data() + batch_length_at);
-    const std::uint64_t whole = std::uint64_t{12} + length;
+  while (records.size() > batch_format::crc.end) {
+    const std::uint32_t length = static_cast<std::uint32_t>(batch_format::batch_length.read(records));
+    const std::uint64_t whole = log_overhead + length;
     const auto at = 4 + static_cast<std::uint32_t>(records.data() - data.data()) + magic_at;
     if (length < least_shared || records[magic_at] != 2) {
       if (whole >= records.size() || length > most) return;
@@ -41,7 +38,7 @@ void ByteStore::share_batches(Bytes data, Bytes records, std::uint32_t end) {
     }
     if (at >= end) return;
     const auto there = static_cast<std::uint32_t>(std::min<std::uint64_t>(whole, records.size())) - magic_at;
-    Shared s{at, std::min(there, end - at), nullptr, std::uint64_t{load(records.data() + crc_at)} << 32 | length};
+    Shared s{at, std::min(there, end - at), nullptr, std::uint64_t{batch_format::crc.read(records)} << 32 | length};
     if (const auto it = batches_.find(s.key); it != batches_.end()) {
       const std::uint32_t common = std::min(s.length, it->second.length);
       if (std::memcmp(it->second.bytes, records.data() + magic_at, common) == 0) {

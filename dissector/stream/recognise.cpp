@@ -28,7 +28,7 @@ ProgramSet& record_programs() {
 
 bool begins_records(Bytes b) noexcept {
   const std::size_t size = possible_batch_size(b);
-  return size > 0 && (b[batch_magic_at] == 2 ? has_batch_header(b) : key_and_value_fill_message(b, size));
+  return size > 0 && (b[batch_format::magic.at] == 2 ? has_batch_header(b) : key_and_value_fill_message(b, size));
 }
 
 /// `data` follows the size field, and may be only the start of `size` bytes.
@@ -43,7 +43,7 @@ Recognised judge_request(Bytes data, std::uint32_t size) {
   throw_if_no_memory(error);
   // The records may be in the next segment.
   if (const CutRecords cut = cut_records(body, error, size - data.size()))
-    has_records |= cut.bytes.empty() ? h.version >= 3 && cut.size >= batch_header_size : begins_records(cut.bytes);
+    has_records |= cut.bytes.empty() ? h.version >= 3 && cut.size >= batch_format::header_size : begins_records(cut.bytes);
   const frame::Fit fit = frame::fit_request(h, data, size);
   const bool is_whole = data.size() == size, is_usual = is_usual_client_id(h.client_id);
   // A Produce response can look like a Produce request, client id and all.

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "protocol/dump/record_match.h"
 #include "kparse/api_key.h"
+#include "protocol/dump/record_match.h"
 #include "text_table.h"
 
 namespace kparse::dissector {

@@ -97,8 +97,8 @@ struct TranscriptRecords : RecordSink {
 
   void end_batch(const Batch& batch, const Error& error) const {
     if (!error) return;
-    const Bytes entry =
-        set->bytes.subspan(batch.position, batch.readable ? 12 + static_cast<std::size_t>(batch.batch_length) : 0);
+    const Bytes entry = set->bytes.subspan(
+        batch.position, batch.readable ? log_overhead + static_cast<std::size_t>(batch.batch_length) : 0);
     const BrokenRecord* const broken = find_broken_record(read_batch(*set, entry, record_options(), 1), entry);
     out.line(place() + ": unreadable batch: ", broken ? broken->description.c_str() : text_of(error, pinfo));
   }

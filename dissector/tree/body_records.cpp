@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "body_values.h"
-#include "protocol/decode/cut_records.h"
 #include "items.h"
 #include "kparse/api_key.h"
+#include "protocol/decode/cut_records.h"
 #include "topics.h"
 
 namespace kparse::dissector {

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "kparse/crc.h"
 #include "base/support/read_number.h"
 #include "base/wire/cpu.h"
 #include "base/wire/portable_crc.h"
+#include "kparse/crc.h"
 
 namespace kparse::test {
 namespace {

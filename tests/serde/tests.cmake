@@ -2,10 +2,7 @@
 # Keys and values with schemas: the library, the command, fastavro as a reference, and a real registry.
 if(TARGET kparse_serde)
   kparse_test(serde_test SOURCES apicurio_references_test.cpp avro_test.cpp json_test.cpp protobuf_test.cpp
-              sources_test.cpp traffic_test.cpp USES kparse_serde)
-  if(TARGET serde_test)
-    target_include_directories(serde_test PRIVATE ${PROJECT_SOURCE_DIR}/libkparse/src)
-  endif()
+              sources_test.cpp traffic_test.cpp USES kparse_serde kparse_private)
 endif()
 foreach(test command registry framings fastavro apicurio)
   if(TARGET kparse_command AND Python3_FOUND)

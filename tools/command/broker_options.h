@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "options/option_kinds.h"
 #include "proxy/properties.h"
 #include "proxy/server.h"
-#include "options/option_kinds.h"
 
 namespace kparse::cli {
 

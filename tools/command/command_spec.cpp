@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "process/words.h"
 #include "kparse/draft_headers.h"
 #include "kparse/payload.h"
 #include "kparse/schema.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

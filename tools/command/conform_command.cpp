@@ -8,11 +8,11 @@
 #include <fmt/ranges.h>
 
 #include "command/broker_options.h"
-#include "proxy/conform/report.h"
 #include "command/json_document.h"
 #include "options/command.h"
 #include "process/time_text.h"
 #include "process/words.h"
+#include "proxy/conform/report.h"
 
 namespace kparse::cli {
 namespace {

@@ -5,9 +5,9 @@
 
 #include "analysis/report/missing_records.h"
 #include "analysis/report/report.h"
+#include "kparse/analysis/pipeline.h"
 #include "options/check_status.h"
 #include "options/suggested_options.h"
-#include "kparse/analysis/pipeline.h"
 
 namespace kparse::cli {
 namespace {

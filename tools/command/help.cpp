@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "process/words.h"
 #include "analysis/render/reflow.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

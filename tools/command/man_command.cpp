@@ -8,8 +8,8 @@
 
 #include "command/command_spec.h"
 #include "command/help.h"
-#include "options/option_kinds.h"
 #include "kparse/version.h"
+#include "options/option_kinds.h"
 
 namespace kparse::cli {
 namespace {

@@ -10,8 +10,8 @@
 
 #include "command/has_result.h"
 #include "command/incident_gate.h"
-#include "command/table_option.h"
 #include "command/shared/byte_input.h"
+#include "command/table_option.h"
 #include "options/check_status.h"
 #include "options/option_kinds.h"
 #include "options/output_guard.h"

@@ -9,7 +9,6 @@
 #include <fmt/ranges.h>
 
 #include "command/broker_options.h"
-#include "proxy/server.h"
 #include "command/proxy_output.h"
 #include "command/shared/lint_run.h"
 #include "command/shared/message_name.h"
@@ -19,6 +18,7 @@
 #include "options/schema_find.h"
 #include "process/interrupt.h"
 #include "process/time_text.h"
+#include "proxy/server.h"
 
 namespace kparse::cli {
 namespace {

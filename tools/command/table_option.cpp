@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "options/option_kinds.h"
 #include "analysis/pipeline/not_seen.h"
+#include "options/option_kinds.h"
 
 namespace kparse::cli {
 

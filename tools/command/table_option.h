@@ -5,9 +5,9 @@
 #include <optional>
 #include <string>
 
+#include "analysis/render/csv_renderer.h"
 #include "analysis/sheets/tables.h"
 #include "options/command.h"
-#include "analysis/render/csv_renderer.h"
 
 namespace kparse::cli {
 

@@ -6,15 +6,15 @@
 
 #include <fmt/format.h>
 
-#include "top/log_display.h"
-#include "top/run.h"
-#include "top/screen.h"
+#include "analysis/render/human.h"
 #include "options/command.h"
 #include "options/live_input.h"
 #include "options/option_kinds.h"
 #include "options/report_setup.h"
 #include "process/memory_file.h"
-#include "analysis/render/human.h"
+#include "top/log_display.h"
+#include "top/run.h"
+#include "top/screen.h"
 
 namespace kparse::cli {
 namespace {

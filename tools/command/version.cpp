@@ -8,8 +8,8 @@
 #include <fmt/ranges.h>
 
 #include "built_with.h"
-#include "options/command.h"
 #include "kparse/version.h"
+#include "options/command.h"
 
 namespace kparse::cli {
 namespace {

@@ -11,11 +11,11 @@
 #include <string_view>
 #include <thread>
 
+#include "kparse/analysis/live_source.h"
 #include "live/byte_queue.h"
 #include "live/packet_sink.h"
 #include "live/recorder.h"
 #include "process/diagnostics.h"
-#include "kparse/analysis/live_source.h"
 
 namespace kparse::cli {
 

@@ -6,8 +6,8 @@
 #include <memory>
 #include <string>
 
-#include "live/feed.h"
 #include "kparse/analysis/options.h"
+#include "live/feed.h"
 
 namespace kparse::cli {
 

@@ -14,10 +14,10 @@
 
 #include <fmt/format.h>
 
+#include "analysis/render/human.h"
+#include "kparse/version.h"
 #include "live/privileges.h"
 #include "process/named_descriptor.h"
-#include "kparse/version.h"
-#include "analysis/render/human.h"
 
 namespace kparse::cli {
 namespace {

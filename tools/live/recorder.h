@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "capture/file/pcapng_writer.h"
+#include "kparse/analysis/packet.h"
 #include "live/byte_queue.h"
 #include "process/diagnostics.h"
-#include "kparse/analysis/packet.h"
 
 namespace kparse::cli {
 

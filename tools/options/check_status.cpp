@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
+#include "analysis/pipeline/not_seen.h"
 #include "live/feed.h"
 #include "process/interrupt.h"
 #include "process/memory_file.h"
-#include "analysis/pipeline/not_seen.h"
 
 namespace kparse::cli {
 

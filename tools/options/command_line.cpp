@@ -8,8 +8,8 @@
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
 
-#include "options/arguments.h"
 #include "base/support/url.h"
+#include "options/arguments.h"
 
 namespace kparse::cli {
 namespace {

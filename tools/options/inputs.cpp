@@ -7,13 +7,13 @@
 
 #include <fmt/format.h>
 
-#include "capture/file/source.h"
-#include "options/command.h"
-#include "process/memory_file.h"
-#include "kparse/analysis/inputs.h"
-#include "kparse/saturate.h"
 #include "analysis/pipeline/log_segment_files.h"
 #include "analysis/render/human.h"
+#include "capture/file/source.h"
+#include "kparse/analysis/inputs.h"
+#include "kparse/saturate.h"
+#include "options/command.h"
+#include "process/memory_file.h"
 
 namespace kparse::cli {
 namespace {

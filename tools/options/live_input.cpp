@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
+#include "analysis/pipeline/connection_split.h"
+#include "analysis/pipeline/not_seen.h"
 #include "options/option_kinds.h"
 #include "options/parse.h"
 #include "process/words.h"
-#include "analysis/pipeline/connection_split.h"
-#include "analysis/pipeline/not_seen.h"
 
 namespace kparse::cli {
 namespace {

@@ -18,12 +18,12 @@
 #include "capture/file/log_segment.h"
 #include "capture/file/source.h"
 #include "capture/file/unwrap.h"
-#include "process/key_files.h"
-#include "process/named_descriptor.h"
-#include "process/words.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/convert.h"
 #include "kparse/key_log.h"
+#include "process/key_files.h"
+#include "process/named_descriptor.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

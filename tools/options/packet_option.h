@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "kparse/analysis/listing.h"
 #include "options/option_table.h"
 #include "process/library.h"
-#include "kparse/analysis/listing.h"
 
 namespace kparse::cli {
 

@@ -2,9 +2,9 @@
 // The options that select records, the same in every command that has them.
 #pragma once
 
+#include "kparse/analysis/listing.h"
 #include "options/option_table.h"
 #include "process/library.h"
-#include "kparse/analysis/listing.h"
 
 namespace kparse::cli {
 

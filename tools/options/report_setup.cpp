@@ -3,12 +3,12 @@
 
 #include <fmt/format.h>
 
+#include "analysis/render/human.h"
 #include "options/check_status.h"
 #include "options/option_kinds.h"
 #include "options/parse.h"
 #include "options/suggested_options.h"
 #include "process/time_text.h"
-#include "analysis/render/human.h"
 
 namespace kparse::cli {
 namespace {

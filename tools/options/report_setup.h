@@ -4,10 +4,10 @@
 
 #include <cstdint>
 
+#include "kparse/analysis/parts.h"
 #include "options/command.h"
 #include "options/header_setup.h"
 #include "options/lint_setup.h"
-#include "kparse/analysis/parts.h"
 
 namespace kparse::cli {
 

@@ -7,12 +7,12 @@
 
 #include <fmt/format.h>
 
+#include "analysis/render/human.h"
 #include "live/privileges.h"
 #include "options/command.h"
 #include "process/interrupt.h"
 #include "process/memory_file.h"
 #include "process/named_descriptor.h"
-#include "analysis/render/human.h"
 
 namespace kparse::cli {
 

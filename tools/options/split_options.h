@@ -2,9 +2,9 @@
 // The options that give a run its share of the connections.
 #pragma once
 
+#include "kparse/analysis/options.h"
 #include "options/option_table.h"
 #include "process/library.h"
-#include "kparse/analysis/options.h"
 
 namespace kparse::cli {
 

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "process/memory_file.h"
 #include "analysis/render/shell.h"
+#include "process/memory_file.h"
 
 namespace kparse::cli {
 namespace {

@@ -7,16 +7,16 @@
 
 #include <fmt/format.h>
 
-#include "capture/file/head.h"
-#include "capture/file/unwrap.h"
-#include "options/command.h"
-#include "process/memory_file.h"
-#include "process/topic_list.h"
-#include "kparse/analysis/inputs.h"
-#include "kparse/convert.h"
 #include "analysis/pipeline/event_source.h"
 #include "analysis/pipeline/log_segment_files.h"
 #include "analysis/render/human.h"
+#include "capture/file/head.h"
+#include "capture/file/unwrap.h"
+#include "kparse/analysis/inputs.h"
+#include "kparse/convert.h"
+#include "options/command.h"
+#include "process/memory_file.h"
+#include "process/topic_list.h"
 
 namespace kparse::cli {
 namespace {

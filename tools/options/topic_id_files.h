@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "kparse/analysis/topics.h"
 #include "options/options.h"
 #include "process/diagnostics.h"
-#include "kparse/analysis/topics.h"
 
 namespace kparse::cli {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "options/option_table.h"
 #include "kparse/serde.h"
+#include "options/option_table.h"
 
 namespace kparse::cli {
 

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <bit>
 
+#include "base/wire/batch_header.h"
 #include "protocol/decode/cut_records.h"
 #include "protocol/decode/plausible.h"
-#include "base/wire/batch_header.h"
 
 namespace kparse::cli {
 namespace {
@@ -22,7 +22,7 @@ int evidence_of_number(Mark mark, std::int64_t value) {
 }
 
 int evidence_of_records(Bytes set) {
-  if (set.size() <= batch_magic_at) return 0;
+  if (set.size() <= batch_format::magic.at) return 0;
   return declared_batch_size(set) > 0 ? evidence_of_name : against;
 }
 

@@ -3,8 +3,8 @@
 
 #include <charconv>
 
-#include "process/words.h"
 #include "kparse/convert.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

@@ -6,17 +6,17 @@
 
 #include <fmt/format.h>
 
-#include "paste/cut_body.h"
-#include "protocol/decode/cut_records.h"
-#include "protocol/decode/error_text.h"
-#include "kparse/compress.h"
-#include "kparse/convert.h"
-#include "kparse/enums.h"
-#include "kparse/record_walk.h"
 #include "analysis/render/human.h"
 #include "analysis/render/print.h"
 #include "analysis/render/reflow.h"
 #include "analysis/render/short_escapes.h"
+#include "kparse/compress.h"
+#include "kparse/convert.h"
+#include "kparse/enums.h"
+#include "kparse/record_walk.h"
+#include "paste/cut_body.h"
+#include "protocol/decode/cut_records.h"
+#include "protocol/decode/error_text.h"
 
 namespace kparse::cli {
 namespace {
@@ -206,9 +206,9 @@ void HexView::record_batches(Bytes bytes, bool hide_secrets) {
 
 void HexView::batches(Bytes set, std::size_t depth, std::uint64_t missing, bool hide_cut_record) {
   while (!set.empty()) {
-    const std::int64_t length = set.size() >= 12 ? load_be<std::int32_t>(&set[8]) : -1;
+    const std::int64_t length = set.size() >= log_overhead ? batch_format::batch_length.read(set) : -1;
     if (length < 6) return row(set, depth, "incomplete batch");
-    const std::size_t size = 12 + static_cast<std::size_t>(length);
+    const std::size_t size = log_overhead + static_cast<std::size_t>(length);
     if (size <= set.size()) {
       batch(take_bytes(set, size), depth);
       continue;
@@ -221,7 +221,7 @@ void HexView::batches(Bytes set, std::size_t depth, std::uint64_t missing, bool 
 void HexView::cut_batch(Bytes bytes, const EntryStart& start, std::size_t depth, bool hide_cut_record) {
   const bool old = start.magic == 0 || start.magic == 1;
   Batch b;
-  if (!old && bytes.size() >= batch_header_size) b = detail::sound_batch(bytes, 0, {.verify_crc = false});
+  if (!old && bytes.size() >= batch_format::header_size) b = detail::sound_batch(bytes, 0, {.verify_crc = false});
   b.magic = static_cast<std::int8_t>(start.magic);
   b.codec = static_cast<Codec>(start.codec);
   row({}, depth++,

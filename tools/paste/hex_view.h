@@ -7,13 +7,13 @@
 #include <string>
 #include <string_view>
 
-#include "paste/readings.h"
-#include "process/library.h"
+#include "analysis/render/text.h"
 #include "kparse/analysis/output.h"
 #include "kparse/records.h"
 #include "kparse/tree.h"
+#include "paste/readings.h"
+#include "process/library.h"
 #include "protocol/records/entry_fields.h"
-#include "analysis/render/text.h"
 
 namespace kparse::cli {
 

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
+#include "kparse/convert.h"
 #include "paste/paste.h"
 #include "process/words.h"
-#include "kparse/convert.h"
 
 namespace kparse::cli {
 namespace {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <functional>
 
-#include "process/words.h"
 #include "kparse/convert.h"
+#include "process/words.h"
 
 namespace kparse::cli {
 namespace {

@@ -6,9 +6,9 @@
 #include <tuple>
 #include <utility>
 
+#include "kparse/convert.h"
 #include "paste/dump_line.h"
 #include "process/words.h"
-#include "kparse/convert.h"
 
 namespace kparse::cli {
 namespace {

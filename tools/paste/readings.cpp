@@ -12,9 +12,9 @@
 #include "capture/file/head.h"
 #include "capture/net/decoder.h"
 #include "capture/net/segment_writer.h"
+#include "kparse/tree.h"
 #include "paste/cut_body.h"
 #include "protocol/decode/plausible.h"
-#include "kparse/tree.h"
 
 namespace kparse::cli {
 namespace {

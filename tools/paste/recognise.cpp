@@ -6,10 +6,10 @@
 #include "capture/file/head.h"
 #include "capture/file/log_segment.h"
 #include "capture/file/other_files.h"
-#include "protocol/decode/plausible.h"
 #include "checks/diagnose/diagnoser.h"
 #include "kparse/decode.h"
 #include "kparse/framing.h"
+#include "protocol/decode/plausible.h"
 
 namespace kparse::cli {
 namespace {

@@ -224,11 +224,4 @@ std::optional<TypedTime> parse_typed_time(std::string_view text) noexcept {
   return TypedTime{.kind = kind, .ns = seconds->ns};
 }
 
-std::optional<std::int64_t> parse_time(std::string_view text) noexcept {
-  const auto time = parse_typed_time(text);
-  if (!time || (time->kind != TypedTime::Kind::absolute && time->kind != TypedTime::Kind::small_number))
-    return std::nullopt;
-  return time->ns;
-}
-
 }  // namespace kparse::cli

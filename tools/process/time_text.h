@@ -27,8 +27,6 @@ inline constexpr std::int64_t small_time_ns = 100'000'000'000'000'000;
 
 /// The forms are listed in docs/commands/README.md.
 [[nodiscard]] std::optional<TypedTime> parse_typed_time(std::string_view text) noexcept;
-/// Nanoseconds since 1970, for the forms that need no capture. Any number counts from 1970.
-[[nodiscard]] std::optional<std::int64_t> parse_time(std::string_view text) noexcept;
 /// Nanoseconds from "250ms", "1.5 s", "1h30m" or "3 min 20 s". A unit is required, except after 0.
 [[nodiscard]] std::optional<std::int64_t> parse_duration(std::string_view text) noexcept;
 

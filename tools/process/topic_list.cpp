@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
+#include "kparse/convert.h"
 #include "process/words.h"
 #include "protocol/dump/record_match.h"
-#include "kparse/convert.h"
 
 namespace kparse::cli {
 namespace {

@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "process/words.h"
 #include "base/support/url.h"
 #include "base/wire/inet.h"
+#include "process/words.h"
 
 namespace kparse::proxy {
 namespace {
@@ -104,7 +104,7 @@ bool AddressMap::add(std::string_view text) {
 
 Address AddressMap::reachable(const Address& advertised) const {
   for (const auto& [from, to] : entries_)
-    if (cli::equal_ignoring_case(from.host, advertised.host) && (from.port == 0 || from.port == advertised.port))
+    if (equal_ignoring_case(from.host, advertised.host) && (from.port == 0 || from.port == advertised.port))
       return {to.host, to.port != 0 ? to.port : advertised.port};
   return advertised;
 }
@@ -112,7 +112,7 @@ Address AddressMap::reachable(const Address& advertised) const {
 std::string parse_listen_address(std::string_view text, Address& address) {
   if (!(std::ranges::all_of(text, cli::is_digit) ? parse_port(text, address.port) : split_address(text, address)))
     return fmt::format("'{}' is not HOST:PORT, :PORT or a port from 0 to 65535", text);
-  if (cli::equal_ignoring_case(address.host, "localhost")) address.host = "127.0.0.1";
+  if (equal_ignoring_case(address.host, "localhost")) address.host = "127.0.0.1";
   if (is_loopback(address.host)) return "";
   return fmt::format(
       "'{}' is not a loopback address such as 127.0.0.1 or [::1]. The proxy has no authentication or encryption of "

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "proxy/bounds.h"
 #include "live/packet_sink.h"
+#include "proxy/bounds.h"
 
 namespace kparse::proxy {
 

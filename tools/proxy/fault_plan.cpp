@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
+#include "protocol/decode/read_fields.h"
 #include "protocol/schema/defaults.h"
 
 namespace kparse::proxy {

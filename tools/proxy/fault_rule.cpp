@@ -7,10 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "proxy/fields.h"
+#include "base/support/ascii.h"
+#include "base/support/read_number.h"
 #include "process/time_text.h"
 #include "process/words.h"
-#include "base/support/read_number.h"
+#include "proxy/fields.h"
 
 namespace kparse::proxy {
 namespace {
@@ -40,7 +41,7 @@ Mistake read_api(const RulePart& part, FaultRule& rule) {
   if (const auto key = number_of<int>(part.value)) rule.api = find_api(*key);
   std::vector<std::string> names;
   for (const Api& api : apis()) {
-    if (cli::equal_ignoring_case(api.name, part.value)) rule.api = &api;
+    if (equal_ignoring_case(api.name, part.value)) rule.api = &api;
     names.emplace_back(api.name);
   }
   if (rule.api != nullptr) return std::nullopt;
@@ -186,7 +187,7 @@ std::optional<RuleError> parse_fault_rule(std::string_view text, FaultRule& rule
     if (part.text.empty()) return RuleError{"a part is empty; a rule looks like api=Produce,nth=2,cut"};
     const std::size_t equals = part.text.find('=');
     std::string key(cli::trimmed(part.text.substr(0, equals)));
-    for (char& c : key) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    for (char& c : key) c = to_lower(c);
     part.key = key;
     if (equals != std::string_view::npos) part.value = cli::trimmed(part.text.substr(equals + 1));
     // A client id may have any characters.

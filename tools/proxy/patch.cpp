@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "process/words.h"
 #include "kparse/api_key.h"
+#include "process/words.h"
 
 namespace kparse::proxy {
 namespace {

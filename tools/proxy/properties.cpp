@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "process/words.h"
 #include "base/support/utf8_of.h"
+#include "process/words.h"
 
 namespace kparse::proxy {
 namespace {
@@ -106,7 +106,7 @@ bool has_taken_in_a_secret(std::string_view value) noexcept {
 std::string read_tls_properties(const Properties& properties, const std::string& folder, TlsOptions& tls) {
   TlsProperties settings(properties, folder);
   const std::string protocol = settings.value("security.protocol");
-  const auto is = [&protocol](std::string_view name) { return cli::equal_ignoring_case(protocol, name); };
+  const auto is = [&protocol](std::string_view name) { return equal_ignoring_case(protocol, name); };
   tls.enabled = tls.enabled || is("SSL") || is("SASL_SSL");
   if (!tls.enabled) {
     if (is("PLAINTEXT") || is("SASL_PLAINTEXT")) return "";

@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <string>
 
-#include "process/words.h"
+#include "base/support/proxy_comments.h"
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
 #include "kparse/payload.h"
-#include "base/support/proxy_comments.h"
+#include "process/words.h"
 
 namespace kparse::proxy {
 namespace {

@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
+#include "checks/diagnose/diagnoser.h"
 #include "proxy/buffer.h"
 #include "proxy/fields.h"
-#include "checks/diagnose/diagnoser.h"
 
 namespace kparse::proxy {
 

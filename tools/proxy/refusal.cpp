@@ -8,10 +8,10 @@
 #include <string>
 #include <utility>
 
-#include "proxy/patch.h"
 #include "kparse/api_key.h"
 #include "kparse/builder.h"
 #include "kparse/encode.h"
+#include "proxy/patch.h"
 
 namespace kparse::proxy {
 namespace {

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "proxy/fields.h"
 #include "kparse/decode.h"
+#include "proxy/fields.h"
 
 namespace kparse::proxy {
 

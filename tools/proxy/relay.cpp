@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "proxy/redact.h"
-#include "protocol/decode/read_fields.h"
-#include "kparse/detect.h"
 #include "base/support/proxy_comments.h"
+#include "kparse/detect.h"
+#include "protocol/decode/read_fields.h"
+#include "proxy/redact.h"
 
 namespace kparse::proxy {
 

@@ -4,13 +4,13 @@
 
 #include <fmt/format.h>
 
+#include "base/support/proxy_comments.h"
+#include "kparse/api_key.h"
+#include "protocol/decode/read_fields.h"
 #include "proxy/redact.h"
 #include "proxy/refusal.h"
 #include "proxy/relay.h"
-#include "protocol/decode/read_fields.h"
 #include "stream/frame/sasl_mechanism.h"
-#include "kparse/api_key.h"
-#include "base/support/proxy_comments.h"
 
 namespace kparse::proxy {
 namespace {

@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
+#include "kparse/api_key.h"
 #include "proxy/patch.h"
 #include "proxy/redact.h"
 #include "proxy/refusal.h"
 #include "proxy/relay.h"
-#include "kparse/api_key.h"
 
 namespace kparse::proxy {
 namespace {

@@ -6,9 +6,9 @@
 #include <functional>
 #include <optional>
 
+#include "kparse/decode.h"
 #include "proxy/address.h"
 #include "proxy/buffer.h"
-#include "kparse/decode.h"
 
 namespace kparse::proxy {
 

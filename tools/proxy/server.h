@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
+#include "live/feed.h"
 #include "proxy/address.h"
 #include "proxy/channel.h"
 #include "proxy/child.h"
 #include "proxy/fault_rule.h"
-#include "live/feed.h"
 
 namespace kparse::proxy {
 

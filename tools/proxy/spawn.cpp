@@ -12,8 +12,8 @@
 
 #include <fmt/format.h>
 
-#include "process/environment.h"
 #include "base/support/url.h"
+#include "process/environment.h"
 
 namespace kparse::proxy {
 namespace {

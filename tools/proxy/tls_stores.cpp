@@ -11,11 +11,11 @@
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 
-#include "proxy/java_store.h"
-#include "proxy/key_stores.h"
+#include "base/support/utf8_of.h"
 #include "process/key_files.h"
 #include "process/words.h"
-#include "base/support/utf8_of.h"
+#include "proxy/java_store.h"
+#include "proxy/key_stores.h"
 
 namespace kparse::proxy {
 namespace {

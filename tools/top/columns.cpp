@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "kparse/schema.h"
 #include "analysis/render/human.h"
 #include "analysis/render/sort_rows.h"
+#include "kparse/schema.h"
 
 namespace kparse::top {
 namespace {

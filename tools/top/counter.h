@@ -8,9 +8,9 @@
 #include <string>
 
 #include "analysis/common/model.h"
-#include "top/window.h"
 #include "kparse/compress.h"
 #include "kparse/events.h"
+#include "top/window.h"
 
 namespace kparse::top {
 

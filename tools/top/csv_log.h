@@ -2,9 +2,9 @@
 // The objects of the JSON log as one CSV table.
 #pragma once
 
+#include "analysis/render/csv_renderer.h"
 #include "analysis/sheets/sheet.h"
 #include "top/columns.h"
-#include "analysis/render/csv_renderer.h"
 
 namespace kparse::top {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "top/columns.h"
 #include "analysis/render/text.h"
+#include "top/columns.h"
 
 namespace kparse::top {
 

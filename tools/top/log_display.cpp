@@ -8,9 +8,9 @@
 #include "analysis/common/describe.h"
 #include "analysis/incidents/applications_out.h"
 #include "analysis/incidents/incidents_out.h"
-#include "top/layout.h"
 #include "analysis/render/human.h"
 #include "analysis/render/json_renderer.h"
+#include "top/layout.h"
 
 namespace kparse::top {
 namespace {

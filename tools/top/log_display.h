@@ -6,11 +6,11 @@
 #include <cstddef>
 #include <optional>
 
+#include "kparse/analysis/output.h"
+#include "kparse/analysis/render.h"
 #include "top/columns.h"
 #include "top/csv_log.h"
 #include "top/display.h"
-#include "kparse/analysis/output.h"
-#include "kparse/analysis/render.h"
 
 namespace kparse::top {
 

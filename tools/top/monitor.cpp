@@ -12,6 +12,9 @@
 #include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/incident_analyzer.h"
 #include "analysis/incidents/incidents_out.h"
+#include "analysis/pipeline/filter.h"
+#include "analysis/pipeline/reading.h"
+#include "analysis/render/human.h"
 #include "analysis/report/report_observer.h"
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/partition_tracker.h"
@@ -20,9 +23,6 @@
 #include "model/cluster/brokers.h"
 #include "model/cluster/topic_inference.h"
 #include "model/cluster/topics.h"
-#include "analysis/pipeline/filter.h"
-#include "analysis/pipeline/reading.h"
-#include "analysis/render/human.h"
 
 namespace kparse::top {
 namespace {

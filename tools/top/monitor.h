@@ -11,11 +11,11 @@
 #include <vector>
 
 #include "analysis/common/model.h"
-#include "top/counter.h"
-#include "kparse/analysis/options.h"
-#include "kparse/analysis/packet_source.h"
 #include "analysis/pipeline/event_source.h"
 #include "analysis/pipeline/filter.h"
+#include "kparse/analysis/options.h"
+#include "kparse/analysis/packet_source.h"
+#include "top/counter.h"
 
 namespace kparse::top {
 

@@ -5,10 +5,10 @@
 #include <atomic>
 #include <chrono>
 
-#include "capture/file/timeline.h"
-#include "top/player.h"
-#include "process/memory_file.h"
 #include "analysis/pipeline/reading.h"
+#include "capture/file/timeline.h"
+#include "process/memory_file.h"
+#include "top/player.h"
 
 namespace kparse::top {
 namespace {

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "top/display.h"
-#include "top/monitor.h"
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/status.h"
+#include "top/display.h"
+#include "top/monitor.h"
 
 namespace kparse::top {
 

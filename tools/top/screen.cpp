@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
-#include "process/terminal.h"
 #include "analysis/render/human.h"
+#include "process/terminal.h"
 
 namespace kparse::top {
 namespace {

@@ -9,10 +9,10 @@
 #include <string>
 #include <string_view>
 
+#include "process/diagnostics.h"
 #include "top/display.h"
 #include "top/layout.h"
 #include "top/raw_terminal.h"
-#include "process/diagnostics.h"
 
 namespace kparse::top {
 

@@ -9,8 +9,8 @@
 #include <optional>
 #include <vector>
 
-#include "top/sample.h"
 #include "kparse/analysis/histogram.h"
+#include "top/sample.h"
 
 namespace kparse::top {
 

@@ -50,6 +50,7 @@
 #include "kparse/prefetch.h"
 #include "kparse/quota.h"
 #include "kparse/reader.h"
+#include "kparse/record_format.h"
 #include "kparse/record_listener.h"
 #include "kparse/record_summary.h"
 #include "kparse/record_walk.h"

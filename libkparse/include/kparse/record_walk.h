@@ -8,6 +8,7 @@
 
 #include "kparse/compress.h"
 #include "kparse/crc.h"
+#include "kparse/record_format.h"
 #include "kparse/records.h"
 #include "kparse/varint.h"
 
@@ -27,49 +28,51 @@ struct Entry {
 };
 [[nodiscard]] Entry read_entry(Bytes set, std::uint64_t at, const RecordOptions&, Batch&) noexcept;
 
-inline constexpr std::uint64_t batch_header = 61;  ///< bytes
+inline constexpr std::uint64_t batch_header = batch_format::header_size;
 
 /// The fields of a batch that can't be wrong by themselves. Its attributes are known already.
 [[gnu::always_inline]] inline void read_batch_header(Bytes entry, Batch& b) noexcept {
-  const std::uint8_t* const p = entry.data();
+  using namespace batch_format;
   b.readable = true;
-  b.partition_leader_epoch = load_be<std::int32_t>(p + 12);
-  b.last_offset_delta = load_be<std::int32_t>(p + 23);
-  b.base_timestamp = load_be<std::int64_t>(p + 27);
-  b.max_timestamp = load_be<std::int64_t>(p + 35);
-  b.producer_id = load_be<std::int64_t>(p + 43);
-  b.producer_epoch = load_be<std::int16_t>(p + 51);
-  b.base_sequence = load_be<std::int32_t>(p + 53);
-  b.count = load_be<std::int32_t>(p + 57);
-  b.timestamp_type = b.attributes & 8 ? TimestampType::LogAppendTime : TimestampType::CreateTime;
-  b.transactional = b.attributes & 16;
-  b.control = b.attributes & 32;
-  b.has_delete_horizon = b.attributes & 64;
-  b.payload = entry.subspan(batch_header);
+  b.partition_leader_epoch = partition_leader_epoch.read(entry);
+  b.last_offset_delta = last_offset_delta.read(entry);
+  b.base_timestamp = base_timestamp.read(entry);
+  b.max_timestamp = max_timestamp.read(entry);
+  b.producer_id = producer_id.read(entry);
+  b.producer_epoch = producer_epoch.read(entry);
+  b.base_sequence = base_sequence.read(entry);
+  b.count = records_count.read(entry);
+  b.timestamp_type = b.attributes & timestamp_type_bit ? TimestampType::LogAppendTime : TimestampType::CreateTime;
+  b.transactional = b.attributes & transactional_bit;
+  b.control = b.attributes & control_bit;
+  b.has_delete_horizon = b.attributes & delete_horizon_bit;
+  b.payload = entry.subspan(header_size);
 }
 
 /// Size of the batch that `rest` begins with, if it is whole and neither its header nor its CRC is wrong; else 0.
 [[nodiscard, gnu::always_inline]] inline std::uint64_t sound_size(Bytes rest, const RecordOptions& options) noexcept {
-  if (rest.size() < batch_header) return 0;
-  const auto size = static_cast<std::uint64_t>(std::int64_t{load_be<std::int32_t>(&rest[8])} + 12);
-  if (size < batch_header || size > rest.size() || rest[16] != 2 || rest[21] != 0 ||
-      (rest[22] & 0x87) > static_cast<int>(Codec::zstd) || rest[57] >= 0x80)
+  using namespace batch_format;
+  if (rest.size() < header_size) return 0;
+  const std::uint64_t size = static_cast<std::uint64_t>(std::int64_t{batch_length.read(rest)}) + log_overhead;
+  if (size < header_size || size > rest.size() || magic.read(rest) != 2 || !has_known_attributes(rest) ||
+      records_count.read(rest) < 0)
     return 0;
-  return !options.verify_crc || crc32c({&rest[21], size - 21}) == load_be<std::uint32_t>(&rest[17]) ? size : 0;
+  return !options.verify_crc || crc32c({&rest[crc.end], size - crc.end}) == crc.read(rest) ? size : 0;
 }
 
 /// What read_entry() makes of such a one.
 [[nodiscard, gnu::always_inline]] inline Batch sound_batch(Bytes entry, std::uint64_t at,
                                                            const RecordOptions& options) noexcept {
+  using namespace batch_format;
   Batch b;
   b.position = at;
-  b.base_offset = load_be<std::int64_t>(&entry[0]);
-  b.batch_length = static_cast<std::int32_t>(entry.size() - 12);
+  b.base_offset = base_offset.read(entry);
+  b.batch_length = static_cast<std::int32_t>(entry.size() - log_overhead);
   b.magic = 2;
-  b.crc = load_be<std::uint32_t>(&entry[17]);
+  b.crc = crc.read(entry);
   b.crc_checked = b.crc_valid = options.verify_crc;
-  b.attributes = entry[22];
-  b.codec = static_cast<Codec>(b.attributes & 7);
+  b.attributes = entry[attributes.end - 1];  // the other byte is 0
+  b.codec = static_cast<Codec>(b.attributes & compression_bits);
   read_batch_header(entry, b);
   return b;
 }
@@ -112,17 +115,31 @@ void add_draft_headers(Bytes set, const Batch&, const RecordOptions&, Record&) n
 template <class S>
 concept ChecksHeaders = requires { S::checks_headers; };
 
+/// Reads the fields of record_format, and moves `at` past them.
+struct FieldReader {
+  using Field = record_format::Field;
+  const std::uint8_t *at, *end;
+
+  [[gnu::always_inline]] bool moved(const std::uint8_t* next) noexcept {
+    if (!(at = next)) [[unlikely]]
+      return false;
+    return true;
+  }
+  [[gnu::always_inline]] bool int8(Field, std::uint8_t& out) noexcept { return out = *at++, true; }  // a record's first
+  [[gnu::always_inline]] bool varint(Field, std::int32_t& out) noexcept { return moved(read_varint(at, end, out)); }
+  [[gnu::always_inline]] bool varlong(Field, std::int64_t& out) noexcept { return moved(read_varlong(at, end, out)); }
+  [[gnu::always_inline]] bool bytes(Field, Field, Bytes& out) noexcept { return moved(read_nullable(at, end, out)); }
+  [[gnu::always_inline]] bool string(Field l, Field f, Bytes& out) noexcept { return bytes(l, f, out) && out.data(); }
+};
+
 /// Header by header up to `stop`, where the last one has to end.
 [[nodiscard, gnu::always_inline]] inline bool headers_whole(const std::uint8_t* at, const std::uint8_t* stop,
                                                             std::int32_t count) noexcept {
-  for (; count > 0; --count) {
-    Bytes name, value;
-    if (!(at = read_nullable(at, stop, name)) || !name.data()) [[unlikely]]
+  FieldReader in{at, stop};
+  for (Bytes name, value; count > 0; --count)
+    if (!record_format::header(in, name, value)) [[unlikely]]
       return false;
-    if (!(at = read_nullable(at, stop, value))) [[unlikely]]
-      return false;
-  }
-  return at == stop;
+  return in.at == stop;
 }
 
 /// One record of magic 2. nullptr: not one (record_error tells why). `check`: its headers, too.
@@ -135,21 +152,15 @@ template <bool check = true>
   const std::uint8_t* const stop = read_nullable(at, end, all);
   if (!stop || all.empty()) [[unlikely]]
     return nullptr;
-  at = all.data() + 1;  // attributes: unused
-  if (!(at = read_varlong(at, stop, timestamp_delta))) [[unlikely]]
-    return nullptr;
-  if (!(at = read_varint(at, stop, offset_delta))) [[unlikely]]
-    return nullptr;
-  if (!(at = read_nullable(at, stop, out.key))) [[unlikely]]
-    return nullptr;
-  if (!(at = read_nullable(at, stop, out.value))) [[unlikely]]
-    return nullptr;
+  FieldReader in{all.data(), stop};
+  std::uint8_t attributes = 0;
   std::int32_t count = 0;
-  if (!(at = read_varint(at, stop, count)) || count < 0) [[unlikely]]
+  if (!record_format::fields(in, attributes, timestamp_delta, offset_delta, out.key, out.value, count) || count < 0)
+      [[unlikely]]
     return nullptr;
   out.header_count = count;
-  out.headers = {at, static_cast<std::size_t>(stop - at)};
-  if (check || count == 0) return headers_whole(at, stop, count) ? stop : nullptr;
+  out.headers = {in.at, static_cast<std::size_t>(stop - in.at)};
+  if (check || count == 0) return headers_whole(in.at, stop, count) ? stop : nullptr;
   return stop;
 }
 
@@ -270,11 +281,10 @@ template <class S>
 /// verified and the record opened. False: it is another set, and nothing was told.
 template <detail::ChecksHeaders S>
 [[nodiscard, gnu::always_inline]] inline bool read_lone_record(Bytes set, S& sink) {
-  constexpr int transactional = 16;
-  if (set.size() < detail::batch_header || load_be<std::int32_t>(&set[57]) != 1 ||
-      load_be<std::int32_t>(&set[8]) != std::ssize(set) - 12 || set[16] != 2 ||
-      (load_be<std::uint16_t>(&set[21]) & ~transactional) != 0 ||
-      crc32c(set.subspan(21)) != load_be<std::uint32_t>(&set[17])) [[unlikely]]
+  using namespace detail::batch_format;
+  if (set.size() < header_size || records_count.read(set) != 1 ||
+      batch_length.read(set) != std::ssize(set) - std::int64_t{detail::log_overhead} || magic.read(set) != 2 ||
+      (attributes.read(set) & ~transactional_bit) != 0 || crc32c(set.subspan(crc.end)) != crc.read(set)) [[unlikely]]
     return false;
   Record record;
   std::int64_t timestamp_delta = 0;

@@ -5,11 +5,11 @@
 
 #include <array>
 
+#include "base/wire/schema_id.h"
 #include "kparse/wrappers.h"
 #include "serde/avro_container.h"
 #include "serde/inflate.h"
 #include "serde/schema_ids.h"
-#include "base/wire/schema_id.h"
 
 namespace kparse::serde {
 namespace {

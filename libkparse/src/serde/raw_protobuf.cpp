@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <vector>
 
+#include "base/wire/proto_wire.h"
 #include "kparse/convert.h"
 #include "kparse/wrappers.h"
 #include "serde/schema.h"
-#include "base/wire/proto_wire.h"
 
 namespace kparse::serde {
 namespace {

@@ -9,16 +9,16 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <chrono>
 #include <fstream>
 #include <thread>
 #include <type_traits>
 #include <utility>
 
+#include "base/support/ascii.h"
+#include "base/support/url.h"
 #include "kparse/version.h"
 #include "serde/schema_sources.h"
-#include "base/support/url.h"
 
 namespace kparse::serde {
 namespace {
@@ -61,8 +61,7 @@ std::string normalize(RegistryOptions& options) {
   std::string& url = options.url;
   if (url.find("://") == std::string::npos) return "the URL must start with http:// or https://";
   const std::size_t host = url.find("://") + 3;
-  std::transform(url.data(), url.data() + host, url.data(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  std::transform(url.data(), url.data() + host, url.data(), to_lower);
   if (!url.starts_with("http://") && !url.starts_with("https://")) return "the URL must start with http:// or https://";
   if (url.find("://", host) != std::string::npos) return "give one URL, not a list";
   const kparse::url::Parts parts = kparse::url::split(std::string_view(url).substr(host));

@@ -3,12 +3,12 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <cerrno>
 #include <cstdio>
 #include <memory>
 #include <system_error>
 
+#include "base/support/ascii.h"
 #include "kparse/convert.h"
 #include "serde/avro_schema.h"
 #include "serde/schema_folder.h"
@@ -141,8 +141,7 @@ std::vector<std::string> files_of_schema_folder(const std::string& folder) try {
 
 std::string extension_of(const fs::path& file) {
   std::string extension = file.extension().string();
-  std::ranges::transform(extension, extension.begin(),
-                         [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  std::ranges::transform(extension, extension.begin(), to_lower);
   return extension;
 }
 

@@ -4,9 +4,9 @@
 #include "serde/streams_layouts.h"
 
 #include <algorithm>
-#include <cctype>
 #include <optional>
 
+#include "base/support/ascii.h"
 #include "kparse/varint.h"
 
 namespace kparse::serde {
@@ -132,7 +132,7 @@ StreamsTopic streams_topic(std::string_view name) {
   const bool changelog = name.ends_with("-changelog");
   if (!changelog && !name.ends_with("-topic")) return StreamsTopic::no;
   std::string lower(name);
-  std::ranges::transform(lower, lower.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  std::ranges::transform(lower, lower.begin(), to_lower);
   const auto has = [&lower](const char* part) { return lower.find(part) != std::string::npos; };
   if (!changelog) {
     if (has("-subscription-registration-")) return StreamsTopic::subscriptions;

@@ -3,8 +3,8 @@
 #include <gtest/gtest.h>
 #include <deque>
 
-#include "kparse/api_key.h"
 #include "checks/lint/engine/engine.h"
+#include "kparse/api_key.h"
 #include "model/consumers/readers.h"
 
 namespace kparse::test {

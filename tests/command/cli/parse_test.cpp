@@ -23,6 +23,13 @@ TEST(ParseSize, UnitsAndLimits) {
     EXPECT_FALSE(parse_size(wrong)) << wrong;
 }
 
+/// The forms that need no capture.
+std::optional<std::int64_t> parse_time(std::string_view text) {
+  const auto time = parse_typed_time(text);
+  const bool whole = time && (time->kind == TypedTime::Kind::absolute || time->kind == TypedTime::Kind::small_number);
+  return whole ? std::optional(time->ns) : std::nullopt;
+}
+
 TEST(ParseTime, WaysToWriteOne) {
   constexpr std::int64_t noon = 1'714'564'800'000'000'000;  // date -u -d 2024-05-01T12:00:00Z +%s
   EXPECT_EQ(parse_time("2024-05-01T12:00:00Z"), noon);

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "kparse/analysis/render.h"
 #include "analysis/render/fitted_table.h"
 #include "analysis/render/page.h"
 #include "analysis/render/reflow.h"
+#include "kparse/analysis/render.h"
 
 namespace kparse::analysis {
 namespace {

@@ -7,8 +7,8 @@
 #include <set>
 #include <string>
 
-#include "proxy/rewrite.h"
 #include "kparse/builder.h"
+#include "proxy/rewrite.h"
 
 namespace kparse::proxy {
 namespace {

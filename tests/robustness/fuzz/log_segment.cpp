@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <vector>
 
-#include "protocol/dump/internal_log.h"
 #include "kparse/analysis/listing.h"
 #include "memory_file.h"
+#include "protocol/dump/internal_log.h"
 #include "targets.h"
 
 namespace kparse::fuzz {

@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
+#include "input.h"
 #include "proxy/conform/judge.h"
 #include "proxy/java_store.h"
 #include "proxy/properties.h"
 #include "proxy/relay.h"
-#include "input.h"
 #include "targets.h"
 
 namespace kparse::fuzz {

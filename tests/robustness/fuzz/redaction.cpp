@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "capture/net/decoder.h"
+#include "input.h"
 #include "rewrite/extract/envelope.h"
 #include "rewrite/extract/packet_redactor.h"
 #include "rewrite/extract/padding.h"
-#include "input.h"
 #include "targets.h"
 
 namespace kparse::fuzz {

@@ -5,11 +5,11 @@
 #include <array>
 #include <string>
 
+#include "base/support/json_dom.h"
+#include "base/wire/schema_id.h"
 #include "input.h"
 #include "kparse/json.h"
-#include "base/support/json_dom.h"
 #include "targets.h"
-#include "base/wire/schema_id.h"
 
 namespace kparse::fuzz {
 namespace {

@@ -2,9 +2,14 @@
 // What people paste and type, and the containers that captures come in.
 #include <string>
 
+#include "analysis/pipeline/selection_values.h"
 #include "analysis/records/record_template.h"
+#include "base/support/url.h"
 #include "capture/file/source.h"
 #include "command/shared/json_brackets.h"
+#include "kparse/analysis/inputs.h"
+#include "kparse/convert.h"
+#include "memory_file.h"
 #include "paste/hex_view.h"
 #include "paste/paste.h"
 #include "paste/recognise.h"
@@ -12,11 +17,6 @@
 #include "process/key_files.h"
 #include "process/time_text.h"
 #include "protocol/dump/record_match.h"
-#include "kparse/analysis/inputs.h"
-#include "kparse/convert.h"
-#include "memory_file.h"
-#include "analysis/pipeline/selection_values.h"
-#include "base/support/url.h"
 #include "targets.h"
 
 namespace kparse::fuzz {

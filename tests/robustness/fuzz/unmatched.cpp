@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 // An input is the number of bytes that a response lacks, and its body.
-#include "protocol/decode/unmatched_response.h"
-#include "stream/frame/guess.h"
 #include "input.h"
 #include "kparse/record_walk.h"
 #include "kparse/writer.h"
+#include "protocol/decode/unmatched_response.h"
+#include "stream/frame/guess.h"
 #include "targets.h"
 
 namespace kparse::fuzz {

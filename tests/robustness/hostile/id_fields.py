@@ -115,7 +115,11 @@ def read_apis(parts):
 def read_by_model(apis, parts):
     """The APIs for which the session layer emits events of their own, or of which the model names a field."""
     words = set(re.findall(r"api_key::(\w+)", (LIBRARY / "src/stream/session/detail_reader.cpp").read_text()))
-    for path in [*(LIBRARY / "src/model").rglob("*.*"), *(LIBRARY / "src/checks/guarantees").iterdir(), *(LIBRARY / "src/stream/session").iterdir()]:
+    for path in [
+        *(LIBRARY / "src/model").rglob("*.*"),
+        *(LIBRARY / "src/checks/guarantees").iterdir(),
+        *(LIBRARY / "src/stream/session").iterdir(),
+    ]:
         words |= set(re.findall(r"node::(\w+)_(?:request|response)\b", path.read_text()))
     names = {word.replace("_", "") for word in words}
     return [api for api in apis.values() if api.key in parts or api.name.lower() in names]

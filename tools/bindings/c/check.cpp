@@ -4,11 +4,11 @@
 
 #include "bindings/c/check_options.h"
 #include "bindings/c/result.h"
+#include "checks/lint/engine/checker.h"
 #include "command/shared/message_name.h"
 #include "options/command_line.h"
 #include "options/option_kinds.h"
 #include "options/schema_find.h"
-#include "checks/lint/engine/checker.h"
 
 namespace kparse::c {
 namespace {

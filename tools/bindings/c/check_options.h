@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "options/option_table.h"
 #include "kparse/lint.h"
+#include "options/option_table.h"
 
 namespace kparse::c {
 

@@ -9,11 +9,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/pipeline/connection_split.h"
+#include "base/support/url.h"
 #include "options/command_line.h"
 #include "options/inputs.h"
 #include "options/topic_id_files.h"
-#include "analysis/pipeline/connection_split.h"
-#include "base/support/url.h"
 
 namespace kparse::c {
 

@@ -5,15 +5,15 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/sheets/tables.h"
-#include "bindings/c/invocation.h"
-#include "bindings/c/summary.h"
-#include "options/option_kinds.h"
-#include "kparse/analysis/inputs.h"
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/render/csv_renderer.h"
 #include "analysis/render/json_renderer.h"
+#include "analysis/sheets/tables.h"
 #include "base/support/url.h"
+#include "bindings/c/invocation.h"
+#include "bindings/c/summary.h"
+#include "kparse/analysis/inputs.h"
+#include "options/option_kinds.h"
 
 using namespace kparse;
 using namespace kparse::c;

@@ -4,9 +4,9 @@
 #include <exception>
 #include <new>
 
-#include "kparse/version.h"
 #include "analysis/render/text.h"
 #include "base/support/url.h"
+#include "kparse/version.h"
 
 namespace kparse::c {
 namespace {

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "process/library.h"
 #include "kparse/analysis/status.h"
 #include "kparse/c.h"
+#include "process/library.h"
 
 struct kparse_result {
   kparse_status status = KPARSE_OK;

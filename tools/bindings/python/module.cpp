@@ -11,9 +11,9 @@
 #include <nanobind/stl/string.h>
 #include <nanobind/stl/vector.h>
 
+#include "base/support/url.h"
 #include "bindings/python/interpreter.h"
 #include "bindings/python/rows.h"
-#include "base/support/url.h"
 
 namespace nb = nanobind;
 

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "checks/lint/engine/checker.h"
+#include "kparse/json.h"
 #include "paste/readings.h"
 #include "process/diagnostics.h"
-#include "kparse/json.h"
-#include "checks/lint/engine/checker.h"
 
 namespace kparse::cli {
 

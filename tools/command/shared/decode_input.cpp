@@ -9,11 +9,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "base/support/url.h"
 #include "capture/file/head.h"
 #include "capture/file/other_files.h"
 #include "command/shared/byte_input.h"
 #include "paste/readings.h"
-#include "base/support/url.h"
 
 namespace kparse::cli {
 namespace {

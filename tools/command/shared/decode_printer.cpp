@@ -6,11 +6,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/render/human.h"
 #include "paste/cut_body.h"
 #include "paste/recognise.h"
 #include "process/words.h"
 #include "protocol/decode/error_text.h"
-#include "analysis/render/human.h"
 
 namespace kparse::cli {
 namespace {

@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "options/lint/baseline.h"
-#include "options/command.h"
 #include "kparse/lint.h"
+#include "options/command.h"
+#include "options/lint/baseline.h"
 
 namespace kparse::cli {
 

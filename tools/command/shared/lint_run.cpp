@@ -6,11 +6,11 @@
 #include <fmt/format.h>
 
 #include "analysis/findings/findings_out.h"
-#include "options/check_status.h"
 #include "command/shared/finding_stream.h"
+#include "kparse/analysis/rows.h"
+#include "options/check_status.h"
 #include "options/live_input.h"
 #include "options/option_kinds.h"
-#include "kparse/analysis/rows.h"
 
 namespace kparse::cli {
 

@@ -7,10 +7,10 @@
 #include <string>
 #include <utility>
 
-#include "options/lint/baseline.h"
-#include "options/command.h"
-#include "options/lint_setup.h"
 #include "kparse/analysis/pipeline.h"
+#include "options/command.h"
+#include "options/lint/baseline.h"
+#include "options/lint_setup.h"
 
 namespace kparse::cli {
 

@@ -13,12 +13,12 @@
 
 #include <fmt/format.h>
 
-#include "proxy/bounds.h"
-#include "proxy/buffer.h"
-#include "proxy/fields.h"
 #include "kparse/api_key.h"
 #include "kparse/builder.h"
 #include "kparse/record_walk.h"
+#include "proxy/bounds.h"
+#include "proxy/buffer.h"
+#include "proxy/fields.h"
 
 namespace kparse::conform {
 namespace {

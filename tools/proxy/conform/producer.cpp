@@ -8,9 +8,9 @@
 #include <filesystem>
 #include <thread>
 
+#include "process/words.h"
 #include "proxy/conform/admin.h"
 #include "proxy/spawn.h"
-#include "process/words.h"
 
 namespace kparse::conform {
 

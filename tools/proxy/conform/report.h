@@ -2,9 +2,9 @@
 // The result of a run, for people and for programs.
 #pragma once
 
-#include "proxy/conform/run.h"
-#include "process/file_output.h"
 #include "kparse/json.h"
+#include "process/file_output.h"
+#include "proxy/conform/run.h"
 
 namespace kparse::conform {
 

@@ -8,11 +8,11 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
+#include "live/recorder.h"
+#include "proxy/bounds.h"
 #include "proxy/conform/admin.h"
 #include "proxy/conform/producer.h"
 #include "proxy/conform/traffic.h"
-#include "proxy/bounds.h"
-#include "live/recorder.h"
 
 namespace kparse::conform {
 namespace {

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "process/diagnostics.h"
 #include "proxy/conform/judge.h"
 #include "proxy/server.h"
-#include "process/diagnostics.h"
 
 namespace kparse::conform {
 

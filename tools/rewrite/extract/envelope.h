@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "rewrite/extract/names.h"
 #include "kparse/bytes.h"
+#include "rewrite/extract/names.h"
 
 namespace kparse::cli {
 

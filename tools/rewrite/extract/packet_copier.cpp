@@ -6,13 +6,13 @@
 #include <optional>
 #include <utility>
 
+#include "analysis/pipeline/tls_gate.h"
 #include "capture/capture.h"
 #include "capture/net/segment_writer.h"
+#include "kparse/analysis/output.h"
 #include "rewrite/extract/envelope.h"
 #include "rewrite/extract/packet_redactor.h"
 #include "rewrite/extract/recent_map.h"
-#include "kparse/analysis/output.h"
-#include "analysis/pipeline/tls_gate.h"
 
 namespace kparse::cli {
 namespace {

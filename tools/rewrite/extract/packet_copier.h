@@ -7,8 +7,8 @@
 #include <tuple>
 
 #include "capture/file/pcapng_writer.h"
-#include "rewrite/extract/stream_redactor.h"
 #include "kparse/analysis/options.h"
+#include "rewrite/extract/stream_redactor.h"
 
 namespace kparse::cli {
 

@@ -6,8 +6,8 @@
 #include <optional>
 #include <span>
 
-#include "capture/net/segment_writer.h"
 #include "base/support/proxy_comments.h"
+#include "capture/net/segment_writer.h"
 
 namespace kparse::cli {
 namespace {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "capture/net/segment.h"
-#include "rewrite/extract/names.h"
 #include "kparse/analysis/packet.h"
+#include "rewrite/extract/names.h"
 
 namespace kparse::cli {
 

@@ -11,14 +11,15 @@
 #include "kparse/crc.h"
 #include "kparse/record_walk.h"
 #include "base/support/extract_comments.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::cli {
 namespace {
 
-constexpr std::size_t batch_header = 61, batch_crc = 17, batch_checked = 21;  // of magic 2
-constexpr std::size_t message_crc = 12, message_checked = 16;                 // of magic 0 and 1
-constexpr std::size_t common = 17;  // offset, length, epoch or checksum, magic: what all formats begin with
-constexpr std::size_t draft_header = 26;  // offset, length, checksum, magic, attributes, timestamp
+constexpr std::size_t batch_header = batch_format::header_size, batch_crc = batch_format::crc.at, batch_checked = batch_format::crc.end;
+constexpr std::size_t message_crc = message_format::crc.at, message_checked = message_format::crc.end;
+constexpr std::size_t common = batch_format::magic.end;  // what all formats begin with
+constexpr std::size_t draft_header = message_format::timestamp.end;
 constexpr std::uint64_t dense_from = 512u << 10;
 constexpr int number_digits = 6;
 
@@ -40,7 +41,7 @@ struct Entries : RecordSink {
 };
 
 std::size_t header_of(const Batch& b) noexcept {
-  return b.magic == 2 ? batch_header : b.magic == 1 ? 26 : 18;
+  return b.magic == 2 ? batch_header : message_format::header_size(b.magic == 1 ? 1 : 0);
 }
 
 bool plausible_time(const std::uint8_t* at) noexcept {
@@ -52,18 +53,19 @@ bool plausible_time(const std::uint8_t* at) noexcept {
 bool plausible(Bytes entry) noexcept {
   if (entry.size() < common) return false;
   const auto offset = load_be<std::int64_t>(entry.data());
-  return offset >= -1 && offset < std::int64_t{1} << 56 && load_be<std::int32_t>(entry.data() + 8) > 0 && entry[16] < 32;
+  return offset >= -1 && offset < std::int64_t{1} << 56 && batch_format::batch_length.read(entry) > 0 && batch_format::magic.read(entry) < 32;
 }
 
 /// The same for all of its header, where the checksum doesn't vouch for it.
 bool plausible_header(Bytes entry, const Batch& b) noexcept {
   if (!plausible(entry)) return false;
   const std::uint8_t* const at = entry.data();
-  if (b.magic == 1) return plausible_time(at + 18);
+  if (b.magic == 1) return plausible_time(at + message_format::timestamp.at);
   if (b.magic == 0) return true;
-  const auto producer = load_be<std::int64_t>(at + 43);
-  const auto count = load_be<std::int32_t>(at + 57), delta = load_be<std::int32_t>(at + 23);
-  return at[21] == 0 && plausible_time(at + 27) && plausible_time(at + 35) && producer >= -1 && producer < std::int64_t{1} << 48 &&
+  const auto producer = batch_format::producer_id.read(entry);
+  const auto count = batch_format::records_count.read(entry), delta = batch_format::last_offset_delta.read(entry);
+  return at[batch_format::attributes.at] == 0 && plausible_time(at + batch_format::base_timestamp.at) && plausible_time(at + batch_format::max_timestamp.at) &&
+         producer >= -1 && producer < std::int64_t{1} << 48 &&
          count >= 0 && count < 1 << 24 && delta >= -1 && delta < 1 << 24;
 }
 
@@ -169,14 +171,14 @@ void RecordRedactor::key_and_value(std::uint8_t* at, std::uint8_t* end, bool tru
 }
 
 void RecordRedactor::messages(std::uint8_t* at, std::uint8_t* end) {
-  while (end - at >= 18) {
-    const auto length = load_be<std::int32_t>(at + 8);
-    if (length < 6 || length > end - at - 12) break;
-    const std::size_t size = 12 + static_cast<std::size_t>(length);
-    const bool right = load_be<std::uint32_t>(at + message_crc) == crc32({at + message_checked, size - message_checked});
-    const std::size_t head = at[16] == 0 ? 18 : 26;
-    const bool believed = right || (plausible({at, size}) && (at[16] == 0 || (size >= head && plausible_time(at + 18))));
-    if (at[16] > 1 || size < head || !believed) {
+  while (end - at >= std::ptrdiff_t{message_format::attributes.end}) {
+    const auto length = load_be<std::int32_t>(at + message_format::message_size.at);
+    if (length < 6 || length > end - at - std::ptrdiff_t{log_overhead}) break;
+    const std::size_t size = log_overhead + static_cast<std::size_t>(length);
+    const bool right = message_crc_fits({at, size});
+    const std::size_t head = message_format::header_size(at[message_format::magic.at]);
+    const bool believed = right || (plausible({at, size}) && (at[message_format::magic.at] == 0 || (size >= head && plausible_time(at + message_format::timestamp.at))));
+    if (at[message_format::magic.at] > 1 || size < head || !believed) {
       fill(at, at + size);
       break;  // where the next one begins is not sure
     }
@@ -199,7 +201,7 @@ void RecordRedactor::closed(Bytes entry, Writer& out) {
     std::copy_n(offset_and_length.begin(), std::min(entry.size(), message_crc), copy);
   }
   // The checksum of an old message could be used to test guesses of its content.
-  if (plausible(entry) && entry[16] < 2) fill(copy + message_crc, copy + message_checked);
+  if (plausible(entry) && batch_format::magic.read(entry) < 2) fill(copy + message_crc, copy + message_checked);
 }
 
 template <class F>
@@ -235,11 +237,11 @@ bool RecordRedactor::reopened(Bytes payload, const Batch& b, F inside, Writer& o
 
 void RecordRedactor::batch(Bytes entry, const Batch& b, Writer& out) {
   const std::size_t start = out.size();
-  const bool right = load_be<std::uint32_t>(entry.data() + batch_crc) == crc32c(entry.subspan(batch_checked));
+  const bool right = batch_crc_fits(entry);
   out.bytes(entry.first(batch_header));
   const Bytes payload = entry.subspan(batch_header);
   const auto inside = [&](std::uint8_t* at, std::uint8_t* end) { records(at, end, b, right); };
-  const bool known = static_cast<unsigned>(b.attributes & 7) <= 4;
+  const bool known = static_cast<unsigned>(b.attributes & batch_format::compression_bits) <= 4;
   if (b.codec == Codec::none || payload.empty() || !known || !reopened(payload, b, inside, out)) {
     out.bytes(payload);
     if (!out.ok()) return;
@@ -253,14 +255,14 @@ void RecordRedactor::batch(Bytes entry, const Batch& b, Writer& out) {
   }
   if (!out.ok()) return;
   const std::size_t size = out.size() - start;
-  out.patch_be(start + 8, static_cast<std::int32_t>(size - 12));
+  out.patch_be(start + batch_format::batch_length.at, static_cast<std::int32_t>(size - log_overhead));
   mend(writable(out.view()) + start, size, true, right);
 }
 
 void RecordRedactor::message(Bytes entry, const Batch& b, Writer& out) {
   const std::size_t start = out.size(), head = header_of(b);
-  const bool right = load_be<std::uint32_t>(entry.data() + message_crc) == crc32(entry.subspan(message_checked));
-  const bool known = (b.attributes & 7) <= 3;
+  const bool right = message_crc_fits(entry);
+  const bool known = (b.attributes & batch_format::compression_bits) <= 3;
   bool done = false;
   if (b.codec != Codec::none && known && entry.size() >= head + 8 && b.payload.data() != nullptr) {
     // Key, then the length of the value: copied as far as the value, whose length changes.
@@ -285,7 +287,7 @@ void RecordRedactor::message(Bytes entry, const Batch& b, Writer& out) {
   }
   if (!out.ok()) return;
   const std::size_t size = out.size() - start;
-  out.patch_be(start + 8, static_cast<std::int32_t>(size - 12));
+  out.patch_be(start + batch_format::batch_length.at, static_cast<std::int32_t>(size - log_overhead));
   mend(writable(out.view()) + start, size, false, right);
 }
 
@@ -311,13 +313,12 @@ void RecordRedactor::redact(Bytes set, Writer& out) {
   std::uint64_t at = 0;
   for (const Batch& b : entries.all) {
     at = b.position;
-    const std::uint64_t size = std::min<std::uint64_t>(12 + static_cast<std::uint64_t>(std::max(b.batch_length, 0)), set.size() - at);
+    const std::uint64_t size = std::min<std::uint64_t>(log_overhead + static_cast<std::uint64_t>(std::max(b.batch_length, 0)), set.size() - at);
     const Bytes entry = set.subspan(at, size);
     at += size;
     number_batch(entry, b);
     const bool known = b.readable && !b.draft && b.magic >= 0 && b.magic <= 2 && size >= header_of(b);
-    if (entry.size() >= draft_header && entry[16] == 2 && plausible(entry) &&
-        load_be<std::uint32_t>(entry.data() + message_crc) == crc32(entry.subspan(message_checked))) {
+    if (entry.size() >= draft_header && batch_format::magic.read(entry) == 2 && plausible(entry) && message_crc_fits(entry)) {
       const std::size_t start = out.size();
       out.bytes(entry);
       if (out.ok()) draft(writable(out.view()) + start, size);

@@ -4,8 +4,9 @@
 #include <algorithm>
 #include <string_view>
 
-#include "stream/frame/sasl_mechanism.h"
+#include "base/wire/batch_header.h"
 #include "kparse/crc.h"
+#include "stream/frame/sasl_mechanism.h"
 
 namespace kparse::cli {
 namespace {
@@ -33,7 +34,7 @@ std::string_view token_start(const Frame& token) {
 }  // namespace
 
 void shape_unmatched_response(bool is_fetch, std::span<std::uint8_t> to) {
-  constexpr std::size_t fetch_fields = 28, message_fields = 26, sasl_fields = 8;
+  constexpr std::size_t fetch_fields = 28, message_fields = log_overhead + smallest_length(0), sasl_fields = 8;
   if (!is_fetch || to.size() < fetch_fields + message_fields) {
     // SaslAuthenticate v0 has any length from 8 on, and zeros fit the shorter responses.
     std::ranges::fill(to.first(std::min(to.size(), sasl_fields)), 0);
@@ -46,9 +47,9 @@ void shape_unmatched_response(bool is_fetch, std::span<std::uint8_t> to) {
   set_int32(to, 6, 1);
   set_length(to, fetch_fields - 4);
   const std::span<std::uint8_t> message = to.subspan(fetch_fields);
-  set_length(message, 8);
+  set_length(message, message_format::message_size.at);
   set_length(message, message_fields - 4);
-  set_int32(message, 12, crc32(message.subspan(16)));
+  set_int32(message, message_format::crc.at, crc32(message.subspan(message_format::crc.end)));
 }
 
 void shape_token(const Frame& token, std::span<std::uint8_t> to) {

@@ -6,12 +6,12 @@
 #include <set>
 #include <string>
 
-#include "rewrite/extract/message_tally.h"
-#include "rewrite/extract/redact_frame.h"
-#include "rewrite/extract/stream_store.h"
 #include "kparse/analysis/options.h"
 #include "kparse/events.h"
 #include "model/network/ports.h"
+#include "rewrite/extract/message_tally.h"
+#include "rewrite/extract/redact_frame.h"
+#include "rewrite/extract/stream_store.h"
 
 namespace kparse::cli {
 

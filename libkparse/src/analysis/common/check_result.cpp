@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "capture/file/damage.h"
 #include "analysis/pipeline/message_matcher.h"
 #include "analysis/pipeline/selected_traffic.h"
 #include "analysis/render/human.h"
 #include "analysis/render/text.h"
+#include "capture/file/damage.h"
 
 namespace kparse::analysis {
 namespace {

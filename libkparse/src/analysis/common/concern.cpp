@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "analysis/common/topic_index.h"
-#include "kparse/api_key.h"
-#include "kparse/convert.h"
 #include "analysis/pipeline/matching.h"
 #include "base/support/url.h"
+#include "kparse/api_key.h"
+#include "kparse/convert.h"
 
 namespace kparse::analysis {
 namespace {

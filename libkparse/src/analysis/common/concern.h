@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "kparse/analysis/summary.h"
 #include "analysis/pipeline/unnamed_topics.h"
+#include "kparse/analysis/summary.h"
 
 namespace kparse::analysis {
 

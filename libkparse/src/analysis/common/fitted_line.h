@@ -9,9 +9,9 @@
 #include <string_view>
 #include <utility>
 
-#include "kparse/analysis/output.h"
 #include "analysis/render/human.h"
 #include "analysis/render/text.h"
+#include "kparse/analysis/output.h"
 
 namespace kparse::analysis {
 

@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 
 #include "analysis/common/topic_index.h"
-#include "kparse/schema.h"
 #include "analysis/render/human.h"
 #include "analysis/render/text.h"
+#include "kparse/schema.h"
 
 namespace kparse::analysis {
 

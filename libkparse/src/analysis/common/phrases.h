@@ -8,11 +8,11 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/render/page.h"
 #include "kparse/analysis/run_stats.h"
 #include "kparse/analysis/table_limit.h"
 #include "kparse/analysis/topics.h"
 #include "kparse/enums.h"
-#include "analysis/render/page.h"
 
 namespace kparse::analysis {
 

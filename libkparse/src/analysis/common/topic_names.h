@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "analysis/render/guard.h"
 #include "kparse/analysis/summary.h"
 #include "model/cluster/topics.h"
-#include "analysis/render/guard.h"
 
 namespace kparse::analysis {
 

@@ -10,9 +10,6 @@
 #include "analysis/diff/diff_out.h"
 #include "analysis/diff/figures.h"
 #include "analysis/diff/member_types.h"
-#include "kparse/analysis/diff.h"
-#include "kparse/analysis/pipeline.h"
-#include "kparse/convert.h"
 #include "analysis/pipeline/message_matcher.h"
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/pipeline/reading.h"
@@ -20,6 +17,9 @@
 #include "analysis/render/guard.h"
 #include "analysis/render/json_renderer.h"
 #include "analysis/render/text_renderer.h"
+#include "kparse/analysis/diff.h"
+#include "kparse/analysis/pipeline.h"
+#include "kparse/convert.h"
 
 namespace kparse::analysis::diff {
 namespace {

@@ -9,8 +9,8 @@
 
 #include <fmt/format.h>
 
-#include "protocol/dump/record_match.h"
 #include "model/consumers/offsets.h"
+#include "protocol/dump/record_match.h"
 
 namespace kparse::analysis::diff {
 namespace {

@@ -9,10 +9,10 @@
 
 #include "analysis/common/check_result.h"
 #include "analysis/common/describe.h"
+#include "analysis/render/page.h"
 #include "kparse/analysis/findings.h"
 #include "kparse/analysis/output.h"
 #include "kparse/analysis/summary.h"
-#include "analysis/render/page.h"
 
 namespace kparse::analysis {
 

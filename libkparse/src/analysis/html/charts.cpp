@@ -11,9 +11,9 @@
 
 #include "analysis/common/most_important.h"
 #include "analysis/common/phrases.h"
-#include "analysis/report/text_parts.h"
 #include "analysis/render/html.h"
 #include "analysis/render/sparkline.h"
+#include "analysis/report/text_parts.h"
 
 namespace kparse::analysis::html {
 namespace {

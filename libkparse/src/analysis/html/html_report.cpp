@@ -10,11 +10,11 @@
 
 #include "analysis/html/charts.h"
 #include "analysis/html/sections.h"
+#include "analysis/render/html.h"
 #include "analysis/report/text_parts.h"
 #include "html_assets.h"
 #include "kparse/convert.h"
 #include "kparse/version.h"
-#include "analysis/render/html.h"
 
 namespace kparse::analysis::html {
 namespace {

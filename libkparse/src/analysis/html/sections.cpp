@@ -12,9 +12,9 @@
 #include "analysis/common/most_important.h"
 #include "analysis/findings/findings_out.h"
 #include "analysis/incidents/incidents_out.h"
-#include "analysis/report/text_parts.h"
 #include "analysis/render/html.h"
 #include "analysis/render/shell.h"
+#include "analysis/report/text_parts.h"
 
 namespace kparse::analysis::html {
 namespace {

@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "kparse/api_key.h"
-#include "checks/lint/errors/error_severity.h"
 #include "checks/lint/engine/audience.h"
+#include "checks/lint/errors/error_severity.h"
+#include "kparse/api_key.h"
 
 namespace kparse::analysis::incidents {
 namespace {

@@ -4,8 +4,8 @@
 #include <fmt/ranges.h>
 
 #include "analysis/incidents/facts.h"
-#include "analysis/report/text_parts.h"
 #include "analysis/render/human.h"
+#include "analysis/report/text_parts.h"
 
 namespace kparse::analysis::incidents {
 namespace {

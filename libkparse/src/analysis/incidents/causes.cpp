@@ -8,9 +8,9 @@
 
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/selected_incidents.h"
-#include "kparse/convert.h"
 #include "checks/lint/errors/error_severity.h"
 #include "checks/lint/responses/guarantee_tables.h"
+#include "kparse/convert.h"
 #include "model/error_code.h"
 
 namespace kparse::analysis::incidents {

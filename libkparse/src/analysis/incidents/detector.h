@@ -11,8 +11,8 @@
 #include "analysis/common/model.h"
 #include "analysis/incidents/facts.h"
 #include "analysis/incidents/signals.h"
-#include "kparse/saturate.h"
 #include "analysis/render/human.h"
+#include "kparse/saturate.h"
 
 namespace kparse::analysis::incidents {
 

@@ -8,10 +8,10 @@
 #include "analysis/common/topic_index.h"
 #include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/signals.h"
+#include "analysis/render/human.h"
 #include "kparse/analysis/packet.h"
 #include "kparse/convert.h"
 #include "model/consumers/offsets.h"
-#include "analysis/render/human.h"
 
 namespace kparse::analysis::incidents {
 namespace {

@@ -10,9 +10,9 @@
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/applications_out.h"
 #include "analysis/incidents/signals.h"
-#include "analysis/report/text_parts.h"
 #include "analysis/render/human.h"
 #include "analysis/render/text.h"
+#include "analysis/report/text_parts.h"
 #include "base/support/extract_inputs.h"
 
 namespace kparse::analysis::incidents {

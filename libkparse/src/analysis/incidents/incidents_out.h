@@ -7,9 +7,9 @@
 #include "analysis/common/check_result.h"
 #include "analysis/common/describe.h"
 #include "analysis/incidents/verdict.h"
+#include "analysis/render/page.h"
 #include "analysis/report/report.h"
 #include "kparse/analysis/summary.h"
-#include "analysis/render/page.h"
 
 namespace kparse::analysis::incidents {
 

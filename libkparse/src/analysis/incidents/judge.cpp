@@ -10,10 +10,10 @@
 #include "analysis/incidents/order.h"
 #include "analysis/incidents/selected_incidents.h"
 #include "analysis/incidents/work/work.h"
-#include "model/error_code.h"
-#include "model/consumers/offsets.h"
 #include "analysis/render/guard.h"
 #include "base/support/extract_inputs.h"
+#include "model/consumers/offsets.h"
+#include "model/error_code.h"
 
 namespace kparse::analysis {
 namespace incidents {

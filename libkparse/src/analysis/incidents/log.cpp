@@ -2,8 +2,8 @@
 #include "analysis/incidents/log.h"
 
 #include "analysis/common/merge_limits.h"
-#include "kparse/saturate.h"
 #include "analysis/render/sort_rows.h"
+#include "kparse/saturate.h"
 
 namespace kparse::analysis::incidents {
 namespace {

@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
+#include "analysis/render/human.h"
 #include "capture/file/source.h"
 #include "capture/net/decoder.h"
-#include "analysis/render/human.h"
 
 namespace kparse::analysis {
 namespace {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <new>
 
-#include "capture/file/timeline.h"
-#include "kparse/analysis/packet_source.h"
 #include "analysis/pipeline/event_source.h"
 #include "analysis/render/guard.h"
+#include "capture/file/timeline.h"
+#include "kparse/analysis/packet_source.h"
 
 namespace kparse::analysis {
 

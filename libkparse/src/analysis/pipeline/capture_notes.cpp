@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "capture/elapsed.h"
 #include "analysis/pipeline/event_queue.h"
 #include "analysis/render/human.h"
 #include "analysis/render/text.h"
+#include "capture/elapsed.h"
 
 namespace kparse::analysis {
 namespace {

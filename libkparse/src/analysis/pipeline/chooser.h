@@ -2,8 +2,8 @@
 // Filters for observers that list things: they see every message, and ask which ones to show.
 #pragma once
 
-#include "kparse/forwarding_observer.h"
 #include "analysis/pipeline/message_matcher.h"
+#include "kparse/forwarding_observer.h"
 
 namespace kparse::analysis {
 

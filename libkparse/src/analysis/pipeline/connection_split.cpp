@@ -7,12 +7,12 @@
 
 #include <fmt/format.h>
 
+#include "analysis/render/guard.h"
+#include "analysis/render/text.h"
 #include "capture/net/decoder.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/convert.h"
 #include "model/network/ports.h"
-#include "analysis/render/guard.h"
-#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 namespace {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/pipeline/coverage.h"
 
-#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/record_walk.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::analysis {
 namespace {

@@ -10,10 +10,10 @@
 #include <type_traits>
 #include <vector>
 
+#include "analysis/pipeline/selection_check.h"
 #include "capture/tcp/conn.h"
 #include "kparse/analysis/run_stats.h"
 #include "kparse/decode.h"
-#include "analysis/pipeline/selection_check.h"
 
 namespace kparse::analysis {
 

@@ -6,12 +6,12 @@
 #include <functional>
 #include <string>
 
-#include "capture/tcp/waits.h"
-#include "kparse/analysis/run_stats.h"
 #include "analysis/pipeline/coverage.h"
 #include "analysis/pipeline/event_queue.h"
 #include "analysis/pipeline/path_finder.h"
 #include "base/support/hash_table.h"
+#include "capture/tcp/waits.h"
+#include "kparse/analysis/run_stats.h"
 
 namespace kparse::analysis {
 

@@ -4,10 +4,10 @@
 #include <optional>
 #include <vector>
 
-#include "model/network/ports.h"
 #include "analysis/pipeline/dialog.h"
 #include "analysis/pipeline/stream_tap.h"
 #include "base/support/proxy_comments.h"
+#include "model/network/ports.h"
 
 namespace kparse::analysis {
 namespace {

@@ -4,15 +4,15 @@
 
 #include <memory>
 
+#include "analysis/pipeline/connection_split.h"
+#include "analysis/pipeline/coverage.h"
+#include "analysis/pipeline/lane.h"
+#include "analysis/pipeline/tls_gate.h"
 #include "capture/tcp/tcp.h"
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/run_stats.h"
 #include "kparse/cluster.h"
 #include "kparse/events.h"
-#include "analysis/pipeline/connection_split.h"
-#include "analysis/pipeline/coverage.h"
-#include "analysis/pipeline/lane.h"
-#include "analysis/pipeline/tls_gate.h"
 
 namespace kparse::analysis {
 

@@ -10,10 +10,10 @@
 #include <variant>
 #include <vector>
 
-#include "kparse/frame_memory.h"
 #include "analysis/pipeline/delayed_info.h"
 #include "analysis/pipeline/event_copier.h"
 #include "analysis/pipeline/event_queue.h"
+#include "kparse/frame_memory.h"
 
 namespace kparse::analysis {
 

@@ -4,8 +4,8 @@
 
 #include <cstdint>
 
-#include "capture/tcp/waits.h"
 #include "analysis/pipeline/event_queue.h"
+#include "capture/tcp/waits.h"
 
 namespace kparse::analysis {
 

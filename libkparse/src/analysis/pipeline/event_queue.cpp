@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <tuple>
 
-#include "kparse/analysis/run_stats.h"
 #include "analysis/pipeline/event_copier.h"
+#include "kparse/analysis/run_stats.h"
 
 namespace kparse::analysis {
 namespace {

@@ -5,7 +5,6 @@
 #include <filesystem>
 #include <utility>
 
-#include "model/cluster/topic_inference.h"
 #include "analysis/pipeline/coverage.h"
 #include "analysis/pipeline/dialogs.h"
 #include "analysis/pipeline/later_stages.h"
@@ -15,6 +14,7 @@
 #include "analysis/pipeline/secret_store.h"
 #include "analysis/pipeline/selected_traffic.h"
 #include "analysis/pipeline/selecting_observers.h"
+#include "model/cluster/topic_inference.h"
 #include "stream/session/cluster_state.h"
 
 namespace kparse::analysis {

@@ -11,15 +11,15 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/pipeline/log_segment_files.h"
+#include "analysis/pipeline/reading.h"
+#include "analysis/render/guard.h"
+#include "analysis/render/human.h"
 #include "capture/file/head.h"
 #include "capture/file/log_segment.h"
 #include "capture/file/other_files.h"
 #include "capture/file/unwrap.h"
 #include "capture/file/virtual_file.h"
-#include "analysis/pipeline/log_segment_files.h"
-#include "analysis/pipeline/reading.h"
-#include "analysis/render/guard.h"
-#include "analysis/render/human.h"
 
 namespace kparse::analysis {
 namespace {

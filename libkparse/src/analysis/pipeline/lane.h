@@ -4,9 +4,9 @@
 
 #include <memory>
 
-#include "kparse/interpreter.h"
 #include "analysis/pipeline/delayed_info.h"
 #include "analysis/pipeline/event_queue.h"
+#include "kparse/interpreter.h"
 
 namespace kparse::analysis {
 

@@ -6,11 +6,11 @@
 #include <utility>
 #include <vector>
 
-#include "protocol/compress/decompressed_ahead.h"
+#include "analysis/pipeline/dialog.h"
 #include "kparse/api_key.h"
 #include "kparse/prefetch.h"
 #include "kparse/record_walk.h"
-#include "analysis/pipeline/dialog.h"
+#include "protocol/compress/decompressed_ahead.h"
 #include "stream/session/routine_body.h"
 
 namespace kparse::analysis {

@@ -21,9 +21,9 @@
 #include <optional>
 #include <vector>
 
+#include "analysis/pipeline/event_list.h"
 #include "capture/side_work.h"
 #include "kparse/records.h"
-#include "analysis/pipeline/event_list.h"
 
 namespace kparse::analysis {
 

@@ -15,14 +15,15 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "capture/file/head.h"
-#include "capture/file/log_segment.h"
-#include "protocol/dump/internal_log.h"
-#include "kparse/payload.h"
-#include "kparse/record_walk.h"
 #include "analysis/pipeline/reading.h"
 #include "analysis/pipeline/selection_values.h"
 #include "analysis/render/human.h"
+#include "base/wire/batch_header.h"
+#include "capture/file/head.h"
+#include "capture/file/log_segment.h"
+#include "kparse/payload.h"
+#include "kparse/record_walk.h"
+#include "protocol/dump/internal_log.h"
 #include "protocol/schema/secrets.h"
 
 namespace kparse::analysis {
@@ -96,9 +97,8 @@ Kind kind_of_descriptor(int fd, bool waits, const std::atomic<bool>* stop) {
   if (size <= 0) return Kind::unread;
   // A segment starts with the high byte of an offset, and no capture starts with a zero.
   const Bytes seen = Bytes(head).first(static_cast<std::size_t>(size));
-  constexpr std::size_t batch_header = 61;
-  return capture::starts_log_segment(seen) || (seen.size() < batch_header && seen[0] == 0) ? Kind::segment
-                                                                                           : Kind::capture;
+  return capture::starts_log_segment(seen) || (seen.size() < batch_format::header_size && seen[0] == 0) ? Kind::segment
+                                                                                                        : Kind::capture;
 }
 
 Kind kind_of(const std::string& name, bool waits = false, const std::atomic<bool>* stop = nullptr) {

@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <limits>
 
-#include "protocol/decode/read_fields.h"
-#include "kparse/convert.h"
 #include "analysis/render/human.h"
 #include "analysis/render/text.h"
 #include "base/support/url.h"
+#include "kparse/convert.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::analysis {
 namespace {

@@ -7,11 +7,11 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/pipeline/selection_values.h"
 #include "kparse/analysis/options.h"
 #include "kparse/cluster.h"
 #include "kparse/decode.h"
 #include "kparse/events.h"
-#include "analysis/pipeline/selection_values.h"
 
 namespace kparse::analysis {
 

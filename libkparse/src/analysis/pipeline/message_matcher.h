@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <optional>
 
+#include "analysis/pipeline/matching.h"
 #include "kparse/connection_map.h"
 #include "kparse/request_map.h"
-#include "analysis/pipeline/matching.h"
 
 namespace kparse::analysis {
 

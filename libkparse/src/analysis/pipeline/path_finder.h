@@ -7,9 +7,9 @@
 #include <memory>
 #include <vector>
 
+#include "analysis/pipeline/matching.h"
 #include "kparse/analysis/paths.h"
 #include "kparse/events.h"
-#include "analysis/pipeline/matching.h"
 
 namespace kparse::analysis {
 

@@ -10,11 +10,11 @@
 #include <functional>
 #include <optional>
 
-#include "kparse/analysis/run_stats.h"
-#include "kparse/tee.h"
 #include "analysis/pipeline/chooser.h"
 #include "analysis/pipeline/filter.h"
 #include "analysis/pipeline/unnamed_topics.h"
+#include "kparse/analysis/run_stats.h"
+#include "kparse/tee.h"
 
 namespace kparse::analysis {
 

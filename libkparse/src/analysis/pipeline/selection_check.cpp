@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "kparse/convert.h"
 #include "analysis/render/human.h"
 #include "analysis/render/sort_rows.h"
 #include "analysis/render/text.h"
 #include "base/support/url.h"
+#include "kparse/convert.h"
 
 namespace kparse::analysis {
 namespace {

@@ -11,8 +11,8 @@
 #include <string_view>
 #include <vector>
 
-#include "capture/tcp/conn.h"
 #include "analysis/pipeline/matching.h"
+#include "capture/tcp/conn.h"
 
 namespace kparse::analysis {
 

@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <memory>
 
-#include "capture/tcp/tcp.h"
-#include "kparse/stream_listener.h"
 #include "analysis/pipeline/tls_gate.h"
 #include "base/support/hash_table.h"
+#include "capture/tcp/tcp.h"
+#include "kparse/stream_listener.h"
 
 namespace kparse::analysis {
 

@@ -11,12 +11,12 @@
 #include <string>
 #include <vector>
 
-#include "protocol/dump/record_match.h"
 #include "kparse/analysis/topics.h"
 #include "kparse/cluster.h"
 #include "kparse/fetch_session.h"
 #include "kparse/forwarding_observer.h"
 #include "kparse/records.h"
+#include "protocol/dump/record_match.h"
 
 namespace kparse::analysis {
 

@@ -12,6 +12,7 @@
 #include "kparse/saturate.h"
 #include "protocol/records/first_batch.h"
 #include "protocol/schema/secrets.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::analysis {
 namespace {
@@ -142,7 +143,7 @@ void RecordObserver::end_undecoded(const ConversationInfo& c, const Frame& f, in
 }
 
 void RecordObserver::check_surplus(const ConversationInfo& c, const Frame& f, const Message& message, int version, Bytes body) {
-  constexpr std::size_t smallest_record = 26;  // an empty message of format 0
+  constexpr std::size_t smallest_record = log_overhead + smallest_length(0);
   if (body.size() < smallest_record) return;
   struct Surplus : kparse::Sink {
     std::uint64_t size = 0;

@@ -11,9 +11,9 @@
 #include "analysis/records/internal_decoder.h"
 #include "analysis/records/record_out.h"
 #include "analysis/records/transaction_outcomes.h"
-#include "protocol/dump/record_match.h"
 #include "kparse/analysis/listing.h"
 #include "kparse/value_decoder.h"
+#include "protocol/dump/record_match.h"
 
 namespace kparse::analysis {
 

@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "kparse/analysis/listing.h"
-#include "kparse/convert.h"
 #include "analysis/render/human.h"
 #include "analysis/render/print.h"
 #include "analysis/render/short_escapes.h"
+#include "kparse/analysis/listing.h"
+#include "kparse/convert.h"
 
 namespace kparse::analysis {
 namespace {

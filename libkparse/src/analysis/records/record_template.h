@@ -8,9 +8,9 @@
 
 #include "analysis/records/internal_decoder.h"
 #include "analysis/records/record_out.h"
-#include "protocol/dump/typed_headers.h"
 #include "kparse/analysis/output.h"
 #include "kparse/value_decoder.h"
+#include "protocol/dump/typed_headers.h"
 
 namespace kparse::analysis {
 

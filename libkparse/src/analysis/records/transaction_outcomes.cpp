@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "kparse/convert.h"
 #include "analysis/render/human.h"
+#include "kparse/convert.h"
 
 namespace kparse::analysis {
 namespace {

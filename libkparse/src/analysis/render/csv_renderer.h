@@ -7,9 +7,9 @@
 #include <string_view>
 #include <variant>
 
-#include "kparse/analysis/fields.h"
 #include "analysis/render/csv.h"
 #include "analysis/render/human.h"
+#include "kparse/analysis/fields.h"
 
 namespace kparse::analysis {
 

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "kparse/analysis/output.h"
 #include "analysis/render/reflow.h"
+#include "kparse/analysis/output.h"
 
 namespace kparse::analysis {
 namespace {

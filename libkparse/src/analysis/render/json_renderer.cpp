@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <variant>
 
+#include "analysis/render/human.h"
 #include "kparse/analysis/render.h"
 #include "kparse/version.h"
-#include "analysis/render/human.h"
 
 namespace kparse::analysis {
 namespace {

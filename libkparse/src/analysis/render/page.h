@@ -10,9 +10,9 @@
 
 #include <fmt/format.h>
 
-#include "kparse/analysis/document.h"
 #include "analysis/render/table.h"
 #include "analysis/render/text.h"
+#include "kparse/analysis/document.h"
 
 namespace kparse::analysis {
 

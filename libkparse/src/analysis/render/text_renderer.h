@@ -6,10 +6,10 @@
 #include <string>
 #include <string_view>
 
-#include "kparse/analysis/document.h"
-#include "kparse/analysis/output.h"
 #include "analysis/render/fitted_table.h"
 #include "analysis/render/text.h"
+#include "kparse/analysis/document.h"
+#include "kparse/analysis/output.h"
 
 namespace kparse::analysis {
 

@@ -2,8 +2,8 @@
 // Removes the figures of a report that describe the filler of a redacted copy instead of the traffic.
 #pragma once
 
-#include "kparse/analysis/summary.h"
 #include "base/support/extract_inputs.h"
+#include "kparse/analysis/summary.h"
 
 namespace kparse::analysis::report {
 

@@ -7,10 +7,10 @@
 
 #include <fmt/format.h>
 
-#include "analysis/report/report.h"
 #include "analysis/render/human.h"
 #include "analysis/render/shell.h"
 #include "analysis/render/text.h"
+#include "analysis/report/report.h"
 
 namespace kparse::analysis::report {
 namespace {

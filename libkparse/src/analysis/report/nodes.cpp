@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/report/nodes.h"
 
-#include "analysis/report/report.h"
 #include "analysis/render/sort_rows.h"
+#include "analysis/report/report.h"
 
 namespace kparse::analysis::report {
 

@@ -5,11 +5,11 @@
 
 #include "kparse/record_summary.h"
 #include "kparse/record_walk.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::analysis::report {
 namespace {
 
-constexpr std::uint64_t offset_and_length = 12;  // of a batch or message, before its batchLength counts
 
 }  // namespace
 
@@ -115,7 +115,7 @@ struct RecordCounter::Sink : RecordSink {
     TopicFlow& flow = produced ? row->produced : row->fetched;
     ++flow.batches;
     (batch.control ? flow.control_records : flow.records) += records;
-    if (batch.batch_length > 0) flow.bytes += static_cast<std::uint64_t>(batch.batch_length) + offset_and_length;
+    if (batch.batch_length > 0) flow.bytes += static_cast<std::uint64_t>(batch.batch_length) + log_overhead;
     if (error.code == Code::unknownCodec) {
       ++row->codecs.back();
     } else if (batch.readable) {
@@ -134,7 +134,7 @@ struct RecordCounter::Sink : RecordSink {
     client->with_headers += with_headers;
     client->record_bytes += record_bytes;
     client->header_bytes += header_bytes;
-    if (batch.batch_length > 0) client->bytes += static_cast<std::uint64_t>(batch.batch_length) + offset_and_length;
+    if (batch.batch_length > 0) client->bytes += static_cast<std::uint64_t>(batch.batch_length) + log_overhead;
     if (batch.readable && error.code != Code::unknownCodec) ++client->codecs[static_cast<std::size_t>(batch.codec)];
     if (via == Via::produce) ++client->acks[counter.source.acks];
     if (batch.magic == 2 || batch.draft) [[likely]]

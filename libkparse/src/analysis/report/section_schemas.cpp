@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 
 #include "analysis/common/topic_index.h"
+#include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
-#include "analysis/render/human.h"
 
 namespace kparse::analysis::report {
 namespace {

@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "analysis/report/text_parts.h"
 #include "analysis/render/human.h"
 #include "analysis/render/sort_rows.h"
+#include "analysis/report/text_parts.h"
 
 namespace kparse::analysis {
 

@@ -4,10 +4,10 @@
 
 #include "analysis/common/describe.h"
 #include "analysis/common/model.h"
+#include "analysis/render/page.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/summary.h"
 #include "model/network/estimates.h"
-#include "analysis/render/page.h"
 
 namespace kparse::analysis::report {
 

@@ -14,8 +14,11 @@
 #include "analysis/findings/findings_out.h"
 #include "analysis/groups/group_observer.h"
 #include "analysis/incidents/incident_analyzer.h"
-#include "analysis/report/headers/copy_analyzer.h"
+#include "analysis/pipeline/not_seen.h"
+#include "analysis/pipeline/reading.h"
+#include "analysis/pipeline/selected_traffic.h"
 #include "analysis/report/filler.h"
+#include "analysis/report/headers/copy_analyzer.h"
 #include "analysis/report/report_observer.h"
 #include "analysis/report/schema_analyzer.h"
 #include "analysis/report/tls_estimates.h"
@@ -26,12 +29,9 @@
 #include "analysis/trace/trace_observer.h"
 #include "analysis/transactions/txn_observer.h"
 #include "model/cluster/brokers.h"
-#include "model/network/estimates.h"
 #include "model/cluster/routing.h"
 #include "model/cluster/topic_inference.h"
-#include "analysis/pipeline/not_seen.h"
-#include "analysis/pipeline/reading.h"
-#include "analysis/pipeline/selected_traffic.h"
+#include "model/network/estimates.h"
 
 namespace kparse::analysis {
 namespace {

@@ -11,11 +11,11 @@
 
 #include "analysis/common/model.h"
 #include "analysis/details/detail_observer.h"
-#include "kparse/analysis/pipeline.h"
-#include "checks/lint/engine/engine.h"
-#include "model/cluster/placement.h"
 #include "analysis/pipeline/event_source.h"
 #include "analysis/pipeline/filter.h"
+#include "checks/lint/engine/engine.h"
+#include "kparse/analysis/pipeline.h"
+#include "model/cluster/placement.h"
 
 namespace kparse::analysis {
 

@@ -5,14 +5,14 @@
 #include <optional>
 #include <utility>
 
+#include "analysis/pipeline/log_segment_files.h"
+#include "analysis/pipeline/reading.h"
 #include "analysis/records/internal_decoder.h"
+#include "analysis/render/guard.h"
+#include "analysis/render/text.h"
 #include "analysis/run/record_listing.h"
 #include "kparse/analysis/inputs.h"
 #include "kparse/convert.h"
-#include "analysis/pipeline/log_segment_files.h"
-#include "analysis/pipeline/reading.h"
-#include "analysis/render/guard.h"
-#include "analysis/render/text.h"
 
 namespace kparse::analysis {
 namespace {

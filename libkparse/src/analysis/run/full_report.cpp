@@ -7,9 +7,9 @@
 #include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/facts.h"
 #include "analysis/incidents/incidents_out.h"
-#include "analysis/report/tls_estimates.h"
 #include "analysis/render/reflow.h"
 #include "analysis/render/shell.h"
+#include "analysis/report/tls_estimates.h"
 
 namespace kparse::analysis {
 

@@ -5,11 +5,11 @@
 #include <filesystem>
 #include <utility>
 
-#include "analysis/run/analyzers.h"
 #include "analysis/pipeline/connection_split.h"
 #include "analysis/pipeline/event_source.h"
 #include "analysis/pipeline/reading.h"
 #include "analysis/render/guard.h"
+#include "analysis/run/analyzers.h"
 
 namespace kparse::analysis {
 

@@ -6,14 +6,14 @@
 #include <utility>
 
 #include "analysis/common/topic_names.h"
+#include "analysis/pipeline/chooser.h"
+#include "analysis/pipeline/event_source.h"
 #include "analysis/records/record_observer.h"
 #include "analysis/run/segment_records.h"
 #include "analysis/transactions/txn_observer.h"
 #include "kparse/saturate.h"
 #include "model/cluster/brokers.h"
 #include "model/cluster/topic_inference.h"
-#include "analysis/pipeline/chooser.h"
-#include "analysis/pipeline/event_source.h"
 
 namespace kparse::analysis {
 namespace {

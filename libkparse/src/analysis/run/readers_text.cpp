@@ -2,10 +2,10 @@
 // The report's table of groups and other readers.
 #include <fmt/format.h>
 
-#include "analysis/report/text_parts.h"
-#include "analysis/run/full_report.h"
 #include "analysis/render/human.h"
 #include "analysis/render/table.h"
+#include "analysis/report/text_parts.h"
+#include "analysis/run/full_report.h"
 
 namespace kparse::analysis {
 namespace {

@@ -3,10 +3,10 @@
 #pragma once
 
 #include "analysis/common/model.h"
+#include "analysis/pipeline/matching.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/summary.h"
 #include "model/consumers/assignments.h"
-#include "analysis/pipeline/matching.h"
 
 namespace kparse::analysis {
 

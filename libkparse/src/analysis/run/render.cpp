@@ -17,17 +17,17 @@
 #include "analysis/groups/group_out.h"
 #include "analysis/html/html_report.h"
 #include "analysis/html/sections.h"
-#include "analysis/run/audit_check.h"
-#include "analysis/run/full_report.h"
-#include "analysis/trace/trace_out.h"
-#include "analysis/transactions/txn_out.h"
-#include "kparse/releases.h"
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/render/csv_renderer.h"
 #include "analysis/render/guard.h"
 #include "analysis/render/json_renderer.h"
 #include "analysis/render/text_renderer.h"
+#include "analysis/run/audit_check.h"
+#include "analysis/run/full_report.h"
+#include "analysis/trace/trace_out.h"
+#include "analysis/transactions/txn_out.h"
 #include "base/support/extract_inputs.h"
+#include "kparse/releases.h"
 
 namespace kparse::analysis {
 namespace {

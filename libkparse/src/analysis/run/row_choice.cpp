@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/cluster/brokers.h"
 #include "analysis/pipeline/reading.h"
+#include "model/cluster/brokers.h"
 
 namespace kparse::analysis {
 

@@ -9,9 +9,9 @@
 #include <string>
 #include <string_view>
 
+#include "analysis/pipeline/chooser.h"
 #include "kparse/analysis/summary.h"
 #include "model/network/connections.h"
-#include "analysis/pipeline/chooser.h"
 
 namespace kparse::analysis {
 

@@ -6,9 +6,9 @@
 #include "analysis/findings/findings_out.h"
 #include "analysis/frames/frame_row.h"
 #include "analysis/records/record_rows.h"
+#include "analysis/render/guard.h"
 #include "analysis/timeline/timeline_view.h"
 #include "kparse/analysis/summary.h"
-#include "analysis/render/guard.h"
 
 namespace kparse::analysis {
 

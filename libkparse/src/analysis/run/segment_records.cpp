@@ -7,14 +7,14 @@
 
 #include <fmt/format.h>
 
-#include "capture/file/log_segment.h"
-#include "protocol/dump/internal_log.h"
-#include "kparse/payload.h"
-#include "kparse/record_walk.h"
 #include "analysis/pipeline/log_segment_files.h"
 #include "analysis/pipeline/reading.h"
 #include "analysis/pipeline/selection_values.h"
 #include "analysis/render/human.h"
+#include "capture/file/log_segment.h"
+#include "kparse/payload.h"
+#include "kparse/record_walk.h"
+#include "protocol/dump/internal_log.h"
 
 namespace kparse::analysis {
 namespace {

@@ -8,12 +8,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/run/analyzers.h"
-#include "analysis/saved/change_recorder.h"
-#include "analysis/saved/recorder.h"
 #include "analysis/pipeline/selected_traffic.h"
 #include "analysis/render/guard.h"
 #include "analysis/render/human.h"
+#include "analysis/run/analyzers.h"
+#include "analysis/saved/change_recorder.h"
+#include "analysis/saved/recorder.h"
 #include "base/support/url.h"
 
 namespace kparse::analysis {

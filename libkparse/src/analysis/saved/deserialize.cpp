@@ -8,12 +8,12 @@
 #include <fmt/format.h>
 #include <rapidjson/error/en.h>
 
-#include "analysis/saved/consistent.h"
-#include "analysis/saved/stored.h"
-#include "kparse/convert.h"
 #include "analysis/render/guard.h"
 #include "analysis/render/text.h"
+#include "analysis/saved/consistent.h"
+#include "analysis/saved/stored.h"
 #include "base/support/json_dom.h"
+#include "kparse/convert.h"
 
 namespace kparse::analysis {
 namespace {

@@ -14,8 +14,8 @@
 
 #include "analysis/trace/offset_sink.h"
 #include "kparse/events.h"
-#include "model/consumers/group_description.h"
 #include "model/cluster/topic_inference.h"
+#include "model/consumers/group_description.h"
 
 namespace kparse::analysis::parts {
 

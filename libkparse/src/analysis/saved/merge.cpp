@@ -3,11 +3,11 @@
 #include <iterator>
 #include <utility>
 
-#include "analysis/saved/stored.h"
-#include "protocol/dump/record_match.h"
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/pipeline/selected_traffic.h"
 #include "analysis/render/guard.h"
+#include "analysis/saved/stored.h"
+#include "protocol/dump/record_match.h"
 
 namespace kparse::analysis {
 namespace {

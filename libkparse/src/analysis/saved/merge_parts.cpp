@@ -8,12 +8,12 @@
 #include "analysis/common/concern.h"
 #include "analysis/common/merge_limits.h"
 #include "analysis/common/topic_names.h"
-#include "analysis/saved/part_sets.h"
-#include "analysis/saved/replay.h"
-#include "analysis/saved/stored.h"
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/render/guard.h"
 #include "analysis/render/text.h"
+#include "analysis/saved/part_sets.h"
+#include "analysis/saved/replay.h"
+#include "analysis/saved/stored.h"
 
 namespace kparse::analysis {
 namespace {

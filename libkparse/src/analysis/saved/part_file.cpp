@@ -8,12 +8,12 @@
 
 #include <fmt/format.h>
 
+#include "analysis/render/guard.h"
 #include "analysis/saved/block_reader.h"
 #include "analysis/saved/block_writer.h"
 #include "analysis/saved/packing.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/crc.h"
-#include "analysis/render/guard.h"
 
 namespace kparse::analysis {
 namespace {

@@ -12,9 +12,9 @@
 #include "analysis/saved/descriptions.h"
 #include "analysis/saved/packing.h"
 #include "analysis/saved/point_player.h"
+#include "base/support/hash_table.h"
 #include "model/consumers/offsets.h"
 #include "stream/session/producers.h"
-#include "base/support/hash_table.h"
 
 namespace kparse::analysis::parts {
 namespace {

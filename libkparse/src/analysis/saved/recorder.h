@@ -12,8 +12,8 @@
 #include "analysis/saved/log_writer.h"
 #include "kparse/analysis/parts.h"
 #include "kparse/connection_map.h"
-#include "model/consumers/acquired_records.h"
 #include "model/cluster/cluster_id.h"
+#include "model/consumers/acquired_records.h"
 
 namespace kparse::analysis::parts {
 

@@ -6,10 +6,10 @@
 #include <type_traits>
 #include <utility>
 
-#include "analysis/saved/stored.h"
-#include "kparse/version.h"
 #include "analysis/render/guard.h"
 #include "analysis/render/json_renderer.h"
+#include "analysis/saved/stored.h"
+#include "kparse/version.h"
 
 namespace kparse::analysis {
 namespace {

@@ -6,8 +6,8 @@
 #include <tuple>
 #include <utility>
 
-#include "kparse/saturate.h"
 #include "analysis/render/sort_rows.h"
+#include "kparse/saturate.h"
 
 namespace kparse::analysis::timeline {
 namespace {

@@ -5,11 +5,11 @@
 #include <fmt/format.h>
 
 #include "analysis/common/most_important.h"
+#include "analysis/render/sort_rows.h"
+#include "analysis/render/sparkline.h"
 #include "analysis/report/text_parts.h"
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/timeline_view.h"
-#include "analysis/render/sort_rows.h"
-#include "analysis/render/sparkline.h"
 
 namespace kparse::analysis::timeline {
 namespace {

@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 
 #include "analysis/common/topic_index.h"
-#include "analysis/timeline/buckets.h"
 #include "analysis/render/sort_rows.h"
+#include "analysis/timeline/buckets.h"
 
 namespace kparse::analysis::timeline {
 

@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "analysis/common/describe.h"
-#include "analysis/report/report.h"
-#include "kparse/analysis/timeline.h"
 #include "analysis/render/page.h"
 #include "analysis/render/table.h"
+#include "analysis/report/report.h"
+#include "kparse/analysis/timeline.h"
 
 namespace kparse::analysis::timeline {
 

@@ -6,6 +6,7 @@
 
 #include "kparse/saturate.h"
 #include "model/error_code.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::analysis::txns {
 namespace {
@@ -405,7 +406,7 @@ void TxnObserver::on_sent(const model::ProducerSent& b) {
   if (!row) return;
   if (!p->own_adds) p->implied_adds = true;
   ++row->batches;
-  row->bytes += static_cast<std::uint64_t>(std::max(batch.batch_length, 0)) + 12;
+  row->bytes += static_cast<std::uint64_t>(std::max(batch.batch_length, 0)) + log_overhead;
   if (!b.duplicate) row->records += records;
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/convert.h"
 #include "base/support/utf8_of.h"
+#include "kparse/convert.h"
 
 namespace kparse {
 

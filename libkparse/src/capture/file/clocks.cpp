@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "base/support/hash_table.h"
 #include "capture/file/clock_links.h"
 #include "capture/file/source.h"
 #include "capture/file/virtual_file.h"
@@ -13,7 +14,6 @@
 #include "capture/net/fingerprint.h"
 #include "capture/tcp/tcp_options.h"
 #include "kparse/saturate.h"
-#include "base/support/hash_table.h"
 
 namespace kparse::capture {
 namespace {

@@ -6,8 +6,8 @@
 
 #include <absl/functional/function_ref.h>
 
-#include "capture/tcp/conn.h"
 #include "base/support/hash_table.h"
+#include "capture/tcp/conn.h"
 
 namespace kparse::capture {
 

@@ -11,8 +11,8 @@
 #include <map>
 #include <utility>
 
-#include "kparse/stamp.h"
 #include "base/support/hash_table.h"
+#include "kparse/stamp.h"
 
 namespace kparse::capture {
 

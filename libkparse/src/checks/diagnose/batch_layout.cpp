@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "base/wire/batch_header.h"
 #include "checks/diagnose/layout.h"
 #include "checks/diagnose/verify.h"
 #include "kparse/crc.h"
@@ -37,18 +38,21 @@ enum class BatchField : std::uint8_t {
   end,
 };
 
-/// Those up to `headers`, in the same order.
-constexpr std::string_view batch_field_names[] = {
-    "baseOffset",      "batchLength",   "partitionLeaderEpoch", "magic",          "crc",           "attributes",
-    "lastOffsetDelta", "baseTimestamp", "maxTimestamp",         "producerId",     "producerEpoch", "baseSequence",
-    "count",           "length",        "attributes",           "timestampDelta", "offsetDelta",   "key",
-    "value",           "headers"};
+static_assert(static_cast<std::size_t>(BatchField::length) == std::size(batch_format::fields));
+
+/// For the fields up to `headers`.
+std::string_view field_name(std::size_t id) noexcept {
+  static constexpr std::string_view of_record[] = {"length", "attributes", "timestampDelta", "offsetDelta",
+                                                   "key",    "value",      "headers"};
+  const std::size_t in_header = std::size(batch_format::fields);
+  return id < in_header ? output_name(batch_format::fields[id]) : of_record[id - in_header];
+}
 
 /// Calls `read(id)` for the fields from `first` to `last`, in the order in which they are assumed to be written.
 template <class F>
 void read_in_order(Probe& probe, BatchField first, BatchField last, const F& read) {
   const auto named = [&](std::uint32_t id) {
-    const Probe::Step step(probe, batch_field_names[id]);
+    const Probe::Step step(probe, field_name(id));
     read(static_cast<BatchField>(id));
   };
   const auto last_id = static_cast<std::uint32_t>(last);
@@ -61,7 +65,7 @@ void read_in_order(Probe& probe, BatchField first, BatchField last, const F& rea
     named(id + 1);
     const std::size_t middle = probe.position();
     named(id);
-    probe.edit_order(batch_field_names[id], batch_field_names[id + 1], start, middle);
+    probe.edit_order(field_name(id), field_name(id + 1), start, middle);
     ++id;
   }
 }
@@ -154,7 +158,9 @@ class BatchHeader {
   }
 
   [[nodiscard]] std::int64_t get(BatchField id) const noexcept { return values_[static_cast<std::size_t>(id)]; }
-  [[nodiscard]] Codec codec() const noexcept { return static_cast<Codec>(get(BatchField::attributes) & 7); }
+  [[nodiscard]] Codec codec() const noexcept {
+    return static_cast<Codec>(get(BatchField::attributes) & batch_format::compression_bits);
+  }
   /// Where the bytes that the checksum covers begin.
   [[nodiscard]] std::size_t checked_from() const noexcept { return checked_from_; }
 
@@ -162,15 +168,15 @@ class BatchHeader {
   static constexpr std::size_t field_count = static_cast<std::size_t>(BatchField::count) + 1;
 
   void read(Probe& probe, BatchField id) {
-    static constexpr std::array<std::uint8_t, field_count> widths = {8, 4, 4, 1, 4, 2, 4, 8, 8, 8, 2, 4, 4};
     static constexpr std::array<std::int16_t, field_count> defaults = {0, 0, -1, 2, 0, 0, 0, -1, -1, -1, -1, -1, 0};
     const auto index = static_cast<std::size_t>(id);
-    Site site = fixed_site(id, widths[index], defaults[index]);
+    Site site = fixed_site(id, static_cast<std::uint8_t>(batch_format::fields[index].size), defaults[index]);
     site.counts_records = id == BatchField::count;
     const std::int64_t value = values_[index] = probe.number(site);
     if (id == BatchField::magic) probe.require(value == 2);
     if (id == BatchField::crc) checked_from_ = probe.position();
-    if (id == BatchField::attributes && probe.require(codec() <= Codec::zstd)) probe.expect(value >= 0 && value < 128);
+    if (id == BatchField::attributes && probe.require(codec() <= Codec::zstd))
+      probe.expect((value & ~0xffff) == 0 && (value & batch_format::unused_bits) == 0);
   }
 
   std::array<std::int64_t, field_count> values_ = {};
@@ -179,8 +185,9 @@ class BatchHeader {
 
 /// Whether these bytes are empty or can be the start of a batch.
 bool may_follow_batch(Bytes rest) noexcept {
-  constexpr std::size_t magic_at = 16;
-  return rest.empty() || (rest.size() > magic_at && rest[magic_at] == 2 && rest[0] == 0 && rest[8] == 0);
+  using namespace batch_format;
+  return rest.empty() ||
+         (rest.size() >= magic.end && magic.read(rest) == 2 && rest[0] == 0 && rest[batch_length.at] == 0);
 }
 
 }  // namespace

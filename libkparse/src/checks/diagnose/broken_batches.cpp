@@ -2,9 +2,9 @@
 // Finds and diagnoses the broken batches of a message, for callers that do not read its records themselves.
 #include <algorithm>
 
-#include "protocol/decode/read_fields.h"
 #include "checks/diagnose/diagnoser.h"
 #include "kparse/record_walk.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::diagnose {
 namespace {

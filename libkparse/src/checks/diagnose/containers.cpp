@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "base/wire/batch_header.h"
 #include "checks/diagnose/layout.h"
 #include "checks/diagnose/verify.h"
 #include "kparse/framing.h"
@@ -171,8 +172,10 @@ class Containers {
       read_record_list(probe, batch_.count);
     } else {
       // Messages of the older formats: an offset, a size, a checksum and the magic byte.
-      while (!probe.rest().empty() && probe.spend(1) && probe.require(probe.rest().size() > 16 && probe.rest()[16] < 2))
-        probe.take(std::uint64_t{12} + load_be<std::uint32_t>(&probe.rest()[8]));
+      while (!probe.rest().empty() && probe.spend(1) &&
+             probe.require(probe.rest().size() >= message_format::magic.end &&
+                           message_format::magic.read(probe.rest()) < 2))
+        probe.take(log_overhead + static_cast<std::uint32_t>(message_format::message_size.read(probe.rest())));
     }
     return probe.ok() && probe.rest().empty();
   }
@@ -187,7 +190,7 @@ class Containers {
             "the attributes say " + said + ", but the records are " + is,
             current ? 21U : 17U,
             encoding.width,
-            encoded((batch_.attributes & ~7) | static_cast<int>(actual), encoding)};
+            encoded((batch_.attributes & ~batch_format::compression_bits) | static_cast<int>(actual), encoding)};
   }
 
   [[nodiscard]] ContainerMistake container(std::string_view is, std::string_view needed) const {

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "kparse/crc.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::diagnose {
 
@@ -19,7 +19,7 @@ class CrcExplanation {
   /// `rest`: the records from the batch or message on, `size` bytes of which are it. `legacy`: CRC-32 of magic 0 and 1.
   CrcExplanation(Bytes rest, std::size_t size, bool legacy, std::int64_t largest_time)
       : rest_(rest), entry_(rest.first(size)), legacy_(legacy), time_(largest_time) {
-    crc_at_ = legacy ? 12 : 17;
+    crc_at_ = legacy ? message_format::crc.at : batch_format::crc.at;
     from_ = crc_at_ + 4;
     stored_ = load_be<std::uint32_t>(entry_.data() + crc_at_);
     range_ = entry_.subspan(from_);
@@ -61,9 +61,9 @@ class CrcExplanation {
         {from_ + 4, end, "it matches if the range starts 4 bytes late"},
         {from_, end - 4, "it matches if the range ends 4 bytes early"},
         {from_ + 1, end, "it matches if the range starts 1 byte late"},
-        {12, end, "it matches if the range starts at the leader epoch"},
-        {16, end, "it matches if the range starts at the magic byte"},
-        {8, end, "it matches if the range starts at the length field"},
+        {batch_format::partition_leader_epoch.at, end, "it matches if the range starts at the leader epoch"},
+        {batch_format::magic.at, end, "it matches if the range starts at the magic byte"},
+        {batch_format::batch_length.at, end, "it matches if the range starts at the length field"},
         {0, end, "it matches if the range is the whole batch"},
     };
     for (const Range& r : ranges)
@@ -72,8 +72,8 @@ class CrcExplanation {
       return "it matches if the range ends 4 bytes past the batch";
     if (!legacy_) {
       for (const std::size_t to :
-           {std::size_t{17}, std::size_t{16}}) {  // what is before the field, and what is after it
-        std::vector<std::uint8_t> joined(entry_.begin() + 12, entry_.begin() + static_cast<std::ptrdiff_t>(to));
+           {batch_format::crc.at, batch_format::magic.at}) {  // what is before the field, and what is after it
+        std::vector<std::uint8_t> joined(entry_.begin() + log_overhead, entry_.begin() + static_cast<std::ptrdiff_t>(to));
         joined.insert(joined.end(), range_.begin(), range_.end());
         if (fits(joined)) return "it matches if the range includes the leader epoch";
       }
@@ -82,52 +82,46 @@ class CrcExplanation {
   }
   [[nodiscard]] bool fits(Bytes b) const noexcept { return crc(b) == stored_; }
 
-  struct Field {
-    std::size_t at, size;
-    std::string_view name;
-  };
-  [[nodiscard]] std::span<const Field> fields() const noexcept {
-    static constexpr Field batch[] = {{0, 2, "attributes"},    {2, 4, "lastOffsetDelta"}, {6, 8, "baseTimestamp"},
-                                      {14, 8, "maxTimestamp"}, {22, 8, "producerId"},     {30, 2, "producerEpoch"},
-                                      {32, 4, "baseSequence"}, {36, 4, "recordsCount"}};
-    static constexpr Field message[] = {{1, 1, "attributes"}, {2, 8, "timestamp"}};
-    if (legacy_) return range_[0] == 1 ? std::span<const Field>(message) : std::span<const Field>(message).first(1);
-    return batch;
+  [[nodiscard]] std::span<const FixedField> fields() const noexcept {
+    if (!legacy_) return batch_format::fields;
+    return std::span(message_format::fields).first(range_[0] == 1 ? 6 : 5);
   }
 
   std::string edited() {
-    work_[1] ^= 8;
+    work_[1] ^= batch_format::timestamp_type_bit;
     if (fits(work_))
       return "it matches if attribute bit 3 (LogAppendTime) is flipped: the header was edited after the checksum was "
              "computed";
     if (!legacy_ && with_time())
       return "it matches if attribute bit 3 is flipped and maxTimestamp is the largest record timestamp: the header "
              "was edited after the checksum was computed";
-    work_[1] ^= 8;
+    work_[1] ^= batch_format::timestamp_type_bit;
     if (!legacy_ && with_time())
       return "it matches if maxTimestamp is the largest record timestamp: that field was edited after the checksum "
              "was computed";
-    for (const Field& f : fields()) {
-      if (f.at + f.size > work_.size()) break;
+    for (const FixedField& f : fields()) {
+      if (f.at <= std::max(crc_at_, batch_format::magic.at)) continue;
+      if (f.at - from_ + f.size > work_.size()) break;
       for (const auto byte : {std::uint8_t{0}, std::uint8_t{0xff}})
-        if (filled(f.at, f.size, byte))
+        if (filled(f.at - from_, f.size, byte))
           return "it matches if " + std::string(f.name) + (byte ? " is -1" : " is 0") +
                  ": that field was written after the checksum was computed";
     }
-    if (!legacy_ && filled(22, 14, 0xff))
+    if (!legacy_ && filled(batch_format::producer_id.at - from_, batch_format::base_sequence.end - batch_format::producer_id.at, 0xff))
       return "it matches without the producer id, epoch and sequence: they were written after the checksum was "
              "computed";
-    if (!legacy_ && filled(6, 16, 0x00))
+    if (!legacy_ && filled(batch_format::base_timestamp.at - from_, 2 * batch_format::base_timestamp.size, 0x00))
       return "it matches if both timestamps are 0: they were written after the checksum was computed";
     return {};
   }
   bool with_time() {
+    constexpr std::size_t at = batch_format::max_timestamp.at - batch_format::crc.end;
     std::uint8_t kept[8];
-    std::copy_n(work_.data() + 14, 8, kept);
+    std::copy_n(work_.data() + at, 8, kept);
     for (int i = 0; i < 8; ++i)
-      work_[14 + static_cast<std::size_t>(i)] = static_cast<std::uint8_t>(time_ >> (56 - 8 * i));
+      work_[at + static_cast<std::size_t>(i)] = static_cast<std::uint8_t>(time_ >> (56 - 8 * i));
     const bool ok = fits(work_);
-    std::copy_n(kept, 8, work_.data() + 14);
+    std::copy_n(kept, 8, work_.data() + at);
     return ok;
   }
   bool filled(std::size_t at, std::size_t size, std::uint8_t byte) {

@@ -345,7 +345,7 @@ Diagnosis Diagnoser::batch(const BatchBytes& input, const Batch* batch, const Er
 }
 
 Diagnosis Diagnoser::checksum(const BatchBytes& input, const Batch& batch, std::int64_t largest_time) {
-  const std::size_t size = std::min(input.records.size(), static_cast<std::size_t>(batch.batch_length) + 12);
+  const std::size_t size = std::min(input.records.size(), static_cast<std::size_t>(batch.batch_length) + log_overhead);
   CrcExplanation explanation(input.records, size, batch.magic < 2, largest_time);
   Diagnosis result;
   Mistake& mistake = result.mistakes.emplace_back();
@@ -365,8 +365,8 @@ Diagnosis Diagnoser::checksum(const BatchBytes& input, const Batch& batch, std::
   mistake.kind = "crc";
   mistake.field = "batches[" + std::to_string(input.index) + "].crc";
   mistake.count = 1;
-  const auto crc_at =
-      static_cast<std::size_t>(input.records.data() - input.message.data()) + (batch.magic < 2 ? 12 : 17);
+  const auto crc_at = static_cast<std::size_t>(input.records.data() - input.message.data()) +
+                      (batch.magic < 2 ? message_format::crc.at : batch_format::crc.at);
   locate(mistake, {input.message, input.hidden, input.secret ? 0 : SIZE_MAX}, crc_at, 4, right);
   return result;
 }

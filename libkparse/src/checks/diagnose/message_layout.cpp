@@ -4,13 +4,13 @@
 #include <charconv>
 #include <utility>
 
-#include "protocol/decode/fixed_size.h"
+#include "base/wire/batch_header.h"
 #include "checks/diagnose/layout.h"
 #include "checks/diagnose/verify.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
+#include "protocol/decode/fixed_size.h"
 #include "protocol/schema/defaults.h"
-#include "base/wire/batch_header.h"
 
 namespace kparse::diagnose {
 namespace {

@@ -5,11 +5,11 @@
 #include <bit>
 #include <utility>
 
-#include "protocol/decode/plausible.h"
-#include "kparse/varint.h"
-#include "kparse/walker.h"
 #include "base/wire/batch_header.h"
 #include "base/wire/utf8.h"
+#include "kparse/varint.h"
+#include "kparse/walker.h"
+#include "protocol/decode/plausible.h"
 
 namespace kparse::diagnose {
 namespace {
@@ -19,7 +19,7 @@ std::size_t whole_batch_size(Bytes records) noexcept {
   const std::size_t size = declared_batch_size(records);
   if (size == 0 || size > records.size()) return 0;
   // A partition's offsets can look like a length and magic 0, so the key and the value must fill the message.
-  return records[batch_magic_at] == 2 || key_and_value_fill_message(records, size) ? size : 0;
+  return records[batch_format::magic.at] == 2 || key_and_value_fill_message(records, size) ? size : 0;
 }
 
 using Format = Encoding::Format;

@@ -3,15 +3,15 @@
 
 #include <algorithm>
 
+#include "base/wire/batch_header.h"
 #include "checks/diagnose/layout.h"
 #include "kparse/crc.h"
 #include "kparse/record_walk.h"
-#include "base/wire/batch_header.h"
 
 namespace kparse::diagnose {
 namespace {
 
-constexpr std::size_t smallest_batch = 26;
+constexpr std::size_t smallest_batch = log_overhead + smallest_length(0);
 
 struct Complaints : Sink {
   Error first;
@@ -39,9 +39,9 @@ struct DecodedBatches : RecordSink {
 };
 
 void seal_batch(std::string& batch) {
-  batch.replace(batch_length_at, 4, encoded(std::ssize(batch) - 12, {}));
-  const bool legacy = batch[batch_magic_at] < 2;
-  const std::size_t crc_at = legacy ? 12 : 17;
+  batch.replace(batch_format::batch_length.at, 4, encoded(std::ssize(batch) - std::int64_t{log_overhead}, {}));
+  const bool legacy = batch[batch_format::magic.at] < 2;
+  const std::size_t crc_at = legacy ? message_format::crc.at : batch_format::crc.at;
   const Bytes checked = bytes_in(batch).subspan(crc_at + 4);
   batch.replace(crc_at, 4, encoded(legacy ? crc32(checked) : crc32c(checked), {}));
 }
@@ -92,8 +92,9 @@ bool corrects_batch(Bytes original, std::string& corrected) {
 }
 
 void set_codec(std::string& batch, Codec codec) noexcept {
-  char& attributes = batch[batch[batch_magic_at] < 2 ? 17 : 22];
-  attributes = static_cast<char>((attributes & ~7) | static_cast<int>(codec));
+  char& attributes =
+      batch[batch[batch_format::magic.at] < 2 ? message_format::attributes.at : batch_format::attributes.end - 1];
+  attributes = static_cast<char>((attributes & ~batch_format::compression_bits) | static_cast<int>(codec));
 }
 
 }  // namespace kparse::diagnose

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 // Checks that committed offsets are read back. Progress has the likeliest offset, and follows every OffsetFetch
 // response, whereas this needs what the coordinator has promised.
-#include "kparse/node.h"
-#include "model/network/addresses.h"
 #include "checks/guarantees/memberships.h"
 #include "checks/guarantees/transaction_states.h"
+#include "kparse/node.h"
+#include "model/network/addresses.h"
 
 namespace kparse::model::coordinated {
 namespace {

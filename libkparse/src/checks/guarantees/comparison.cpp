@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "checks/guarantees/comparison.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::model {
 namespace {
@@ -56,7 +57,7 @@ bool differs_in_append_time(const LoggedBatch& a, const LoggedBatch& b) noexcept
 bool must_differ(const Log& log, const LoggedBatch& a, const LoggedBatch& b) noexcept {
   const LoggedBatch::Encoding &x = a.encoding, &y = b.encoding;
   const bool both_fetched = a.fetched() && b.fetched(), stores_verbatim = log.verbatim && !log.rewritten;
-  constexpr int delete_horizon = 0x40;  // Each replica sets its own.
+  constexpr int delete_horizon = batch_format::delete_horizon_bit;  // Each replica sets its own.
   if (x.legacy || y.legacy || ((x.attributes | y.attributes) & delete_horizon) != 0) return false;
   if (!has_same_offsets(a, b)) return stores_verbatim;
   if (x.attributes != y.attributes || x.count != y.count || x.count != a.end - a.base) return false;

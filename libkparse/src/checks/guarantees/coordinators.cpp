@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "checks/guarantees/coordinators.h"
 
-#include "kparse/api_key.h"
 #include "checks/guarantees/parts.h"
+#include "kparse/api_key.h"
 
 namespace kparse::model {
 

@@ -3,11 +3,11 @@
 // said since. The checks of coordinator_guarantees.h build on it.
 #pragma once
 
-#include "protocol/decode/read_fields.h"
-#include "model/error_code.h"
-#include "model/consumers/groups.h"
 #include "checks/guarantees/coordinator_guarantees.h"
 #include "checks/guarantees/history.h"
+#include "model/consumers/groups.h"
+#include "model/error_code.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::model::coordinated {
 

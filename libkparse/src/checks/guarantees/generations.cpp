@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Checks that the JoinGroup and SyncGroup responses of a classic group agree with each other and with the requests.
-#include "kparse/node.h"
 #include "checks/guarantees/memberships.h"
+#include "kparse/node.h"
 
 namespace kparse::model::coordinated {
 namespace {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 // Enters acknowledged and fetched batches in their log, and compares them with those that are there.
-#include "kparse/crc.h"
+#include "base/wire/batch_header.h"
 #include "checks/guarantees/logs.h"
+#include "kparse/crc.h"
 
 namespace kparse::model {
 namespace {
 
 constexpr std::int64_t max_logged_offset = INT64_MAX / 2;  ///< So that no sum overflows.
-constexpr std::size_t log_overhead = 12;                   ///< A batch's offset and length.
 
 /// The batch's own checksum includes its producer epoch and sequence.
 std::uint32_t fingerprint_of(const Batch& batch) noexcept {

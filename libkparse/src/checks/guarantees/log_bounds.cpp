@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Checks a log's start, last stable offset and high watermark.
-#include "model/error_code.h"
 #include "checks/guarantees/logs.h"
+#include "model/error_code.h"
 
 namespace kparse::model {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Checks what responses without records say about a log: lookups by time or epoch, deletions, producers and leaders.
-#include "protocol/decode/read_fields.h"
-#include "kparse/node.h"
 #include "checks/guarantees/logs.h"
+#include "kparse/node.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::model {
 namespace {

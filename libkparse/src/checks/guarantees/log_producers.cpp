@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Checks that a log has each idempotent producer's batches once and in order.
-#include "model/error_code.h"
 #include "checks/guarantees/logs.h"
+#include "model/error_code.h"
 
 namespace kparse::model {
 namespace {

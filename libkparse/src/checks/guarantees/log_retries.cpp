@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Checks what becomes of batches whose write has failed: they may be stored all the same, twice, or out of order.
+#include "checks/guarantees/logs.h"
 #include "kparse/schema.h"
 #include "model/error_code.h"
-#include "checks/guarantees/logs.h"
 
 namespace kparse::model {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Checks what read_committed promises: no open or aborted transaction is read, and each committed one is.
-#include "model/consumers/aborted_transactions.h"
 #include "checks/guarantees/logs.h"
+#include "model/consumers/aborted_transactions.h"
 #include "model/producers/producers.h"
 
 namespace kparse::model {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "checks/guarantees/logs.h"
 
-#include "protocol/decode/read_fields.h"
-#include "model/error_code.h"
 #include "checks/guarantees/parts.h"
 #include "model/cluster/metadata_log.h"
+#include "model/error_code.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::model {
 namespace {

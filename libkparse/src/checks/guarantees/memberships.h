@@ -7,8 +7,8 @@
 
 #include <memory>
 
-#include "model/consumers/assignments.h"
 #include "checks/guarantees/coordinators.h"
+#include "model/consumers/assignments.h"
 
 namespace kparse::model::coordinated {
 

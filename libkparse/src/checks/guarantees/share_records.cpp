@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Checks the deliveries of a share group's newest records against their acknowledgements (KIP-932).
-#include "kparse/api_key.h"
 #include "checks/guarantees/coordinators.h"
+#include "kparse/api_key.h"
 
 namespace kparse::model::coordinated {
 namespace {

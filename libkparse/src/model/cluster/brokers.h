@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "model/network/addresses.h"
 #include "model/cluster/cluster_id.h"
-#include "model/network/connection.h"
 #include "model/cluster/placement.h"
+#include "model/network/addresses.h"
+#include "model/network/connection.h"
 
 namespace kparse::model {
 

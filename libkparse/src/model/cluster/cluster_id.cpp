@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <optional>
 
-#include "protocol/decode/read_fields.h"
-#include "protocol/decode/reliable_part.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
+#include "protocol/decode/read_fields.h"
+#include "protocol/decode/reliable_part.h"
 
 namespace kparse::model {
 

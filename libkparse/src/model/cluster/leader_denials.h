@@ -4,9 +4,9 @@
 
 #include "kparse/api_key.h"
 #include "model/cluster/brokers.h"
-#include "model/error_code.h"
 #include "model/core/partition_map.h"
 #include "model/core/witness.h"
+#include "model/error_code.h"
 
 namespace kparse::model {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "model/cluster/node_facts.h"
 
-#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
 #include "model/error_code.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::model {
 namespace {

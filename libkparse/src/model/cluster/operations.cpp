@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "model/cluster/operations.h"
 
-#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::model {
 

@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocol/decode/cut_records.h"
-#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/record_walk.h"
 #include "kparse/saturate.h"
 #include "model/consumers/aborted_transactions.h"
+#include "protocol/decode/cut_records.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse {
 namespace {

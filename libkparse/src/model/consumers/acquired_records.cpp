@@ -3,9 +3,9 @@
 
 #include <utility>
 
-#include "protocol/decode/read_fields.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse {
 

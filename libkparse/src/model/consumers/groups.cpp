@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "model/error_code.h"
 #include "model/consumers/group_description.h"
+#include "model/error_code.h"
 
 namespace kparse::model {
 namespace {

@@ -9,8 +9,8 @@
 #include <tuple>
 #include <vector>
 
-#include "model/consumers/groups.h"
 #include "model/cluster/partitions.h"
+#include "model/consumers/groups.h"
 #include "model/core/sweeps.h"
 
 namespace kparse::model {

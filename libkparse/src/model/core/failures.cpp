@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "model/core/failures.h"
 
-#include "protocol/decode/read_fields.h"
 #include "kparse/node.h"
 #include "model/error_code.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::model {
 namespace {

@@ -7,8 +7,8 @@
 #include <map>
 #include <memory>
 
-#include "model/core/failure.h"
 #include "model/consumers/groups.h"
+#include "model/core/failure.h"
 #include "model/producers/producers.h"
 
 namespace kparse::model {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "model/core/request_facts.h"
 
-#include "protocol/decode/read_fields.h"
 #include "kparse/node.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::model {
 

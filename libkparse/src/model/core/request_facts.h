@@ -4,9 +4,9 @@
 
 #include <optional>
 
-#include "stream/frame/produce_acks.h"
 #include "kparse/connection.h"
 #include "kparse/decode.h"
+#include "stream/frame/produce_acks.h"
 
 namespace kparse::model {
 

@@ -5,9 +5,9 @@
 #include <string>
 
 #include "kparse/convert.h"
+#include "model/core/identity.h"
 #include "model/network/exchange.h"
 #include "model/network/flow.h"
-#include "model/core/identity.h"
 #include "model/network/sasl_login.h"
 
 namespace kparse::model {

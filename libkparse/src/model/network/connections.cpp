@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: MIT
 #include "model/network/connections.h"
 
-#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/between_brokers.h"
 #include "kparse/node.h"
 #include "kparse/prefetch.h"
 #include "kparse/walker.h"
 #include "model/cluster/brokers.h"
-#include "model/error_code.h"
 #include "model/cluster/metadata_log.h"
+#include "model/error_code.h"
 #include "model/network/tcp.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::model {
 namespace {

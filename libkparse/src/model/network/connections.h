@@ -7,8 +7,8 @@
 #include <unordered_map>
 
 #include "kparse/decode.h"
-#include "model/network/connection.h"
 #include "model/core/request_facts.h"
+#include "model/network/connection.h"
 
 namespace kparse::model {
 

@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "stream/frame/produce_acks.h"
 #include "kparse/api_key.h"
 #include "kparse/between_brokers.h"
+#include "stream/frame/produce_acks.h"
 
 namespace kparse::model {
 namespace {

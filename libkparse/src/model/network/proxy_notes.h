@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/network/connections.h"
 #include "base/support/proxy_comments.h"
+#include "model/network/connections.h"
 
 namespace kparse::model {
 

@@ -5,8 +5,8 @@
 #include <set>
 
 #include "model/cluster/brokers.h"
-#include "model/network/connections.h"
 #include "model/core/witness.h"
+#include "model/network/connections.h"
 
 namespace kparse::model {
 

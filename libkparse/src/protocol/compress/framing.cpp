@@ -5,8 +5,8 @@
 #include <array>
 #include <initializer_list>
 
-#include "protocol/compress/codecs.h"
 #include "kparse/varint.h"
+#include "protocol/compress/codecs.h"
 
 namespace kparse {
 namespace {

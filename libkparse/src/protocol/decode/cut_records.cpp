@@ -1,22 +1,17 @@
 // SPDX-License-Identifier: MIT
 #include "protocol/decode/cut_records.h"
 
+#include "base/wire/batch_header.h"
 #include "protocol/decode/read_fields.h"
 
 namespace kparse {
-namespace {
-
-constexpr std::size_t offset_and_length = 12;  ///< Every record format begins with these two fields.
-constexpr std::int32_t smallest_length = 14;   ///< That of an empty message in format 0.
-
-}  // namespace
 
 Bytes CutRecords::whole_batches() const noexcept {
   Bytes rest = bytes;
-  while (rest.size() >= offset_and_length) {
-    const auto length = load_be<std::int32_t>(&rest[8]);
-    if (length < smallest_length || static_cast<std::size_t>(length) > rest.size() - offset_and_length) break;
-    rest = rest.subspan(offset_and_length + static_cast<std::size_t>(length));
+  while (rest.size() >= log_overhead) {
+    const auto length = batch_format::batch_length.read(rest);
+    if (length < smallest_length(0) || static_cast<std::size_t>(length) > rest.size() - log_overhead) break;
+    rest = rest.subspan(log_overhead + static_cast<std::size_t>(length));
   }
   return bytes.first(bytes.size() - rest.size());
 }
@@ -24,7 +19,7 @@ Bytes CutRecords::whole_batches() const noexcept {
 CutRecords cut_records(Bytes body, const Error& error, std::uint64_t missing) noexcept {
   if (error.code != Code::truncated || error.node == no_node || field(error.node).type != Type::records) return {};
   // If so few bytes are needed, the cut is in the field's length.
-  if (error.need < offset_and_length || error.offset + error.have != body.size() || error.need - error.have > missing)
+  if (error.need < log_overhead || error.offset + error.have != body.size() || error.need - error.have > missing)
     return {};
   return {body.subspan(error.offset), error.need};
 }

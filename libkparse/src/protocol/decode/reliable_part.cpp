@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
+#include "kparse/walker.h"
 #include "protocol/decode/cut_records.h"
 #include "protocol/decode/plausible.h"
-#include "kparse/walker.h"
 
 namespace kparse {
 namespace {

@@ -3,16 +3,16 @@
 
 #include <algorithm>
 
+#include "base/wire/batch_header.h"
+#include "kparse/api_key.h"
 #include "protocol/decode/cut_records.h"
 #include "protocol/decode/read_fields.h"
-#include "kparse/api_key.h"
 #include "protocol/schema/secrets.h"
-#include "base/wire/batch_header.h"
 
 namespace kparse {
 namespace {
 
-constexpr std::size_t smallest_with_records = 26;  ///< An empty message of magic 0.
+constexpr std::size_t smallest_with_records = log_overhead + smallest_length(0);
 
 Interest interest_in_records_and_topics() {
   Interest interest = interest_in_records();
@@ -41,13 +41,13 @@ bool read_layout(const Message& message, int version, Bytes body, std::size_t mi
   if (const CutRecords cut = cut_records(body, error, missing)) {
     layout.fields.push_back(cut.bytes);
     // A broker sends the records in a segment of their own.
-    if (cut.bytes.empty() && cut.size >= batch_header_size) return true;
+    if (cut.bytes.empty() && cut.size >= batch_format::header_size) return true;
   }
   return std::ranges::any_of(layout.fields, [](Bytes records) { return possible_batch_size(records) > 0; });
 }
 
 void take_if_proven(Bytes batch, UnmatchedBatches& found) {
-  if (batch[batch_magic_at] != 2 || !batch_crc_is_right(batch)) {
+  if (batch[batch_format::magic.at] != 2 || !batch_crc_is_right(batch)) {
     found.has_others = true;
   } else if (!found.sets.empty() && found.sets.back().data() + found.sets.back().size() == batch.data()) {
     found.sets.back() = {found.sets.back().data(), found.sets.back().size() + batch.size()};
@@ -68,13 +68,14 @@ std::size_t end_of_enclosing_message(Bytes body, std::size_t from, std::size_t a
   for (; from + smallest_with_records <= at; ++from) {
     const Bytes rest = body.subspan(from);
     const std::size_t size = possible_batch_size(rest);
-    if (from + size > at && rest[batch_magic_at] < 2 && key_and_value_fill_message(rest, size)) return from + size;
+    if (from + size > at && rest[batch_format::magic.at] < 2 && key_and_value_fill_message(rest, size))
+      return from + size;
   }
   return 0;
 }
 
 void search_everywhere(Bytes body, UnmatchedBatches& found) {
-  for (std::size_t at = 0, from = 0; at + batch_header_size <= body.size();) {
+  for (std::size_t at = 0, from = 0; at + batch_format::header_size <= body.size();) {
     if (!has_batch_header(body.subspan(at))) {
       ++at;
       continue;

@@ -6,9 +6,9 @@
 #include <cstring>
 #include <utility>
 
-#include "protocol/dump/typed_headers.h"
-#include "kparse/convert.h"
 #include "base/support/utf8_of.h"
+#include "kparse/convert.h"
+#include "protocol/dump/typed_headers.h"
 
 namespace kparse {
 namespace {

@@ -257,10 +257,10 @@ void write_entry_field(JsonWriter& out, const EntryField& f, BytesAs as) {
   if (!start.is_cut || options.records != RecordsAs::full) return;
   // Secrets are found only in whole records, and a topic without a name may be an internal one.
   const bool secret = !options.show_secrets && (is_internal_topic(topic) || (topic.empty() && start.magic == 2));
-  const bool in_records = start.magic == 2 && entry.size() >= batch_header_size;
+  const bool in_records = start.magic == 2 && entry.size() >= batch_format::header_size;
   constexpr int most_fields = 1000;
   int count = 0;
-  EntryFields fields(entry.subspan(in_records ? batch_header_size : 0), [&](const EntryField& f) {
+  EntryFields fields(entry.subspan(in_records ? batch_format::header_size : 0), [&](const EntryField& f) {
     if (count == 0) {
       out.key("cutFields");
       out.begin_array();

@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include "protocol/dump/record_match.h"
-#include "protocol/headers/amqp_value.h"
 #include "kparse/carriers.h"
 #include "kparse/text.h"
+#include "protocol/dump/record_match.h"
+#include "protocol/headers/amqp_value.h"
 
 namespace kparse {
 namespace {

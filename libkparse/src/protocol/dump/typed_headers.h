@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "protocol/headers/header_value.h"
 #include "kparse/records.h"
+#include "protocol/headers/header_value.h"
 
 namespace kparse {
 

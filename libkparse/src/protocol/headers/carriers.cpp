@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "protocol/headers/marks.h"
+#include "base/support/ascii.h"
 
 namespace kparse {
 
@@ -126,8 +127,6 @@ constexpr HeaderConvention header_names[] = {
 };
 static_assert(std::size(header_names) <= 64, "their positions are used as bits");
 
-constexpr char lower(char c) noexcept { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; }
-
 }  // namespace
 
 bool fits_pattern(std::string_view name, std::string_view pattern) noexcept {
@@ -135,7 +134,7 @@ bool fits_pattern(std::string_view name, std::string_view pattern) noexcept {
   if (open) pattern.remove_suffix(1);
   if (open ? name.size() < pattern.size() : name.size() != pattern.size()) return false;
   for (std::size_t i = 0; i < pattern.size(); ++i) {
-    if (lower(name[i]) != lower(pattern[i])) return false;
+    if (to_lower(name[i]) != to_lower(pattern[i])) return false;
   }
   return true;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "kparse/draft_headers.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse {
 
@@ -33,7 +34,5 @@ inline void write_draft_int(DraftForm form, std::int32_t v, Writer& out) noexcep
   if (form == DraftForm::tfile) return write_tfile_int(v, out);
   out.be(v);
 }
-
-inline constexpr std::size_t entry_overhead = 12;  ///< offset, size
 
 }  // namespace kparse

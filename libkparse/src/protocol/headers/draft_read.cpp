@@ -190,12 +190,12 @@ std::optional<DraftProfile> find_draft_profile(std::string_view name) noexcept {
 
 Error read_draft_message(Bytes entry, DraftProfile profile, DraftMessage& out) noexcept {
   out = {};
-  if (entry.size() < entry_overhead + draft_prefix) {
-    return {.code = Code::truncated, .limit = Limit::record, .need = entry_overhead + draft_prefix, .have = entry.size()};
+  if (entry.size() < log_overhead + draft_prefix) {
+    return {.code = Code::truncated, .limit = Limit::record, .need = log_overhead + draft_prefix, .have = entry.size()};
   }
   const std::int64_t offset = load_be<std::int64_t>(entry.data());
-  Error e = read_draft_body(entry.subspan(entry_overhead), profile, out);
-  if (e) e.offset += entry_overhead;
+  Error e = read_draft_body(entry.subspan(log_overhead), profile, out);
+  if (e) e.offset += log_overhead;
   out.offset = offset;
   return e;
 }

@@ -5,7 +5,6 @@
 #include "protocol/headers/draft.h"
 #include "kparse/header_register.h"
 #include "kparse/wrappers.h"
-#include "protocol/records/magic_two.h"
 
 namespace kparse {
 
@@ -76,17 +75,17 @@ bool DraftReader::int_keys() const noexcept {
 }
 
 MagicTwo tell_magic_two(Bytes entry, DraftProfile profile) noexcept {
-  if (entry.size() < 17 || entry[16] != 2) return MagicTwo::unknown;
-  const auto length = load_be<std::int32_t>(entry.data() + 8);
-  const bool fits = length >= smallest_batch;
-  if (length < 0 || static_cast<std::uint64_t>(length) > entry.size() - entry_overhead) {
-    if (entry.size() < 22) return MagicTwo::unknown;
-    return entry[21] == 0 ? MagicTwo::cut_batch : MagicTwo::not_batch;
+  if (entry.size() < batch_format::magic.end || batch_format::magic.read(entry) != 2) return MagicTwo::unknown;
+  const auto length = batch_format::batch_length.read(entry);
+  const bool fits = length >= smallest_length(2);
+  if (length < 0 || static_cast<std::uint64_t>(length) > entry.size() - log_overhead) {
+    if (entry.size() <= batch_format::attributes.at) return MagicTwo::unknown;
+    return entry[batch_format::attributes.at] == 0 ? MagicTwo::cut_batch : MagicTwo::not_batch;
   }
-  entry = entry.first(entry_overhead + static_cast<std::size_t>(length));
-  if (entry.size() < 17) return MagicTwo::unknown;
+  entry = entry.first(log_overhead + static_cast<std::size_t>(length));
+  if (entry.size() < batch_format::magic.end) return MagicTwo::unknown;
   if (fits && batch_crc_fits(entry)) return MagicTwo::batch;
-  if (draft_crc_fits(entry)) return MagicTwo::draft;
+  if (message_crc_fits(entry)) return MagicTwo::draft;
   if (fits && looks_like_batch(entry)) return MagicTwo::damaged_batch;
   DraftMessage m;
   return read_draft_message(entry, profile, m) ? MagicTwo::unknown : MagicTwo::damaged_draft;

@@ -27,13 +27,13 @@ std::size_t begin(const DraftMessage& m, std::uint8_t attributes, Writer& out) n
 }
 
 bool end(std::size_t at, Writer& out) noexcept {
-  const std::uint64_t size = out.size() - at - 12;
+  const std::uint64_t size = out.size() - at - log_overhead;
   if (!out.ok() || size > largest) {
     out.truncate(at);
     return false;
   }
-  out.patch_be(at + 8, static_cast<std::int32_t>(size));
-  out.patch_be(at + 12, crc32(out.view().subspan(at + 16)));
+  out.patch_be(at + message_format::message_size.at, static_cast<std::int32_t>(size));
+  out.patch_be(at + message_format::crc.at, crc32(out.view().subspan(at + message_format::crc.end)));
   return true;
 }
 

@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "kparse/convert.h"
 #include "protocol/decode/cut_records.h"
 #include "protocol/decode/error_text.h"
 #include "protocol/decode/read_fields.h"
 #include "protocol/decode/thread_programs.h"
-#include "kparse/convert.h"
 #include "protocol/records/first_batch.h"
 
 namespace kparse::detail {

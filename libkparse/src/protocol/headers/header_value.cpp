@@ -9,10 +9,10 @@
 #include <chrono>
 #include <cmath>
 
-#include "protocol/headers/amqp_value.h"
-#include "protocol/headers/marks.h"
 #include "kparse/convert.h"
 #include "kparse/text.h"
+#include "protocol/headers/amqp_value.h"
+#include "protocol/headers/marks.h"
 
 namespace kparse {
 namespace {

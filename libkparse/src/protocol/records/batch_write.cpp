@@ -3,19 +3,31 @@
 #include <algorithm>
 #include <limits>
 
-#include "kparse/crc.h"
+#include "base/wire/batch_header.h"
 #include "kparse/record_writer.h"
 
 namespace kparse {
 namespace {
 
 constexpr std::size_t largest = std::numeric_limits<std::int32_t>::max();
-constexpr std::size_t length_at = 8, crc_at = 17, checked_at = 21;  // in the batch
 
-void write_sized(Bytes b, std::optional<std::int32_t> length, Writer& out) noexcept {
-  out.varint(length.value_or(b.data() ? static_cast<std::int32_t>(b.size()) : -1));
-  out.bytes(b);
-}
+/// Writes the fields of record_format, with the wrong lengths that the caller has asked for.
+struct FieldWriter {
+  using Field = record_format::Field;
+  Writer& out;
+  const NewRecord& record;
+
+  bool int8(Field, std::uint8_t value) noexcept { return out.be(value), true; }
+  bool varint(Field, std::int32_t value) noexcept { return out.varint(value), true; }
+  bool varlong(Field, std::int64_t value) noexcept { return out.varlong(value), true; }
+  bool string(Field, Field, Bytes b) noexcept { return out.varint(static_cast<std::int32_t>(b.size())), out.bytes(b), true; }
+  bool bytes(Field, Field field, Bytes b) noexcept {
+    std::int32_t length = b.data() ? static_cast<std::int32_t>(b.size()) : -1;
+    if (field == Field::key) length = record.wrong.key_length.value_or(length);
+    if (field == Field::value) length = record.wrong.value_length.value_or(length);
+    return out.varint(length), out.bytes(b), true;
+  }
+};
 
 bool fits(const NewRecord& r) noexcept {
   if (r.key.size() > largest || r.value.size() > largest || r.headers.size() > largest) return false;
@@ -29,10 +41,10 @@ std::int64_t minus(std::int64_t a, std::int64_t b) noexcept {  // wraps, as Java
 
 std::int16_t attributes_of(const NewBatch& b) noexcept {
   int a = static_cast<int>(b.codec);
-  if (b.timestamp_type == TimestampType::LogAppendTime) a |= 8;
-  if (b.transactional) a |= 16;
-  if (b.control) a |= 32;
-  if (b.delete_horizon) a |= 64;
+  if (b.timestamp_type == TimestampType::LogAppendTime) a |= batch_format::timestamp_type_bit;
+  if (b.transactional) a |= batch_format::transactional_bit;
+  if (b.control) a |= batch_format::control_bit;
+  if (b.delete_horizon) a |= batch_format::delete_horizon_bit;
   return static_cast<std::int16_t>(a);
 }
 
@@ -45,16 +57,16 @@ void RecordWriter::add_record(const NewRecord& record, std::int64_t offset) noex
   const std::int64_t base =
       batch_.delete_horizon ? *batch_.delete_horizon : batch_.base_timestamp.value_or(base_timestamp_);
   const std::size_t at = records_.reserve_uvarint();
-  records_.be(record.attributes);
-  records_.varlong(record.wrong.timestamp_delta.value_or(minus(record.timestamp, base)));
-  records_.varint(record.wrong.offset_delta.value_or(static_cast<std::int32_t>(offset_delta)));
-  write_sized(record.key, record.wrong.key_length, records_);
-  write_sized(record.value, record.wrong.value_length, records_);
-  records_.varint(record.wrong.header_count.value_or(static_cast<std::int32_t>(record.headers.size())));
-  for (const RecordHeader& h : record.headers) {
-    records_.varint(static_cast<std::int32_t>(h.name.size()));
-    records_.text(h.name);
-    write_sized(h.value, {}, records_);
+  FieldWriter io{records_, record};
+  auto attributes = static_cast<std::uint8_t>(record.attributes);
+  std::int64_t time = record.wrong.timestamp_delta.value_or(minus(record.timestamp, base));
+  std::int32_t delta = record.wrong.offset_delta.value_or(static_cast<std::int32_t>(offset_delta));
+  std::int32_t count = record.wrong.header_count.value_or(static_cast<std::int32_t>(record.headers.size()));
+  Bytes key = record.key, value = record.value;
+  record_format::fields(io, attributes, time, delta, key, value, count);
+  for (RecordHeader h : record.headers) {
+    key = {reinterpret_cast<const std::uint8_t*>(h.name.data()), h.name.size()};
+    record_format::header(io, key, h.value);
   }
   const std::size_t size = records_.size() - at - 1;
   if (size > largest) return fail(Code::tooLarge);
@@ -70,26 +82,27 @@ Error RecordWriter::finish_batch(Scratch& scratch, Writer& out) noexcept {
   const std::int64_t latest = appended ? batch_.log_append_time : max_timestamp_;
 
   const std::size_t at = out.size();
-  out.be(batch_.base_offset);
-  out.be(std::int32_t{0});
-  out.be(batch_.partition_leader_epoch);
-  out.be(batch_.wrong.magic.value_or(2));
-  out.be(std::uint32_t{0});
-  out.be(batch_.wrong.attributes.value_or(attributes_of(batch_)));
-  out.be(batch_.last_offset_delta.value_or(static_cast<std::int32_t>(last_delta)));
-  out.be(base);
-  out.be(batch_.max_timestamp.value_or(latest));
-  out.be(batch_.producer_id);
-  out.be(batch_.producer_epoch);
-  out.be(batch_.base_sequence);
-  out.be(batch_.wrong.count.value_or(count_));
+  static constexpr std::uint8_t blank[batch_format::header_size] = {};
+  out.bytes(blank);
+  const auto put = [&]<class Field>(Field, typename Field::Type value) { out.patch_be(at + Field::at, value); };
+  put(batch_format::base_offset, batch_.base_offset);
+  put(batch_format::partition_leader_epoch, batch_.partition_leader_epoch);
+  put(batch_format::magic, static_cast<std::uint8_t>(batch_.wrong.magic.value_or(2)));
+  put(batch_format::attributes, batch_.wrong.attributes.value_or(attributes_of(batch_)));
+  put(batch_format::last_offset_delta, batch_.last_offset_delta.value_or(static_cast<std::int32_t>(last_delta)));
+  put(batch_format::base_timestamp, base);
+  put(batch_format::max_timestamp, batch_.max_timestamp.value_or(latest));
+  put(batch_format::producer_id, batch_.producer_id);
+  put(batch_format::producer_epoch, batch_.producer_epoch);
+  put(batch_format::base_sequence, batch_.base_sequence);
+  put(batch_format::records_count, batch_.wrong.count.value_or(count_));
   if (records_.size() > 0)  // emptied by compaction: not even an empty stream of the codec
     if (const Error e = compress(batch_.codec, records_.view(), scratch, out, batch_.compression)) return e;
-  const std::size_t size = out.size() - at - length_at - 4;
+  const std::size_t size = out.size() - at - log_overhead;
   if (size > largest) return {.code = Code::tooLarge, .limit = Limit::batch, .need = largest, .have = size};
   if (!out.ok()) return {};
-  out.patch_be(at + length_at, batch_.wrong.length.value_or(static_cast<std::int32_t>(size)));
-  out.patch_be(at + crc_at, crc32c(out.view().subspan(at + checked_at)) ^ batch_.wrong.crc_xor);
+  put(batch_format::batch_length, batch_.wrong.length.value_or(static_cast<std::int32_t>(size)));
+  put(batch_format::crc, crc32c(out.view().subspan(at + batch_format::crc.end)) ^ batch_.wrong.crc_xor);
   return {};
 }
 

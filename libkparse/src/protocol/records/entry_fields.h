@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: MIT
 // Splits a batch, a record or an old message into its fields, as far as its bytes go. Nothing is verified.
-// Source: Kafka's documentation, "Record Batch" and "Old Message Format".
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <span>
 #include <string_view>
 #include <utility>
 
-#include "kparse/bytes.h"
-#include "kparse/varint.h"
-#include "base/wire/batch_header.h"
+#include "protocol/records/record_cursor.h"
 
 namespace kparse {
 
@@ -35,87 +33,75 @@ class EntryFields {
 
   /// With a negative `magic`, only the fields that all formats share.
   bool header(int magic) {
-    using Fixed = std::pair<std::string_view, std::size_t>;
-    static constexpr Fixed batch[] = {
-        {"baseOffset", 8},   {"batchLength", 4}, {"partitionLeaderEpoch", 4}, {"magic", 1},
-        {"crc", 4},          {"attributes", 2},  {"lastOffsetDelta", 4},      {"baseTimestamp", 8},
-        {"maxTimestamp", 8}, {"producerId", 8},  {"producerEpoch", 2},        {"baseSequence", 4},
-        {"count", 4}};
-    static constexpr Fixed message[] = {{"offset", 8}, {"messageSize", 4}, {"crc", 4},
-                                        {"magic", 1},  {"attributes", 1},  {"timestamp", 8}};
-    std::span<const Fixed> fields = batch;
+    std::span<const FixedField> fields = batch_format::fields;
     if (magic < 0) fields = fields.first(2);
-    if (magic == 0 || magic == 1) fields = std::span(message).first(magic == 0 ? 5 : 6);
-    return std::ranges::all_of(fields, [this](const Fixed& f) { return number(f.first, f.second); }) && magic >= 0;
+    if (magic == 0 || magic == 1) fields = std::span(message_format::fields).first(magic == 0 ? 5 : 6);
+    for (const FixedField& field : fields) {
+      if (rest_.size() < field.size) return false;
+      const Bytes encoded = take(field.size);
+      std::uint64_t bits = encoded[0] >= 0x80 && field.name != "crc" ? UINT64_MAX : 0;
+      for (const std::uint8_t byte : encoded) bits = bits << 8 | byte;
+      report_({output_name(field), encoded, static_cast<std::int64_t>(bits)});
+    }
+    return magic >= 0;
   }
 
   /// What follows the header in formats 0 and 1.
-  bool key_and_value() { return data("key", 4) && data("value", 4); }
+  bool key_and_value() {
+    return std::ranges::all_of(std::array{"key", "value"}, [this](const char* name) {
+      return rest_.size() >= 4 && data(name, 4, load_be<std::int32_t>(rest_.data()));
+    });
+  }
 
   /// Also false if the record's length is wrong.
   bool record() {
-    if (!number("length", varint)) return false;
-    const std::int64_t length = value_;
-    const std::int64_t before = std::ssize(rest_);
-    if (!number("attributes", 1) || !number("timestampDelta", varint) || !number("offsetDelta", varint) ||
-        !data("key", varint) || !data("value", varint) || !number("headerCount", varint))
-      return false;
-    for (std::int64_t left = value_; left > 0; --left)
-      if (!data("header key", varint) || !data("header value", varint)) return false;
-    return before - std::ssize(rest_) == length;
+    // By RecordField::Kind. Data is reported together with its length.
+    static constexpr std::string_view names[] = {
+        "length", "attributes", "timestampDelta", "offsetDelta", "key", "",
+        "value",  "",           "headerCount",    "header key",  "",    "header value",
+        "",       "end"};
+    return RecordCursor(rest_, 0,
+                        [this](const RecordField& f) {
+                          const auto index = static_cast<std::size_t>(f.kind);
+                          if (names[index].empty()) return;
+                          const bool is_int8 = f.kind == RecordField::Kind::attributes;
+                          if (names[index + 1].empty())
+                            data(names[index], f.bytes.size(), f.number);
+                          else
+                            report_({names[index], take(f.bytes.size()),
+                                     is_int8 ? static_cast<std::int8_t>(f.number) : f.number});
+                        })
+        .read_leniently();
   }
 
   /// The size of the next record with its length, or 0 unless all of it is there.
-  [[nodiscard]] std::size_t whole_record_size() noexcept {
-    const std::size_t width = peek(varint);
-    return width > 0 && value_ > 0 && value_ <= std::ssize(rest_.subspan(width))
-               ? width + static_cast<std::size_t>(value_)
-               : 0;
+  [[nodiscard]] std::size_t whole_record_size() const noexcept {
+    const std::uint8_t* const end = rest_.data() + rest_.size();
+    std::int64_t length = 0;
+    const std::uint8_t* const body = rest_.empty() ? nullptr : read_varlong(rest_.data(), end, length);
+    return body && length > 0 && length <= end - body ? static_cast<std::size_t>(body - rest_.data() + length) : 0;
   }
   void skip_whole_records() noexcept {
     while (const std::size_t size = whole_record_size()) take(size);
   }
 
  private:
-  static constexpr std::size_t varint = 0;  ///< In place of a width.
-
-  /// Reads a number into `value_`. Returns its width, or 0 if it is not there.
-  std::size_t peek(std::size_t width) noexcept {
-    if (rest_.empty() || rest_.size() < width) return 0;
-    if (width == varint) {
-      const std::uint8_t* const end = read_varlong(rest_.data(), rest_.data() + rest_.size(), value_);
-      return end == nullptr ? 0 : static_cast<std::size_t>(end - rest_.data());
-    }
-    std::uint64_t bits = rest_[0] >= 0x80 ? UINT64_MAX : 0;
-    for (const std::uint8_t byte : rest_.first(width)) bits = bits << 8 | byte;
-    value_ = static_cast<std::int64_t>(bits);
-    return width;
-  }
-
   Bytes take(std::size_t size) noexcept {
     const Bytes taken = rest_.first(size);
     rest_ = rest_.subspan(size);
     return taken;
   }
 
-  bool number(std::string_view name, std::size_t width) {
-    width = peek(width);
-    if (width > 0) report_({name, take(width), name == "crc" ? value_ & 0xffffffff : value_});
-    return width > 0;
-  }
-
-  bool data(std::string_view name, std::size_t width) {
-    width = peek(width);
-    if (width == 0) return false;
-    const auto size = std::clamp<std::int64_t>(value_, 0, std::ssize(rest_.subspan(width)));
+  /// Reports a length of `width` bytes, and as much of its data as is there.
+  bool data(std::string_view name, std::size_t width, std::int64_t length) {
+    const auto size = std::clamp<std::int64_t>(length, 0, std::ssize(rest_.subspan(width)));
     const Bytes encoded = take(width + static_cast<std::size_t>(size));
-    report_({name, encoded, value_, true, encoded.subspan(width)});
-    return value_ <= size;
+    report_({name, encoded, length, true, encoded.subspan(width)});
+    return length <= size;
   }
 
   Bytes rest_;
   std::function<void(const EntryField&)> report_;
-  std::int64_t value_ = 0;
 };
 
 /// What the start of a batch or message says about its layout.
@@ -127,13 +113,14 @@ struct EntryStart {
 
   /// `missing` is how many bytes the record set lacks after `bytes`.
   EntryStart(Bytes bytes, std::uint64_t missing) noexcept {
-    if (bytes.size() < batch_length_end) return;
-    const std::int64_t lacks =
-        std::int64_t{load_be<std::int32_t>(&bytes[batch_length_at])} - std::ssize(bytes.subspan(batch_length_end));
-    if (bytes.size() > batch_magic_at) magic = bytes[batch_magic_at];
-    const std::size_t codec_at = magic == 2 ? 22 : 17;
-    if (bytes.size() > codec_at) codec = bytes[codec_at] & 0x87;
-    const bool unused_attributes = magic == 2 && bytes.size() > 21 && bytes[21] != 0;
+    if (bytes.size() < log_overhead) return;
+    const std::int64_t lacks = batch_format::batch_length.read(bytes) - std::ssize(bytes.subspan(log_overhead));
+    if (bytes.size() >= batch_format::magic.end) magic = batch_format::magic.read(bytes);
+    // The bytes may end inside the attributes, whose last byte has the codec.
+    const FixedField attributes = magic == 2 ? FixedField(batch_format::attributes) : message_format::attributes;
+    const std::size_t codec_at = attributes.at + attributes.size - 1;
+    if (bytes.size() > codec_at) codec = bytes[codec_at] & (batch_format::unused_bits | batch_format::compression_bits);
+    const bool unused_attributes = magic == 2 && bytes.size() > attributes.at && bytes[attributes.at] != 0;
     is_cut =
         lacks > 0 && static_cast<std::uint64_t>(lacks) <= missing && magic <= 2 && codec <= 4 && !unused_attributes;
   }

@@ -16,25 +16,25 @@ struct Found {
 Error bad_size(std::int32_t size, std::uint64_t at, std::uint64_t left) noexcept {
   return {.code = Code::badLength,
           .limit = Limit::batch,
-          .offset = at + 8,
+          .offset = at + message_format::message_size.at,
           .need = static_cast<std::uint64_t>(std::int64_t{size}),
-          .have = left - entry_overhead};
+          .have = left - log_overhead};
 }
 
 /// Offsets are relative to that of the last message, so that has to be known first. Looks at the sizes only.
 Found look_ahead(Bytes data) noexcept {
   Found found;
-  for (std::uint64_t at = 0; data.size() - at >= entry_overhead;) {
+  for (std::uint64_t at = 0; data.size() - at >= log_overhead;) {
     const std::uint64_t left = data.size() - at;
-    const auto size = load_be<std::int32_t>(data.data() + at + 8);
-    if (size < smallest_message) {
+    const auto size = message_format::message_size.read(data.subspan(at));
+    if (size < smallest_length(0)) {
       found.error = bad_size(size, at, left);
       break;
     }
-    if (static_cast<std::uint64_t>(size) > left - entry_overhead) break;
+    if (static_cast<std::uint64_t>(size) > left - log_overhead) break;
     found.last_offset = load_be<std::int64_t>(data.data() + at);
     ++found.count;
-    at += entry_overhead + static_cast<std::uint64_t>(size);
+    at += log_overhead + static_cast<std::uint64_t>(size);
   }
   return found;
 }
@@ -83,22 +83,22 @@ bool next_inner(InnerSet& set, Batch& batch, Record& record) noexcept {
     set.at = 0;
     return false;
   };
-  if (left < entry_overhead) {
+  if (left < log_overhead) {
     return stop(
-        {.code = Code::truncated, .limit = Limit::batch, .offset = set.at, .need = entry_overhead, .have = left});
+        {.code = Code::truncated, .limit = Limit::batch, .offset = set.at, .need = log_overhead, .have = left});
   }
-  const auto size = load_be<std::int32_t>(at + 8);
-  if (size < smallest_message) return stop(bad_size(size, set.at, left));
+  const auto size = message_format::message_size.read({at, left});
+  if (size < smallest_length(0)) return stop(bad_size(size, set.at, left));
   const auto length = static_cast<std::uint64_t>(size);
-  if (length > left - entry_overhead) {
+  if (length > left - log_overhead) {
     return stop({.code = Code::truncated,
                  .limit = Limit::batch,
-                 .offset = set.at + entry_overhead,
+                 .offset = set.at + log_overhead,
                  .need = length,
-                 .have = left - entry_overhead});
+                 .have = left - log_overhead});
   }
-  const Bytes body = set.data.subspan(set.at + entry_overhead, length);
-  const std::uint64_t body_at = set.at + entry_overhead;
+  const Bytes body = set.data.subspan(set.at + log_overhead, length);
+  const std::uint64_t body_at = set.at + log_overhead;
   LegacyMessage message;
   DraftRecord draft;
   if (set.draft && body[4] == 2) {
@@ -111,7 +111,7 @@ bool next_inner(InnerSet& set, Batch& batch, Record& record) noexcept {
   } else if (const Error e = read_message(body, body_at, message)) {
     return stop(e);
   }
-  if (message.attributes & 7) {  // compressed once more: Kafka allows one level
+  if (message.attributes & batch_format::compression_bits) {  // compressed once more: Kafka allows one level
     return stop({.code = Code::badValue, .limit = Limit::record, .offset = body_at + 5, .have = message.attributes});
   }
   if (message.surplus > 0 && !set.error) {
@@ -131,13 +131,13 @@ bool next_inner(InnerSet& set, Batch& batch, Record& record) noexcept {
   record.header_count = draft.header_count;
   record.headers = draft.headers;
   record.index = set.index++;
-  set.at += entry_overhead + length;
+  set.at += log_overhead + length;
   return true;
 }
 
 void add_draft_headers(Bytes entries, const Batch& batch, const RecordOptions& options, Record& record) noexcept {
   DraftRecord m;
-  const Bytes body = entries.subspan(batch.position + entry_overhead, static_cast<std::size_t>(batch.batch_length));
+  const Bytes body = entries.subspan(batch.position + log_overhead, static_cast<std::size_t>(batch.batch_length));
   if (!options.draft || options.draft->read(body, 0, m)) return;  // read_entry has told what is wrong
   record.header_count = m.header_count;
   record.headers = m.headers;

@@ -38,7 +38,7 @@ Error read_message(Bytes body, std::uint64_t base, LegacyMessage& out) noexcept 
   if (out.magic > 1) return {.code = Code::unknownMagic, .limit = Limit::record, .offset = base + 4, .have = out.magic};
   std::size_t at = 6;
   if (out.magic == 1) {
-    if (body.size() < static_cast<std::size_t>(smallest_message1)) {
+    if (body.size() < static_cast<std::size_t>(smallest_length(1))) {
       return {
           .code = Code::badLength, .limit = Limit::record, .offset = base, .need = body.size(), .have = body.size()};
     }

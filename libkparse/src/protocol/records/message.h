@@ -4,14 +4,10 @@
 
 #include <cstdint>
 
-#include "kparse/bytes.h"
+#include "base/wire/batch_header.h"
 #include "kparse/error.h"
 
 namespace kparse {
-
-inline constexpr std::uint64_t entry_overhead = 12;    // offset, size
-inline constexpr std::int32_t smallest_message = 14;   // magic 0: CRC, magic, attributes, two lengths
-inline constexpr std::int32_t smallest_message1 = 22;  // and a timestamp
 
 struct LegacyMessage {
   std::uint32_t crc = 0;
@@ -23,7 +19,7 @@ struct LegacyMessage {
 };
 
 /// The first fields are set as far as they are there, whatever the answer. `body` begins with the CRC and has at least
-/// smallest_message bytes; `base` is added to an error's offset.
+/// smallest_length(0) bytes; `base` is added to an error's offset.
 [[nodiscard]] Error read_message(Bytes body, std::uint64_t base, LegacyMessage& out) noexcept;
 
 /// Does the stored CRC fit?

@@ -5,11 +5,12 @@
 #include <limits>
 
 #include "protocol/records/message_write.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse {
 namespace {
 
-constexpr std::int8_t append_time = 8;
+constexpr std::int8_t append_time = batch_format::timestamp_type_bit;
 
 bool for_batches_only(const NewBatch& b) noexcept {
   return b.transactional || b.control || b.delete_horizon || b.producer_id != -1;

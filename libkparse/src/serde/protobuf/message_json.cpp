@@ -8,9 +8,9 @@
 
 #include <algorithm>
 
+#include "base/wire/proto_wire.h"
 #include "kparse/text.h"
 #include "serde/avro_logical.h"
-#include "base/wire/proto_wire.h"
 
 namespace kparse::serde {
 namespace {

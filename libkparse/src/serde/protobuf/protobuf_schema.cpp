@@ -5,11 +5,11 @@
 
 #include <google/protobuf/descriptor.pb.h>
 
+#include "base/wire/proto_wire.h"
 #include "kparse/varint.h"
 #include "kparse/wrappers.h"
 #include "serde/protobuf/descriptors.h"
 #include "serde/protobuf/message_json.h"
-#include "base/wire/proto_wire.h"
 
 namespace kparse::serde {
 namespace {

@@ -63,7 +63,7 @@ bool begins_fetch_response(Bytes b) {
   // The body begins with a throttle time of less than a minute.
   if (b.size() < header + 2 || b[header] != 0 || b[header + 1] != 0 || load_be<std::int32_t>(&b[4]) < 0) return false;
   const auto size = load_be<std::uint32_t>(b.data());
-  if (size < batch_header_size || size > largest_response) return false;
+  if (size < batch_format::header_size || size > largest_response) return false;
   const Bytes body = b.first(std::min<std::size_t>(b.size(), size + 4)).subspan(header);
   const ResponseLayout layout = find_response_layout(body, size - 4);
   int version = 0;

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <string_view>
 
-#include "stream/frame/sasl.h"
 #include "kparse/connection.h"
+#include "stream/frame/sasl.h"
 
 namespace kparse {
 

@@ -6,6 +6,7 @@
 #include "stream/frame/fit.h"
 #include "stream/frame/guess.h"
 #include "stream/frame/seek.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::frame {
 
@@ -27,13 +28,18 @@ std::int32_t id_of(Bytes from) noexcept { return load_be<std::int32_t>(from.data
 /// What ends a Fetch answer leads to the next one, too: the size of the records before the upper half of their first offset,
 /// which reads as id 0; and the size of the last batch before its leader epoch. Source: DefaultRecordBatch of Kafka.
 bool is_record_data(Bytes from) noexcept {
+  using namespace batch_format;
   const std::uint64_t size = load_be<std::uint32_t>(from.data());
-  if (id_of(from) == 0 && from.size() > 20) {
-    const std::uint64_t length = load_be<std::uint32_t>(from.data() + 12);
-    if (from[20] <= 2 && length >= 14 && length + 12 <= size) return true;
+  if (const Bytes batch = from.subspan(4); id_of(from) == 0 && batch.size() >= magic.end) {
+    const std::size_t declared = declared_batch_size(batch);
+    if (declared > 0 && declared <= size) return true;
   }
-  if (from.size() < 53 || size < 49 || from[8] != 2 || load_be<std::uint16_t>(from.data() + 13) >= 256) return false;
-  const std::int64_t last = load_be<std::int32_t>(from.data() + 15), count = load_be<std::int32_t>(from.data() + 49);
+  constexpr std::size_t before = batch_length.at;  // `from` starts at the batch's length.
+  if (from.size() < header_size - before || size < smallest_length(2) || from[magic.at - before] != 2 ||
+      from[attributes.at - before] != 0)
+    return false;
+  const std::int64_t last = load_be<std::int32_t>(&from[last_offset_delta.at - before]);
+  const std::int64_t count = load_be<std::int32_t>(&from[records_count.at - before]);
   return last >= 0 && count > 0 && count <= last + 1;
 }
 

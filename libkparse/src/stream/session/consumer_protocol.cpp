@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "protocol/decode/fit.h"
 #include "kparse/node.h"
+#include "protocol/decode/fit.h"
 
 namespace kparse {
 namespace {

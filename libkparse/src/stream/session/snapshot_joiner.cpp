@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: MIT
 #include "stream/session/snapshot_joiner.h"
+#include "base/wire/batch_header.h"
 
 #include <algorithm>
 
 namespace kparse {
 namespace {
 
-constexpr std::size_t prefix = 12;      // base offset and length
-constexpr std::int32_t least_length = 14;  // of the smallest entry of any format
-
 /// Size of the batch that begins here, 0 when that isn't one.
 std::size_t batch_size(const std::uint8_t* at) noexcept {
-  const auto length = load_be<std::int32_t>(at + 8);
-  return length < least_length ? 0 : prefix + static_cast<std::size_t>(length);
+  const auto length = batch_format::batch_length.read({at, log_overhead});
+  return length < smallest_length(0) ? 0 : log_overhead + static_cast<std::size_t>(length);
 }
 
 }  // namespace
@@ -42,7 +40,7 @@ SnapshotJoiner::Step SnapshotJoiner::complete_tail(Bytes& rest) {
     rest = rest.subspan(n);
     return tail_.size() == up_to;
   };
-  if (tail_.size() < prefix && !take(prefix)) return Step::wanting;
+  if (tail_.size() < log_overhead && !take(log_overhead)) return Step::wanting;
   const std::size_t size = batch_size(tail_.data());
   if (size == 0 || size > max_batch) {
     lose();
@@ -53,7 +51,7 @@ SnapshotJoiner::Step SnapshotJoiner::complete_tail(Bytes& rest) {
 
 std::size_t SnapshotJoiner::whole_batches(Bytes b) noexcept {
   std::size_t at = 0;
-  while (b.size() - at >= prefix) {
+  while (b.size() - at >= log_overhead) {
     const std::size_t size = batch_size(b.data() + at);
     if (size == 0 || size > b.size() - at) break;
     at += size;
@@ -62,7 +60,7 @@ std::size_t SnapshotJoiner::whole_batches(Bytes b) noexcept {
 }
 
 bool SnapshotJoiner::keep(Bytes rest) {
-  const std::size_t size = rest.size() >= prefix ? batch_size(rest.data()) : prefix;
+  const std::size_t size = rest.size() >= log_overhead ? batch_size(rest.data()) : log_overhead;
   if (size == 0 || size > max_batch) {
     lose();
     return false;

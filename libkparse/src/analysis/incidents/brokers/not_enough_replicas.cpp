@@ -4,9 +4,9 @@
 #include "analysis/common/topic_index.h"
 #include "analysis/incidents/detector.h"
 #include "kparse/enums.h"
+#include "model/cluster/topics.h"
 #include "model/error_code.h"
 #include "model/producers/producers.h"
-#include "model/cluster/topics.h"
 
 namespace kparse::analysis::incidents::not_enough_replicas {
 namespace {

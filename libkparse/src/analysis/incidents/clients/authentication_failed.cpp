@@ -2,8 +2,8 @@
 // authentication-failed: a broker rejects a client's SASL credentials or mechanism, with an error code or by closing
 // the connection. One failure is enough, because a retry does not cure it.
 #include "analysis/incidents/detector.h"
-#include "kparse/enums.h"
 #include "checks/lint/errors/error_severity.h"
+#include "kparse/enums.h"
 #include "model/error_code.h"
 
 namespace kparse::analysis::incidents::authentication_failed {

@@ -7,11 +7,11 @@
 #include "analysis/incidents/clients/failure_samples.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/work/signals.h"
-#include "kparse/enums.h"
 #include "checks/lint/errors/error_severity.h"
-#include "model/error_code.h"
-#include "model/core/failures.h"
+#include "kparse/enums.h"
 #include "model/consumers/offsets.h"
+#include "model/core/failures.h"
+#include "model/error_code.h"
 #include "model/producers/producers.h"
 
 namespace kparse::analysis::incidents::failing_requests {

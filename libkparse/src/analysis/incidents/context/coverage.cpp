@@ -2,8 +2,8 @@
 // Counts what the measures had to work with, so that an all-clear can say what it rests on.
 #include "analysis/common/broker_speed.h"
 #include "analysis/incidents/detector.h"
-#include "model/network/estimates.h"
 #include "model/consumers/readers.h"
+#include "model/network/estimates.h"
 
 namespace kparse::analysis::incidents::coverage {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "analysis/incidents/detector.h"
 #include "model/cluster/node_facts.h"
-#include "model/network/referrals.h"
 #include "model/cluster/routing.h"
+#include "model/network/referrals.h"
 
 namespace kparse::analysis::incidents::identities {
 namespace {

@@ -2,8 +2,8 @@
 // Lists reassignments, leader elections and rolling deploys as normal operations. It finds no incident.
 #include "model/cluster/operations.h"
 #include "analysis/incidents/detector.h"
-#include "model/error_code.h"
 #include "model/cluster/partitions.h"
+#include "model/error_code.h"
 #include "model/network/proxy_notes.h"
 
 namespace kparse::analysis::incidents::operations {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // unreachable: a response sends a client to an address, and nobody ever gets through there. If the broker may just be
-// down, the incident of that outage only mentions the address. model/network/referrals.cpp has the thresholds, also for lint.
+// down, the incident of that outage only mentions the address. model/network/referrals.cpp has the thresholds, also for
+// lint.
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/network/addresses.h"

@@ -6,8 +6,8 @@
 
 #include "analysis/incidents/detector.h"
 #include "kparse/api_key.h"
-#include "model/network/estimates.h"
 #include "model/consumers/offsets.h"
+#include "model/network/estimates.h"
 #include "model/network/tcp.h"
 
 namespace kparse::analysis::incidents::consumer_stopped {

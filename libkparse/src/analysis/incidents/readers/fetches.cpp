@@ -4,8 +4,8 @@
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/readers/backlog.h"
 #include "analysis/incidents/readers/reader.h"
-#include "model/consumers/readers.h"
 #include "model/cluster/replicas.h"
+#include "model/consumers/readers.h"
 #include "model/core/sweeps.h"
 #include "model/network/tcp.h"
 

@@ -3,9 +3,9 @@
 // group commits a far lower offset without an error, the cause is consumer-lag.
 #include "analysis/incidents/detector.h"
 #include "checks/lint/errors/error_severity.h"
-#include "model/error_code.h"
 #include "model/consumers/offsets.h"
 #include "model/consumers/readers.h"
+#include "model/error_code.h"
 
 namespace kparse::analysis::incidents::offset_resets {
 namespace {

@@ -2,8 +2,8 @@
 // rebalance-storm: the same consumer leaves its group and joins it again, over and over. Its member id changes, so it
 // is followed by host and client id. Many rebalances in a row count too, with low confidence.
 #include "analysis/incidents/detector.h"
-#include "model/error_code.h"
 #include "model/consumers/groups.h"
+#include "model/error_code.h"
 
 namespace kparse::analysis::incidents::rebalance_storm {
 namespace {

@@ -7,16 +7,17 @@
 #include <utility>
 
 #include "analysis/common/topic_index.h"
-#include "analysis/report/report.h"
-#include "protocol/dump/record_match.h"
-#include "kparse/payload.h"
-#include "kparse/schema.h"
-#include "model/producers/header_support.h"
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/render/human.h"
 #include "analysis/render/sort_rows.h"
+#include "analysis/report/report.h"
+#include "base/support/ascii.h"
 #include "base/support/extract_inputs.h"
 #include "base/support/url.h"
+#include "kparse/payload.h"
+#include "kparse/schema.h"
+#include "model/producers/header_support.h"
+#include "protocol/dump/record_match.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -65,7 +66,7 @@ void note_spellings(HeaderUse& use, const TopicUse& topic) {
   for (const ClientUse& client : topic.clients) {
     for (const auto& [name, header] : client.headers) {
       std::string lower = name;
-      for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+      for (char& c : lower) c = to_lower(c);
       by_lower_case[lower][name].merge(ClientHeaderRow(header));
     }
   }

@@ -12,9 +12,9 @@
 
 #include "analysis/common/check_result.h"
 #include "analysis/common/describe.h"
+#include "analysis/render/page.h"
 #include "kparse/analysis/render.h"
 #include "kparse/analysis/summary.h"
-#include "analysis/render/page.h"
 
 namespace kparse::analysis::report {
 

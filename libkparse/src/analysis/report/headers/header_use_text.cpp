@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/render/sort_rows.h"
 #include "analysis/report/headers/header_use.h"
 #include "analysis/report/missing_records.h"
 #include "analysis/report/text_parts.h"
-#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "kparse/framing.h"
 #include "checks/lint/records/batch_rule.h"
+#include "kparse/framing.h"
 
 namespace kparse::lint {
 namespace {

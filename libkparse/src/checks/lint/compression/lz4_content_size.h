@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "kparse/compress.h"
 #include "checks/lint/compression/lz4_frame.h"
+#include "kparse/compress.h"
 
 namespace kparse::lint {
 

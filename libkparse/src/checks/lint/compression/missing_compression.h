@@ -7,10 +7,10 @@
 #include <charconv>
 #include <string>
 
+#include "checks/lint/engine/rule.h"
+#include "checks/lint/text/settings.h"
 #include "kparse/api_key.h"
 #include "kparse/compress.h"
-#include "checks/lint/text/settings.h"
-#include "checks/lint/engine/rule.h"
 
 namespace kparse::lint {
 

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <string>
 
-#include "checks/lint/text/settings.h"
 #include "checks/lint/engine/text.h"
+#include "checks/lint/text/settings.h"
 
 namespace kparse::lint {
 

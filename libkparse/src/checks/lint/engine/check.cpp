@@ -6,10 +6,10 @@
 #include <iterator>
 #include <ostream>
 
+#include "checks/lint/engine/checker.h"
+#include "kparse/api_key.h"
 #include "stream/frame/fit.h"
 #include "stream/frame/produce_acks.h"
-#include "kparse/api_key.h"
-#include "checks/lint/engine/checker.h"
 
 namespace kparse {
 namespace {

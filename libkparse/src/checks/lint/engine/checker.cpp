@@ -6,13 +6,14 @@
 #include <functional>
 #include <map>
 
-#include "stream/frame/fit.h"
-#include "stream/frame/produce_acks.h"
+#include "base/wire/batch_header.h"
+#include "checks/lint/engine/engine.h"
+#include "checks/lint/engine/strictness.h"
 #include "kparse/api_key.h"
 #include "kparse/check.h"
 #include "kparse/convert.h"
-#include "checks/lint/engine/strictness.h"
-#include "checks/lint/engine/engine.h"
+#include "stream/frame/fit.h"
+#include "stream/frame/produce_acks.h"
 
 namespace kparse::lint {
 namespace {
@@ -250,10 +251,10 @@ void Playback::report_unknown(Bytes bytes, int api_key, int version) {
 }
 
 void Playback::records(Bytes bytes, Via via) {
-  constexpr std::size_t magic_at = 16;
+  using namespace message_format;
   // The last versions that allow the older formats, and versions that allow zstd and still name their topics.
-  const bool legacy =
-      bytes.size() > magic_at && bytes[magic_at] < 2 && load_be<std::uint32_t>(&bytes[8]) <= bytes.size();
+  const bool legacy = bytes.size() >= magic.end && magic.read(bytes) < 2 &&
+                      static_cast<std::uint32_t>(message_size.read(bytes)) <= bytes.size();
   const int version = via != Via::produce ? 12 : legacy ? 2 : 9;
   Observer& events = model_.events();
   const RecordsSeen field{.via = via, .topic = {.name = "input"}, .partition = 0, .records = bytes};

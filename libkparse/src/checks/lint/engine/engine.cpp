@@ -6,9 +6,9 @@
 
 #include "checks/lint/engine/engine.h"
 
-#include "kparse/api_key.h"
-#include "checks/lint/engine/tallies.h"
 #include "checks/lint/engine/injected.h"
+#include "checks/lint/engine/tallies.h"
+#include "kparse/api_key.h"
 
 namespace kparse::lint {
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-#include "checks/lint/records/compaction.h"
+#include "base/support/extract_comments.h"
 #include "checks/lint/connections/header_tags.h"
 #include "checks/lint/engine/audience.h"
 #include "checks/lint/engine/finding_table.h"
@@ -17,8 +17,8 @@
 #include "checks/lint/passes/body_pass.h"
 #include "checks/lint/passes/diagnoses.h"
 #include "checks/lint/passes/record_pass.h"
+#include "checks/lint/records/compaction.h"
 #include "model/network/proxy_notes.h"
-#include "base/support/extract_comments.h"
 
 namespace kparse::lint {
 

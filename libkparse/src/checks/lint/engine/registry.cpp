@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "base/support/ascii.h"
+
 namespace kparse::lint {
 
 #define KPARSE_RULE_NAME(name)       \
@@ -15,16 +17,10 @@ namespace kparse::lint {
 
 namespace {
 
-char lower(char c) noexcept { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 'a' - 'A') : c; }
-
-bool same(std::string_view a, std::string_view b) noexcept {
-  return std::ranges::equal(a, b, [](char x, char y) { return lower(x) == lower(y); });
-}
-
 bool matches(std::string_view pattern, std::string_view id) noexcept {
-  if (!pattern.ends_with('*')) return same(pattern, id);
+  if (!pattern.ends_with('*')) return equal_ignoring_case(pattern, id);
   pattern.remove_suffix(1);
-  return same(pattern, id.substr(0, pattern.size()));
+  return equal_ignoring_case(pattern, id.substr(0, pattern.size()));
 }
 
 std::span<const RuleEntry* const> all() noexcept {
@@ -48,17 +44,17 @@ bool names_one(std::string_view pattern) {
 /// "KP-SLOW.slow-ms" and "KP-SLOW.ms": the rule's own words may be left out of an option's name.
 bool names_option(std::string_view given, const RuleInfo& rule, const RuleOption& option) noexcept {
   const std::size_t dot = given.rfind('.');
-  if (dot == given.npos || !same(given.substr(0, dot), rule.id)) return false;
+  if (dot == given.npos || !equal_ignoring_case(given.substr(0, dot), rule.id)) return false;
   const std::string_view name = given.substr(dot + 1);
-  if (same(name, option.name)) return true;
+  if (equal_ignoring_case(name, option.name)) return true;
   const std::size_t dash = option.name.find('-');
   if (dash == option.name.npos) return false;
   const std::string_view first = option.name.substr(0, dash);
   const std::size_t there = rule.id.size() < first.size() + 3 ? rule.id.npos : 0;
   bool in_id = false;
   for (std::size_t at = 3; there == 0 && at + first.size() <= rule.id.size(); ++at)
-    in_id = in_id || same(rule.id.substr(at, first.size()), first);
-  return in_id && same(name, option.name.substr(dash + 1));
+    in_id = in_id || equal_ignoring_case(rule.id.substr(at, first.size()), first);
+  return in_id && equal_ignoring_case(name, option.name.substr(dash + 1));
 }
 
 void visit(int n, std::vector<char>& seen, std::vector<int>& order) {
@@ -118,7 +114,7 @@ std::span<const RuleInfo* const> rule_catalogue() noexcept {
 
 const RuleInfo* find_rule(std::string_view id) noexcept {
   for (const RuleInfo* r : rule_catalogue())
-    if (lint::same(r->id, id)) return r;
+    if (equal_ignoring_case(r->id, id)) return r;
   return nullptr;
 }
 

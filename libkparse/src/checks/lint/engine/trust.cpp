@@ -3,9 +3,9 @@
 
 #include <utility>
 
-#include "protocol/decode/misread.h"
-#include "checks/lint/passes/diagnoses.h"
 #include "checks/guarantees/parts.h"
+#include "checks/lint/passes/diagnoses.h"
+#include "protocol/decode/misread.h"
 
 namespace kparse::lint {
 

@@ -2,8 +2,8 @@
 // Decides whether a message means what it seems to, and tells the model's History.
 #pragma once
 
-#include "checks/lint/engine/rule.h"
 #include "checks/guarantees/history.h"
+#include "checks/lint/engine/rule.h"
 #include "model/network/proxy_notes.h"
 
 namespace kparse::lint {

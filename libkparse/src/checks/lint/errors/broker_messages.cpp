@@ -6,12 +6,12 @@
 #include <unordered_map>
 #include <vector>
 
-#include "protocol/decode/misread.h"
-#include "protocol/decode/read_fields.h"
-#include "kparse/node.h"
-#include "kparse/walker.h"
 #include "checks/lint/engine/keys.h"
 #include "checks/lint/errors/message_secrets.h"
+#include "kparse/node.h"
+#include "kparse/walker.h"
+#include "protocol/decode/misread.h"
+#include "protocol/decode/read_fields.h"
 #include "protocol/schema/field_class.h"
 
 namespace kparse::lint {

@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
-#include "protocol/decode/plausible.h"
-#include "kparse/api_key.h"
-#include "kparse/detect.h"
+#include "checks/lint/passes/diagnosis_rules.h"
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
-#include "checks/lint/passes/diagnosis_rules.h"
+#include "kparse/api_key.h"
+#include "kparse/detect.h"
 #include "model/cluster/brokers.h"
+#include "protocol/decode/plausible.h"
 
 namespace kparse::lint {
 namespace {

@@ -14,7 +14,7 @@ const char* varint_name(RecordField::Kind kind) noexcept {
     case RecordField::Kind::offset_delta: return "a record's offset delta";
     case RecordField::Kind::key_length: return "a record's key length";
     case RecordField::Kind::value_length: return "a record's value length";
-    case RecordField::Kind::header_count: return "a record's header count";
+    case RecordField::Kind::headers_count: return "a record's header count";
     case RecordField::Kind::header_key_length: return "a header's name length";
     case RecordField::Kind::header_value_length: return "a header's value length";
     default: return nullptr;

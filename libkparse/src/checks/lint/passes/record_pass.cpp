@@ -10,6 +10,7 @@
 #include "kparse/record_walk.h"
 #include "checks/lint/compression/joined_streams.h"
 #include "checks/lint/passes/diagnoses.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::lint {
 namespace {
@@ -128,7 +129,7 @@ void RecordPass::end_batch(const Batch& b, const Error& error) noexcept try {
   ++batches_;
   const RecordsSeen& field = *field_;
   const std::uint64_t room = field.records.size() - std::min<std::uint64_t>(b.position, field.records.size());
-  const auto size = b.batch_length < 0 ? 12u : static_cast<std::uint64_t>(b.batch_length) + 12;
+  const auto size = log_overhead + static_cast<std::uint64_t>(std::max(b.batch_length, 0));
   const bool opened = b.readable && options_.open && !is_filler, any = records_ > 0;
   const bool numbers = opened && b.magic == 2 && !b.draft && look_at_numbers();
   const BatchFacts f{.batch = b,

@@ -82,13 +82,12 @@ inline void locate_message(const BatchFacts& f, const Error& e, Broken& b) noexc
     b.value = batch.batch_length;
     return;
   }
-  constexpr std::uint64_t offset_and_length = 12;
   std::int32_t n = 0;
-  for (std::uint64_t at = 0; at + offset_and_length <= std::min<std::uint64_t>(e.offset, batch.opened.size()); ++n) {
-    const auto length = load_be<std::uint32_t>(&batch.opened[at + 8]);
+  for (std::uint64_t at = 0; at + log_overhead <= std::min<std::uint64_t>(e.offset, batch.opened.size()); ++n) {
+    const auto length = static_cast<std::uint32_t>(message_format::message_size.read(batch.opened.subspan(at)));
     b.record = n;
     b.value = length;
-    at += offset_and_length + length;
+    at += log_overhead + length;
   }
 }
 

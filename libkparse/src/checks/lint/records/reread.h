@@ -2,8 +2,8 @@
 // For rules that need single records of some batches: the shared pass has no hook for each record.
 #pragma once
 
-#include "kparse/record_walk.h"
 #include "checks/lint/passes/facts.h"
+#include "kparse/record_walk.h"
 
 namespace kparse::lint {
 

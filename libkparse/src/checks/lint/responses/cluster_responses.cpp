@@ -5,10 +5,10 @@
 #include <set>
 #include <utility>
 
-#include "protocol/decode/read_fields.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::lint {
 namespace {

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "kparse/decode.h"
-#include "checks/lint/responses/guarantees.h"
 #include "checks/lint/engine/rule.h"
+#include "checks/lint/responses/guarantees.h"
+#include "kparse/decode.h"
 
 namespace kparse::lint {
 

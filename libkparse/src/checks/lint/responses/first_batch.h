@@ -2,9 +2,9 @@
 // Since Fetch v3 the first batch of a response is whole, whatever the size limits are (KIP-74).
 #pragma once
 
-#include "protocol/decode/read_fields.h"
 #include "checks/lint/engine/rule.h"
 #include "model/consumers/readers.h"
+#include "protocol/decode/read_fields.h"
 #include "protocol/records/first_batch.h"
 
 namespace kparse::lint {

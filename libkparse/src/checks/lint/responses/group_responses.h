@@ -2,8 +2,8 @@
 // Checks the guarantees of JoinGroup, SyncGroup and ConsumerGroupHeartbeat responses.
 #pragma once
 
-#include "kparse/group_events.h"
 #include "checks/lint/responses/guarantees.h"
+#include "kparse/group_events.h"
 
 namespace kparse::lint {
 

@@ -4,10 +4,10 @@
 #include <string>
 #include <utility>
 
-#include "checks/lint/responses/guarantees.h"
 #include "checks/lint/engine/keys.h"
-#include "checks/lint/text/telling.h"
 #include "checks/lint/engine/registry.h"
+#include "checks/lint/responses/guarantees.h"
+#include "checks/lint/text/telling.h"
 #include "model/cluster/brokers.h"
 
 namespace kparse::lint {

@@ -2,8 +2,8 @@
 // A rule that reports the model's violations of guarantees. rule_of() says which ones.
 #pragma once
 
-#include "checks/lint/responses/guarantee_tables.h"
 #include "checks/lint/engine/trust.h"
+#include "checks/lint/responses/guarantee_tables.h"
 
 namespace kparse::lint {
 

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <span>
 
-#include "checks/lint/responses/guarantees.h"
 #include "checks/guarantees/coordinator_guarantees.h"
 #include "checks/guarantees/log_guarantees.h"
+#include "checks/lint/responses/guarantees.h"
 
 namespace kparse::lint {
 

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "kparse/lint.h"
 #include "checks/guarantees/guarantee.h"
+#include "kparse/lint.h"
 
 namespace kparse::lint {
 

@@ -11,8 +11,8 @@
 #include <string>
 #include <string_view>
 
-#include "checks/lint/text/subject.h"
 #include "checks/guarantees/guarantee.h"
+#include "checks/lint/text/subject.h"
 
 namespace kparse::lint {
 

@@ -3,11 +3,11 @@
 #include <string>
 #include <vector>
 
-#include "protocol/decode/read_fields.h"
-#include "kparse/api_key.h"
-#include "kparse/node.h"
 #include "checks/lint/engine/keys.h"
 #include "checks/lint/text/telling.h"
+#include "kparse/api_key.h"
+#include "kparse/node.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::lint::kp_auto_create {
 namespace {

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "checks/lint/records/batch_rule.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::lint::kp_batch_len {
 namespace {
@@ -16,20 +17,17 @@ class BatchLen final : public BatchRule {
     wrong_in_ = place_of(r);
     found(r, [&](Text& t, const Partition& at) {
       t << "Batch at " << at << " declares " << f.batch.batch_length << " bytes, "
-        << (r.records.size() - f.batch.position - std::min<std::uint64_t>(12, r.records.size() - f.batch.position))
-        << " are present; the minimum for magic " << f.batch.magic << " is "
-        << (f.batch.magic == 2   ? 49
-            : f.batch.magic == 1 ? 22
-                                 : 14)
-        << ".";
+        << (r.records.size() - f.batch.position - std::min<std::uint64_t>(log_overhead, r.records.size() - f.batch.position))
+        << " are present; the minimum for magic " << f.batch.magic << " is " << smallest_length(f.batch.magic) << ".";
     });
   }
   void on_partial(const RecordsSeen& r, std::uint64_t bytes, std::uint64_t need) override {
     // After a wrong length what is left is what that batch really has.
     if (!produced(r) || !frame().whole() || wrong_in_ == place_of(r)) return;
     found(r, [&](Text& t, const Partition& at) {
-      if (need > 12) {
-        t << "Batch at " << at << " declares " << need - 12 << " bytes, but only " << (bytes > 12 ? bytes - 12 : 0)
+      if (need > log_overhead) {
+        t << "Batch at " << at << " declares " << need - log_overhead << " bytes, but only "
+          << (bytes > log_overhead ? bytes - log_overhead : 0)
           << " are present.";
       } else {
         t << "The records for " << at << " end with " << bytes << (bytes == 1 ? " byte that does" : " bytes that do")

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "checks/lint/records/batch_rule.h"
+#include "base/wire/batch_header.h"
 
 namespace kparse::lint::kp_codec_unknown {
 namespace {
@@ -9,7 +10,7 @@ class CodecUnknown final : public BatchRule {
   using BatchRule::BatchRule;
 
   void end_bad_batch(const RecordsSeen& r, const BatchFacts& f, const Error&) override {
-    const int codec = f.batch.attributes & 7;
+    const int codec = f.batch.attributes & batch_format::compression_bits;
     if (codec <= static_cast<int>(Codec::zstd) || !sound(f.batch)) return;
     found(r, [&](Text& t, const Partition& at) {
       t << "Batch at " << at << ": compression codec " << codec << " does not exist.";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
+#include "checks/lint/engine/rule.h"
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
-#include "checks/lint/engine/rule.h"
 #include "model/consumers/offsets.h"
 
 namespace kparse::lint::kp_commit_back {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <utility>
 
+#include "checks/lint/engine/rule.h"
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
-#include "checks/lint/engine/rule.h"
 #include "model/consumers/offsets.h"
 #include "model/consumers/readers.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "checks/lint/records/batch_rule.h"
 #include "checks/lint/compression/missing_compression.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint::kp_compr_skipped {
 namespace {

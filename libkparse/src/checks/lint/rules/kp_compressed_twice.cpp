@@ -1,20 +1,17 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/framing.h"
 #include "checks/lint/records/batch_rule.h"
 #include "checks/lint/records/inner_messages.h"
+#include "kparse/framing.h"
 
 namespace kparse::lint::kp_compressed_twice {
 namespace {
-
-constexpr std::size_t attributes_at = 5;  ///< In a message, after its CRC and magic.
-constexpr std::uint8_t codec_mask = 7;
 
 /// The codec of what a batch holds after one decompression.
 Codec inner_codec(const Batch& batch) {
   Codec found = Codec::none;
   if (batch.magic < 2)
     each_inner(batch.opened, [&](const InnerMessage& message) {
-      const auto codec = static_cast<Codec>(message.body[attributes_at] & codec_mask);
+      const auto codec = static_cast<Codec>(message.attributes & batch_format::compression_bits);
       if (found == Codec::none && message.magic < 2 && codec <= Codec::zstd) found = codec;
     });
   if (found != Codec::none) return found;

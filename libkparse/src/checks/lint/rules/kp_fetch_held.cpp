@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "checks/lint/text/telling.h"
 #include "checks/lint/engine/rule.h"
+#include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_fetch_held {
 namespace {

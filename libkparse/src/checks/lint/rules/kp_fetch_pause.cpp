@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "checks/lint/engine/keys.h"
+#include "checks/lint/engine/rule.h"
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
-#include "checks/lint/engine/rule.h"
 #include "model/consumers/readers.h"
 
 namespace kparse::lint::kp_fetch_pause {

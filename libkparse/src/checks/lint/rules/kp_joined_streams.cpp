@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "checks/lint/records/batch_rule.h"
 #include "checks/lint/compression/joined_streams.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint::kp_joined_streams {
 namespace {

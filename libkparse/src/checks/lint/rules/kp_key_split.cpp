@@ -3,11 +3,11 @@
 #include <string>
 #include <vector>
 
-#include "kparse/compress.h"
 #include "checks/lint/records/batch_rule.h"
 #include "checks/lint/records/partition_counts.h"
 #include "checks/lint/records/partitioners.h"
 #include "checks/lint/records/reread.h"
+#include "kparse/compress.h"
 
 namespace kparse::lint::kp_key_split {
 namespace {

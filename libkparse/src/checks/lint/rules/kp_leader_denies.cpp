@@ -4,11 +4,11 @@
 #include <utility>
 #include <vector>
 
-#include "kparse/api_key.h"
-#include "checks/lint/errors/broker_messages.h"
 #include "checks/lint/engine/keys.h"
+#include "checks/lint/errors/broker_messages.h"
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
+#include "kparse/api_key.h"
 #include "model/cluster/leader_denials.h"
 
 namespace kparse::lint::kp_leader_denies {

@@ -2,9 +2,9 @@
 #include <cstdint>
 #include <string>
 
+#include "checks/lint/records/batch_rule.h"
 #include "kparse/api_key.h"
 #include "kparse/payload.h"
-#include "checks/lint/records/batch_rule.h"
 #include "model/producers/header_support.h"
 
 namespace kparse::lint::kp_legacy_stored {

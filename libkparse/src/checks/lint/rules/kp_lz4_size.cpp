@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-#include "checks/lint/records/batch_rule.h"
 #include "checks/lint/compression/lz4_content_size.h"
+#include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint::kp_lz4_size {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "checks/lint/engine/rule.h"
-#include "model/network/black_holes.h"
 #include "model/cluster/brokers.h"
+#include "model/network/black_holes.h"
 
 namespace kparse::lint::kp_mtu {
 namespace {

@@ -2,8 +2,8 @@
 #include "checks/lint/engine/change_rule.h"
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
-#include "model/error_code.h"
 #include "model/consumers/readers.h"
+#include "model/error_code.h"
 
 namespace kparse::lint::kp_offset_reset {
 namespace {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
-#include "protocol/decode/read_fields.h"
-#include "kparse/api_key.h"
-#include "kparse/node.h"
+#include "checks/lint/engine/rule.h"
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
-#include "checks/lint/engine/rule.h"
+#include "kparse/api_key.h"
+#include "kparse/node.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::lint::kp_offset_time {
 namespace {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "checks/lint/records/batch_times.h"
 #include "checks/lint/engine/keys.h"
-#include "checks/lint/text/telling.h"
 #include "checks/lint/engine/rule.h"
+#include "checks/lint/records/batch_times.h"
+#include "checks/lint/text/telling.h"
 #include "model/cluster/partitions.h"
 
 namespace kparse::lint::kp_produce_linger {

@@ -4,18 +4,18 @@
 #include <utility>
 #include <vector>
 
-#include "protocol/decode/misread.h"
-#include "kparse/api_key.h"
-#include "kparse/node.h"
-#include "kparse/saturate.h"
-#include "kparse/walker.h"
 #include "checks/lint/records/batch_rule.h"
 #include "checks/lint/responses/cluster_responses.h"
 #include "checks/lint/responses/first_batch.h"
 #include "checks/lint/responses/group_responses.h"
 #include "checks/lint/responses/guarantee_rule.h"
 #include "checks/lint/responses/requested_partitions.h"
+#include "kparse/api_key.h"
+#include "kparse/node.h"
+#include "kparse/saturate.h"
+#include "kparse/walker.h"
 #include "model/cluster/metadata_log.h"
+#include "protocol/decode/misread.h"
 
 namespace kparse::lint::kp_response_impossible {
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // checks/lint/passes/diagnoses.cpp reports all but a refused ApiVersions request.
-#include "protocol/decode/plausible.h"
-#include "kparse/api_key.h"
 #include "checks/lint/text/telling.h"
+#include "kparse/api_key.h"
+#include "protocol/decode/plausible.h"
 
 namespace kparse::lint::kp_response_version {
 namespace {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <string>
 
-#include "stream/frame/sasl_mechanism.h"
-#include "kparse/api_key.h"
 #include "checks/lint/text/telling.h"
+#include "kparse/api_key.h"
+#include "stream/frame/sasl_mechanism.h"
 
 namespace kparse::lint::kp_sasl_raw {
 namespace {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <string>
 
-#include "kparse/value_decoder.h"
 #include "checks/lint/records/batch_rule.h"
 #include "checks/lint/records/reread.h"
+#include "kparse/value_decoder.h"
 
 namespace kparse::lint::kp_sr_mismatch {
 namespace {

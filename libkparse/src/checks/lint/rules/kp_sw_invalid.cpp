@@ -3,10 +3,10 @@
 #include <optional>
 #include <string>
 
-#include "protocol/decode/read_fields.h"
+#include "checks/lint/text/telling.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "checks/lint/text/telling.h"
+#include "protocol/decode/read_fields.h"
 
 namespace kparse::lint::kp_sw_invalid {
 namespace {
