@@ -8,7 +8,7 @@ cd "$here/../../.." || exit 2
 faults=0
 fault() { echo "$*"; faults=$((faults + 1)); }
 
-analysis='^libkparse/src/((capture|pipeline|render|analysis)/|support/(hash_table|json_dom))'  # kparse::analysis
+analysis='^libkparse/src/((capture|analysis)/|base/support/(hash_table|json_dom))'  # kparse::analysis
 declare -A may also layer_of
 while read -r name rest; do
   case $name in
@@ -27,20 +27,20 @@ find_layer() {
 
 # allowed FILE LAYER INCLUDE
 allowed() {
-  local target=$3 layer
+  local target=$3 layer list="${may[$2]}${may[${2%%/*}/*]:-}"
+  [[ $list == *" library "* ]] && list+="base protocol "
   [[ ${also[$2]:-} == *" $target "* ]] && return
   case $target in
     kparse/analysis/*) layer=results ;;
     kparse/*)
       layer=${layer_of[${target%.*}.h]:-}  # events.def counts as events.h
       [ -n "$layer" ] || { fault "$1: $target stands in no layer of tests/project/layers/layers.txt"; return; }
-      [[ ${may[$2]} == *" library "* ]] && return ;;
+      [[ $list == *" library "* ]] && return ;;
     absl/* | fmt/*) layer=external ; [[ $1 == tools/* || $1 =~ $analysis ]] && return ;;
-    support/*) return ;;
-    */*) find_layer "$target"; [[ $layer =~ ^(wire|schema|decode)$ && ${may[$2]} == *" library "* ]] && return ;;
+    */*) find_layer "$target" ;;
     *) layer=$2 ;;  # beside the file
   esac
-  [[ ${may[$2]} == *" $layer "* ]] || fault "$1: $2 may not include $target ($layer)"
+  [[ $list == *" $layer "* || $list == *" ${layer%%/*} "* ]] || fault "$1: $2 may not include $target ($layer)"
 }
 
 check_includes() {  # FOLDER [LAYER]

@@ -29,7 +29,7 @@ run(${CMAKE_COMMAND} -G "${GENERATOR}" -S ${box}/samples -B ${box}/samples/build
 run(${CMAKE_COMMAND} --build ${box}/samples/build --parallel 2)
 foreach(name ${sample_names})
   check_sample(${name} ${box}/samples/build/${name})
-  list(TRANSFORM ${name}_library REPLACE "^(analysis|serde)$" "kparse-\\1" OUTPUT_VARIABLE package)
+  list(TRANSFORM ${name}_library REPLACE "^(protocol|analysis|serde)$" "kparse-\\1" OUTPUT_VARIABLE package)
   run(pkg-config --cflags --libs ${package})
   separate_arguments(flags UNIX_COMMAND "${out}")
   run(${CXX} -std=c++20 samples/${name}.cpp -o samples/${name} ${flags})

@@ -6,7 +6,7 @@ function(kparse_sample name source)
   add_executable(sample_${name} ${source})
   set_target_properties(sample_${name} PROPERTIES OUTPUT_NAME ${name} RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/samples)
   cmake_parse_arguments(arg "" "INPUT;EXPECTED" "USES" ${ARGN})
-  target_link_libraries(sample_${name} PRIVATE kparse::kparse ${arg_USES})
+  target_link_libraries(sample_${name} PRIVATE ${arg_USES})
   kparse_unoptimised(sample_${name})
   add_test(NAME sample_${name} COMMAND ${CMAKE_COMMAND} -DPROGRAM=$<TARGET_FILE:sample_${name}> -DINPUT=${arg_INPUT}
            -DEXPECTED=${arg_EXPECTED} -P ${PROJECT_SOURCE_DIR}/tests/project/samples/compare.cmake
@@ -36,4 +36,5 @@ if(NOT example)
   message(FATAL_ERROR "docs/library/decoding.md has no example")
 endif()
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/samples/readme_example.cpp CONTENT "@CMAKE_MATCH_1@" @ONLY)
-kparse_sample(readme_example ${CMAKE_BINARY_DIR}/samples/readme_example.cpp EXPECTED ${CMAKE_CURRENT_LIST_DIR}/readme_example.txt)
+kparse_sample(readme_example ${CMAKE_BINARY_DIR}/samples/readme_example.cpp USES kparse::protocol
+  EXPECTED ${CMAKE_CURRENT_LIST_DIR}/readme_example.txt)

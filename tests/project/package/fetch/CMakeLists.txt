@@ -12,6 +12,12 @@ foreach(target kparse_command kparse_plugin kparse_analysis kparse_serde core_te
   endif()
 endforeach()
 
+add_executable(request_headers request_headers.cpp)
+target_link_libraries(request_headers PRIVATE kparse::protocol)
+add_executable(protocol_first user.cpp)
+target_link_libraries(protocol_first PRIVATE kparse::protocol kparse::kparse)
+add_executable(protocol_last user.cpp)
+target_link_libraries(protocol_last PRIVATE kparse::kparse kparse::protocol)
 add_executable(user user.cpp)
 target_link_libraries(user PRIVATE kparse::kparse)
 install(TARGETS user)
