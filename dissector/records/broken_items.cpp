@@ -29,13 +29,11 @@ struct BrokenItems {
   void add_field(const ItemWriter& out, const Field& f) const {
     const Fields::Record& r = fields.record;
     const OldRecordNames& old = old_record_names();
-    const std::array by_kind{r.size,         r.crc,          r.magic,
-                             r.attributes,   r.timestamp,    r.timestamp_delta,
-                             r.offset_delta, r.key_length,   r.key,
-                             r.value_length, r.value,        r.headers_length,
-                             r.header_map,   r.header_count, r.header_key_length,
-                             r.header_name,  r.header_key,   r.header_value_length,
-                             r.header_value};
+    // clang-format off
+    const std::array by_kind{r.size, r.attributes, r.timestamp_delta, r.offset_delta, r.key_length, r.key, r.value_length,
+        r.value, r.header_count, r.header_key_length, r.header_name, r.header_value_length, r.header_value,
+        r.header_key, r.crc, r.magic, r.timestamp, r.headers_length, r.header_map};
+    // clang-format on
     const int id = by_kind[static_cast<std::size_t>(f.kind)], size = static_cast<int>(f.size);
     switch (f.kind) {
       case Kind::key:

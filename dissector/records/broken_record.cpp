@@ -68,29 +68,20 @@ class BrokenRecordReader {
  private:
   enum class Encoding : std::uint8_t { int8 = 1, int32 = 4, int64 = 8, messagepack, tfile };
 
-  static Kind kind_of(const RecordField& field) noexcept {
-    using enum Kind;
-    static constexpr std::array kinds{
-        length, attributes,   timestamp_delta,   offset_delta, key_length,          key,         value_length,
-        value,  header_count, header_key_length, header_name,  header_value_length, header_value};
-    return kinds[static_cast<std::size_t>(field.kind)];
-  }
+  static_assert(static_cast<int>(Kind::header_value) == static_cast<int>(RecordField::Kind::header_value));
+  static Kind kind_of(const RecordField& field) noexcept { return static_cast<Kind>(field.kind); }
 
   [[nodiscard]] bool stopped() const noexcept { return !problem_.empty(); }
 
   void blame(Kind kind, const std::string& problem) {
-    static constexpr std::array names{"length",       "CRC",
-                                      "magic",        "attributes field",
-                                      "timestamp",    "timestamp delta",
-                                      "offset delta", "key length",
-                                      "key",          "value length",
-                                      "value",        "headers length",
-                                      "header map",   "header count",
-                                      "key length",   "key",
-                                      "key",          "value length",
-                                      "value"};
+    // clang-format off
+    static constexpr std::array names{"length", "attributes field", "timestamp delta", "offset delta", "key length", "key",
+        "value length", "value", "header count", "key length", "key", "value length", "value",
+        "key", "CRC", "magic", "timestamp", "headers length", "header map"};
+    // clang-format on
     problem_ = std::string("the ") + names[static_cast<std::size_t>(kind)];
-    if (kind > Kind::header_count) problem_ += " of header [" + std::to_string(header_) + "]";
+    if (kind > Kind::header_count && kind <= Kind::header_key)
+      problem_ += " of header [" + std::to_string(header_) + "]";
     problem_ += problem;
   }
 

@@ -15,11 +15,11 @@ namespace kparse::dissector {
 
 struct BrokenRecord {
   // clang-format off
-  /// The fields of all record formats, in their order.
+  /// The fields of record_format::Field, in its order, and then those of old messages and of the KIP-82 drafts.
   enum class Kind : std::uint8_t {
-    length, crc, magic, attributes, timestamp, timestamp_delta, offset_delta, key_length, key, value_length, value,
-    headers_length, header_map, header_count, header_key_length, header_name, header_key, header_value_length,
-    header_value
+    length, attributes, timestamp_delta, offset_delta, key_length, key, value_length, value, header_count,
+    header_key_length, header_name, header_value_length, header_value,
+    header_key, crc, magic, timestamp, headers_length, header_map
   };
   // clang-format on
   struct Field {

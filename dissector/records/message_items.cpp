@@ -3,12 +3,12 @@
 
 #include <optional>
 
-#include "base/wire/batch_header.h"
 #include "compression_items.h"
 #include "draft_items.h"
 #include "experts.h"
 #include "fields.h"
 #include "kparse/crc.h"
+#include "protocol/records/message.h"
 #include "record_list.h"
 #include "record_names.h"
 
@@ -22,18 +22,6 @@ constexpr int size_at = message_format::message_size.at, crc_at = message_format
 bool is_draft(Bytes message) noexcept { return message[magic_at] == 2; }
 int key_length_at(Bytes message) noexcept { return static_cast<int>(message_format::header_size(message[magic_at])); }
 
-/// Takes an int32 length and its bytes from the front of `rest`.
-bool take_sized(Bytes& rest, Bytes& length_field, Bytes& content) noexcept {
-  if (rest.size() < 4) return false;
-  const auto length = load_be<std::int32_t>(rest.data());
-  const std::size_t size = length < 0 ? 0 : static_cast<std::size_t>(length);
-  if (size > rest.size() - 4) return false;
-  length_field = rest.first(4);
-  content = length < 0 ? Bytes{} : rest.subspan(4, size);
-  rest = rest.subspan(4 + size);
-  return true;
-}
-
 /// A message of magic 0 or 1 is laid out like a draft without headers. Returns nothing if it is malformed.
 std::optional<DraftMessage> layout_of(Bytes message) {
   DraftMessage m;
@@ -42,11 +30,13 @@ std::optional<DraftMessage> layout_of(Bytes message) {
     if (!reader || read_draft_message(message, reader->profile(), m)) return std::nullopt;
     return m;
   }
-  const auto begin = static_cast<std::size_t>(key_length_at(message));
-  if (message.size() < begin) return std::nullopt;
-  Bytes rest = message.subspan(begin);
-  if (!take_sized(rest, m.key_length_field, m.key) || !take_sized(rest, m.value_length_field, m.value))
+  LegacyMessage old;
+  if (message.size() < log_overhead + smallest_length(0) || read_message(message.subspan(log_overhead), 0, old))
     return std::nullopt;
+  m.key = old.key;
+  m.value = old.value;
+  m.key_length_field = message.subspan(static_cast<std::size_t>(key_length_at(message)), 4);
+  m.value_length_field = {m.key_length_field.data() + 4 + old.key.size(), 4};
   return m;
 }
 

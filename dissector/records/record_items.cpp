@@ -76,7 +76,7 @@ void add_layout(const RecordWants& w, const ItemWriter& out, int field, const Re
 }
 
 void add_headers(const RecordItems& items, RecordCursor<RecordFields&>& cursor, const RecordFields& in) {
-  using enum RecordField::Kind;
+  using enum record_format::Field;
   const Fields::Record& f = fields.record;
   const OldRecordNames& old = old_record_names();
   const ItemWriter& out = items.out;
@@ -195,7 +195,7 @@ void add_record(const RecordWants& w, const Batch& b, const RecordRow& row, cons
   RecordItems items(w, b, r, p, tree);
   items.open_row(row);
   const ItemWriter& out = items.out;
-  using enum RecordField::Kind;
+  using enum record_format::Field;
   RecordFields in{b.opened, p.at};
   RecordCursor<RecordFields&> cursor(b.opened, row.at, in);
   (void)(cursor.read_length() && cursor.read_to_headers());

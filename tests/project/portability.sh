@@ -29,7 +29,7 @@ compile() {
 
 fallbacks() {
   configure build/fallbacks -DKPARSE_FALLBACKS=ON -DKPARSE_ISAL=OFF -DBUILD_SHARED_LIBS=ON -DKPARSE_PLUGIN=OFF \
-    -DKPARSE_WERROR=ON "-DKPARSE_TEST_PARTS=cli;compress;wire;craft;extract;package;proxy;samples"
+    -DKPARSE_WERROR=ON "-DKPARSE_TEST_PARTS=cli;compress;base;craft;extract;package;proxy;samples"
   cmake --build build/fallbacks -j "$jobs"
   ctest --test-dir build/fallbacks -j "$jobs" --label-exclude slow --progress --output-on-failure
 }

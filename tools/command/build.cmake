@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-# The commands by their use, as in `kparse --help`: each is NAME_command.cpp, which defines make_NAME_command().
+# The commands by their use, as in `kparse --help`: each has a function make_NAME_command().
 set(kparse_uses
   "Inspect messages and record headers: headers records trace frames dump"
   "Report on captures: report top groups txns diff audit merge"

@@ -9,7 +9,6 @@
 namespace kparse::cli {
 namespace {
 
-bool is_hex_digit(char c) noexcept { return hex_digit_value(c) >= 0; }
 bool is_space(char c) noexcept { return c == ' ' || c == '\t'; }
 
 /// Spaces are ignored, because Wireshark adds one and web pages collapse them.

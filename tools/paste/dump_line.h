@@ -10,6 +10,8 @@
 #include <string_view>
 #include <vector>
 
+#include "kparse/convert.h"
+
 namespace kparse::cli {
 
 struct DumpLine {
@@ -42,5 +44,6 @@ struct DumpLines {
 
 /// The lines of the dumps in a log, whatever precedes their offsets. Empty if none of them has a prefix.
 [[nodiscard]] DumpLines find_prefixed_lines(std::string_view text);
+[[nodiscard]] constexpr bool is_hex_digit(char c) noexcept { return hex_digit_value(c) >= 0; }
 
 }  // namespace kparse::cli

@@ -17,7 +17,6 @@ namespace {
 constexpr std::size_t convincing_bytes = 4;
 constexpr std::size_t shortest_full_line = 8;
 
-bool is_offset_digit(char c) noexcept { return hex_digit_value(c) >= 0; }
 bool starts_dump(const DumpLine& line) noexcept { return number_in(line.offset, 16) == 0U; }
 
 /// Otherwise it may be just another group of digits.
@@ -29,8 +28,8 @@ bool has_distinct_offset(const DumpLine& line) noexcept {
 std::vector<DumpLine> readings_of_line(std::string_view text, std::size_t number) {
   constexpr std::size_t most = 16;
   std::vector<DumpLine> readings;
-  for (std::string_view rest = text; !rest.empty() && readings.size() < most; take_while(rest, is_offset_digit)) {
-    take_while(rest, std::not_fn(is_offset_digit));
+  for (std::string_view rest = text; !rest.empty() && readings.size() < most; take_while(rest, is_hex_digit)) {
+    take_while(rest, std::not_fn(is_hex_digit));
     std::optional<DumpLine> line = rest.starts_with("0x") ? std::nullopt : parse_dump_line(rest);
     if (!line) continue;
     line->number = number;
@@ -71,7 +70,7 @@ bool is_dump_alone(const DumpLine& line) {
   if (!starts_dump(line) || line.bytes.size() < smallest_message) return false;
   const std::string_view before = trimmed(line.prefix);
   const std::string_view word = before.substr(before.find_last_of(" \t\"'=:") + 1);
-  const bool after_hex = !word.empty() && std::ranges::all_of(word, is_offset_digit);
+  const bool after_hex = !word.empty() && std::ranges::all_of(word, is_hex_digit);
   const bool set_apart = line.width == 2 && std::string_view(line.offset.data() + line.offset.size(), 2) == "  ";
   return line.marked ||
          ((!after_hex || set_apart) && line.offset.size() != line.width && line.bytes.size() <= usual_bytes);

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "base/support/ascii.h"
 #include "checks/diagnose/diagnoser.h"
 #include "kparse/bytes.h"
 #include "kparse/schema.h"
@@ -68,9 +69,5 @@ struct Interpretation {
 /// Replaces each chunk that is a whole TCP packet by its payload, and drops empty and retransmitted ones. Returns the
 /// number of connections that the packets belong to.
 std::size_t strip_packet_headers(std::vector<std::string>& chunks);
-
-[[nodiscard]] inline Bytes bytes_of(std::string_view text) noexcept {
-  return {reinterpret_cast<const std::uint8_t*>(text.data()), text.size()};
-}
 
 }  // namespace kparse::cli

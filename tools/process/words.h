@@ -13,16 +13,7 @@
 
 namespace kparse::cli {
 
-[[nodiscard]] constexpr bool is_digit(char c) noexcept { return c >= '0' && c <= '9'; }
 [[nodiscard]] constexpr bool is_letter(char c) noexcept { return to_lower(c) >= 'a' && to_lower(c) <= 'z'; }
-[[nodiscard]] constexpr bool contains(std::string_view text, std::string_view part) noexcept {
-  return text.find(part) != std::string_view::npos;
-}
-
-[[nodiscard]] constexpr std::string_view trimmed(std::string_view text, std::string_view what = " \t\r\n") noexcept {
-  text.remove_prefix(std::min(text.find_first_not_of(what), text.size()));
-  return text.substr(0, text.find_last_not_of(what) + 1);
-}
 
 /// Removes `prefix` from `text` if it is there.
 constexpr bool take_prefix(std::string_view& text, std::string_view prefix) noexcept {

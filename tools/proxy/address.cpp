@@ -40,7 +40,7 @@ bool split_address(std::string_view text, Address& address) {
     if (!cli::take_prefix(text, "]") || !is_ipv6(address.host)) return false;
   } else {
     const std::string_view host = cli::take_while(
-        text, [](char c) { return cli::is_letter(c) || cli::is_digit(c) || c == '.' || c == '-' || c == '_'; });
+        text, [](char c) { return cli::is_letter(c) || is_digit(c) || c == '.' || c == '-' || c == '_'; });
     if (!host.empty()) address.host = host;
   }
   return text.empty() || (cli::take_prefix(text, ":") && parse_port(text, address.port));
@@ -58,14 +58,14 @@ std::string_view take_listener(std::string_view& text) noexcept {
 std::optional<Address> parse_host_and_port(std::string_view text, std::uint16_t default_port) {
   Address address{"", default_port};
   // A host of digits alone is a port that lacks its host.
-  if (!split_address(text, address) || std::ranges::all_of(address.host, cli::is_digit)) return std::nullopt;
+  if (!split_address(text, address) || std::ranges::all_of(address.host, is_digit)) return std::nullopt;
   return address;
 }
 
 }  // namespace
 
 std::string Address::text() const {
-  return cli::contains(host, ":") ? fmt::format("[{}]:{}", host, port) : fmt::format("{}:{}", host, port);
+  return contains(host, ":") ? fmt::format("[{}]:{}", host, port) : fmt::format("{}:{}", host, port);
 }
 
 std::optional<Address> parse_broker(std::string_view text) {
@@ -75,13 +75,13 @@ std::optional<Address> parse_broker(std::string_view text) {
 
 std::string parse_broker_list(std::string_view text, std::vector<ListedBroker>& brokers) {
   // This comes before the list is split, since a password may have commas.
-  if (cli::contains(text, "@")) return "a broker's address cannot have a user or a password";
+  if (contains(text, "@")) return "a broker's address cannot have a user or a password";
   if (url::without_credentials(text) != text) return "a broker's address cannot have a query";
-  text = cli::trimmed(text);
-  if (cli::take_prefix(text, "bootstrap.servers")) text = cli::trimmed(text, " =:");
+  text = trimmed(text);
+  if (cli::take_prefix(text, "bootstrap.servers")) text = trimmed(text, " =:");
   if (text.starts_with('[') && text.ends_with(']') && !parse_broker(text)) text = text.substr(1, text.size() - 2);
-  while (!(text = cli::trimmed(text, ", \t\r\n\"'")).empty()) {
-    std::string_view item = cli::take_while(text, [](char c) { return !cli::contains(", \t\r\n\"'", {&c, 1}); });
+  while (!(text = trimmed(text, ", \t\r\n\"'")).empty()) {
+    std::string_view item = cli::take_while(text, [](char c) { return !contains(", \t\r\n\"'", {&c, 1}); });
     const std::string_view listener = take_listener(item);
     const std::optional<Address> address = parse_broker(item);
     if (!address) return fmt::format("invalid broker '{}' (expected HOST or HOST:PORT)", item);
@@ -92,7 +92,7 @@ std::string parse_broker_list(std::string_view text, std::vector<ListedBroker>& 
 
 bool AddressMap::add(std::string_view text) {
   const auto parse = [](std::string_view side) {
-    side = cli::trimmed(side);
+    side = trimmed(side);
     take_listener(side);
     return parse_host_and_port(side, 0);
   };
@@ -110,7 +110,7 @@ Address AddressMap::reachable(const Address& advertised) const {
 }
 
 std::string parse_listen_address(std::string_view text, Address& address) {
-  if (!(std::ranges::all_of(text, cli::is_digit) ? parse_port(text, address.port) : split_address(text, address)))
+  if (!(std::ranges::all_of(text, is_digit) ? parse_port(text, address.port) : split_address(text, address)))
     return fmt::format("'{}' is not HOST:PORT, :PORT or a port from 0 to 65535", text);
   if (equal_ignoring_case(address.host, "localhost")) address.host = "127.0.0.1";
   if (is_loopback(address.host)) return "";

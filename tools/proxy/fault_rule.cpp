@@ -31,7 +31,7 @@ std::optional<T> number_of(std::string_view text) {
 struct RulePart {
   std::string_view text, key, value;
 
-  [[nodiscard]] bool has_value() const noexcept { return cli::contains(text, "="); }
+  [[nodiscard]] bool has_value() const noexcept { return contains(text, "="); }
   [[nodiscard]] Mistake expected(std::string_view what) const {
     return RuleError{fmt::format("'{}' is not valid: {} takes {}", text, key, what)};
   }
@@ -63,14 +63,14 @@ std::string as_error_name(std::string_view text) {
 }
 
 Mistake read_error_code(const RulePart& part, FaultRule& rule) {
-  if (part.value.empty() || part.value[0] == '-' || cli::is_digit(part.value[0])) {
+  if (part.value.empty() || part.value[0] == '-' || is_digit(part.value[0])) {
     rule.error_code = number_of<std::int16_t>(part.value).value_or(0);
   } else {
     const std::string name = as_error_name(part.value);
     std::vector<std::string> names;
     const ErrorName* found = nullptr;
     for (const ErrorName& error : errors()) {
-      if (error.name == name || cli::contains(fmt::format(" {}", error.former_names), " " + name + "("))
+      if (error.name == name || contains(fmt::format(" {}", error.former_names), " " + name + "("))
         found = found != nullptr && found->name == name ? found : &error;
       names.emplace_back(error.name);
     }
@@ -183,13 +183,13 @@ std::optional<RuleError> parse_fault_rule(std::string_view text, FaultRule& rule
   std::set<std::string, std::less<>> keys;
   do {
     RulePart part;
-    part.text = cli::trimmed(cli::take_while(text, [](char c) { return c != ','; }));
+    part.text = trimmed(cli::take_while(text, [](char c) { return c != ','; }));
     if (part.text.empty()) return RuleError{"a part is empty; a rule looks like api=Produce,nth=2,cut"};
     const std::size_t equals = part.text.find('=');
-    std::string key(cli::trimmed(part.text.substr(0, equals)));
+    std::string key(trimmed(part.text.substr(0, equals)));
     for (char& c : key) c = to_lower(c);
     part.key = key;
-    if (equals != std::string_view::npos) part.value = cli::trimmed(part.text.substr(equals + 1));
+    if (equals != std::string_view::npos) part.value = trimmed(part.text.substr(equals + 1));
     // A client id may have any characters.
     if (key != "client" && part.value.find_first_of("=;") != std::string_view::npos)
       return RuleError{fmt::format("'{}' has several parts: put commas between them", part.text)};

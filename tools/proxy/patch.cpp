@@ -52,7 +52,7 @@ struct ErrorSetter {
 
 bool belongs_below_top_level(const Message& response, std::int16_t error_code) {
   const std::string_view name = error_name(error_code);
-  if (cli::contains(name, "_SESSION_") || name == "REBOOTSTRAP_REQUIRED") return false;
+  if (contains(name, "_SESSION_") || name == "REBOOTSTRAP_REQUIRED") return false;
   return response.api_key == api_key::fetch || response.api_key == api_key::metadata ||
          response.api_key == api_key::share_fetch || response.api_key == api_key::share_acknowledge;
 }

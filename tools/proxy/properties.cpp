@@ -93,14 +93,14 @@ Properties parse_properties(std::string_view text) {
     const std::string key = take_unescaped(rest, true);
     cli::take_while(rest, is_property_blank);
     if (!cli::take_prefix(rest, "=")) cli::take_prefix(rest, ":");
-    if (!key.empty()) properties[key] = cli::trimmed(take_unescaped(rest, false));
+    if (!key.empty()) properties[key] = trimmed(take_unescaped(rest, false));
   }
   return properties;
 }
 
 bool has_taken_in_a_secret(std::string_view value) noexcept {
-  return cli::contains(value, "=") || cli::contains(value, ".password") || cli::contains(value, ".secret") ||
-         cli::contains(value, ".jaas.");
+  return contains(value, "=") || contains(value, ".password") || contains(value, ".secret") ||
+         contains(value, ".jaas.");
 }
 
 std::string read_tls_properties(const Properties& properties, const std::string& folder, TlsOptions& tls) {

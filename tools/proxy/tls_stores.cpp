@@ -69,15 +69,15 @@ std::string read_pem(const std::string& bytes, const std::string* key_password, 
   if (ERR_GET_REASON(ERR_peek_last_error()) != PEM_R_NO_START_LINE)
     return "cannot be used as a PEM file, and may be truncated: " + take_openssl_error();
   ERR_clear_error();
-  if (key_password == nullptr || !cli::contains(bytes, "PRIVATE KEY-----")) return "";
+  if (key_password == nullptr || !contains(bytes, "PRIVATE KEY-----")) return "";
   // Without a password, OpenSSL asks for one on the terminal.
   std::string password = *key_password;
   store.key.reset(
       PEM_read_bio_PrivateKey(reader_of(bytes).get(), nullptr, nullptr, password.empty() ? nullptr : password.data()),
       EVP_PKEY_free);
   if (store.key) return "";
-  return cli::contains(bytes, "ENCRYPTED") ? std::string(needs_key_password)
-                                           : "cannot be used as a PEM key: " + take_openssl_error();
+  return contains(bytes, "ENCRYPTED") ? std::string(needs_key_password)
+                                      : "cannot be used as a PEM key: " + take_openssl_error();
 }
 
 /// A key is read only if there is a `key_password`, which may be empty.

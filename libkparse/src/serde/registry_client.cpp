@@ -50,14 +50,9 @@ std::optional<Libcurl> load_libcurl() noexcept {
   return std::nullopt;
 }
 
-void trim_blanks(std::string& text) {
-  text.erase(text.find_last_not_of(" \t\r\n") + 1);
-  text.erase(0, text.find_first_not_of(" \t\r\n"));
-}
-
 /// Moves credentials out of the URL, so that it can be shown. Returns what is wrong, without quoting any option.
 std::string normalize(RegistryOptions& options) {
-  for (std::string* text : {&options.url, &options.user, &options.token}) trim_blanks(*text);
+  for (std::string* text : {&options.url, &options.user, &options.token}) *text = trimmed(*text);
   std::string& url = options.url;
   if (url.find("://") == std::string::npos) return "the URL must start with http:// or https://";
   const std::size_t host = url.find("://") + 3;
@@ -76,7 +71,7 @@ std::string normalize(RegistryOptions& options) {
   if (std::ranges::any_of(options.token, [](unsigned char c) { return c <= ' '; }))
     return "the token contains a blank or a line break";
   for (std::string& header : options.headers) {
-    trim_blanks(header);
+    header = trimmed(header);
     const std::size_t colon = header.find(':');
     if (colon == 0 || colon >= header.size() - 1 || header.find_first_of(" \t") < colon ||
         std::ranges::any_of(header, [](unsigned char c) { return c < ' ' && c != '\t'; }))

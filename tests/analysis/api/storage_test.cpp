@@ -160,7 +160,7 @@ TEST(Storage, Version3OpensWhole) {
 }
 
 // Version 4 adds the error code and the cause of findings. The file has only the findings of
-// tests/checks/lint/fixtures/ KP-SASL-STATE.yaml, in which a SaslHandshake v1 fails with ILLEGAL_SASL_STATE.
+// tests/checks/lint/fixtures/KP-SASL-STATE.yaml, in which a SaslHandshake v1 fails with ILLEGAL_SASL_STATE.
 TEST(Storage, Version4OpensWhole) {
   const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v4.json");
   const Summary summary = restored(text);

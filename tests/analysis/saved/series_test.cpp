@@ -47,6 +47,7 @@ std::vector<std::string> causes_of(const Summary& summary) {
   Incidents found;
   EXPECT_TRUE(find_incidents(summary, found).ok());
   std::vector<std::string> causes;
+  causes.reserve(found.list.size());
   for (const Incident& incident : found.list)
     causes.push_back(std::string(incident.cause) + ' ' + incident.culprit.client_id + ' ' + incident.culprit.topic);
   return causes;

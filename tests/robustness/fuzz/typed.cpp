@@ -33,7 +33,7 @@ void annotate(const cli::Paste& paste, const cli::MessageHints& hints) {
     view.message(message, covered % 2 == 0);
   }
   KPARSE_HOLDS(covered == joined.size() || found.fit == cli::Fit::none);
-  view.record_batches(cli::bytes_of(joined));
+  view.record_batches(kparse::bytes_of(joined));
   KPARSE_HOLDS(out.text().find('\x1b') == std::string::npos);
 }
 

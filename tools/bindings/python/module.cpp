@@ -141,6 +141,7 @@ struct Stream {
     Released<ArrowSchema> schema;
     if (stream->get_schema(stream.get(), &schema) != 0) throw std::bad_alloc();
     std::vector<std::string> names;
+    names.reserve(static_cast<std::size_t>(schema.n_children));
     for (std::int64_t i = 0; i < schema.n_children; ++i) names.emplace_back(schema.children[i]->name);
     return names;
   }

@@ -48,8 +48,8 @@ std::string Producer::last_error_line() const {
   std::ifstream file(errors_path_, std::ios::binary | std::ios::ate);
   file.seekg(std::max<std::streamoff>(file.tellg() - std::streamoff(std::ssize(tail)), 0));
   tail.resize(static_cast<std::size_t>(file.read(tail.data(), std::ssize(tail)).gcount()));
-  const std::string_view lines = cli::trimmed(tail);
-  return std::string(cli::trimmed(lines.substr(lines.rfind('\n') + 1)));
+  const std::string_view lines = trimmed(tail);
+  return std::string(trimmed(lines.substr(lines.rfind('\n') + 1)));
 }
 
 void Producer::end() noexcept {

@@ -19,10 +19,10 @@ std::optional<std::size_t> record_number(std::string_view text, std::size_t coun
 void Results::read(std::string_view bytes) {
   constexpr std::size_t longest_line = 200;
   while (!bytes.empty()) {
-    const bool ends = cli::contains(bytes, "\n");
+    const bool ends = contains(bytes, "\n");
     line_ += cli::take_line(bytes).substr(0, longest_line - line_.size());
     if (!ends) return;
-    read_line(cli::trimmed(line_));
+    read_line(trimmed(line_));
     line_.clear();
   }
 }
@@ -32,18 +32,17 @@ void Results::read_line(std::string_view line) {
   std::string_view rest = line;
   const std::string_view word = cli::take_while(rest, cli::is_letter);
   const bool spaced = !cli::take_while(rest, [](char c) { return c == ' ' || c == '\t'; }).empty();
-  const std::string_view digits = cli::take_while(rest, cli::is_digit);
+  const std::string_view digits = cli::take_while(rest, is_digit);
   // Only lower case, because log lines begin with "ERROR" and a date.
   const Result result = word == "ok" ? Result::ok : word == "error" ? Result::error : Result::none;
-  if (result == Result::none || !spaced || digits.empty() ||
-      !(rest.empty() || cli::contains(" \t:", rest.substr(0, 1)))) {
+  if (result == Result::none || !spaced || digits.empty() || !(rest.empty() || contains(" \t:", rest.substr(0, 1)))) {
     if (other_line.empty()) other_line = line;
     return;
   }
   const std::optional<std::size_t> record = record_number(digits, count());
   if (record && results_[*record] == Result::none) {
     results_[*record] = result;
-    reasons_[*record] = cli::trimmed(rest, " \t:");
+    reasons_[*record] = trimmed(rest, " \t:");
     ++known_;
   } else if (contradiction.empty()) {
     contradiction = record ? fmt::format("The client gave record {} a second result: '{}'.", *record, line)

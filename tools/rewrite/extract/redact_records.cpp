@@ -16,7 +16,7 @@
 namespace kparse::cli {
 namespace {
 
-constexpr std::size_t batch_header = batch_format::header_size, batch_crc = batch_format::crc.at, batch_checked = batch_format::crc.end;
+constexpr std::size_t batch_header = batch_format::header_size;
 constexpr std::size_t message_crc = message_format::crc.at, message_checked = message_format::crc.end;
 constexpr std::size_t common = batch_format::magic.end;  // what all formats begin with
 constexpr std::size_t draft_header = message_format::timestamp.end;
@@ -24,10 +24,6 @@ constexpr std::uint64_t dense_from = 512u << 10;
 constexpr int number_digits = 6;
 
 std::uint8_t* writable(Bytes b) noexcept { return const_cast<std::uint8_t*>(b.data()); }
-
-void put32(std::uint8_t* at, std::uint32_t v) noexcept {
-  for (int i = 0; i < 4; ++i) at[i] = static_cast<std::uint8_t>(v >> 8 * (3 - i));
-}
 
 /// The batches of a set, closed.
 struct Entries : RecordSink {
@@ -82,10 +78,11 @@ bool exact(const std::uint8_t* at, const std::uint8_t* end) noexcept {
 }
 
 void mend(std::uint8_t* entry, std::size_t size, bool two, bool was_right) noexcept {
-  const std::size_t at = two ? batch_crc : message_crc, from = two ? batch_checked : message_checked;
+  const std::size_t from = two ? batch_format::crc.end : message_checked;
   if (size < from) return;
   const Bytes checked(entry + from, size - from);
-  put32(entry + at, (two ? crc32c(checked) : crc32(checked)) ^ (was_right ? 0u : 1u));
+  const std::uint32_t crc = (two ? crc32c(checked) : crc32(checked)) ^ (was_right ? 0u : 1u);
+  for (std::size_t i = 0; i < 4; ++i) entry[from - 1 - i] = static_cast<std::uint8_t>(crc >> 8 * i);
 }
 
 }  // namespace

@@ -86,11 +86,10 @@ Status read_stored(const std::string& name, const PipelineOptions& pipeline, Jso
 
 /// The options that selected a report's traffic, each after a space. Nothing if the report is too old to say.
 std::optional<std::string> selection_of(const JsonValue& report) {
-  const auto verdict = report.FindMember("verdict");
-  if (verdict == report.MemberEnd()) return std::nullopt;
-  const auto words = verdict->value.FindMember("selection");
-  if (words == verdict->value.MemberEnd() || !words->value.IsString()) return "";
-  return ' ' + std::string(words->value.GetString(), words->value.GetStringLength());
+  const JsonValue* const verdict = member_of(report, "verdict");
+  if (verdict == nullptr) return std::nullopt;
+  const JsonValue* const words = member_of(*verdict, "selection");
+  return words != nullptr && words->IsString() ? ' ' + std::string(string_of(words)) : "";
 }
 
 /// Times do not count, because each capture has its own, and rates take them into account.

@@ -25,9 +25,8 @@ constexpr double longest_gap_seconds = 10;
 
 const Json& member(const Json& object, const char* name) {
   static const Json nothing;
-  if (!object.IsObject()) return nothing;
-  const auto found = object.FindMember(name);
-  return found == object.MemberEnd() ? nothing : found->value;
+  const Json* const found = member_of(object, name);
+  return found == nullptr ? nothing : *found;
 }
 
 std::span<const Json> elements(const Json& array) {

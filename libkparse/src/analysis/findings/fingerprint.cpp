@@ -4,18 +4,18 @@
 #include <algorithm>
 #include <cctype>
 
+#include "base/support/ascii.h"
 #include "kparse/convert.h"
 
 namespace kparse::analysis {
 namespace {
 
-bool digit(char c) { return c >= '0' && c <= '9'; }
 bool word(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; }
 
 /// A number, an address's part, or hex digits that are long enough to be an id.
 bool varies(std::string_view token) {
-  if (digit(token[0])) return true;
-  return token.size() >= 8 && std::any_of(token.begin(), token.end(), digit) &&
+  if (is_digit(token[0])) return true;
+  return token.size() >= 8 && std::any_of(token.begin(), token.end(), is_digit) &&
          std::all_of(token.begin(), token.end(), [](unsigned char c) { return std::isxdigit(c) != 0; });
 }
 
@@ -42,7 +42,7 @@ std::string shape(std::string_view message) {
     }
     if (!word(message[at])) {
       // What joins two numbers belongs to them: 10.0.0.1:9092, 1,234, 12:30:00.
-      const bool joins = !out.empty() && out.back() == '#' && at + 1 < message.size() && digit(message[at + 1]) &&
+      const bool joins = !out.empty() && out.back() == '#' && at + 1 < message.size() && is_digit(message[at + 1]) &&
                          (message[at] == '.' || message[at] == ':' || message[at] == ',');
       if (!joins) out += message[at];
       ++at;

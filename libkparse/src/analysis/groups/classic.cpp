@@ -7,20 +7,15 @@
 
 #include "kparse/saturate.h"
 #include "stream/session/consumer_protocol.h"
+#include "model/error_code.h"
 
 namespace kparse::analysis::groups {
-namespace {
-
-constexpr std::int16_t rebalance_in_progress = 27, member_id_required = 79;
-
-}  // namespace
-
 void GroupState::classic_answer(const GroupCall& c, const GroupAnswer& a, const Speaker& s) {
   using Kind = GroupCall::Kind;
-  if (c.kind == Kind::join && (a.error == 0 || a.error == member_id_required)) return joined(c, a, s);
+  if (c.kind == Kind::join && (a.error == 0 || a.error == error_code::member_id_required)) return joined(c, a, s);
   const std::uint32_t m = c.kind == Kind::leave ? 0 : member(c.member, c.instance, &s, s.at);
   if (c.kind == Kind::leave) return refused_leave(c, a, s);
-  if (a.error == rebalance_in_progress) {
+  if (a.error == error_code::rebalance_in_progress) {
     // Told with every heartbeat until the member joins again: once is enough.
     const auto& events = group_.events;
     for (std::size_t i = events.size(); i > 0 && i + 64 > events.size(); --i)
@@ -37,7 +32,7 @@ void GroupState::classic_answer(const GroupCall& c, const GroupAnswer& a, const 
 
 void GroupState::joined(const GroupCall& c, const GroupAnswer& a, const Speaker& s) {
   const std::uint32_t m = member(a.member.empty() ? c.member : a.member, c.instance, &s, s.at);
-  if (a.error == member_id_required) {
+  if (a.error == error_code::member_id_required) {
     if (Event* e = add(What::member_id, s, m, -1)) e->error = a.error;
     return;
   }

@@ -300,12 +300,8 @@ void GroupState::acquired(const ShareAcquired& a, const Speaker& s) {
   const auto records = offsets_in(a.first_offset, a.last_offset);
   if (Member* m = row(member(a.member, {}, &s, s.at))) m->acquired += records;
   const PartitionKey key{number_of(topics_, a.topic), a.partition};
-  auto it = group_.deliveries.find(key);
-  if (it == group_.deliveries.end()) {
-    if (!budget_->rows.take()) return;
-    it = group_.deliveries.emplace(key, Delivery{}).first;
-  }
-  Delivery& d = it->second;
+  if (!group_.deliveries.contains(key) && !budget_->rows.take()) return;
+  Delivery& d = group_.deliveries[key];
   d.acquired += records;
   if (a.delivery_count > 1) d.redelivered += records;
   d.most_deliveries = std::max(d.most_deliveries, a.delivery_count);
@@ -318,12 +314,8 @@ void GroupState::acknowledged(const ShareAcknowledged& a, const Speaker& s) {
   Member* m = row(member(a.member, {}, &s, s.at));
   if (m && done) m->acknowledged[type] += records;
   const PartitionKey key{number_of(topics_, a.topic), a.partition};
-  auto it = group_.deliveries.find(key);
-  if (it == group_.deliveries.end()) {
-    if (!budget_->rows.take()) return;
-    it = group_.deliveries.emplace(key, Delivery{}).first;
-  }
-  Delivery& d = it->second;
+  if (!group_.deliveries.contains(key) && !budget_->rows.take()) return;
+  Delivery& d = group_.deliveries[key];
   if (done) {
     d.acknowledged[type] += records;
   } else {

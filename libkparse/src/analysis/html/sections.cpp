@@ -80,7 +80,9 @@ std::string card(const Incident& incident, std::size_t number, const Summary& su
                         html_text(e.sentence));
   std::vector<Stamp> packets;
   std::vector<std::string> captures;
+  packets.reserve(incident.evidence.size());
   for (const Evidence& e : incident.evidence) packets.push_back(e.packet);
+  captures.reserve(summary.run.inputs.size());
   for (const capture::FileInfo& file : summary.run.inputs) captures.push_back(file.name);
   if (!packets.empty()) html += wireshark_filter(packets, captures);
   return html + "</dd></dl>" + findings + "</article>\n";
@@ -204,6 +206,7 @@ std::string header_table(const report::Report& report) {
        most_important(report.headers, max_rows, [](const report::NamedHeader& h) { return h.count; })) {
     const report::NamedHeader& h = report.headers[i];
     std::vector<std::string> topics;
+    topics.reserve(h.topics.size());
     for (const std::string& topic : h.topics) topics.push_back(report::shown(topic, 40));
     table.row({report::shown(h.name) + (h.registered.empty() ? "" : fmt::format(" ({})", report::shown(h.registered))),
                report::shown(h.kind), human_count(h.records), human_bytes(h.bytes), report::brief_count(h.nulls),

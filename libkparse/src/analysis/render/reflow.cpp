@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "analysis/render/text.h"
+#include "base/support/ascii.h"
 
 namespace kparse::analysis {
 namespace {
@@ -55,8 +56,6 @@ bool is_among(std::string_view word, std::initializer_list<std::string_view> wor
   return std::ranges::find(words, word) != words.end();
 }
 
-bool is_decimal_digit(char c) { return c >= '0' && c <= '9'; }
-
 bool ends_clause(std::string_view word) {
   return std::string_view(",.;:)").find(word.back()) != std::string_view::npos;
 }
@@ -69,7 +68,7 @@ std::string_view without_punctuation(std::string_view word) {
 
 bool is_option_word(std::string_view word) {
   word = without_punctuation(word);
-  return word.size() > 1 && word[0] == '-' && !is_decimal_digit(word[1]);
+  return word.size() > 1 && word[0] == '-' && !is_digit(word[1]);
 }
 
 bool is_program_name(std::string_view word) {
@@ -80,14 +79,14 @@ bool is_program_name(std::string_view word) {
 /// Also a date or a time of day, which stay together in the same way.
 bool is_number_word(std::string_view word) {
   word = without_punctuation(word);
-  return is_decimal_digit(word.back()) && word.find_first_not_of("0123456789,.:-") == std::string_view::npos;
+  return is_digit(word.back()) && word.find_first_not_of("0123456789,.:-") == std::string_view::npos;
 }
 
 /// Whether `word` qualifies the word before it: "Fetch v18", "lz4 ×3", "orders [0,1]", "packet 20".
 bool qualifies(std::string_view before, std::string_view word) {
-  if (word.size() > 1 && word[0] == 'v' && is_decimal_digit(word[1])) return true;
+  if (word.size() > 1 && word[0] == 'v' && is_digit(word[1])) return true;
   if (word.starts_with("×") || word.starts_with('[')) return true;
-  return is_decimal_digit(word[0]) && is_among(without_punctuation(before), {"packet", "packets", "broker", "<"});
+  return is_digit(word[0]) && is_among(without_punctuation(before), {"packet", "packets", "broker", "<"});
 }
 
 bool continues(const TextPhrase& phrase, std::string_view word) {

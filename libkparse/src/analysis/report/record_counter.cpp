@@ -8,11 +8,6 @@
 #include "base/wire/batch_header.h"
 
 namespace kparse::analysis::report {
-namespace {
-
-
-}  // namespace
-
 /// `shared`: a listener may hear of batches or records. Without one they stay in registers.
 template <bool shared>
 struct RecordCounter::Sink : RecordSink {

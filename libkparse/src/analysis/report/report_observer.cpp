@@ -9,11 +9,11 @@
 #include "kparse/api_key.h"
 #include "kparse/long_poll.h"
 #include "model/producers/header_support.h"
+#include "model/error_code.h"
 
 namespace kparse::analysis::report {
 namespace {
 
-constexpr std::int16_t sasl_authentication_failed = 58;
 constexpr std::uint64_t size_field = 4;
 
 bool moves_records(std::int16_t key) noexcept { return key == api_key::produce || key == api_key::fetch || key == api_key::share_fetch; }
@@ -180,7 +180,7 @@ void ReportObserver::end_response(const ConversationInfo& info, const Response& 
 void ReportObserver::on_error(const ErrorSeen& e) {
   if (!now_.api) return;
   now_.failed = true;
-  if (e.code == sasl_authentication_failed) now_.conversation->refused = true;
+  if (e.code == error_code::sasl_authentication_failed) now_.conversation->refused = true;
   ++now_.api->errors[e.code];
   key_.clear().number(now_.api->key).number(e.code);
   add_topic(key_, e.topic);

@@ -11,6 +11,7 @@
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 #include "analysis/render/sort_rows.h"
+#include "model/error_code.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -38,9 +39,8 @@ std::string where(const NamedError& e) {
 
 /// What is part of a healthy protocol run.
 std::string_view normal(std::int16_t api_key, std::int16_t code) {
-  constexpr std::int16_t unsupported_version = 35, member_id_required = 79;
-  if (code == member_id_required) return "a normal step of joining";
-  if (api_key == kparse::api_key::api_versions && code == unsupported_version) return "normal: the client retries with an older version";
+  if (code == error_code::member_id_required) return "a normal step of joining";
+  if (api_key == kparse::api_key::api_versions && code == error_code::unsupported_version) return "normal: the client retries with an older version";
   return {};
 }
 

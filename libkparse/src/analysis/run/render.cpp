@@ -97,6 +97,7 @@ bool shows_shards(const Summary& summary, View view) {
 
 std::vector<std::string> captures_of(const Summary& summary) {
   std::vector<std::string> names;
+  names.reserve(summary.run.inputs.size());
   for (const capture::FileInfo& file : summary.run.inputs) names.push_back(file.name);
   return names;
 }
@@ -389,6 +390,7 @@ Status write_view(const Summary& summary, const RenderOptions& options, Output& 
     write_findings_ndjson(summary, out);
   } else if (options.format == Format::sarif && findings) {
     std::vector<Found> runs;
+    runs.reserve(summary.shards.size());
     for (const Shard& shard : summary.shards) runs.push_back({shard.findings.value(), shard.captures});
     write_sarif(out, runs, check_of_findings(summary));
   } else {

@@ -11,14 +11,11 @@
 #include <vector>
 
 #include "analysis/saved/events.h"
+#include "base/support/ascii.h"
 #include "kparse/analysis/packet.h"
 #include "kparse/cluster.h"
 
 namespace kparse::analysis::parts {
-
-[[nodiscard]] inline Bytes bytes_of(std::string_view text) noexcept {
-  return {reinterpret_cast<const std::uint8_t*>(text.data()), text.size()};
-}
 
 /// After an error, ok() is false and the values mean nothing. Texts point into the block. Lists live until the next
 /// event.

@@ -18,15 +18,6 @@
 namespace kparse::analysis {
 namespace {
 
-std::string_view string_of(const JsonValue& json) { return {json.GetString(), json.GetStringLength()}; }
-
-/// `object` must be one.
-const JsonValue* find_member(const JsonValue& object, std::string_view name) {
-  for (auto member = object.MemberBegin(); member != object.MemberEnd(); ++member)
-    if (string_of(member->name) == name) return &member->value;
-  return nullptr;
-}
-
 /// Each load() returns false if the JSON does not fit. A member that is absent keeps its default.
 class Loader {
  public:
@@ -41,17 +32,17 @@ class Loader {
  private:
   static bool read(const JsonValue& json, std::string& text) {
     if (json.IsString()) {
-      text = string_of(json);
+      text = string_of(&json);
       return true;
     }
-    const JsonValue* const encoded = json.IsObject() ? find_member(json, "base64") : nullptr;
+    const JsonValue* const encoded = member_of(json, "base64");
     std::optional<std::string> bytes =
-        encoded != nullptr && encoded->IsString() ? from_base64(string_of(*encoded)) : std::nullopt;
+        encoded != nullptr && encoded->IsString() ? from_base64(string_of(encoded)) : std::nullopt;
     if (bytes) text = std::move(*bytes);
     return bytes.has_value();
   }
   static bool read(const JsonValue& json, const RuleInfo*& rule) {
-    rule = json.IsString() ? find_rule(string_of(json)) : nullptr;
+    rule = json.IsString() ? find_rule(string_of(&json)) : nullptr;
     return rule != nullptr;
   }
   static bool read(const JsonValue& json, bool& value) {
@@ -124,7 +115,7 @@ class Loader {
     bool good = true;
     rapidjson::SizeType known = 0;
     each_member(value, [&](std::string_view name, auto& member) {
-      const JsonValue* const found = good ? find_member(json, name) : nullptr;
+      const JsonValue* const found = good ? member_of(json, name) : nullptr;
       if (found == nullptr) return;
       ++known;
       good = load(*found, member);
@@ -139,7 +130,7 @@ class Loader {
   void note_unknown_member(const JsonValue& json, std::string_view names) {
     const std::string known = fmt::format(", {},", names);
     for (auto member = json.MemberBegin(); member != json.MemberEnd(); ++member) {
-      const std::string_view name = string_of(member->name);
+      const std::string_view name = string_of(&member->name);
       if (known.find(fmt::format(", {},", name)) == std::string::npos)
         return note(printable(name.substr(0, 100)) + ", which is an unknown member");
     }
@@ -164,14 +155,14 @@ Status Summary::deserialize(std::string_view text) noexcept {
     // RapidJSON takes a null byte for the end of the text, and would ignore the rest.
     if (const std::size_t at = text.find('\0'); at != std::string_view::npos)
       return {Failure::bad_summary, fmt::format("not a saved summary: invalid JSON at byte {}: a null byte", at)};
-    const JsonValue* const version = json.IsObject() ? find_member(json, "kparseSummary") : nullptr;
+    const JsonValue* const version = member_of(json, "kparseSummary");
     if (version == nullptr || !version->IsInt() || version->GetInt() < 1)
       return {Failure::bad_summary, "not a saved summary: it has no version in \"kparseSummary\""};
     if (version->GetInt() > format_version) {
       return {Failure::bad_summary, fmt::format("the summary has format version {}, and this kparse reads up to {}",
                                                 version->GetInt(), format_version)};
     }
-    const JsonValue* const content = find_member(json, "summary");
+    const JsonValue* const content = member_of(json, "summary");
     Summary loaded;
     Loader loader;
     if (content == nullptr || !loader.load(*content, loaded))

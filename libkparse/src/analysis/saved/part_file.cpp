@@ -21,7 +21,6 @@ namespace {
 constexpr std::string_view signature = "kparse saved summary ";
 constexpr std::size_t section_head = 12;
 
-using parts::bytes_of;
 using Texts = std::span<const std::string_view>;
 
 void write_section(Output& out, std::string_view packed) {

@@ -57,6 +57,7 @@ void add_groups(Timeline& to, const Timeline& from, std::size_t limit) {
   }
   if (to.groups.size() <= limit) return;
   std::vector<std::pair<std::int64_t, std::string>> peaks;
+  peaks.reserve(to.groups.size());
   for (const auto& [name, lag] : to.groups) peaks.emplace_back(lag.peak, name);
   std::ranges::sort(peaks, std::greater());
   for (std::size_t i = limit; i < peaks.size(); ++i) to.groups.erase(peaks[i].second);

@@ -43,6 +43,7 @@ struct TxnFields {
     f.time("end", t.end.time_ns, t.end_known);
     f.text("outcome", name_of(t.outcome));
     std::vector<PartitionKey> keys;
+    keys.reserve(t.partitions.size());
     for (const auto& [key, partition] : t.partitions) keys.push_back(key);
     std::ranges::sort(keys, [this](const PartitionKey& a, const PartitionKey& b) { return seen.topics.before(a, b); });
     f.rows("partitions", keys, [&](const PartitionKey& key) { describe(key, t.partitions.at(key)); });

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstring>
 #include <new>
+#include <string_view>
 
 #include <rapidjson/document.h>
 
@@ -28,5 +29,20 @@ using JsonDocument =
     rapidjson::GenericDocument<rapidjson::UTF8<>, rapidjson::MemoryPoolAllocator<JsonAllocator>, JsonAllocator>;
 using JsonValue = JsonDocument::ValueType;
 using JsonReader = rapidjson::GenericReader<rapidjson::UTF8<>, rapidjson::UTF8<>, JsonAllocator>;
+
+/// Empty if it is null or not a string.
+[[nodiscard]] inline std::string_view string_of(const JsonValue* value) noexcept {
+  if (value == nullptr || !value->IsString()) return {};
+  return {value->GetString(), value->GetStringLength()};
+}
+
+/// Null if `object` has no such member or is not an object.
+[[nodiscard]] inline const JsonValue* member_of(const JsonValue& object, std::string_view name) noexcept {
+  if (!object.IsObject()) return nullptr;
+  for (const JsonValue::Member *member = object.MemberBegin().operator->(), *end = member + object.MemberCount();
+       member != end; ++member)
+    if (string_of(&member->name) == name) return &member->value;
+  return nullptr;
+}
 
 }  // namespace kparse::analysis

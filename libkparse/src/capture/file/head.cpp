@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "base/support/ascii.h"
 #include "capture/file/byte_source.h"
 #include "capture/file/log_segment.h"
 #include "capture/file/other_files.h"
@@ -15,8 +16,6 @@ namespace {
 using namespace std::string_view_literals;
 
 std::string_view head_text(Bytes head) noexcept { return text(head.first(std::min(head.size(), head_size))); }
-bool contains(std::string_view text, std::string_view part) noexcept { return text.find(part) != text.npos; }
-
 bool is_plain_text(std::string_view text) noexcept {
   return std::all_of(text.begin(), text.end(), [](char c) {
     return static_cast<unsigned char>(c) >= 0x20 || c == '\n' || c == '\r' || c == '\t' || c == '\x1b';

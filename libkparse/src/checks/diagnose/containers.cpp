@@ -148,7 +148,7 @@ class Containers {
     std::optional<ContainerMistake> found;
     const auto attempt = [&](std::string_view what, std::size_t width, const auto& length_of) {
       if (found || !are_records(xerial_blocks(width, length_of))) return;
-      if (!decodes_with(batch_.codec, bytes_in(reframed_))) return;
+      if (!decodes_with(batch_.codec, bytes_of(reframed_))) return;
       const auto right = static_cast<std::int64_t>(length_of(payload_.subspan(xerial_header)));
       found = {"block-length",
                "records",
@@ -188,7 +188,7 @@ class Containers {
     return {"codec",
             "attributes",
             "the attributes say " + said + ", but the records are " + is,
-            current ? 21U : 17U,
+            current ? batch_format::attributes.at : message_format::attributes.at,
             encoding.width,
             encoded((batch_.attributes & ~batch_format::compression_bits) | static_cast<int>(actual), encoding)};
   }

@@ -35,7 +35,7 @@ void locate(Mistake& mistake, const Source& source, std::size_t offset, std::siz
   mistake.length = length;
   // The right bytes of a field would reveal its wrong ones. Swapped fields may have any size.
   if ((length == 0 || offset + length <= source.secret_from) && right.size() <= longest_correction)
-    mistake.expected = to_hex(bytes_in(right));
+    mistake.expected = to_hex(bytes_of(right));
 }
 
 /// Reading again with paths costs no more than the search did, so it has steps of its own.
@@ -359,7 +359,7 @@ Diagnosis Diagnoser::checksum(const BatchBytes& input, const Batch& batch, std::
       if (keeps_corrected_) result.corrected.push_back(std::move(corrected));
     }
   }
-  const auto hex = [](std::uint32_t crc) { return "0x" + to_hex(bytes_in(encoded(crc, {}))); };
+  const auto hex = [](std::uint32_t crc) { return "0x" + to_hex(bytes_of(encoded(crc, {}))); };
   mistake.message = "the checksum is " + hex(batch.crc) + ", but the computed value is " + hex(explanation.computed()) +
                     (why.empty() ? "" : " (" + why + ')');
   mistake.kind = "crc";

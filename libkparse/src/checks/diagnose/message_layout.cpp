@@ -381,7 +381,7 @@ bool MessageSubject::is_corrected_by(std::string& corrected, const Reading& read
   MessageBytes original = input_;
   original.message = message_;
   original.version = version_;
-  return corrects_message(programs_, original, bytes_in(corrected), reading.ran_out);
+  return corrects_message(programs_, original, bytes_of(corrected), reading.ran_out);
 }
 
 bool MessageSubject::is_only_trimmed(std::string_view corrected) const noexcept {

@@ -42,7 +42,7 @@ void seal_batch(std::string& batch) {
   batch.replace(batch_format::batch_length.at, 4, encoded(std::ssize(batch) - std::int64_t{log_overhead}, {}));
   const bool legacy = batch[batch_format::magic.at] < 2;
   const std::size_t crc_at = legacy ? message_format::crc.at : batch_format::crc.at;
-  const Bytes checked = bytes_in(batch).subspan(crc_at + 4);
+  const Bytes checked = bytes_of(batch).subspan(crc_at + 4);
   batch.replace(crc_at, 4, encoded(legacy ? crc32(checked) : crc32c(checked), {}));
 }
 
@@ -86,7 +86,7 @@ bool corrects_batch(Bytes original, std::string& corrected) {
   if (text(original).starts_with(corrected)) return false;
   Scratch scratch;
   DecodedBatches batches;
-  read_records(bytes_in(corrected), {.max_batch = decompress_limits.max_out}, scratch, batches);
+  read_records(bytes_of(corrected), {.max_batch = decompress_limits.max_out}, scratch, batches);
   throw_if_no_memory(batches.failure);
   return batches.count == 1 && !batches.failure;
 }

@@ -5,13 +5,10 @@
 #include <optional>
 #include <string>
 
+#include "base/support/ascii.h"
 #include "checks/diagnose/diagnoser.h"
 
 namespace kparse::diagnose {
-
-[[nodiscard]] inline Bytes bytes_in(std::string_view s) noexcept {
-  return {reinterpret_cast<const std::uint8_t*>(s.data()), s.size()};
-}
 
 /// The size of the header, or nothing if it does not decode.
 [[nodiscard]] std::optional<std::size_t> header_size(const Message& message, int version, Bytes bytes) noexcept;

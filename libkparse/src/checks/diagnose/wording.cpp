@@ -84,7 +84,7 @@ std::string null_text(const Edit& edit, int parameter) {
   constexpr std::string_view forms[] = {
       "00", "ff", "ff ff", "ff ff ff ff", "the unsigned varint of -1", "the unsigned varlong of -1"};
   std::string text = edit.path + " is null, which is written as " + std::string(forms[parameter]) + " but should be";
-  for (const char byte : edit.right) text += ' ' + to_hex(bytes_in({&byte, 1}));
+  for (const char byte : edit.right) text += ' ' + to_hex(bytes_of({&byte, 1}));
   return edit.site.role == Role::null_marker && edit.site.null_value < 0 ? text + " for a structure (KIP-893)" : text;
 }
 

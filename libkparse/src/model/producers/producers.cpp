@@ -138,8 +138,8 @@ void Producers::on_group_call(const GroupCall& call) {
 }
 
 bool Producers::is_excused(std::int16_t code) const noexcept {
-  constexpr std::int16_t group_id_not_found = 69;
-  if (code == group_id_not_found) return traffic_.exchange != nullptr && leaves_.find(*traffic_.exchange) != nullptr;
+  if (code == error_code::group_id_not_found)
+    return traffic_.exchange != nullptr && leaves_.find(*traffic_.exchange) != nullptr;
   return asks_to_wait(code) && long_wait_ != std::pair(traffic_.connection->number, traffic_.connection->responses);
 }
 

@@ -29,27 +29,6 @@ void write_partition(JsonWriter& out, std::string_view topic, std::int32_t parti
   out.end_object();
 }
 
-void write_standby(JsonWriter& out, Reader& in, int version) noexcept {
-  out.begin_array();
-  for (std::uint32_t n = plain_count(in, 12); n > 0 && in.ok(); --n) {
-    const StreamsTask task = read_task(in, version);
-    if (!in.ok()) break;
-    out.begin_object();
-    out.key("task");
-    write_task(out, task);
-    out.key("partitions");
-    out.begin_array();
-    for (std::uint32_t m = plain_count(in, 6); m > 0 && in.ok(); --m) {
-      const std::string_view topic = java_text(in);
-      const auto partition = in.be<std::int32_t>();
-      if (in.ok()) write_partition(out, topic, partition);
-    }
-    out.end_array();
-    out.end_object();
-  }
-  out.end_array();
-}
-
 /// The topic of a number. Kafka writes the dictionary without order, mostly ascending: the entry at that place is
 /// looked at first. A miss costs a pass; how many passes are made is bounded, so hostile bytes can't make it quadratic.
 class Dictionary {
@@ -85,6 +64,31 @@ class Dictionary {
   std::uint64_t steps_ = 0;
 };
 
+void write_partitions(JsonWriter& out, Reader& in, Dictionary* topics) noexcept {
+  out.key("partitions");
+  out.begin_array();
+  for (std::uint32_t m = plain_count(in, topics ? 8 : 6); m > 0 && in.ok(); --m) {
+    const std::string_view topic = topics ? topics->find(in.be<std::int32_t>()) : java_text(in);
+    const auto partition = in.be<std::int32_t>();
+    if (in.ok()) write_partition(out, topic, partition);
+  }
+  out.end_array();
+}
+
+void write_standby(JsonWriter& out, Reader& in, int version) noexcept {
+  out.begin_array();
+  for (std::uint32_t n = plain_count(in, 12); n > 0 && in.ok(); --n) {
+    const StreamsTask task = read_task(in, version);
+    if (!in.ok()) break;
+    out.begin_object();
+    out.key("task");
+    write_task(out, task);
+    write_partitions(out, in, nullptr);
+    out.end_object();
+  }
+  out.end_array();
+}
+
 void write_hosts(JsonWriter& out, Reader& in, Dictionary* topics) noexcept {
   out.begin_array();
   for (std::uint32_t n = plain_count(in, 10); n > 0 && in.ok(); --n) {
@@ -94,14 +98,7 @@ void write_hosts(JsonWriter& out, Reader& in, Dictionary* topics) noexcept {
     out.begin_object();
     member(out, "host", host);
     member(out, "port", port);
-    out.key("partitions");
-    out.begin_array();
-    for (std::uint32_t m = plain_count(in, topics ? 8 : 6); m > 0 && in.ok(); --m) {
-      const std::string_view topic = topics ? topics->find(in.be<std::int32_t>()) : java_text(in);
-      const auto partition = in.be<std::int32_t>();
-      if (in.ok()) write_partition(out, topic, partition);
-    }
-    out.end_array();
+    write_partitions(out, in, topics);
     out.end_object();
   }
   out.end_array();

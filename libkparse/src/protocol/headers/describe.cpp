@@ -14,12 +14,11 @@
 #include "kparse/wrappers.h"
 #include "base/wire/json_scan.h"
 #include "base/wire/utf8.h"
+#include "base/support/ascii.h"
 
 namespace kparse {
 
 namespace {
-
-Bytes bytes_of(std::string_view s) noexcept { return {reinterpret_cast<const std::uint8_t*>(s.data()), s.size()}; }
 
 /// Text with tabs or line ends, such as an exception's message.
 bool is_several_lines(Bytes v) noexcept {

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "protocol/headers/marks.h"
+#include "base/support/ascii.h"
 
 namespace kparse {
 
@@ -67,11 +68,6 @@ std::string_view word(std::string_view& rest) noexcept {
   return out;
 }
 
-std::string_view trimmed(std::string_view s) noexcept {
-  const auto first = s.find_first_not_of(blanks);
-  return first == std::string_view::npos ? s.substr(0, 0) : s.substr(first, s.find_last_not_of(blanks) - first + 1);
-}
-
 bool parse_key(std::string_view s, std::int32_t& out) noexcept {
   const bool hex = s.starts_with("0x") || s.starts_with("0X");
   if (hex) s.remove_prefix(2);
@@ -119,7 +115,7 @@ HeaderRegister::Problem read_line(std::string_view text, Line& out) noexcept {
   out.name = word(text);
   if (out.name.empty() || out.name.front() == '#')
     return {1, key ? "no name for the key" : "no kind for the name", out.subject};
-  out.about = trimmed(text);
+  out.about = trimmed(text, blanks);
   return {};
 }
 

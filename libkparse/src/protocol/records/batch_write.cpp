@@ -5,6 +5,7 @@
 
 #include "base/wire/batch_header.h"
 #include "kparse/record_writer.h"
+#include "base/support/ascii.h"
 
 namespace kparse {
 namespace {
@@ -65,7 +66,7 @@ void RecordWriter::add_record(const NewRecord& record, std::int64_t offset) noex
   Bytes key = record.key, value = record.value;
   record_format::fields(io, attributes, time, delta, key, value, count);
   for (RecordHeader h : record.headers) {
-    key = {reinterpret_cast<const std::uint8_t*>(h.name.data()), h.name.size()};
+    key = bytes_of(h.name);
     record_format::header(io, key, h.value);
   }
   const std::size_t size = records_.size() - at - 1;

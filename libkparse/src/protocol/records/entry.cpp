@@ -4,6 +4,7 @@
 #include "kparse/record_walk.h"
 #include "protocol/records/message.h"
 #include "base/wire/batch_header.h"
+#include "protocol/records/record_cursor.h"
 
 namespace kparse::detail {
 
@@ -96,7 +97,7 @@ void read_outer_message(Bytes entry, const RecordOptions& options, Batch& b, Ent
   if (!b.readable) return;
   b.crc = m.crc;
   b.crc_checked = options.verify_crc;
-  b.crc_valid = options.verify_crc && crc_fits(body);
+  b.crc_valid = options.verify_crc && message_crc_fits(entry);
   b.attributes = m.attributes;
   b.base_timestamp = b.max_timestamp = m.timestamp;
   if (m.magic == 1) b.timestamp_type = m.attributes & timestamp_type_bit ? TimestampType::LogAppendTime : TimestampType::CreateTime;
@@ -121,6 +122,12 @@ bool plausible(Bytes set, std::uint64_t at) noexcept {
 }
 
 }  // namespace
+
+Error record_error(Bytes data, std::uint64_t at, std::uint64_t base) noexcept {
+  Error error = RecordCursor(data, at, [](const RecordField&) {}).read();
+  error.offset += base;
+  return error;
+}
 
 Entry read_entry(Bytes set, std::uint64_t at, const RecordOptions& options, Batch& b) noexcept {
   Entry out;

@@ -24,18 +24,12 @@ Error bad_size(std::int32_t size, std::uint64_t at, std::uint64_t left) noexcept
 /// Offsets are relative to that of the last message, so that has to be known first. Looks at the sizes only.
 Found look_ahead(Bytes data) noexcept {
   Found found;
-  for (std::uint64_t at = 0; data.size() - at >= log_overhead;) {
-    const std::uint64_t left = data.size() - at;
-    const auto size = message_format::message_size.read(data.subspan(at));
-    if (size < smallest_length(0)) {
-      found.error = bad_size(size, at, left);
-      break;
-    }
-    if (static_cast<std::uint64_t>(size) > left - log_overhead) break;
-    found.last_offset = load_be<std::int64_t>(data.data() + at);
+  const Bytes rest = each_inner(data, [&found](const InnerMessage& message) {
+    found.last_offset = message.offset;
     ++found.count;
-    at += log_overhead + static_cast<std::uint64_t>(size);
-  }
+  });
+  if (rest.size() >= log_overhead && message_format::message_size.read(rest) < smallest_length(0))
+    found.error = bad_size(message_format::message_size.read(rest), data.size() - rest.size(), rest.size());
   return found;
 }
 
@@ -101,7 +95,7 @@ bool next_inner(InnerSet& set, Batch& batch, Record& record) noexcept {
   const std::uint64_t body_at = set.at + log_overhead;
   LegacyMessage message;
   DraftRecord draft;
-  if (set.draft && body[4] == 2) {
+  if (set.draft && at[message_format::magic.at] == 2) {
     if (const Error e = set.draft->read(body, body_at, draft)) return stop(e);
     message.magic = 2;
     message.attributes = draft.attributes;
@@ -112,7 +106,7 @@ bool next_inner(InnerSet& set, Batch& batch, Record& record) noexcept {
     return stop(e);
   }
   if (message.attributes & batch_format::compression_bits) {  // compressed once more: Kafka allows one level
-    return stop({.code = Code::badValue, .limit = Limit::record, .offset = body_at + 5, .have = message.attributes});
+    return stop({.code = Code::badValue, .limit = Limit::record, .offset = set.at + message_format::attributes.at, .have = message.attributes});
   }
   if (message.surplus > 0 && !set.error) {
     set.error = {.code = Code::surplus,
@@ -120,7 +114,7 @@ bool next_inner(InnerSet& set, Batch& batch, Record& record) noexcept {
                  .offset = body_at + length - message.surplus,
                  .have = message.surplus};
   }
-  if (set.verify_crc && !crc_fits(body)) ++batch.inner_crc_bad;
+  if (set.verify_crc && !message_crc_fits({at, log_overhead + length})) ++batch.inner_crc_bad;
 
   record = {};
   record.offset = sum(set.base, load_be<std::int64_t>(at));

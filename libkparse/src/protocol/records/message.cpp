@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "protocol/records/message.h"
 
-#include "kparse/crc.h"
-
 namespace kparse {
 
 namespace {
@@ -29,14 +27,12 @@ Error read_sized(Bytes body, std::size_t& at, std::uint64_t base, Bytes& out) no
 
 }  // namespace
 
-bool crc_fits(Bytes body) noexcept { return crc32(body.subspan(4)) == load_be<std::uint32_t>(body.data()); }
-
 Error read_message(Bytes body, std::uint64_t base, LegacyMessage& out) noexcept {
   out.crc = load_be<std::uint32_t>(body.data());
-  out.magic = body[4];
-  out.attributes = body[5];
+  out.magic = body[message_format::magic.at - log_overhead];
+  out.attributes = body[message_format::attributes.at - log_overhead];
   if (out.magic > 1) return {.code = Code::unknownMagic, .limit = Limit::record, .offset = base + 4, .have = out.magic};
-  std::size_t at = 6;
+  std::size_t at = message_format::attributes.end - log_overhead;
   if (out.magic == 1) {
     if (body.size() < static_cast<std::size_t>(smallest_length(1))) {
       return {

@@ -69,8 +69,6 @@ class RecordCursor {
 
   /// The field that was read last, or that is wrong.
   [[nodiscard]] const RecordField &field() const noexcept { return field_; }
-  /// The bytes after the last field that was read, up to end().
-  [[nodiscard]] Bytes rest() const noexcept { return rest_; }
   /// Where the record ends, or the data if its length is wrong.
   [[nodiscard]] std::size_t end() const noexcept { return position() + rest_.size(); }
 

@@ -10,8 +10,6 @@
 namespace kparse {
 namespace {
 
-constexpr std::int8_t append_time = batch_format::timestamp_type_bit;
-
 bool for_batches_only(const NewBatch& b) noexcept {
   return b.transactional || b.control || b.delete_horizon || b.producer_id != -1;
 }
@@ -74,7 +72,7 @@ void RecordWriter::add_message(const NewRecord& record, std::int64_t offset) noe
   const auto from_base = static_cast<std::uint64_t>(offset) - static_cast<std::uint64_t>(batch_.base_offset);
   NewMessage m{.offset = batch_.magic == 1 && !alone ? static_cast<std::int64_t>(from_base) : offset,
                .magic = batch_.magic,
-               .attributes = appended ? append_time : std::int8_t{0},
+               .attributes = static_cast<std::int8_t>(appended ? batch_format::timestamp_type_bit : 0),
                .timestamp = appended && alone ? batch_.log_append_time : record.timestamp,
                .key = record.key,
                .value = record.value,
@@ -114,7 +112,7 @@ Error RecordWriter::finish_messages(Scratch& scratch, Writer& out) noexcept {
   how.lz4_header = batch_.magic == 0 ? Lz4Header::lenient : Lz4Header::checked;
   if (const Error e = compress(batch_.codec, records_.view(), scratch, compressed_, how)) return e;
   const bool appended = batch_.magic == 1 && batch_.timestamp_type == TimestampType::LogAppendTime;
-  const auto attributes = static_cast<std::int16_t>(static_cast<int>(batch_.codec) | (appended ? append_time : 0));
+  const auto attributes = static_cast<std::int16_t>(static_cast<int>(batch_.codec) | (appended ? batch_format::timestamp_type_bit : 0));
   const NewMessage m{.offset = last_offset_,
                      .magic = batch_.wrong.magic.value_or(batch_.magic),
                      .attributes = static_cast<std::int8_t>(batch_.wrong.attributes.value_or(attributes)),

@@ -30,10 +30,8 @@ std::int32_t id_of(Bytes from) noexcept { return load_be<std::int32_t>(from.data
 bool is_record_data(Bytes from) noexcept {
   using namespace batch_format;
   const std::uint64_t size = load_be<std::uint32_t>(from.data());
-  if (const Bytes batch = from.subspan(4); id_of(from) == 0 && batch.size() >= magic.end) {
-    const std::size_t declared = declared_batch_size(batch);
-    if (declared > 0 && declared <= size) return true;
-  }
+  const std::size_t declared = id_of(from) == 0 ? declared_batch_size(from.subspan(4)) : 0;
+  if (declared > 0 && declared <= size) return true;
   constexpr std::size_t before = batch_length.at;  // `from` starts at the batch's length.
   if (from.size() < header_size - before || size < smallest_length(2) || from[magic.at - before] != 2 ||
       from[attributes.at - before] != 0)

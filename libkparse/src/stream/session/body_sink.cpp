@@ -1,17 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "stream/session/body_sink.h"
-
-#include <algorithm>
+#include "protocol/schema/defaults.h"
 
 namespace kparse {
-namespace {
-
-bool is_zero(const std::uint8_t* id) noexcept {
-  return std::all_of(id, id + 16, [](std::uint8_t b) { return b == 0; });
-}
-
-}  // namespace
-
 // Level 0 is the request's; the message itself is level 1.
 [[gnu::always_inline]] inline void BodySink::begin_struct(NodeId, const std::uint8_t*) noexcept { levels_.enter(); }
 
@@ -146,7 +137,7 @@ void BodySink::other_integer(NodeId node, std::int64_t v) {
 }
 
 void BodySink::uuid(NodeId node, Bytes id) {
-  if (is_zero(id.data())) return;
+  if (is_zero(id)) return;
   const Role role = c_.roles[node];
   if (role == Role::topic_ids) {
     tell_partition({.name = c_.cluster.topic_name(id.data()), .id = id.data()}, -1);

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "stream/session/cluster_sink.h"
 
-#include <algorithm>
-
 #include "kparse/node.h"
+#include "protocol/schema/defaults.h"
 
 namespace kparse {
 namespace {
@@ -13,10 +12,6 @@ namespace found = node::find_coordinator_response;
 namespace meta = node::metadata_response::topics;
 namespace produced = node::produce_response::responses;
 namespace versions = node::api_versions_response;
-
-bool is_zero(Bytes id) noexcept {
-  return std::all_of(id.begin(), id.end(), [](std::uint8_t b) { return b == 0; });
-}
 
 }  // namespace
 

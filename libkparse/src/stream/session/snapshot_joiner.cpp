@@ -49,16 +49,6 @@ SnapshotJoiner::Step SnapshotJoiner::complete_tail(Bytes& rest) {
   return take(size) ? Step::whole : Step::wanting;
 }
 
-std::size_t SnapshotJoiner::whole_batches(Bytes b) noexcept {
-  std::size_t at = 0;
-  while (b.size() - at >= log_overhead) {
-    const std::size_t size = batch_size(b.data() + at);
-    if (size == 0 || size > b.size() - at) break;
-    at += size;
-  }
-  return at;
-}
-
 bool SnapshotJoiner::keep(Bytes rest) {
   const std::size_t size = rest.size() >= log_overhead ? batch_size(rest.data()) : log_overhead;
   if (size == 0 || size > max_batch) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "kparse/bytes.h"
+#include "protocol/decode/cut_records.h"
 
 namespace kparse {
 
@@ -40,7 +41,7 @@ class SnapshotJoiner {
       give(next_ - rest.size() - tail_.size(), Bytes(tail_));
       tail_.clear();
     }
-    const std::size_t whole = whole_batches(rest);
+    const std::size_t whole = CutRecords{rest}.whole_batches().size();
     if (whole > 0) give(next_ - rest.size(), rest.first(whole));
     return keep(rest.subspan(whole)) ? 0 : rest.size() - whole;
   }
@@ -52,7 +53,6 @@ class SnapshotJoiner {
   bool follows(const SnapshotSlice&);
   /// Takes from `rest` what the batch in the tail lacks.
   Step complete_tail(Bytes& rest);
-  [[nodiscard]] static std::size_t whole_batches(Bytes) noexcept;
   bool keep(Bytes);
   void lose() noexcept;
 

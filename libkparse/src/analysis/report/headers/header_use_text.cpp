@@ -67,6 +67,7 @@ std::string packet_cell(const Report& report, const Stamp& at) {
 void add_client_rows(Table& table, const Report& report, const ClientUse& client) {
   const TopicClientRow& row = client.row;
   std::vector<const ClientHeaderRow*> headers;
+  headers.reserve(client.headers.size());
   for (const auto& entry : client.headers) headers.push_back(&entry.second);
   sort_rows(headers, [](const ClientHeaderRow* a, const ClientHeaderRow* b) { return a->records() > b->records(); });
   std::string who = client_on_host(row), records = human_count(row.records);

@@ -5,13 +5,10 @@
 
 #include "checks/lint/records/batch_rule.h"
 #include "kparse/framing.h"
+#include "protocol/compress/xxh32.h"
 
 namespace kparse::lint {
 namespace {
-
-std::uint32_t little_endian_at(Bytes bytes, std::size_t at) noexcept {
-  return __builtin_bswap32(load_be<std::uint32_t>(&bytes[at]));
-}
 
 /// The last trailer states the size of the last member only. Earlier members escape that test if they are empty.
 bool may_have_members(const Batch& batch) noexcept {
@@ -19,7 +16,7 @@ bool may_have_members(const Batch& batch) noexcept {
   const Bytes in = batch.payload;
   if (in.size() < 2 * smallest_member) return false;
   const bool starts_empty = in[header] == 0x03 && in[header + 1] == 0;
-  return starts_empty || little_endian_at(in, in.size() - 4) != static_cast<std::uint32_t>(batch.uncompressed);
+  return starts_empty || load_le32(&in[in.size() - 4]) != static_cast<std::uint32_t>(batch.uncompressed);
 }
 
 bool may_have_xerial_streams(const Batch& batch) noexcept {
@@ -33,7 +30,7 @@ bool may_have_lz4_frames(Bytes in) noexcept {
   constexpr std::size_t smallest_frame = 11, flags_at = 4;
   if (in.size() < 2 * smallest_frame) return false;
   const std::size_t header = (in[flags_at] & 0x08) != 0 ? 15 : 7;
-  return header + 4 + (little_endian_at(in, header) & 0x7fff'ffff) + smallest_frame <= in.size();
+  return header + 4 + (load_le32(&in[header]) & 0x7fff'ffff) + smallest_frame <= in.size();
 }
 
 struct StreamCounter final : FramingVisitor {

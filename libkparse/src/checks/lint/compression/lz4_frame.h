@@ -44,17 +44,16 @@ enum class Lz4Damage : std::uint8_t { none, block, content };
 /// Which checksum differs from the data. `opened`: what the frame holds. Cost: one pass over both.
 [[nodiscard]] inline Lz4Damage lz4_damage(Bytes in, const Lz4Frame& f, Bytes opened) noexcept {
   if (!f.is) return Lz4Damage::none;
-  const auto le32 = [](const std::uint8_t* at) { return __builtin_bswap32(load_be<std::uint32_t>(at)); };
   for (std::size_t at = f.size; in.size() - at >= 4;) {
-    const std::uint32_t size = le32(in.data() + at) & 0x7fffffff;
+    const std::uint32_t size = load_le32(in.data() + at) & 0x7fffffff;
     at += 4;
     if (size == 0) {
       if (!f.content_checksum || in.size() - at < 4) return Lz4Damage::none;
-      return xxh32(opened) == le32(in.data() + at) ? Lz4Damage::none : Lz4Damage::content;
+      return xxh32(opened) == load_le32(in.data() + at) ? Lz4Damage::none : Lz4Damage::content;
     }
     const std::size_t whole = std::size_t{size} + (f.block_checksums ? 4 : 0);
     if (whole > in.size() - at) return Lz4Damage::none;
-    if (f.block_checksums && xxh32(in.subspan(at, size)) != le32(in.data() + at + size)) return Lz4Damage::block;
+    if (f.block_checksums && xxh32(in.subspan(at, size)) != load_le32(in.data() + at + size)) return Lz4Damage::block;
     at += whole;
   }
   return Lz4Damage::none;

@@ -7,12 +7,12 @@
 #include "checks/lint/text/telling.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
+#include "model/error_code.h"
 #include "protocol/decode/read_fields.h"
 
 namespace kparse::lint::kp_auto_create {
 namespace {
 
-constexpr std::int16_t unknown_topic = 3, leader_not_available = 5;
 /// A topic that is still unknown after this long was not created by the request.
 constexpr double max_creation_s = 5;
 /// The client may take longer than that to ask again.
@@ -57,8 +57,8 @@ class AutoCreate final : public Rule {
   void on_error(const ErrorSeen& error) override {
     const Response* const response = frames().response;
     if (response == nullptr || !response->matched || response->api_key != api_key::metadata) return;
-    if ((error.code != unknown_topic && error.code != leader_not_available) || error.partition >= 0 ||
-        error.topic.name.empty())
+    if ((error.code != error_code::unknown_topic_or_partition && error.code != error_code::leader_not_available) ||
+        error.partition >= 0 || error.topic.name.empty())
       return;
     const std::string name(error.topic.name);
     const std::vector<std::uint64_t>* const serials = allowing_.find(conn());
@@ -69,8 +69,8 @@ class AutoCreate final : public Rule {
       topic->state = State::requested;
       topic->request = witness_of(conn(), response->request_first);
       topic->version = response->request_version;
-      topic->creating = error.code == leader_not_available;
-    } else if (topic->state == State::requested && error.code == unknown_topic &&
+      topic->creating = error.code == error_code::leader_not_available;
+    } else if (topic->state == State::requested && error.code == error_code::unknown_topic_or_partition &&
                seconds_between(topic->request.at, response->request_first) > max_creation_s) {
       topic->state = State::explained;
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "checks/lint/records/batch_rule.h"
-#include "checks/lint/records/inner_messages.h"
+#include "protocol/records/message.h"
 
 namespace kparse::lint::kp_batch_ts {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "kparse/record_walk.h"
 #include "checks/lint/records/batch_rule.h"
-#include "checks/lint/records/inner_messages.h"
+#include "protocol/records/message.h"
 #include "checks/lint/compression/lz4_content_size.h"
 #include "checks/lint/compression/lz4_frame.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "checks/lint/records/batch_rule.h"
-#include "checks/lint/records/inner_messages.h"
 #include "kparse/framing.h"
+#include "protocol/records/message.h"
 
 namespace kparse::lint::kp_compressed_twice {
 namespace {

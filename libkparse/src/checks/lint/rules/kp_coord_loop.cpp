@@ -4,12 +4,12 @@
 #include "checks/lint/engine/rule.h"
 #include "checks/lint/text/subject.h"
 #include "model/core/instances.h"
+#include "model/error_code.h"
 
 namespace kparse::lint::kp_coord_loop {
 namespace {
 
 constexpr RuleOption options[] = {{"coord-loop-min", 5, "times", "consecutive failed attempts needed for a finding"}};
-constexpr std::int16_t not_available = 15, not_coordinator = 16;
 
 std::string key_of(CoordinatorTold::Of of, std::string_view key) {
   return std::to_string(static_cast<int>(of)) + std::string(key);
@@ -22,8 +22,8 @@ class CoordLoop final : public Rule {
   void on_coordinator(const CoordinatorTold& c) override {
     const std::string key = key_of(c.of, c.key);
     if (State* const s = states_[conn()].get(key, room_for_asked_)) {
-      s->tries = c.error == not_available ? s->tries + 1 : 0;
-      speak(*s, s->tries, c.key, not_available, "FindCoordinator returns COORDINATOR_NOT_AVAILABLE (15)");
+      s->tries = c.error == error_code::coordinator_not_available ? s->tries + 1 : 0;
+      speak(*s, s->tries, c.key, error_code::coordinator_not_available, "FindCoordinator returns COORDINATOR_NOT_AVAILABLE (15)");
     }
     Named* const n = c.error == 0 ? named_.get(client_key(conn()) + key, room_for_named_) : nullptr;
     if (!n) return;
@@ -31,19 +31,19 @@ class CoordLoop final : public Rule {
     n->refused = false;
     n->node = c.node;
     if (n->tries > 0)
-      speak(*n, n->tries, c.key, not_coordinator,
+      speak(*n, n->tries, c.key, error_code::not_coordinator,
             "broker " + std::to_string(c.node) + " is named as coordinator but returns NOT_COORDINATOR (16)");
   }
 
   void on_error(const ErrorSeen& e) override {
-    if (e.code == not_coordinator && !e.group.empty()) refused(CoordinatorTold::Of::group, e.group);
+    if (e.code == error_code::not_coordinator && !e.group.empty()) refused(CoordinatorTold::Of::group, e.group);
   }
   void on_txn_answer(const TxnCall& asked, const TxnAnswer& a) override {
-    if (a.error == not_coordinator && !asked.transactional_id.empty())
+    if (a.error == error_code::not_coordinator && !asked.transactional_id.empty())
       refused(CoordinatorTold::Of::transaction, asked.transactional_id);
   }
   void on_group_answer(const GroupCall& asked, const GroupAnswer& a) override {
-    if (a.error == not_coordinator) return;
+    if (a.error == error_code::not_coordinator) return;
     if (Named* const n = named_.find(client_key(conn()) + key_of(CoordinatorTold::Of::group, asked.group))) *n = {};
   }
 

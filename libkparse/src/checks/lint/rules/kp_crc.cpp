@@ -4,7 +4,7 @@
 #include "kparse/crc.h"
 #include "checks/lint/records/batch_rule.h"
 #include "checks/lint/passes/diagnoses.h"
-#include "checks/lint/records/inner_messages.h"
+#include "protocol/records/message.h"
 
 namespace kparse::lint::kp_crc {
 namespace {

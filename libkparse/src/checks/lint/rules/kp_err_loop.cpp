@@ -12,6 +12,7 @@
 #include "checks/lint/text/telling.h"
 #include "model/core/instances.h"
 #include "model/producers/producers.h"
+#include "model/error_code.h"
 
 namespace kparse::lint::kp_err_loop {
 namespace {
@@ -20,8 +21,6 @@ constexpr RuleOption options[] = {{"err-loop-min", 10, "times", "repetitions of 
                                   {"err-loop-seconds", 30, "s", "period in which they are counted"}};
 constexpr std::string_view instead[] = {"KP-COORD-LOOP", "KP-NOTLEADER-LOOP", "KP-JOIN-LOOP", "KP-META-STORM",
                                         "KP-LEADER-DENIES"};
-constexpr std::int16_t rebalance_in_progress = 27, not_attempted = 55, member_id_required = 79,
-                       election_not_needed = 84;
 constexpr std::size_t most_kept = 1000;
 
 /// What clients ask again by themselves; what admin tools ask may be in vain as often as they like.
@@ -38,7 +37,7 @@ bool by_client(std::int16_t api) noexcept {
 /// wrong.
 bool heals(const ErrorAdvice& a, std::string_view api) noexcept {
   if (a.in(api) > Severity::notice || (a.kind != "self-healing" && a.kind != "normal")) return false;
-  return a.code != not_attempted && a.code != member_id_required && a.code != election_not_needed;
+  return a.code != error_code::operation_not_attempted && a.code != error_code::member_id_required && a.code != error_code::election_not_needed;
 }
 
 class ErrLoop final : public Rule {
@@ -48,7 +47,7 @@ class ErrLoop final : public Rule {
   void on_error(const ErrorSeen& e) override {
     const Response* const r = frames().response;
     if (!r || !r->matched || !r->api || !by_client(r->api_key) || conn().inter_broker) return;
-    if (e.code == rebalance_in_progress && r->api_key == api_key::heartbeat) return;  // on_group_answer
+    if (e.code == error_code::rebalance_in_progress && r->api_key == api_key::heartbeat) return;  // on_group_answer
     const bool has_topic = !e.topic.name.empty() || e.topic.id;
     count(e, has_topic ? topic(e.topic) : std::string(), *r);
   }
@@ -56,7 +55,7 @@ class ErrLoop final : public Rule {
   // A member hears of a rebalance with each Heartbeat until it joins: one for each generation counts.
   void on_group_answer(const GroupCall& asked, const GroupAnswer& a) override {
     const Response* const r = frames().response;
-    if (!r || a.error != rebalance_in_progress || r->api_key != api_key::heartbeat || !r->api) return;
+    if (!r || a.error != error_code::rebalance_in_progress || r->api_key != api_key::heartbeat || !r->api) return;
     std::int32_t* const told = generations_[conn()].get(joined({asked.group, asked.member}), room_for_members_);
     if (!told || *told == asked.generation) return;
     *told = asked.generation;

@@ -2,6 +2,7 @@
 #include "checks/lint/records/batch_rule.h"
 #include "checks/lint/errors/error_rule.h"
 #include "model/cluster/partitions.h"
+#include "model/error_code.h"
 
 namespace kparse::lint::kp_err_refused {
 namespace {
@@ -30,11 +31,10 @@ class ErrRefused final : public ErrorRule<Severity::error> {
   };
 
   std::string_view advice(const ErrorSeen& e, std::string_view usual) override {
-    constexpr std::int16_t unknown_server_error = -1;
     // It came with Kafka 4.0, which writes only message format 2.
     constexpr std::int16_t produce_without_old_formats = 12;
     const Response& response = *frames().response;
-    if (e.code != unknown_server_error || response.api_key != api_key::produce) return usual;
+    if (e.code != error_code::unknown_server_error || response.api_key != api_key::produce) return usual;
     const Sent* const sent = refused(e);
     if (!sent || !sent->readable) return usual;
     if (!sent->headers || response.request_version >= produce_without_old_formats)

@@ -2,13 +2,13 @@
 #include "checks/lint/engine/keys.h"
 #include "checks/lint/engine/rule.h"
 #include "checks/lint/text/subject.h"
+#include "model/error_code.h"
 
 namespace kparse::lint::kp_join_loop {
 namespace {
 
 constexpr RuleOption options[] = {{"join-loop-min", 3, "times",
                                    "consecutive JoinGroup requests without the issued member id"}};
-constexpr std::int16_t member_id_required = 79;
 
 class JoinLoop final : public Rule {
  public:
@@ -35,7 +35,7 @@ class JoinLoop final : public Rule {
   void on_group_answer(const GroupCall& asked, const GroupAnswer& a) override {
     if (asked.group_kind != GroupKind::classic || asked.kind != GroupCall::Kind::join || !asked.member.empty()) return;
     if (State* const s = states_[conn()].get(std::string(asked.group), room_))
-      s->given = a.error == member_id_required && !a.member.empty();
+      s->given = a.error == error_code::member_id_required && !a.member.empty();
   }
 
  private:

@@ -10,13 +10,13 @@
 #include "checks/lint/text/telling.h"
 #include "kparse/api_key.h"
 #include "model/cluster/leader_denials.h"
+#include "model/error_code.h"
 
 namespace kparse::lint::kp_leader_denies {
 namespace {
 
 constexpr RuleOption options[] = {{"denies-min", 4, "times", "refusals, each after the same leader was named again"},
                                   {"denies-seconds", 5, "s", "duration after which it is reported even if it ends"}};
-constexpr std::int16_t not_leader = 6;
 /// A new leader needs a moment to take over, and a capture may end in that moment.
 constexpr double min_unresolved_s = 0.5;
 
@@ -25,7 +25,7 @@ class LeaderDenies final : public Rule {
   using Rule::Rule;
 
   void on_error(const ErrorSeen& error) override {
-    if (error.code == not_leader) error_ = error;
+    if (error.code == error_code::not_leader_or_follower) error_ = error;
   }
 
   void on_finish(const Stamp& /*end*/) override {
@@ -67,7 +67,7 @@ class LeaderDenies final : public Rule {
          .count = count,
          .peak = static_cast<double>(run.refusals),
          .stable_cause = "",
-         .error_code = not_leader},
+         .error_code = error_code::not_leader_or_follower},
         [&](Text& t) {
           if (run.names_itself) {
             t << run.first.server << " returned NOT_LEADER_OR_FOLLOWER (6) for " << Partition{run.topic, run.partition}

@@ -6,14 +6,13 @@
 #include "model/cluster/brokers.h"
 #include "model/core/instances.h"
 #include "model/core/partition_map.h"
+#include "model/error_code.h"
 
 namespace kparse::lint::kp_notleader_loop {
 namespace {
 
 constexpr RuleOption options[] = {
     {"notleader-min", 3, "times", "errors from one broker after the client learned of a new leader"}};
-
-constexpr std::int16_t fenced_leader_epoch = 74;
 
 bool about_leader(std::int16_t code) noexcept { return code == 6 || code == 74 || code == 75; }
 
@@ -41,7 +40,7 @@ class NotLeaderLoop final : public Rule {
     if (!told->other || r->request_first.time_ns <= told->at.time_ns) return;
     // The same leader in a newer epoch: only who still names the old one has to be told.
     const bool same_leader = told->only_epoch || brokers().serves(told->leader, conn().server()) == Serves::yes;
-    if (same_leader && e.code != fenced_leader_epoch) return;
+    if (same_leader && e.code != error_code::fenced_leader_epoch) return;
     Count* const n = counts_.get(*partition, instances_.of(conn()));
     if (!n) return;
     if (n->since != told->at) *n = {.since = told->at};

@@ -2,11 +2,10 @@
 #include "kparse/api_key.h"
 #include "checks/lint/errors/broker_messages.h"
 #include "checks/lint/engine/rule.h"
+#include "model/error_code.h"
 
 namespace kparse::lint::kp_sasl_fail {
 namespace {
-
-constexpr std::int16_t authentication_failed = 58;
 
 class SaslFail final : public Rule {
  public:
@@ -18,7 +17,7 @@ class SaslFail final : public Rule {
 
   void end_response(const Conn& c, const Response& r, const Error&) override {
     if (r.api_key != api_key::sasl_authenticate || !r.matched || !r.known || r.body.size() < 2) return;
-    if (load_be<std::int16_t>(r.body.data()) != authentication_failed) return;
+    if (load_be<std::int16_t>(r.body.data()) != error_code::sasl_authentication_failed) return;
     const std::string cause = c.mechanism + ' ' + c.user;
     hit({.cause = cause}, [&](Text& t) {
       t << c.server() << " refused to authenticate ";
@@ -28,7 +27,7 @@ class SaslFail final : public Rule {
         t << Quoted{c.user};
       }
       t << " (" << Quoted{c.mechanism.empty() ? "unknown mechanism" : c.mechanism} << ")."
-        << messages_.quote({authentication_failed, no_node, {}, -1, {}});
+        << messages_.quote({error_code::sasl_authentication_failed, no_node, {}, -1, {}});
     });
   }
 

@@ -2,11 +2,10 @@
 #include "kparse/api_key.h"
 #include "checks/lint/errors/broker_messages.h"
 #include "checks/lint/text/telling.h"
+#include "model/error_code.h"
 
 namespace kparse::lint::kp_sasl_state {
 namespace {
-
-constexpr std::int16_t illegal_sasl_state = 34;
 
 class SaslState final : public Rule {
  public:
@@ -17,7 +16,7 @@ class SaslState final : public Rule {
   void begin_request(const Conn&, const Request& r) override { messages_.remember_secrets(r); }
 
   void on_error(const ErrorSeen& e) override {
-    if (e.code != illegal_sasl_state || !desk_.conn()) return;
+    if (e.code != error_code::illegal_sasl_state || !desk_.conn()) return;
     const Subject s = subject(frames());
     hit({.cause = s.text(), .error_code = e.code}, [&](Text& t) {
       t << conn().server() << " returned ILLEGAL_SASL_STATE to " << who(conn()) << ": ";

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "checks/lint/errors/broker_messages.h"
 #include "checks/lint/engine/rule.h"
+#include "model/error_code.h"
 
 namespace kparse::lint::kp_static_fenced {
 namespace {
-
-constexpr std::int16_t fenced_instance_id = 82;
 
 class StaticFenced final : public Rule {
  public:
@@ -14,7 +13,7 @@ class StaticFenced final : public Rule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void on_error(const ErrorSeen& e) override {
-    if (e.code != fenced_instance_id) return;
+    if (e.code != error_code::fenced_instance_id) return;
     forget_older();
     if (!fenced_) quote_ = messages_.quote(e);
     fenced_ = true;
@@ -25,7 +24,7 @@ class StaticFenced final : public Rule {
     forget_older();
     if (!asked.instance.empty()) instance_ = asked.instance;
     for (const GroupMember& m : a.members)
-      if (m.error == fenced_instance_id && !m.instance.empty()) instance_ = m.instance;
+      if (m.error == error_code::fenced_instance_id && !m.instance.empty()) instance_ = m.instance;
     group_ = asked.group;
   }
   void on_offset_commit(const OffsetCommit& o) override {

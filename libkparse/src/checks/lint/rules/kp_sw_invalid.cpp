@@ -6,12 +6,12 @@
 #include "checks/lint/text/telling.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
+#include "model/error_code.h"
 #include "protocol/decode/read_fields.h"
 
 namespace kparse::lint::kp_sw_invalid {
 namespace {
 
-constexpr std::int16_t invalid_request = 42;
 constexpr std::size_t max_kept = 100;
 
 bool is_letter_or_digit(char c) noexcept {
@@ -43,7 +43,8 @@ class SoftwareInvalid final : public Rule {
   }
 
   void on_error(const ErrorSeen& error) override {
-    if (error.code == invalid_request && frames().response->api_key == api_key::api_versions) report(conn(), true);
+    if (error.code == error_code::invalid_request && frames().response->api_key == api_key::api_versions)
+      report(conn(), true);
   }
   // Some Kafka-compatible servers accept any value.
   void end_response(const Conn& connection, const Response& response, const Error& /*error*/) override {
@@ -69,7 +70,7 @@ class SoftwareInvalid final : public Rule {
          .cause = name,
          .conn = &connection,
          .at = &pending->at,
-         .error_code = rejected ? invalid_request : std::int16_t{0}},
+         .error_code = rejected ? error_code::invalid_request : std::int16_t{0}},
         [&](Text& t) {
           t << who(connection) << " sends " << name << " \"" << Quoted{pending->value} << "\", which "
             << (rejected ? "the broker rejects with INVALID_REQUEST (42)." : "Kafka rejects.");

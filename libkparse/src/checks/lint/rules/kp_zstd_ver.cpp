@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "kparse/api_key.h"
 #include "checks/lint/records/batch_rule.h"
+#include "model/error_code.h"
 
 namespace kparse::lint::kp_zstd_ver {
 namespace {
@@ -16,9 +17,8 @@ class ZstdVer final : public BatchRule {
     });
   }
   void on_error(const ErrorSeen& e) override {
-    constexpr std::int16_t unsupported_compression = 76;
     const Response* const r = frames().response;
-    if (e.code != unsupported_compression || !r || r->api_key != api_key::fetch || r->request_version >= 10) return;
+    if (e.code != error_code::unsupported_compression_type || !r || r->api_key != api_key::fetch || r->request_version >= 10) return;
     const std::string name = topic(e.topic);
     hit({.topic = name, .partition = e.partition}, [&](Text& t) {
       t << "Fetch v" << r->request_version << " with zstd on " << Partition{name, e.partition}
