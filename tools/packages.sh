@@ -2,8 +2,8 @@
 # Sourced by tools/demo.sh and tests/run.sh: the packages of Debian 12 or 13 that each needs.
 
 case $(cat /etc/debian_version 2>/dev/null) in
-  1[3-9].* | forky/*) http_package=libllhttp-dev ;;
-  *) http_package=libhttp-parser-dev ;;  # Debian 12 has no llhttp.
+  1[3-9].* | forky/*) http_package=libllhttp-dev tidy_package='' ;;
+  *) http_package=libhttp-parser-dev tidy_package=clang-tidy-22 ;;  # Debian 12 has no llhttp, and a slow clang-tidy.
 esac
 
 # What the plugin needs without the command.
@@ -16,7 +16,8 @@ quick_packages="libgtest-dev ccache mold tshark python3 jq zstd"  # the default 
 test_packages="libbenchmark-dev time valgrind librdkafka-dev kcat openssl tcpdump iproute2 python3-venv python3-dev"
 browser_packages="chromium"
 static_packages="clang-tidy"
-style_packages="clang clang-format shellcheck lua-check python3-venv"  # ruff and mypy: tests/project/style/requirements.txt
+# ruff and mypy: tests/project/style/requirements.txt
+style_packages="clang clang-format $tidy_package shellcheck lua-check python3-venv"
 interop_packages="default-jdk-headless maven"
 node_packages="nodejs npm"
 go_packages="golang-go"

@@ -10,6 +10,7 @@ import hashlib
 import json
 import re
 import shlex
+import shutil
 import subprocess
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -22,6 +23,8 @@ from exempt import ROOT
 UNITY_INCLUDE = re.compile(r'^#include "(.*)"$', re.MULTILINE)
 # A message may have several lines, and ends with the name of its check.
 DIAGNOSTIC = re.compile(r"^(?:(\S.*?):\d+:\d+: )?(?:warning|error|fatal error): (?:.*\n)*?.*\[(.*)\]$", re.MULTILINE)
+# RapidJSON 1.1 has an error in a function that nothing calls. Newer compilers see it, and the checks run all the same.
+RAPIDJSON_ERROR = re.compile(r"rapidjson/document\.h:.* cannot assign to non-static data member 'length'")
 FLAGS_WITH_VALUE = ("-isystem", "-U", "-D")
 
 
@@ -73,7 +76,8 @@ def select_findings(output: str, files: set[Path]) -> list[str]:
     return [
         output[match.start() : end].rstrip()
         for match, end in zip(starts, ends, strict=False)
-        if "clang-diagnostic-error" in match[2] or (match[1] and Path(match[1]).resolve() in files)
+        if ("clang-diagnostic-error" in match[2] and not RAPIDJSON_ERROR.search(match[0]))
+        or (match[1] and Path(match[1]).resolve() in files)
     ]
 
 
@@ -82,10 +86,12 @@ class Tidy:
         self.units = units_of_sources(build)
         self.work = build / "tidy"
         self.work.mkdir(exist_ok=True)
-        self.command = ["clang-tidy", "--quiet", f"--config-file={ROOT}/.clang-tidy", "--header-filter=.*"]
+        # From release 22, the checks skip system headers, which more than halves the time. The analyzer gains nothing.
+        program = "clang-tidy" if analyzer else shutil.which("clang-tidy-22") or "clang-tidy"
+        self.command = [program, "--quiet", f"--config-file={ROOT}/.clang-tidy", "--header-filter=.*"]
         if not analyzer:
             self.command.append("--checks=-clang-analyzer-*")
-        self.version = subprocess.check_output(["clang-tidy", "--version"], text=True)
+        self.version = subprocess.check_output([program, "--version"], text=True)
 
     def unit_of(self, file: Path) -> Unit:
         """A header gets the unit of its own source file, or else of another source file in its folder."""
