@@ -67,7 +67,7 @@ def differences(c, path):
 
 def crafted(c):
     """The fixtures of the rules, one capture each."""
-    for path in sorted(glob.glob(os.path.join(c.source, 'tests', 'lint', 'fixtures', '*.yaml'))):
+    for path in sorted(glob.glob(os.path.join(c.source, 'tests', 'checks', 'lint', 'fixtures', '*.yaml'))):
         made = c.scratch(os.path.basename(path)[:-5] + '.pcap')
         with open(path) as f:
             script = re.search(r'^hit:\n((?:  .*\n|\n)*)', f.read(), re.MULTILINE)
@@ -93,7 +93,7 @@ def test_lint(c):
 
 def test_lint_contradiction(c):
     """Both messages have the finding, and it names the packet in which Wireshark shows the earlier one."""
-    with open(os.path.join(c.source, 'tests', 'lint', 'fixtures', 'KP-RECORDS-LOST.yaml')) as f:
+    with open(os.path.join(c.source, 'tests', 'checks', 'lint', 'fixtures', 'KP-RECORDS-LOST.yaml')) as f:
         script = textwrap.dedent(f.read().split('hit:')[1].split('miss:')[0])
     path = c.scratch('lost.pcap')
     subprocess.run([c.kparse, 'craft', '--output', path, '-'], input='mss: 32' + script, text=True, capture_output=True, check=True)
