@@ -3,7 +3,8 @@
 
 case $(cat /etc/debian_version 2>/dev/null) in
   1[3-9].* | forky/*) http_package=libllhttp-dev tidy_package='' ;;
-  *) http_package=libhttp-parser-dev tidy_package=clang-tidy-22 ;;  # Debian 12 has no llhttp, and a slow clang-tidy.
+  12.*) http_package=libhttp-parser-dev tidy_package=clang-tidy-22 ;;  # It has no llhttp, and a slow clang-tidy.
+  *) http_package=libhttp-parser-dev tidy_package='' ;;
 esac
 
 # What the plugin needs without the command.
