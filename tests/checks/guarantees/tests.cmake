@@ -9,6 +9,11 @@ foreach(name planted real)
     set_tests_properties(guarantees_${name} PROPERTIES LABELS slow TIMEOUT 3600)
   endif()
 endforeach()
+# Real brokers that an operator tidies from outside the capture. The script says so when it lacks a tool or a download.
+kparse_script_test(guarantees_housekeeping housekeeping/housekeeping_test.py ${CMAKE_BINARY_DIR}/housekeeping)
+if(TEST guarantees_housekeeping)
+  set_tests_properties(guarantees_housekeeping PROPERTIES LABELS slow PROCESSORS 2 TIMEOUT 1800)
+endif()
 # How broken guarantees, and those that held, reach the user.
 if(TARGET kparse_command AND Python3_FOUND)
   add_test(NAME lint_contradictions COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/output_test.py)
