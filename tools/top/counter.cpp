@@ -103,7 +103,7 @@ void Counter::end_response(const ConversationInfo& c, const Response& response, 
   const bool fetch = response.api_key == api_key::fetch || response.api_key == api_key::share_fetch;
   if (fetch && max_wait_ms < 0 && request != nullptr)
     max_wait_ms = static_cast<std::int32_t>(request->wait_ns / 1'000'000);
-  const bool timed = shows_broker_speed(response, max_wait_ms);
+  const bool timed = shows_broker_speed(response, max_wait_ms, *traffic_.connection);
   add_message(c, timed ? std::optional(response.latency_ns) : std::nullopt);
 }
 

@@ -75,9 +75,14 @@ struct Response {
   bool request_whole = true;       ///< false: bytes of it are missing, `request_completed` is when that became known
   std::int16_t guess = -1;         ///< unmatched: API key that the bytes point to, -1 none
 
-  /// Do the times tell how long the answer took? Not where either frame lacks bytes, or the capture has them in the
-  /// wrong order.
-  [[nodiscard]] bool timed() const noexcept { return matched && request_whole && frame.whole() && latency_ns >= 0; }
+  bool request_cut = false;  ///< Unless `request_whole`: the snapshot length has cut it, and no packet was lost before.
+
+  /// Whether `latency_ns` is a measurement. It is not if the capture has lost packets of either frame, or has them in the
+  /// wrong order. A frame that the snapshot length has cut ends with its first cut packet.
+  [[nodiscard]] bool timed() const noexcept {
+    return matched && (request_whole || request_cut) && latency_ns >= 0 &&
+           (frame.whole() || (frame.error.code == Code::cut && frame.last == frame.completed));
+  }
 };
 
 /// A raw SASL token (after SaslHandshake v0, or GSSAPI without any handshake).

@@ -42,7 +42,7 @@ struct RuleOption {
 /// An entry of the catalogue. Lives for ever.
 struct RuleInfo {
   std::string_view id;          ///< "KP-CRC"
-  Severity severity;            ///< Of its findings, except harmless ones: see Finding::severity().
+  Severity severity;            ///< Of its findings, except harmless and unproven ones: see Finding::severity().
   RuleScope scope;
   std::string_view condition;   ///< when it speaks, and when it doesn't
   std::string_view why;         ///< what it means for the user
@@ -121,8 +121,15 @@ struct Finding {
   /// A baseline that accepts one of them accepts this finding.
   std::vector<Alias> aliases{};
 
-  /// Severity::info if it is harmless, and otherwise the rule's severity.
-  [[nodiscard]] Severity severity() const noexcept { return harmless ? Severity::info : rule->severity; }
+  /// The capture does not rule out a legal explanation, which `message` names. It is never combined with a proven
+  /// occurrence.
+  bool unproven = false;
+
+  /// Severity::info if it is harmless, at most Severity::notice if it is unproven, and otherwise the rule's severity.
+  [[nodiscard]] Severity severity() const noexcept {
+    if (harmless) return Severity::info;
+    return unproven && rule->severity > Severity::notice ? Severity::notice : rule->severity;
+  }
 };
 
 /// Folds the findings of several linters that saw different connections, and orders them as Linter::finish() does. Their

@@ -45,7 +45,7 @@ void add_text(JsonWriter& json, std::string_view name, std::string_view value) {
 
 /// An entry as it is written. Entries are compared in this form too, because JSON replaces invalid UTF-8.
 /// An accepted injected fault must not hide the same finding from a real broker.
-bool is_harmless(const Finding& f) noexcept { return f.harmless || f.injected; }
+bool is_harmless(const Finding& f) noexcept { return f.harmless || f.unproven || f.injected; }
 
 std::string entry_text(const FindingParts& parts, std::string_view message = {}, bool harmless = false) {
   JsonWriter json;

@@ -34,7 +34,8 @@ void print_guarantees(cli::FileOutput& out, const analysis::Painter& paint, cons
 }  // namespace
 
 std::string guarantee_text(const model::Guarantee& row) {
-  return fmt::format("{}{}{}", row.text, row.redpanda.empty() ? "" : "; Redpanda departs from this ", row.redpanda);
+  return fmt::format("{}{}{}{}{}", row.text, row.excuses == 0 ? "" : "; legal if ", model::excuses_text(row.excuses),
+                     row.redpanda.empty() ? "" : "; Redpanda departs from this ", row.redpanda);
 }
 
 std::vector<std::string_view> sources_of(const RuleInfo& rule) {

@@ -19,8 +19,8 @@ enum class Outcome : std::uint8_t {
   open,  ///< no end was seen
   committed,
   aborted,
-  fenced,   ///< the producer was told that it is none any more, or a newer one took its id; no marker was seen
-  unknown,  ///< an end was asked for, and no answer seen or that it isn't open any more: it has ended, nobody said how
+  fenced,   ///< The coordinator aborted it for a newer epoch, and no commit can have come before.
+  unknown,  ///< It has ended, but the capture does not show how.
 };
 [[nodiscard]] std::string_view name_of(Outcome) noexcept;
 

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "model/core/client_ids.h"
+
 namespace kparse::analysis::audit {
 namespace {
 
@@ -35,26 +37,8 @@ constexpr Name software_names[] = {
     {"platformatic-kafka", &platformatic}, {"rskafka", &rskafka}, {"confluent-kafka-python", &librdkafka},
     {"confluent-kafka-go", &librdkafka}, {"confluent-kafka-dotnet", &librdkafka}, {"confluent-kafka-javascript", &librdkafka},
     {"node-rdkafka", &librdkafka}, {"rdkafka-ruby", &librdkafka},
+    {"pykafka", &pykafka}, {"kafka-node", &kafka_node}, {"no-kafka", &no_kafka}, {"kafka-go", &kafka_go},
 };
-/// Default client ids; those with a version end in "-".
-constexpr Name default_ids[] = {
-    {"kafka-python-", &kafka_python}, {"aiokafka-", &aiokafka}, {"rdkafka", &librdkafka}, {"sarama", &sarama},
-    {"kafkajs", &kafkajs}, {"pykafka", &pykafka}, {"kafka-node-client", &kafka_node}, {"no-kafka-client", &no_kafka},
-    {"kgo", &franz_go},
-};
-
-bool all_digits(std::string_view s) {
-  return !s.empty() && std::all_of(s.begin(), s.end(), [](char c) { return c >= '0' && c <= '9'; });
-}
-
-/// "producer-1", "consumer-billing-2", "adminclient-3".
-bool javas_default(std::string_view id) {
-  for (const std::string_view kind : {"producer-", "consumer-", "adminclient-"})
-    if (id.starts_with(kind)) return all_digits(id.substr(id.rfind('-') + 1));
-  return false;
-}
-
-bool a_version(std::string_view s) { return !s.empty() && s[0] >= '0' && s[0] <= '9'; }
 
 }  // namespace
 
@@ -69,17 +53,9 @@ Known library_of(std::string_view software, std::string_view version, std::strin
     return {n.library, std::string(version), false};
   }
   if (!software.empty()) return {};
-  for (const Name& n : default_ids) {
-    if (n.text.ends_with("-")) {
-      if (client_id.starts_with(n.text) && a_version(client_id.substr(n.text.size())))
-        return {n.library, std::string(client_id.substr(n.text.size())), true};
-    } else if (client_id == n.text) {
-      return {n.library, {}, true};
-    }
-  }
-  if (client_id.starts_with("kafka-python-producer-")) return {&kafka_python, {}, true};
-  if (client_id.ends_with("(github.com/segmentio/kafka-go)")) return {&kafka_go, {}, true};
-  if (javas_default(client_id)) return {&java, {}, true};
+  if (const auto id = model::default_id(client_id))
+    for (const Name& n : software_names)
+      if (id->software == n.text) return {n.library, std::string(id->version), true};
   return {};
 }
 

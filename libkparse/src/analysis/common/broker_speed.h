@@ -15,8 +15,9 @@ namespace kparse::analysis {
 }
 
 /// `max_wait_ms` is negative for a request that does not wait for data.
-[[nodiscard]] inline bool shows_broker_speed(const Response& response, std::int32_t max_wait_ms) noexcept {
-  const bool kept_to_wait = max_wait_ms >= 0 && !exceeds_wait(max_wait_ms, response.latency_ns);
+[[nodiscard]] inline bool shows_broker_speed(const Response& response, std::int32_t max_wait_ms,
+                                             const model::Connection& on) noexcept {
+  const bool kept_to_wait = max_wait_ms >= 0 && !exceeds_wait(max_wait_ms, response.latency_ns - on.round_trip_ns());
   return response.timed() && !kept_to_wait && !waits_for_members(response.api_key);
 }
 

@@ -173,7 +173,7 @@ void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Fo
   const std::string hash = hash_of(fingerprint(f));
   text(json, "kparse/v2", hash);
   // A dismissed alert about a harmless finding must not hide a harmful one.
-  const std::string line_hash = f.injected ? hash_of(hash + "injected") : f.harmless ? hash_of(hash + "harmless") : hash;
+  const std::string line_hash = f.injected ? hash_of(hash + "injected") : f.harmless || f.unproven ? hash_of(hash + "harmless") : hash;
   text(json, "primaryLocationLineHash", fmt::format("{}:{}", line_hash, ++hashes[line_hash]));
   json.end_object();
   json.key("properties");

@@ -173,7 +173,7 @@ void compose(Page& page, const Found& found, bool all, bool list_infos, const Ch
         const std::size_t more = findings.size() - shown;
         page.line(9, "{} (use --all to list every finding)", plural(more, "more finding"));
       }
-      if (has_own_advice(*rule) && !findings.front()->harmless && !std::ranges::all_of(findings, needs_no_advice))
+      if (has_own_advice(*rule) && findings.front()->severity() == rule->severity && !std::ranges::all_of(findings, needs_no_advice))
         page.paragraph(printable(for_any_client(rule->fix)), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
     }
   }

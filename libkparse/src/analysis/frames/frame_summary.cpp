@@ -12,6 +12,7 @@ namespace {
 
 struct Count : RecordSink {
   std::uint64_t records = 0;
+  bool ends_early = false;
 
   bool begin_batch(const Batch& b) noexcept {
     if (b.magic != 2) return true;
@@ -21,6 +22,7 @@ struct Count : RecordSink {
     return false;
   }
   void record(const Batch&, const Record&) noexcept { ++records; }
+  void partial(std::uint64_t /*bytes*/, std::uint64_t /*need*/) noexcept { ends_early = true; }
   static void end_batch(const Batch&, const Error& e) {
     throw_if_no_memory(e);
   }
@@ -33,6 +35,7 @@ void FrameSummary::clear() noexcept {
   more_topics_ = false;
   partitions_ = 0;
   records_ = 0;
+  partial_batch_ = false;
   errors_.clear();
   acks_.reset();
 }
@@ -67,6 +70,7 @@ void FrameSummary::records(Bytes set, Scratch& scratch) {
   Count count;
   read_records(set, {.verify_crc = false}, scratch, count);
   records_ += count.records;
+  partial_batch_ = partial_batch_ || count.ends_early;
 }
 
 }  // namespace kparse::analysis

@@ -35,6 +35,7 @@ class FrameSummary {
   [[nodiscard]] bool more_topics() const noexcept { return more_topics_; }
   [[nodiscard]] std::uint64_t partitions() const noexcept { return partitions_; }
   [[nodiscard]] std::uint64_t records() const noexcept { return records_; }
+  [[nodiscard]] bool partial_batch() const noexcept { return partial_batch_; }
   /// Each code once, in the order in which they came.
   [[nodiscard]] const std::vector<std::int16_t>& errors() const noexcept { return errors_; }
   [[nodiscard]] std::optional<std::int16_t> acks() const noexcept { return acks_; }
@@ -46,7 +47,7 @@ class FrameSummary {
   std::vector<std::string> topics_;
   std::string name_;
   std::size_t topic_count_ = 0;
-  bool more_topics_ = false;
+  bool more_topics_ = false, partial_batch_ = false;
   std::uint64_t partitions_ = 0;
   std::uint64_t records_ = 0;
   std::vector<std::int16_t> errors_;

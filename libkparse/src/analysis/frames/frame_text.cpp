@@ -43,6 +43,7 @@ class FrameText final : public FrameRows {
  public:
   FrameText(const ListingSetup& options, Output& out)
       : paint_(options.color),
+        only_slow_(options.message_filter.slower_than_ns.has_value()),
         line_(out, options.width, paint_),
         several_files_(options.captures.size() > 1),
         api_width_(line_.narrow() ? 20 : 28),
@@ -62,9 +63,10 @@ class FrameText final : public FrameRows {
                                                                 : std::string("?");
     message(c, r.frame, api, fmt::format("#{}", r.correlation_id), r.timed() ? human_interval(r.latency_ns) : "-");
     const FrameDetails& details = s.details();
-    if (e || !s.errors().empty())
+    if (e || !s.errors().empty() || only_slow_)
       line_.add(paint_(Style::dim, printable(details.request_client_id.empty() ? client_address(c) : details.request_client_id)));
     content(s);
+    if (!e && s.partial_batch()) line_.add(s.records() > 0 ? "and a partial batch" : "a partial batch", s.records() > 0 ? " " : "  ");
     if (!e) high_watermark(details);
     tail(s, e);
   }
@@ -168,6 +170,7 @@ class FrameText final : public FrameRows {
   }
 
   const Painter paint_;
+  const bool only_slow_;  ///< The requests, which name the client, are not listed.
   FittedLine line_;
   const bool several_files_;
   const std::size_t api_width_, id_width_;

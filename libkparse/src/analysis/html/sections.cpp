@@ -125,10 +125,10 @@ std::string finding_row(const Finding& f, const Found& found, const RunStats& ru
   html += fmt::format(R"(<td>{}</td><td>{}</td><td class="n">{}</td><td>{}</td><td class="wide">{})", rule.id,
                       time_of_day(f.places.front().time_ns, run), human_count(f.count),
                       html_text(report::shown(client, 32)), html_text(message));
-  html +=
-      fmt::format("<details><summary>Explanation and fix</summary><p>{}{}</p>{}", html_text(for_any_client(rule.why)),
-                  has_own_advice(rule) && !f.harmless ? " " + html_text(for_any_client(rule.fix)) : "",
-                  wireshark_filter(f.places, found.captures));
+  html += fmt::format(
+      "<details><summary>Explanation and fix</summary><p>{}{}</p>{}", html_text(for_any_client(rule.why)),
+      has_own_advice(rule) && f.severity() == rule.severity ? " " + html_text(for_any_client(rule.fix)) : "",
+      wireshark_filter(f.places, found.captures));
   return html + suggested_commands(f, found, options) + "</details></td></tr>\n";
 }
 

@@ -52,7 +52,7 @@ void quote_broker(Candidate& incident, const std::vector<const Finding*>& findin
 
 bool may_belong_to_incident(const Finding& finding) {
   return finding.severity() >= Severity::warning || std::ranges::any_of(explaining_rules, [&](const auto& entry) {
-           return !finding.harmless && entry.second == finding.rule->id;
+           return !finding.harmless && !finding.unproven && entry.second == finding.rule->id;
          });
 }
 
@@ -86,7 +86,7 @@ void fit_next_steps(std::vector<Candidate>& all, const Summary& summary) {
   for (Candidate& c : all) {
     Libraries used;
     for (const std::string& id : c.culprit.client_id.empty() ? c.affected : std::vector{c.culprit.client_id}) {
-      const auto known = by_client.find(id);
+      const auto known = by_client.find(std::string(model::id_in_label(id)));
       used.merge(known != by_client.end() ? Libraries(known->second) : Libraries{lint::Library::unknown});
     }
     lint::Text text;

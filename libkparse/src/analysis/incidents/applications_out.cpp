@@ -18,6 +18,11 @@ constexpr std::array<std::string_view, waiting_names.size()> waiting_phrases = {
     "for a rebalance",     "for a transaction",   "to be fetched or committed", "without a response",
     "after being refused", "after being aborted", "while it was repeated"};
 
+/// For the table.
+constexpr std::array<std::string_view, waiting_names.size()> waiting_labels = {
+    "broker",         "network",           "connection", "throttle", "rebalance", "transaction",
+    "own processing", "missing responses", "errors",     "aborts",   "repeats"};
+
 bool fails_mostly(const Application& a, std::size_t activity) {
   const auto& work = a.work[activity];
   return activity != index_of(Activity::fetched) && work && work->failed() > work->completed;
@@ -43,7 +48,9 @@ std::string completed_text(const Application& a) {
   const std::optional<std::size_t> activity = main_activity(a);
   if (!activity) return std::string(a.incomplete ? "unknown" : report::none);
   const Application::Work work = a.work[*activity].value_or(Application::Work());
-  if (work.completed == 0 && work.unknown > work.failed()) return human_count(work.unknown) + " unknown";
+  if (work.completed == 0 && work.unknown > work.failed())
+    return human_count(work.unknown) + (*activity == index_of(Activity::fetched) ? " sent to it" : " sent") +
+           ", outcome unknown";
   if (work.completed == 0 && a.incomplete) return "unknown";
   const bool at_least = work.completed > 0 && (work.partial || work.unknown > 0);
   return fmt::format("{}{} {}", at_least ? "≥ " : "", human_count(work.completed), activity_names[*activity]);
@@ -58,8 +65,11 @@ std::string failed_text(const Application& a) {
       most = cause;
   if (*most == 0) return std::string(report::none);
   const auto how = static_cast<std::size_t>(most - a.failed.begin());
-  return how == index_of(Failing::errors) ? plural(*most, "error")
-                                          : fmt::format("{} {}", human_count(*most), failing_names[how]);
+  const auto& writes = a.work[index_of(Activity::stored)];
+  const bool at_least = how == index_of(Failing::aborted) && writes && (writes->unknown > 0 || writes->partial);
+  return how == index_of(Failing::errors)
+             ? plural(*most, "error")
+             : fmt::format("{}{} {}", at_least ? "≥ " : "", human_count(*most), failing_names[how]);
 }
 
 std::string delay_text(const Application& a) {
@@ -108,7 +118,7 @@ std::array<std::string, application_columns.size()> cells_of(const Application& 
           failed_text(a),
           a.owed ? (a.owed_partial ? "≥ " : "") + human_count(static_cast<std::uint64_t>(*a.owed)) : none,
           delay_text(a),
-          a.delay_ns >= millisecond ? std::string(waiting_names[index_of(a.waits_for)]) : none};
+          a.delay_ns >= millisecond ? std::string(waiting_labels[index_of(a.waits_for)]) : none};
 }
 
 std::string details_of(const Application& a) {
@@ -139,12 +149,18 @@ void compose_applications(Page& page, const std::vector<Application>& all, std::
   for (std::size_t i = 0; i < std::min(most_rows == SIZE_MAX ? most_rows : detailed_rows, rows.size()); ++i)
     if (const std::string details = details_of(*rows[i]); !details.empty())
       page.paragraph(fmt::format("{}: {}", report::shown(rows[i]->name), details), 4, "  ");
+  std::string legend =
+      "Backlog: what is not yet written, read or committed at the end. Mean backlog age: how long the oldest waiting "
+      "work had waited, averaged over the whole capture.";
+  if (std::ranges::any_of(std::span(rows).first(std::min(most_rows, rows.size())), [](const Application* a) {
+        return a->waits_for == Waiting::itself && a->delay_ns >= millisecond;
+      }))
+    legend += " Own processing: records waited, and the capture shows no other reason.";
+  page.paragraph(styled(Style::dim, legend), 2, "  ");
 }
 
 std::string worst_served_text(const std::vector<Application>& all) {
-  if (all.empty() ||
-      (all.front().rank >= Application::Rank::silent && all.front().delay_ns < Application::noticeable_ns))
-    return {};
+  if (all.empty() || all.front().rank != Application::Rank::troubled) return {};
   const Application& a = all.front();
   const std::string start = "The worst served application is " + report::shown(a.name);
   if (a.delay_ns >= Application::noticeable_ns)
@@ -163,10 +179,12 @@ std::vector<std::string> unjudged_work(const std::vector<Application>& all) {
       writers.push_back(report::shown(a.name));
   }
   if (!groups.empty())
-    phrases.push_back(fmt::format("whether {} up ({})", plural(groups.size(), "group keeps", "groups keep"),
+    phrases.push_back(fmt::format("whether {} up ({}), since the capture shows too few of the offsets",
+                                  plural(groups.size(), "group keeps", "groups keep"),
                                   report::listed(groups, most_named)));
   if (!writers.empty())
-    phrases.push_back(fmt::format("the outcome of most writes ({})", report::listed(writers, most_named)));
+    phrases.push_back(fmt::format("the outcome of most writes ({}), which needs responses and the ends of transactions",
+                                  report::listed(writers, most_named)));
   return phrases;
 }
 

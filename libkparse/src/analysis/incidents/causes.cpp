@@ -8,6 +8,8 @@
 
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/selected_incidents.h"
+#include "analysis/incidents/work/directory.h"
+#include "analysis/incidents/work/signals.h"
 #include "checks/lint/errors/error_severity.h"
 #include "checks/lint/responses/guarantee_tables.h"
 #include "kparse/convert.h"
@@ -72,10 +74,17 @@ struct Pair {
   /// Everybody who suffers the effect is a client that the cause is about.
   [[nodiscard]] bool clients() const {
     if (!cause.culprit.group.empty() && cause.culprit.group == effect.culprit.group) return true;
+    // Those who wait for a transaction do not keep it open.
+    if (effect.fault == Fault::open_transaction && effect.culprit.client_id.empty()) return false;
+    if (effect.fault == Fault::open_transaction && !hosts()) return false;
     if (hosts() && (faults::network | Fault::failed_connections).has(cause.fault | effect.fault)) return true;
     const auto is_affected = [&](const std::string& name) { return std::ranges::count(cause.affected, name) > 0; };
+    if (effect.fault == Fault::open_transaction) return is_affected(culprit());
     return (hosts() || effect.hosts.empty() || cause.hosts.empty()) && !effect.affected.empty() &&
            std::ranges::all_of(effect.affected, is_affected);
+  }
+  [[nodiscard]] std::string culprit() const {
+    return model::client_label(effect.culprit.client_id, effect.culprit.address);
   }
   [[nodiscard]] bool topic() const {
     const std::string& name = cause.culprit.topic;
@@ -87,26 +96,45 @@ struct Pair {
     return cluster() && (cause.high_confidence() || !effect.high_confidence() || cause.fault == Fault::broker_down ||
                          clients() || topic());
   }
-  /// A client was held up by the broker, or its trouble began with the broker's.
+  /// A slow broker or path explains a client's lag only by its waits.
+  [[nodiscard]] bool slowed() const {
+    return anybody() && (!(Fault::lag | Fault::stopped_consumer).has(effect.fault) || effect.held_up);
+  }
+  /// The other partitions got few records.
+  [[nodiscard]] bool starved() const {
+    const bool any_topic =
+        cause.topics.empty() && (faults::outage | faults::slow_servers | Fault::slow_follower).has(cause.fault);
+    return effect.waited && cluster() && (topic() || any_topic || intersect(cause.hosts, effect.hosts));
+  }
+  /// A client was held up by the broker, or depended on it.
   [[nodiscard]] bool victim() const {
     if (!cluster()) return false;
-    if (effect.waited || (!effect.high_confidence() && cause.high_confidence() && (server() || effect.servers.empty())))
-      return true;
-    if (cause.fault == Fault::slow_follower || effect.fault == Fault::hot_partition) return false;
-    if (effect.fault == Fault::stopped_consumer)
-      return std::ranges::includes(cause.servers, effect.servers) || intersect(cause.servers, effect.coordinators);
-    const Culprit& who = effect.culprit;
-    return who.address.empty() || std::abs(effect.start_ns - cause.start_ns) <= same_moment || cause.more_affected ||
-           clients() || std::ranges::count(cause.affected, who.client_id.empty() ? who.address : who.client_id) > 0;
+    if (effect.waited) return true;
+    if (effect.fault == Fault::hot_partition) return false;
+    if (faults::stuck_clients.has(effect.fault)) {
+      if (cause.fault == Fault::slow_follower) return effect.held_up;
+      const bool ends_with_it =
+          !cause.ongoing && !effect.ongoing && 2 * cause.period().length() >= effect.period().length();
+      if (effect.fault != Fault::stopped_consumer)
+        return effect.held_up || (ends_with_it && (server() || faults::outage.has(cause.fault)));
+      if (cause.fault == Fault::broker_down && cause.start_ns - effect.start_ns > same_moment) return false;
+      return std::ranges::includes(cause.servers, effect.servers) || intersect(cause.servers, effect.coordinators) ||
+             (ends_with_it && server() && !effect.high_confidence());
+    }
+    if (!effect.high_confidence() && cause.high_confidence() && (server() || effect.servers.empty())) return true;
+    if (cause.fault == Fault::slow_follower) return false;
+    return effect.culprit.address.empty() || std::abs(effect.start_ns - cause.start_ns) <= same_moment ||
+           cause.more_affected || clients() || std::ranges::count(cause.affected, culprit()) > 0;
   }
   /// A fault of one client's path leaves the broker's other clients alone.
   [[nodiscard]] bool path() const {
-    const bool of_broker = (cause.culprit.broker && (Fault::packet_loss | Fault::slow_path).has(cause.fault)) ||
-                           facts.any_has_server(cause.hosts);
-    if (!of_broker) return clients();
+    const bool works = (Fault::packet_loss | Fault::slow_path).has(cause.fault);
+    if (works && (faults::stuck_clients | Fault::lag).has(effect.fault) && !effect.waited && !effect.held_up)
+      return false;
+    if (!(cause.culprit.broker && works) && !facts.any_has_server(cause.hosts)) return clients();
     if (faults::delays.has(effect.fault)) return anybody();
-    if ((faults::stuck_clients | Fault::load).has(effect.fault))
-      return effect.waited || clients() || std::abs(effect.start_ns - cause.start_ns) <= same_moment;
+    if (faults::stuck_clients.has(effect.fault)) return effect.waited || effect.held_up || clients();
+    if (effect.fault == Fault::load) return clients() || std::abs(effect.start_ns - cause.start_ns) <= same_moment;
     return server() || intersect(cause.hosts, effect.hosts);
   }
   /// A missing topic gives one error by name and another by id.
@@ -190,8 +218,9 @@ constexpr Link links[] = {
     {broker_down, dead_path, &Pair::server, &Pair::mostly_during},
     {broker_down, broker_stall, &Pair::broker, &Pair::during},
     {outage | broker_errors, slow_follower | packet_loss, &Pair::broker, &Pair::during},
-    {broker_errors, late_replication | retries | lag | held_watermark, &Pair::anybody, &Pair::mostly_during},
-    {outage | slow_follower, delays, &Pair::anybody, &Pair::mostly_during},
+    {broker_errors, late_replication | retries | lag | held_watermark, &Pair::slowed, &Pair::mostly_during},
+    {outage, delays, &Pair::anybody, &Pair::mostly_during},
+    {slow_follower, delays, &Pair::slowed, &Pair::mostly_during},
     {of_broker, stuck_clients | fenced | hot_partition | load, &Pair::victim, &Pair::during},
     {controller_failover, waits | retries, &Pair::anybody, &Pair::mostly_during},
 
@@ -201,7 +230,8 @@ constexpr Link links[] = {
     {black_hole | packet_loss, dead_path | slow_path, &Pair::path, &Pair::mostly_during},
 
     {slow_broker | late_replication, waits, &Pair::anybody, &Pair::mostly_during},
-    {slow_servers, retries | lag | held_watermark, &Pair::anybody, &Pair::mostly_during},
+    {slow_servers, retries | lag | stopped_consumer | held_watermark, &Pair::slowed, &Pair::mostly_during},
+    {of_broker | slow_servers | network | held_watermark | too_few_replicas | errors | wrong_address, hot_partition, &Pair::starved, &Pair::mostly_during},
 
     {outage, controller_failover, &Pair::broker, &Pair::touching, true},
     {of_broker | dead_path, too_few_replicas | truncated_log, &Pair::cluster, &Pair::touching, true},
@@ -232,6 +262,42 @@ bool is_reversed(const Pair& pair) {
   return strength(pair.effect) > strength(pair.cause) && std::ranges::any_of(table::links, [&](const Link& link) {
            return !link.listed && holds(link, {pair.facts, pair.effect, pair.cause});
          });
+}
+
+/// Sets Candidate::held_up. A client that is stuck must have had a long wait, and one that lags many. The clients of
+/// one application on one host count together, since a thread that waits for its producer does not poll.
+void measure_waits(Facts& facts, std::vector<Candidate>& candidates) {
+  constexpr double least_share_of_lag = 0.25;
+  std::map<std::string, std::multimap<std::string, WaitSums>> by_application;
+  const auto add = [&](const std::string& id, const std::string& host, Waiting reason, const WaitSums& sums) {
+    if (reason == Waiting::broker || reason == Waiting::network || reason == Waiting::unanswered)
+      by_application[work::application_name(model::client_label(id, host))].emplace(host, sums);
+  };
+  for (const auto* row : facts.rows(work::waited))
+    add(row->subject->client_id, row->subject->host, static_cast<Waiting>(row->subject->number),
+        {0, static_cast<double>(row->busy_us) / work::SavedWaits::scale,
+         static_cast<double>(row->longest_us.amount) / work::SavedWaits::scale, row->last.time_ns,
+         row->longest_us.at.time_ns});
+  for (const KnownWait& wait : facts.waits) add(wait.who.client_id, wait.who.address, wait.reason, wait.sums);
+  for (Candidate& c : candidates) {
+    const bool has_culprit = !c.culprit.client_id.empty() || c.fault == Fault::open_transaction;
+    const double length = c.period().length(), least_s = std::min(length / 2, seconds(usual_retry));
+    const auto explains = [&](const WaitSums& waits) {
+      if (waits.until_ns < c.start_ns) return false;
+      const auto longest_ns = static_cast<std::int64_t>(std::clamp(waits.longest_s, 0.0, 1e9) * 1e9);
+      const bool meanwhile = instant(waits.longest_until_ns).widened(longest_ns, dating_error).touches(c.period());
+      // Only the longest wait has a time.
+      return (waits.longest_s >= least_s && (meanwhile || waits.busy_s - waits.longest_s >= least_s)) ||
+             (c.fault == Fault::lag && waits.busy_s >= least_share_of_lag * length);
+    };
+    for (const std::string& label :
+         has_culprit ? std::vector{model::client_label(c.culprit.client_id, c.culprit.address)} : c.affected) {
+      const auto known = by_application.find(work::application_name(label));
+      if (known == by_application.end()) continue;
+      for (const auto& [host, waits] : known->second)
+        c.held_up = c.held_up || ((c.hosts.empty() || c.hosts.contains(host)) && explains(waits));
+    }
+  }
 }
 
 std::string first_sentence(const std::string& text) {
@@ -315,7 +381,8 @@ constexpr Echo echoes[] = {
 
 }  // namespace
 
-void absorb_symptoms(const Facts& facts, std::vector<Candidate>& candidates, const RunStats& run) {
+void absorb_symptoms(Facts& facts, std::vector<Candidate>& candidates, const RunStats& run) {
+  measure_waits(facts, candidates);
   for (auto effect = candidates.rbegin(); effect != candidates.rend(); ++effect) {
     for (const Link& link : table::links) {
       if (link.listed || !link.effects.has(effect->fault)) continue;
@@ -373,8 +440,7 @@ bool explains(const Facts& facts, const Candidate& root, const Finding& finding)
   const auto fits = [&](const Stamp& at) { return period.contains(at.time_ns) || &at == lint::evidence_of(finding); };
   if (!std::ranges::all_of(finding.places, fits)) return false;
   const std::string host(host_of(finding.proxied.empty() ? finding.client : finding.proxied));
-  if (!finding.in_conversation ||
-      std::ranges::count(root.affected, finding.client_id.empty() ? host : finding.client_id) > 0)
+  if (!finding.in_conversation || std::ranges::count(root.affected, model::client_label(finding.client_id, host)) > 0)
     return true;
   Candidate effect;
   effect.fault = Fault::retries;

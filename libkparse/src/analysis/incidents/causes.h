@@ -7,7 +7,7 @@
 namespace kparse::analysis::incidents {
 
 /// Removes the candidates that another one explains, and adds them to its symptoms. Keeps the order of the rest.
-void absorb_symptoms(const Facts& facts, std::vector<Candidate>& candidates, const RunStats& run);
+void absorb_symptoms(Facts& facts, std::vector<Candidate>& candidates, const RunStats& run);
 
 /// Whether the finding is a single occurrence of what `root` sums up or causes.
 [[nodiscard]] bool explains(const Facts& facts, const Candidate& root, const Finding& finding);

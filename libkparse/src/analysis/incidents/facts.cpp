@@ -51,7 +51,8 @@ std::uint64_t coverage_count(const Summary& summary, const std::string& name) {
 Losses losses_of(const Summary& summary) {
   if (!summary.traffic) return {};
   const auto cut = static_cast<double>(summary.traffic->seen.cut_bytes);
-  const auto undelivered = static_cast<double>(coverage_count(summary, "bytes lost by the network"));
+  const auto undelivered = static_cast<double>(coverage_count(summary, "bytes lost by the network")) +
+                           static_cast<double>(coverage_count(summary, "bytes not yet acknowledged"));
   // The count of lost bytes has all three kinds.
   const double lost = std::max(static_cast<double>(summary.traffic->seen.lost_bytes) - cut - undelivered, 0.0);
   const report::EncryptedShare seen = report::encrypted_share(*summary.traffic);
@@ -332,7 +333,7 @@ Candidate about_clients(std::string_view cause, const AnyRows& rows) {
   made.culprit = {.address = only(made.hosts), .client_id = only(distinct(rows, &Subject::client_id))};
   Names names;
   for (const AnyRow* row : rows)
-    if (const std::string& name = id_or_host(*row->subject); !name.empty()) names.add(name);
+    if (const std::string name = id_or_host(*row->subject); !name.empty()) names.add(name);
   add_affected(made, names);
   return made;
 }
@@ -388,9 +389,7 @@ bool lacks_traffic(Facts& facts, const Subject& client, const Period& period) {
   return !gaps.empty() && cover_half_of(gaps, period);
 }
 
-const std::string& id_or_host(const Subject& client) {
-  return client.client_id.empty() ? client.host : client.client_id;
-}
+std::string id_or_host(const Subject& client) { return model::client_label(client.client_id, client.host); }
 
 bool is_host(const std::string& name) {
   return model::is_numeric(name) && name.find_first_not_of("0123456789abcdef.:") == std::string::npos;

@@ -33,7 +33,8 @@ struct Candidate : Incident {
   std::string shared_facts = {};            ///< The part of the summary that says what its failures have in common.
   bool tolerable = false;                   ///< It is no more than a planned restart causes.
   bool waited = false;                      ///< Its own requests were late for much of the time.
-  bool causes_others = true;                ///< False if it may be no broker, or no Kafka client.
+  bool held_up = false;       ///< Its clients waited for brokers or the network long enough to explain it.
+  bool causes_others = true;  ///< False if it may be no broker, or no Kafka client.
 
   [[nodiscard]] Period period() const noexcept { return {start_ns, end_ns}; }
 };
@@ -249,8 +250,8 @@ class Facts {
 void add_affected(Candidate& to, const SmallSet<std::string>& clients);
 /// Whether the capture may lack what this client sent and received during most of `period`.
 [[nodiscard]] bool lacks_traffic(Facts& facts, const Subject& client, const Period& period);
-/// The name by which a client is listed as affected.
-[[nodiscard]] const std::string& id_or_host(const Subject& client);
+/// The name by which a client is listed as affected. See model::client_label().
+[[nodiscard]] std::string id_or_host(const Subject& client);
 /// Whether such a name is a host.
 [[nodiscard]] bool is_host(const std::string& name);
 /// Adds the clients whose requests to any server were late during the incident.

@@ -114,12 +114,15 @@ void compose_details(Page& page, const Verdict& verdict, std::size_t index, cons
     entry(std::exchange(label, ""), fmt::format("{}: {}", packet_text(report, e.packet), e.sentence));
   entry("Next step", incident.next);
   label = "Findings";
-  for (const auto& [finding, count] : by_rule(verdict.findings[index]))
-    entry(std::exchange(label, ""),
-          fmt::format("{}{}{}{}: {}", finding->rule->id, count > 1 ? " ×" + human_count(count) : "",
-                      finding->injected ? " (injected fault)" : "", count > 1 ? ", such as" : "",
-                      incident.summary.ends_with(finding->message) ? "the one above."
-                                                                   : without_advice(finding->message, incident.next)));
+  for (const auto& [finding, count] : by_rule(verdict.findings[index])) {
+    std::string text = fmt::format("{}{}{}", finding->rule->id, count > 1 ? " ×" + human_count(count) : "",
+                                   finding->injected ? " (injected fault)" : "");
+    // KP-CONN-CLOSED has the same facts and advice as an incident about failed connections.
+    const bool repeats = incident.summary.ends_with(finding->message) ||
+                         (finding->rule->id == "KP-CONN-CLOSED" && incident.cause == "connections-rejected");
+    if (!repeats) text += (count > 1 ? ", such as: " : ": ") + without_advice(finding->message, incident.next);
+    entry(std::exchange(label, ""), text);
+  }
 }
 
 }  // namespace
@@ -234,8 +237,11 @@ static std::string coverage_text(const Verdict& found, const Summary& summary, s
   const bool lag = knows_consumer_lag(found);
   add("network delay", has(signals::quick_acks) || has(signals::slow_acks));
   // For a capture that is too short, shortcomings_text() says what cannot be judged.
-  if (!lag || length_of(judged) >= least_length_for_trends_s) add("lag", lag);
-  add("the progress of followers", has(signals::following));
+  if (!lag || length_of(judged) >= least_length_for_trends_s)
+    add(lag ? "lag" : "lag, which needs a consumer's fetches or commits, as on its host", lag);
+  const bool followers = has(signals::following);
+  add(followers ? "the progress of followers" : "the progress of followers, which needs a capture on a broker",
+      followers);
   if (!summary.run.connections.encrypted.empty()) unjudged.emplace_back("encrypted requests");
   if (lag) unjudged.emplace_back("consumers that stopped earlier or commit elsewhere");
   unjudged.emplace_back("the traffic of other hosts");

@@ -35,7 +35,7 @@ void compose(Page& page, const Verdict& found, const Summary& summary, const rep
 /// What to say if the list is empty, as printable text.
 struct NoIncident {
   std::string verdict;
-  std::string worst_served;  ///< Empty unless an application waits noticeably or fails.
+  std::string worst_served;  ///< Empty unless an application is in trouble.
   std::string coverage;      ///< What was checked, and what could not be judged. May be empty.
   bool calm = false;         ///< Neither `verdict` nor `worst_served` calls for attention.
 };

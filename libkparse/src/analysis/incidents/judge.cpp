@@ -44,9 +44,9 @@ void excuse_restarts(Facts& facts, std::vector<Candidate>& all) {
       if (!follows(c) || c.fault != Fault::broker_down) continue;
       harmless = harmless && c.tolerable;
       c.summary += " It had asked for a controlled shutdown.";
-      c.next =
-          "If the broker is still down, start it. Before the next shutdown, check that its partitions have enough "
-          "other in-sync replicas.";
+      c.next = fmt::format("{}Before the next shutdown, check that its partitions have enough other in-sync replicas.",
+                           c.ongoing ? "If the broker is still down, start it. " : "");
+      if (!c.doubt.empty()) c.doubt = "This may be no more than a planned restart.";
       c.evidence.push_back({request->first, "It asks for a controlled shutdown."});
       if (c.end_ns <= restart.end_ns) continue;
       restart.end_ns = c.end_ns;
@@ -140,6 +140,7 @@ void tidy(Incident& incident, const ClientsByHost& clients) {
   // The summary tells the groups of two clusters apart, but programs need the real name.
   std::string& group = incident.culprit.group;
   group.resize(model::name_in_label(group).size());
+  for (std::string& name : incident.affected) name.resize(model::id_in_label(name).size());
   list_once(incident.affected, clients);
   std::ranges::sort(incident.symptoms);
   sort_rows(incident.evidence, earlier, &Evidence::packet);

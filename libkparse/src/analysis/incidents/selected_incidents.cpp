@@ -74,7 +74,7 @@ Parties parties_of(const Candidate& incident) {
                   .only_these_topics = !incident.topics.empty() || incident.fault == Fault::hot_partition,
                   .servers = incident.servers};
   for (const std::string& name : incident.affected)
-    (is_host(name) ? parties.hosts : parties.client_ids).push_back(name);
+    (is_host(name) ? parties.hosts : parties.client_ids).emplace_back(model::id_in_label(name));
   if (!culprit.client_id.empty()) parties.client_ids.push_back(culprit.client_id);
   if (!culprit.topic.empty()) parties.topics.insert(culprit.topic);
   parties.shared = incident.more_affected || !culprit.group.empty() ||

@@ -13,6 +13,7 @@ struct WaitSums {
   double busy_s = 0;  ///< The time with an open wait.
   double longest_s = 0;
   std::int64_t until_ns = INT64_MIN;
+  std::int64_t longest_until_ns = until_ns;
 
   /// The time before `start_ns` adds to the wait's age, but is not integrated.
   void add(const Period& wait, std::int64_t start_ns = INT64_MIN) noexcept {
@@ -21,7 +22,7 @@ struct WaitSums {
     const double last = wait.length(), first = age_at(start_ns), counted = std::max(first, age_at(until_ns));
     age_s2 = std::max(age_s2 + (last * last - counted * counted) / 2, (last * last - first * first) / 2);
     busy_s = std::max(busy_s + last - counted, last - first);
-    longest_s = std::max(longest_s, last);
+    if (last > longest_s) std::tie(longest_s, longest_until_ns) = std::pair(last, wait.to);
     until_ns = wait.to;
   }
   /// For work that has had the same age throughout.

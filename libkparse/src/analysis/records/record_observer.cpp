@@ -254,13 +254,13 @@ void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
   const std::int64_t base_offset = p.error == 0 ? p.base_offset : -1;
   if (sole_) {
     if (!sole_offset_ && p.partition == sole_->partition && same_name(wire_form(p.topic), wire_form(sole_->topic())))
-      sole_offset_ = base_offset;
+      std::tie(sole_offset_, sole_error_) = std::pair(base_offset, p.error);
     return;
   }
   const std::string_view topic = wire_form(p.topic);
   if (!answer_topics_.ends_with(topic)) answer_topics_ += topic;
   answers_.push_back({p.partition, static_cast<std::uint32_t>(topic.size()), answer_topics_.size() - topic.size(),
-                      base_offset, answers_.size()});
+                      base_offset, answers_.size(), p.error});
 }
 
 [[gnu::flatten]] void RecordObserver::on_produce_request(const ConversationInfo& c, const Request& r,
@@ -307,18 +307,21 @@ void RecordObserver::sort_answers() {
   std::ranges::sort(answers_, {}, [&order](const Answer& a) { return std::pair(order(a), a.place); });
 }
 
-std::int64_t RecordObserver::answer_for(const HeldField& f) const {
+std::pair<std::int64_t, std::int16_t> RecordObserver::answer_for(const HeldField& f) const {
   const std::pair wanted(f.partition, wire_form(f.topic()));
   const auto order = answer_order(answer_topics_);
   const auto it = std::ranges::lower_bound(answers_, wanted, {}, order);
-  return it != answers_.end() && order(*it) == wanted ? it->base_offset : -1;
+  if (it == answers_.end() || order(*it) != wanted) return {-1, 0};
+  return {it->base_offset, it->error};
 }
 
 void RecordObserver::give_held(ProduceHold::Queue& q, std::uint64_t serial) {
   hold_.take(q, serial, [&](const HeldField& f, std::string_view client_id) {
     const TopicRef t = named(f.topic());  // the name of an id may have become known meanwhile
-    const RecordsPlace place{q.conversation, f.at, client_id, f.client_id_null, Via::produce, t.name, t.id, f.partition};
-    const std::int64_t base_offset = answers_.empty() ? sole_offset_.value_or(-1) : answer_for(f);
+    RecordsPlace place{q.conversation, f.at, client_id, f.client_id_null, Via::produce, t.name, t.id, f.partition};
+    std::int64_t base_offset = sole_offset_.value_or(-1);
+    if (sole_offset_) place.error = sole_error_;
+    if (!answers_.empty()) std::tie(base_offset, place.error) = answer_for(f);
     f.cut ? give_cut(place, f.records(), base_offset) : give(place, f.records(), base_offset);
   });
 }

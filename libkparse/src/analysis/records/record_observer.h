@@ -86,6 +86,7 @@ class RecordObserver final : public Observer, RoutineObserver {
     std::size_t topic_at;      ///< in answer_topics_
     std::int64_t base_offset;  ///< -1: not written
     std::size_t place;         ///< in the response: of two for a partition the first counts
+    std::int16_t error;
   };
   struct Conversation {
     explicit Conversation(const ConversationInfo& c) : waiting(c) {}
@@ -120,7 +121,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   /// Gives a held request with the offsets in `answers_`, and lets go of it.
   void give_held(ProduceHold::Queue&, std::uint64_t serial);
   [[gnu::noinline]] void sort_answers();
-  [[nodiscard]] std::int64_t answer_for(const HeldField&) const;
+  [[nodiscard]] std::pair<std::int64_t, std::int16_t> answer_for(const HeldField&) const;
 
   const Cluster& cluster_;
   const RecordOptions options_;
@@ -136,6 +137,7 @@ class RecordObserver final : public Observer, RoutineObserver {
   std::vector<Answer> answers_;          ///< of the response at hand
   std::string answer_topics_;            ///< their ids or names; once for those of a topic
   const HeldField* sole_ = nullptr;          ///< all that waits for that response: then no answers are kept,
+  std::int16_t sole_error_ = 0;
   std::optional<std::int64_t> sole_offset_;  ///< but for this of the first that fits
 
   Conversation* conversation_ = nullptr;

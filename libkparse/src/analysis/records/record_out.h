@@ -30,6 +30,7 @@ struct RecordsPlace {
   /// if it is unknown, and so is the partition.
   bool stored = false;
   bool unmatched = false;  ///< Its response has no request, so the partition is -1 and only the metadata log is named.
+  std::int16_t error = 0;  ///< Of the Produce response for this partition.
 
   [[nodiscard]] bool has_partition() const noexcept { return partition >= 0 || !(stored || unmatched); }
   [[nodiscard]] std::string_view via_name() const noexcept {

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "kparse/convert.h"
+#include "kparse/enums.h"
 #include "analysis/render/human.h"
 #include "analysis/render/short_escapes.h"
 
@@ -31,6 +32,7 @@ void RecordText::begin_field(const RecordsPlace& p) {
   topic_.append("-").append(fmt::format_int(p.partition).c_str());
   if (!p.has_partition()) topic_ = "?";
   stored_ = p.stored;
+  error_ = p.error;
   topic_name_ = p.topic;
   internal_.set_topic(p.topic);
 }
@@ -126,6 +128,7 @@ void RecordText::record(const Batch& b, const Record& r, std::optional<std::int6
     item_ += '?';
   }
   add_column(item_, place_width);
+  if (error_ != 0) line_.add(paint_(Style::red, "[" + error_text(error_) + "]"));
   if (unverified_) line_.add(paint_(Style::yellow, "[unverified]"));
   if (b.control) {
     line_.add(paint_(Style::dim, control_type_name(r.control_type)));

@@ -52,6 +52,7 @@ class RecordText final : public RecordOut {
   std::string_view topic_name_;
   std::string item_;  ///< The part of the line that is being made.
   JsonWriter scratch_;
+  std::int16_t error_ = 0;
 };
 
 }  // namespace kparse::analysis

@@ -18,23 +18,32 @@ std::string written_topic_id(const std::uint8_t* id) {
   return {text, uuid_text_size};
 }
 
-/// If an EndTxn was not captured, the records of several transactions look like those of one.
-bool has_certain_outcome(const txns::Txn& txn) {
-  if (!txn.whole || (txn.outcome != txns::Outcome::committed && txn.outcome != txns::Outcome::aborted)) return false;
-  return std::ranges::none_of(txn.partitions, [](const auto& entry) {
-    return entry.second.marker_offset >= 0 && entry.second.marker_offset < entry.second.last_offset;
-  });
-}
-
 }  // namespace
 
-TransactionOutcomes::Writer TransactionOutcomes::writer_of(const RecordsPlace& place, const Batch& batch) {
+TransactionOutcomes::Writer TransactionOutcomes::writer_in(const TopicRef& topic, std::int32_t partition,
+                                                           std::string_view server) {
   constexpr std::size_t longest_topic = 249;
-  return {batch.producer_id, batch.producer_epoch, place.partition,
-          place.topic.empty() && place.topic_id != nullptr ? written_topic_id(place.topic_id)
-                                                           : std::string(place.topic.substr(0, longest_topic)),
-          // Segments of unknown partitions say nothing about each other.
-          place.stored && place.partition < 0 ? std::to_string(place.at.file) : std::string(place.conversation.server)};
+  return {.partition = partition,
+          .topic = topic.name.empty() && topic.id != nullptr ? written_topic_id(topic.id)
+                                                             : std::string(topic.name.substr(0, longest_topic)),
+          .cluster = std::string(server)};
+}
+
+TransactionOutcomes::Writer TransactionOutcomes::writer_of(const RecordsPlace& place, const Batch& batch) {
+  Writer writer = writer_in({place.topic, place.topic_id}, place.partition, place.conversation.server);
+  // Segments of unknown partitions say nothing about each other.
+  if (place.stored && place.partition < 0) writer.cluster = std::to_string(place.at.file);
+  writer.producer = batch.producer_id;
+  writer.epoch = batch.producer_epoch;
+  return writer;
+}
+
+void TransactionOutcomes::add(Writer writer, const model::TxnSpan& batches, bool committed) {
+  const txns::Outcome outcome = committed ? txns::Outcome::committed : txns::Outcome::aborted;
+  writer.producer = batches.producer_id;
+  writer.epoch = batches.epoch;
+  add(writer, Scale::offset, {batches.first_offset, batches.last_offset, outcome});
+  add(writer, Scale::sequence, {batches.first_sequence, batches.last_sequence, outcome});
 }
 
 void TransactionOutcomes::add(const Writer& writer, Scale scale, Range range) {
@@ -64,18 +73,8 @@ TransactionOutcomes::Writer TransactionOutcomes::resolved(Writer writer) const {
   return writer;
 }
 
-void TransactionOutcomes::add_transaction(const txns::Producer& producer, const txns::Txn& txn,
-                                          const TopicLabels& topics) {
-  for (const auto& [key, part] : txn.partitions) {
-    const Writer writer{producer.id, txn.epoch, key.partition, topics.label(key.topic).shown(),
-                        placement_.cluster_ids.empty() ? "" : producer.cluster_id};
-    add(writer, Scale::produced_offset, {part.first_offset, part.last_offset, txn.outcome});
-    // The next transaction may begin at the very time of this end.
-    add(writer, Scale::produced_time, {txn.begin.time_ns, txn.end.time_ns - 1, txn.outcome});
-  }
-}
-
-void TransactionOutcomes::resolve(const TopicNames& names, model::Placement placement, const txns::TxnsSeen& seen) {
+void TransactionOutcomes::resolve(const TopicNames& names, model::Placement placement,
+                                  std::span<const model::Model::Limit> limits) {
   for (const auto& [id, name] : names) names_.emplace(written_topic_id(id.data()), name);
   placement_ = std::move(placement);
   size_ = 0;
@@ -84,27 +83,16 @@ void TransactionOutcomes::resolve(const TopicNames& names, model::Placement plac
     const Writer writer = resolved(key.second);
     for (const auto& entry : ranges) add(writer, key.first, entry.second);
   }
-  for (const txns::Producer& producer : seen.producers)
-    for (const txns::Txn& txn : producer.transactions)
-      if (has_certain_outcome(txn)) add_transaction(producer, txn, seen.topics);
-  full_ = full_ || std::ranges::any_of(seen.limits, [](const TableLimit& limit) { return limit.left_out > 0; });
+  full_ = full_ || std::ranges::any_of(limits, [](const auto& limit) { return limit.quota->left_out() > 0; });
 }
 
 txns::Outcome TransactionOutcomes::of(const RecordsPlace& place, const Batch& batch,
                                       std::optional<std::int64_t> offset) const {
-  const Writer writer = resolved(writer_of(place, batch));
-  const bool produced = place.via == Via::produce;
-  const std::pair<Scale, std::int64_t> positions[] = {{Scale::log_offset, offset.value_or(-1)},
-                                                      {Scale::produced_offset, offset.value_or(-1)},
-                                                      {Scale::produced_time, produced ? place.at.time_ns : -1},
-                                                      {Scale::log_sequence, offset ? -1 : batch.base_sequence}};
-  for (const auto& [scale, position] : positions) {
-    const auto known = ranges_.find({scale, writer});
-    if (known == ranges_.end()) continue;
-    const auto at = known->second.lower_bound(position);
-    if (at != known->second.end() && at->second.first <= position) return at->second.outcome;
-  }
-  return txns::Outcome::unknown;
+  const auto known = ranges_.find({offset ? Scale::offset : Scale::sequence, resolved(writer_of(place, batch))});
+  if (known == ranges_.end()) return txns::Outcome::unknown;
+  const std::int64_t position = offset.value_or(batch.base_sequence);
+  const auto at = known->second.lower_bound(position);
+  return at != known->second.end() && at->second.first <= position ? at->second.outcome : txns::Outcome::unknown;
 }
 
 std::string TransactionOutcomes::unknown_text(std::uint64_t records) const {

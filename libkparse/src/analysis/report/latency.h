@@ -10,10 +10,14 @@
 
 namespace kparse::analysis::report {
 
-/// `max_wait_ms` is negative for a request that does not wait for data. Returns whether it is in ApiRow::own_latency.
+/// `max_wait_ms` is negative for a request that does not wait for data. `round_trip_ns()` is called rarely. Returns
+/// whether it is in ApiRow::own_latency.
 [[gnu::always_inline]] inline bool count_latency(ApiRow& api, const Response& r, std::int32_t max_wait_ms,
-                                                 bool data_came) {
-  const bool empty_poll = max_wait_ms > 0 && r.timed() && is_empty_long_poll(max_wait_ms, r.latency_ns, data_came);
+                                                 bool data_came, const auto& round_trip_ns) {
+  const bool empty_poll =
+      max_wait_ms > 0 && !data_came && r.timed() &&
+      (is_empty_long_poll(max_wait_ms, r.latency_ns, false) ||
+       (exceeds_wait(max_wait_ms, r.latency_ns) && !exceeds_wait(max_wait_ms, r.latency_ns - round_trip_ns())));
   if (empty_poll) ++api.long_polls;
   if (empty_poll || !r.timed()) {
     api.other_latency.add(r.latency_ns);

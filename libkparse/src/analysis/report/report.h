@@ -91,6 +91,7 @@ struct Report {
   struct Edges {
     std::uint64_t requests = 0, responses = 0;  ///< Their other half lies outside the capture.
     std::uint64_t truncated = 0;                ///< Messages in the middle of which it ends.
+    std::set<std::string> unreached;            ///< The servers to which some data was never delivered.
   };
   std::optional<Edges> edges;
 

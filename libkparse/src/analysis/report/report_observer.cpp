@@ -154,8 +154,14 @@ void ReportObserver::end_response(const ConversationInfo& info, const Response& 
 
 [[gnu::always_inline]] inline void ReportObserver::add_latency(const ConversationInfo& info, const Response& r,
                                                                const Current& now) {
-  if (!count_latency(*now.api, r, now.max_wait_ms, now.data_came)) return;
-  if (now.may_wait && !exceeds_wait(now.max_wait_ms, r.latency_ns)) return;
+  const auto round_trip_ns = [&] {
+    const model::Connection* const on = traffic_ != nullptr ? traffic_->find(info.number) : nullptr;
+    return on != nullptr ? on->round_trip_ns() : 0;
+  };
+  if (!count_latency(*now.api, r, now.max_wait_ms, now.data_came, round_trip_ns)) return;
+  if (now.may_wait &&
+      (!exceeds_wait(now.max_wait_ms, r.latency_ns) || !exceeds_wait(now.max_wait_ms, r.latency_ns - round_trip_ns())))
+    return;
   if (data_.slowest.may_enter(r.latency_ns)) [[unlikely]]
     add_slow(info, r, now.client, now.max_wait_ms);
 }

@@ -15,6 +15,7 @@
 #include "kparse/analysis/analyzer.h"
 #include "kparse/connection_map.h"
 #include "model/core/request_facts.h"
+#include "model/network/connections.h"
 
 namespace kparse::analysis::report {
 
@@ -31,6 +32,8 @@ class ReportObserver final : public Analyzer, RoutineObserver {
 
   /// Before the first event: `listener` receives all records that are opened.
   void share_records(RecordListener& listener) noexcept { listener_ = &listener; }
+  /// With it, a long poll may take longer by its connection's round trip. It must outlive the observer.
+  void use_round_trips(const model::Connections* traffic) noexcept { traffic_ = traffic; }
   /// See RecordCounter::match_headers().
   void match_headers(const std::vector<std::string>& forms) { counter_.match_headers(forms); }
 
@@ -119,6 +122,7 @@ class ReportObserver final : public Analyzer, RoutineObserver {
   TopicClientFinder topic_clients_;
   std::uint64_t clients_numbered_ = 0;
   model::FollowerTest followers_;
+  const model::Connections* traffic_ = nullptr;
   std::array<EndpointTable::Slot*, 64> brokers_{};  ///< short cut, by id
   std::string last_group_;  ///< told in this frame
   Current now_;

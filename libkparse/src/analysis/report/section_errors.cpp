@@ -41,7 +41,18 @@ std::string where(const NamedError& e) {
 std::string_view normal(std::int16_t api_key, std::int16_t code) {
   if (code == error_code::member_id_required) return "a normal step of joining";
   if (api_key == kparse::api_key::api_versions && code == error_code::unsupported_version) return "normal: the client retries with an older version";
+  if (code == error_code::concurrent_transactions) return "normal if brief: the client retries";
   return {};
+}
+
+/// The table of APIs has only the applications' errors.
+bool is_between_brokers(const Report& r, const Kind& k) {
+  if (r.timeline == nullptr) return false;
+  return std::ranges::none_of(r.timeline->apis_by_role, [&](const auto& entry) {
+    const timeline::Role role = entry.first.first;
+    return (role == timeline::Role::application || role == timeline::Role::setup) && entry.second.key == k.api_key &&
+           entry.second.errors.contains(k.code);
+  });
 }
 
 std::vector<Kind> kinds(const Report& r) {
@@ -101,6 +112,7 @@ void text_errors(Page& page, const Report& r) {
     if (!k.where.empty()) words.push_back(listed(k.where, r.least_rows == SIZE_MAX ? SIZE_MAX : 2));
     words.push_back((clients.size() > 1 ? "clients " : "client ") + listed(clients, 2, k.clients_cut));
     words.push_back("first at " + place(r, k.first->first));
+    if (is_between_brokers(r, k)) words.emplace_back("between brokers");
     if (!fine.empty()) words.push_back(styled(Style::dim, fine));
     const std::string label = styled(fine.empty() ? Style::red : Style::plain, fmt::format("{:<{}}", code_name(k.code), name_width)) +
                               fmt::format("  {:>{}}  {:<{}}  ", "×" + human_count(k.count), count_width, api_name(k.api_key), api_width);

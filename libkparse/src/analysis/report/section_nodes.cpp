@@ -42,7 +42,10 @@ const char* why_without_traffic(const Report& r, const Node& node) {
   if (has_only_tls(r, node)) return "(only TLS seen)";
   for (const auto& [address, listener] : r.nodes.listeners)
     if (listener.shared.contains(node.id.value_or(-1))) return "(at a shared address)";
-  return "(no messages seen)";
+  // A server without an id may be this broker.
+  const bool unmatched =
+      std::ranges::any_of(r.nodes.all, [](const Node& other) { return !other.id && !other.addresses.empty(); });
+  return unmatched ? "(address unknown)" : "(no messages seen)";
 }
 
 /// A client that cannot resolve a name may give up at once, and then looks like a tool that lists metadata.

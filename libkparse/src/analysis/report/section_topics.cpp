@@ -44,7 +44,7 @@ std::string codecs_shown(const TopicRow& row) {
     if (row.codecs[i] > 0) used.emplace_back(row.codecs[i], codec_shown(row, i));
   }
   if (used.empty()) return std::string(none);
-  if (used.size() == 1) return used[0].second;
+  if (used.size() == 1) return row.codecs[0] > 0 ? "uncompressed" : used[0].second;
   sort_rows(used, [](const auto& a, const auto& b) { return a.first > b.first; });
   std::string out;
   for (const auto& [n, name] : used) out += fmt::format("{}{} ×{}", out.empty() ? "" : ", ", name, human_count(n));
@@ -114,14 +114,18 @@ std::map<std::string, std::uint64_t> replicated_records(const Report& r) {
 void text_record_totals(Page& page, const Report& r) {
   const Seen& s = r.data.seen;
   if (s.records_produced + s.records_fetched == 0) return;
-  std::uint64_t replicated = 0;
-  if (r.timeline != nullptr)
-    for (const timeline::Counts& bucket : r.timeline->total.buckets.values) replicated += bucket.replicated;
-  std::string text = fmt::format("{} produced, {} fetched{} in {}", human_count(s.records_produced),
-                                 human_count(s.records_fetched - replicated),
-                                 replicated > 0 ? fmt::format(", {} replicated,", human_count(replicated)) : "",
-                                 plural(s.batches, "batch", "batches"));
-  if (s.control_records > 0) text += fmt::format(" ({})", plural(s.control_records, "control record"));
+  std::uint64_t produced = 0, fetched = 0, replicated = 0;
+  std::map<std::string, std::uint64_t> by_followers = replicated_records(r);
+  for (const NamedTopic& t : r.topics) {
+    const std::uint64_t copies = std::min(by_followers[t.label.shown()], t.row.fetched.records);
+    produced += t.row.produced.records;
+    fetched += t.row.fetched.records - copies;
+    replicated += copies;
+  }
+  std::string text = fmt::format("{} produced, {} fetched", human_count(produced), human_count(fetched));
+  if (replicated > 0) text += fmt::format(", {} replicated", human_count(replicated));
+  if (s.control_records > 0) text += fmt::format(", and {}", plural(s.control_records, "marker"));
+  text += fmt::format("{} in {}", replicated + s.control_records > 0 ? "," : "", plural(s.batches, "batch", "batches"));
   text += fmt::format(", {} of keys, {} of values", human_bytes(s.key_bytes), human_bytes(s.value_bytes));
   if (s.headers > 0) text += fmt::format(", {} in {}", human_bytes(s.header_bytes), plural(s.headers, "header"));
   if (s.compressed_bytes > 0) {
@@ -209,7 +213,7 @@ void text_topics(Page& page, const Report& r) {
   const std::size_t most = r.rows_shown(15);
   const bool replicas = !replicated.empty() && r.shows_brokers_traffic();
   std::vector<Column> columns({{"Topic"}, {"partitions", Align::right}, {"produced", Align::right}, {"fetched", Align::right},
-                    {"on the wire", Align::right}, list_column("codec"), {"size p50", Align::right}, related_column("p99"), related_column("max"),
+                    {"bytes, all copies", Align::right}, list_column("batches by codec"), {"size p50", Align::right}, related_column("p99"), related_column("max"),
                     {"per batch", Align::right}});
   if (replicas) columns.insert(columns.begin() + 4, {"replicated", Align::right});
   Table table(std::move(columns));

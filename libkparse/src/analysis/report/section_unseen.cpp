@@ -47,11 +47,12 @@ std::vector<std::string> of_the_streams(const Report& r) {
   return out;
 }
 
-/// Whether a server that left a ClientHello without a response has completed no other handshake.
+/// Whether a server that got a ClientHello and left it without a response has completed no other handshake.
 bool may_have_plaintext_listener(const Report& r) {
   std::set<std::string_view> silent, speaking;
   for (const auto& [key, row] : r.data.tls.by_key) {
-    if (row.sealed.contains(TlsSealed::noAnswer)) silent.insert(row.server);
+    if (row.sealed.contains(TlsSealed::noAnswer) && !(r.edges && r.edges->unreached.contains(row.server)))
+      silent.insert(row.server);
     if (row.version != 0) speaking.insert(row.server);
   }
   return !std::ranges::includes(speaking, silent);
@@ -109,8 +110,8 @@ void text_seen(Page& page, const Report& r) {
   } else if (missing.empty() && incomplete.empty() && full.empty() && r.data.seen.kafka_conversations > 0) {
     page.line(0, Style::green,
               !partial.empty() || r.data.seen.resyncs > 0
-                  ? "Nothing is missing, apart from requests in flight at the start or the end."
-                  : "Nothing is missing: no lost bytes, undecoded messages or missing responses.");
+                  ? "The capture is complete, apart from requests in flight at the start or the end."
+                  : "The capture is complete: no lost bytes, undecoded messages or missing responses.");
   }
 }
 

@@ -301,6 +301,7 @@ void Analyzers::add_report(const AnalyzerOptions& options) {
                                              options.headers != nullptr ? *options.headers : report::no_register(),
                                              reading_.short_cuts, model_.budget());
   report.match_headers(options.required_headers);
+  report.use_round_trips(traffic_);
   if (RecordListener* const listener =
           linter_ && !lint_cluster_ && !lint_filter_ ? linter_->record_listener() : nullptr)
     report.share_records(*listener);

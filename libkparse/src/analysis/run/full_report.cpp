@@ -7,6 +7,7 @@
 #include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/facts.h"
 #include "analysis/incidents/incidents_out.h"
+#include "analysis/incidents/signals.h"
 #include "analysis/render/reflow.h"
 #include "analysis/render/shell.h"
 #include "analysis/report/tls_estimates.h"
@@ -20,7 +21,11 @@ FullReport::FullReport(const Summary& of) : summary(of), report(of, incidents::i
     report.has_applications = incidents->applications && !incidents->applications->empty();
     report.edges = {.requests = incidents::coverage_count(summary, "requests at the end"),
                     .responses = incidents::coverage_count(summary, "responses at the start"),
-                    .truncated = incidents::coverage_count(summary, "messages cut by the end")};
+                    .truncated = incidents::coverage_count(summary, "messages cut by the end"),
+                    .unreached = {}};
+    for (const auto name : {incidents::signals::black_hole.name, incidents::signals::unreachable.name})
+      if (const auto* const signal = incidents::signal_of(summary, name))
+        for (const auto& [subject, track] : signal->tracks) report.edges->unreached.insert(subject.server);
     // Both parts report the tables that they share.
     for (const TableLimit& limit : incidents->limits)
       if (std::ranges::count(report.full, limit.name, &TableLimit::name) == 0) report.full.push_back(limit);

@@ -125,6 +125,7 @@ class Player {
     response_.serial = e.message.serial;
     response_.matched = e.matched;
     response_.request_whole = e.timed;
+    if (e.timed && !e.message.whole) response_.frame.error.code = Code::cut;
     to_.begin_response(*info_, response_);
   }
   void operator()(const NoResponse& e) {

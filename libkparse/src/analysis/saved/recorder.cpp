@@ -134,8 +134,13 @@ void Recorder::on_fetch_answered(const FetchAnswered& answer) {
 
 void Recorder::on_batch(const BatchSeen& seen) {
   const Batch& b = seen.batch;
-  // Of fetched batches, only the analysis of transactions needs any.
-  if (seen.via != Via::produce && !(details_ && b.producer_id >= 0)) return;
+  // Only transactions need fetched batches, but then all of the partition: a gap might hide a marker.
+  if (seen.via != Via::produce) {
+    const std::size_t bit =
+        (cache_place(seen.topic, 32) * 61 + static_cast<std::uint32_t>(seen.partition)) % transactional_.size();
+    if (b.transactional) transactional_.set(bit);
+    if (!transactional_.test(bit) && !(details_ && b.producer_id >= 0)) return;
+  }
   add(BatchHeader{seen.via, seen.topic, seen.partition, seen.records_before, seen.control_type, b.magic,
                   b.transactional, b.control, b.base_offset, b.max_timestamp, b.producer_id, b.producer_epoch,
                   b.batch_length, b.base_sequence, b.count, b.last_offset_delta,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <array>
+#include <bitset>
 #include <cstdint>
 #include <set>
 #include <string>
@@ -99,6 +100,7 @@ class Recorder final : public Observer {
   ConnectionMap<Logged> logged_;
   Logged* current_ = nullptr;
   std::set<std::array<std::uint8_t, 16>> named_;
+  std::bitset<65'536> transactional_;  ///< By a hash of the partition.
   std::vector<trace::OffsetRange> ranges_;
   Scratch scratch_;
   AcquiredRecords acquired_;

@@ -189,7 +189,8 @@ KPARSE_STORED(Findings, findings, known, left_out, limits, acknowledged, unselec
 KPARSE_STORED(AcknowledgedRecords, count, seen_again, uncompared, lost, stored_twice, changed, forgotten, filtered,
               per_part);
 KPARSE_STORED(Finding, rule, message, count, places, in_conversation, conversation, client, server, client_id, proxied,
-              api, topic, group, partition, order, error_code, cause, harmless, folding, mistakes, injected, aliases);
+              api, topic, group, partition, order, error_code, cause, harmless, folding, mistakes, injected, aliases,
+              unproven);
 KPARSE_STORED(Finding::Alias, rule, api, cause);
 KPARSE_STORED(Mistake, kind, message, field, offset, length, decompressed, expected, excerpt, excerpt_offset, count,
               other_fields);

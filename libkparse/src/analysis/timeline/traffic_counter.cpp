@@ -107,7 +107,7 @@ void TrafficCounter::end_request(const ConversationInfo& /*c*/, const Request& r
 void TrafficCounter::end_response(const ConversationInfo& /*c*/, const Response& response, const Error& /*error*/) {
   const model::Outcome& outcome = traffic_.outcome;
   const std::uint64_t bytes = response.frame.size + size_field, failed = errors_.empty() ? 0 : 1;
-  const bool timed = response.matched && shows_broker_speed(response, outcome.max_wait_ms);
+  const bool timed = response.matched && shows_broker_speed(response, outcome.max_wait_ms, *traffic_.connection);
   const auto count = [&](PackedRow& row, Counts& counts) {
     ++counts.responses;
     counts.throttle_ms += static_cast<std::uint64_t>(outcome.throttle_ms);
@@ -128,7 +128,8 @@ void TrafficCounter::end_response(const ConversationInfo& /*c*/, const Response&
   kind.api.failed += failed;
   for (const auto& [code, times] : errors_) kind.api.errors[code] += times;
   if (!response.expected && kind.api.no_answer_due > 0) --kind.api.no_answer_due;
-  report::count_latency(kind.api, response, outcome.max_wait_ms, outcome.has_records);
+  report::count_latency(kind.api, response, outcome.max_wait_ms, outcome.has_records,
+                        [this] { return traffic_.connection->round_trip_ns(); });
   end_message();
 }
 

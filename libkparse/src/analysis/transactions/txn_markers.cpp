@@ -12,23 +12,28 @@ namespace kparse::analysis::txns {
 
 namespace {
 
-/// True if the marker can be the one that ends this transaction in this partition. Its offset is -1 for
-/// WriteTxnMarkers.
-bool can_end(const Txn& t, const TxnPartition& part, const Marker& m, std::int64_t written_ns) {
-  const bool commit = m.type == 1;
-  if (m.epoch < t.epoch || t.outcome == (commit ? Outcome::aborted : Outcome::committed)) return false;
-  const bool ending = t.outcome != Outcome::open || t.end_asked;
-  // A producer starts its next transaction while the markers of the last one are still being written. Brokers accept
-  // nothing of the new one until they are.
-  if (m.offset < 0) return ending || part.added || part.last_offset >= 0;
-  if ((part.marker >= 0 && part.marker_offset >= 0) || part.first_offset > m.offset) return false;
-  if (part.last_offset >= 0) return true;
-  if (part.records > 0) return false;  // Its offsets are not known.
-  // Without records or an EndTxn, only a timeout can end it. A consumer that lags may be reading an older marker.
-  return ending || (part.added && !commit && written_ns >= t.begin.time_ns);
+/// Whether it can be the marker of this transaction in this partition. Its offset is -1 for WriteTxnMarkers.
+bool belongs_to(const Txn& t, const TxnPartition& part, const Marker& m) {
+  const bool aborted = t.outcome == Outcome::aborted || t.outcome == Outcome::fenced;
+  if (m.epoch < t.epoch || !(m.type == model::commit_marker ? t.outcome == Outcome::committed : aborted)) return false;
+  return m.offset < 0 ||
+         (part.marker_offset < 0 && part.last_offset < m.offset && (part.last_offset >= 0 || part.records == 0));
 }
 
-void merge(TxnPartition& into, const TxnPartition& from) {
+void attach(Producer& p, Txn& t, TxnPartition& part, const Marker& m) {
+  part.marker = m.type;
+  part.marker_offset = std::max(part.marker_offset, m.offset);
+  if (t.outcome != Outcome::fenced) return;
+  t.outcome = Outcome::aborted;
+  t.by_marker = true;
+  t.told = m.first.time_ns;
+  --p.others;
+  ++p.aborted;
+}
+
+}  // namespace
+
+void TxnObserver::merge(TxnPartition& into, const TxnPartition& from) {
   into.added = into.added || from.added;
   into.batches += from.batches;
   into.bytes += from.bytes;
@@ -41,11 +46,9 @@ void merge(TxnPartition& into, const TxnPartition& from) {
   into.marker_offset = std::max(into.marker_offset, from.marker_offset);
 }
 
-}  // namespace
-
 // A marker belongs to the newest transaction that began before it in that partition and has none yet.
 void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type, const PartitionKey& key,
-                         std::int64_t offset, std::int64_t written_ns) {
+                         std::int64_t offset) {
   if (offset >= 0) {
     if (!budget_.markers.has_room(markers_.size())) return;
     if (markers_.contains({id, former(key), offset})) return;
@@ -60,25 +63,7 @@ void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type,
     for (std::size_t i = after_newest; i > oldest && patience > 0; --i, --patience) {
       Txn& t = p->transactions[i - 1];
       const auto part = find_partition(t.partitions, key);
-      if (part == t.partitions.end() || !can_end(t, part->second, seen, written_ns)) continue;
-      part->second.marker = type;
-      part->second.marker_offset = std::max(part->second.marker_offset, offset);
-      if (t.outcome == Outcome::open || t.outcome == Outcome::fenced || t.outcome == Outcome::unknown) {
-        const Stamp end_first = t.end_first, end = t.end;
-        const bool known_end = t.end_known;
-        close(*p, t, type == 1 ? Outcome::committed : Outcome::aborted);
-        t.by_marker = true;
-        t.told = context_.at.time_ns;
-        if (known_end) {  // when it was fenced is nearer than when the marker was written
-          t.end_first = end_first;
-          t.end = end;
-        } else if (written_ns >= t.begin.time_ns && written_ns <= context_.at.time_ns) {
-          t.end.time_ns = written_ns;
-        } else {
-          t.end_known = false;  // consumers may read a marker long after
-        }
-      }
-      return;
+      if (part != t.partitions.end() && belongs_to(t, part->second, seen)) return attach(*p, t, part->second, seen);
     }
   }
   if (offset < 0) return;
@@ -143,15 +128,8 @@ void TxnObserver::match_remaining_markers(Producer& p, const TopicLabels& topics
     if (before == by_last_offset.begin() || (--before)->first.first != key) return false;
     Txn& t = *before->second;
     TxnPartition& part = t.partitions.at(key);
-    if (part.marker_offset >= 0 || m.epoch < t.epoch) return part.marker_offset == m.offset;
-    part.marker = m.type;
-    part.marker_offset = m.offset;
-    if (t.outcome == Outcome::committed || t.outcome == Outcome::aborted) return true;
-    if (t.outcome != Outcome::open) --counter(p, t.outcome);
-    t.outcome = m.type == 1 ? Outcome::committed : Outcome::aborted;
-    ++counter(p, t.outcome);
-    t.by_marker = true;
-    t.whole = t.whole && t.end_known;
+    if (!belongs_to(t, part, m)) return part.marker_offset == m.offset;
+    attach(p, t, part, m);
     return true;
   });
 }
@@ -164,10 +142,11 @@ void TxnObserver::finish(Summary& summary) {
   out.held = std::move(held_);
   if (!producers_.empty() || !out.held.empty()) out.topics = labels_of(topics_);
   sort_gaps();
+  for (Producer& p : producers_) merge_partitions(p, out.topics);
+  split_rows(out.topics);
   for (Producer& p : producers_) {
     if (p.cluster_id.empty()) p.cluster_id = context_.brokers().id_of(0);  // That id came after the producer.
     doubt(p);
-    merge_partitions(p, out.topics);
     match_remaining_markers(p, out.topics);
   }
   out.producers.assign(std::make_move_iterator(producers_.begin()), std::make_move_iterator(producers_.end()));

@@ -11,25 +11,19 @@
 namespace kparse::analysis::txns {
 namespace {
 
-/// Another producer has taken over.
-constexpr bool is_fencing(std::int16_t error) noexcept {
-  return error == error_code::invalid_producer_epoch || error == error_code::producer_fenced;
-}
-
 /// Refusals of an EndTxn that say that the transaction isn't open any more: INVALID_TXN_STATE; INVALID_PRODUCER_ID_MAPPING,
 /// since transactional ids expire only without one. (TransactionCoordinator.endTransaction)
 constexpr bool is_over(std::int16_t error) noexcept {
   return error == error_code::invalid_txn_state || error == error_code::invalid_producer_id_mapping;
 }
 
+constexpr bool is_fenced(const Txn& t) noexcept {
+  return t.outcome == Outcome::fenced || (t.outcome == Outcome::unknown && t.end_known);
+}
+
 Budget budget_of(const model::Budget& memory) {
   const auto rows = [&memory](std::size_t n) { return Quota(memory.rows(n)); };
   return {rows(50'000), rows(100'000), rows(300'000), rows(50'000), rows(50'000)};
-}
-
-/// -1: none.
-constexpr std::int64_t nanoseconds(std::int64_t ms) noexcept {
-  return ms < 0 || ms > std::numeric_limits<std::int64_t>::max() / 1'000'000 ? -1 : ms * 1'000'000;
 }
 
 }  // namespace
@@ -54,16 +48,18 @@ TxnObserver::TxnObserver(Model& model) : TxnObserver(model, budget_of(model.budg
 
 TxnObserver::TxnObserver(Model& model, const Budget& budget) : budget_(budget), model_(model) {
   model.listen(this, &TxnObserver::on_request, &TxnObserver::on_response, &TxnObserver::on_sent,
-               &TxnObserver::on_appended, &TxnObserver::on_rejected, &TxnObserver::on_hold, &TxnObserver::on_joined);
+               &TxnObserver::on_appended, &TxnObserver::on_rejected, &TxnObserver::on_ended, &TxnObserver::on_hold,
+               &TxnObserver::on_joined);
 }
 
 Producer* TxnObserver::producer(const model::Producer* of) {
-  if (!of || (!histories_.find(*of) && !budget_.producers.take())) return nullptr;
-  Producer*& p = histories_[*of];
-  if (!p) {
-    p = &producers_.emplace_back();
-    p->cluster_id = context_.brokers().id_of(of->cluster);
+  if (!of) return nullptr;
+  if (!histories_.find(*of)) {
+    if (!budget_.producers.take()) return nullptr;
+    histories_[*of] = producers_.size();
+    producers_.emplace_back().cluster_id = context_.brokers().id_of(of->cluster);
   }
+  Producer* const p = &producers_[histories_[*of]];
   p->id = of->id;
   if (of->transactional_id && p->transactional_id.empty()) {
     p->transactional_id = of->transactional_id->name;
@@ -159,7 +155,7 @@ Txn* TxnObserver::open(Producer& p, std::int16_t epoch, const Stamp& first, cons
   for (std::size_t i = p.transactions.size(); i > 0 && i + 16 > p.transactions.size(); --i) {
     Txn& t = p.transactions[i - 1];
     if (t.epoch != epoch) continue;
-    const bool goes_on = t.outcome == Outcome::open || t.outcome == Outcome::fenced;  // a fenced one goes on trying
+    const bool goes_on = t.outcome == Outcome::open || is_fenced(t);  // a fenced one goes on trying
     if (!goes_on && earlier(t.end, at)) break;
     found = &t;
     if (!earlier(at, t.begin)) break;
@@ -237,13 +233,16 @@ void TxnObserver::close(Producer& p, Txn& t, Outcome outcome) {
   ++counter(p, outcome);
 }
 
+void TxnObserver::fence(Producer& p, Txn& t) {
+  close(p, t, Outcome::unknown);
+  t.end_known = true;
+}
+
 void TxnObserver::on_request(const model::TxnRequested& request) {
   const TxnCall& c = request.call;
   Producer* p = producer(request.producer);
   if (!p) return;
-  const bool by_broker = c.kind == TxnCall::Kind::add_partitions && c.version >= 4 &&
-                         context_.connection->client_id.starts_with("AddPartitionsManager-");
-  if (!by_broker) met(*p);
+  if (!request.is_by_broker()) met(*p);
   if (c.producer_epoch >= 0) note(p->epochs, c.producer_epoch);
   if (c.kind != TxnCall::Kind::end) return;
   if (Txn* t = current(*p); t && (c.producer_epoch < 0 || t->epoch == c.producer_epoch)) t->end_asked = true;
@@ -255,8 +254,7 @@ void TxnObserver::init(const model::TxnResponded& response) {
   const TxnAnswer& a = response.answer;
   if (Producer* before = producer(response.producer)) {
     if (a.error != 0) return fault(*before, nullptr, name_of(c.kind), a.error);
-    // Whoever had this transactional id before is fenced now, and the broker ends its transaction.
-    if (Txn* t = current(*before)) close(*before, *t, Outcome::fenced);
+    if (Txn* t = current(*before)) fence(*before, *t);
   }
   Producer* p = producer(response.granted);
   if (!p) return;
@@ -266,14 +264,14 @@ void TxnObserver::init(const model::TxnResponded& response) {
   idle(*p);
 }
 
-void TxnObserver::end(Producer& p, const model::TxnResponded& response) {
+Txn* TxnObserver::ended_by(Producer& p, const model::TxnResponded& response) {
   const TxnCall& c = response.call;
   const TxnAnswer& a = response.answer;
   Txn* t = nullptr;
   for (std::size_t i = p.transactions.size(); i > 0 && i + 16 > p.transactions.size() && !t; --i) {
     Txn& x = p.transactions[i - 1];
     if (c.producer_epoch >= 0 && x.epoch != c.producer_epoch) continue;
-    if (x.outcome == Outcome::open) t = &x;
+    if (x.outcome == Outcome::open || (a.error != 0 && is_fenced(x))) t = &x;
     if (x.outcome == Outcome::unknown && !earlier(context_.at, x.begin)) {  // its end comes late
       t = &x;
     }
@@ -283,21 +281,18 @@ void TxnObserver::end(Producer& p, const model::TxnResponded& response) {
     }
     break;
   }
-  if (a.error != 0) {
-    fault(p, t, name_of(c.kind), a.error);
-    if (!t) return;
-    if (is_fencing(a.error)) {
-      close(p, *t, Outcome::fenced);
-    } else if (is_over(a.error)) {  // by whom, how and when isn't known
-      close(p, *t, Outcome::unknown);
-    }
-    return;
-  }
+  return t;
+}
+
+Txn* TxnObserver::end(Producer& p, const model::TxnResponded& response) {
+  const TxnCall& c = response.call;
+  const TxnAnswer& a = response.answer;
+  Txn* t = ended_by(p, response);
   if (a.producer_epoch >= 0) note(p.epochs, a.producer_epoch);
   if (!t) {
     if (!budget_.transactions.take()) {
       ++(c.committed ? p.committed : p.aborted);
-      return;
+      return nullptr;
     }
     t = &p.transactions.emplace_back();
     t->epoch = c.producer_epoch;
@@ -313,6 +308,7 @@ void TxnObserver::end(Producer& p, const model::TxnResponded& response) {
       idle(*next);
       if (a.producer_epoch >= 0) note(next->epochs, a.producer_epoch);
     }
+  return t;
 }
 
 void TxnObserver::on_response(const model::TxnResponded& response) {
@@ -323,21 +319,30 @@ void TxnObserver::on_response(const model::TxnResponded& response) {
   if (c.kind == TxnCall::Kind::write_markers) {
     for (const PartitionResult& r : a.partitions)
       if (r.error == 0)
-        marker(c.producer_id, c.producer_epoch, c.committed ? 1 : 0, key_for(r.topic, r.partition), -1,
-               context_.at.time_ns);
+        marker(c.producer_id, c.producer_epoch, c.committed ? 1 : 0, key_for(r.topic, r.partition), -1);
     return;
   }
   Producer* p = producer(response.producer);
   if (!p) return;
-  if (c.kind == TxnCall::Kind::end) return end(*p, response);
-  // Brokers add on behalf of producers (KIP-890), and say so by their client id.
-  const bool by_broker = c.version >= 4 && context_.connection->client_id.starts_with("AddPartitionsManager-");
+  if (c.kind == TxnCall::Kind::end) {
+    if (a.error == 0) return;  // See on_ended().
+    Txn* t = ended_by(*p, response);
+    fault(*p, t, name_of(c.kind), a.error);
+    if (!t || is_fenced(*t)) return;
+    if (model::fences_producer(a.error)) fence(*p, *t);
+    if (is_over(a.error)) close(*p, *t, Outcome::unknown);  // by whom, how and when isn't known
+    return;
+  }
+  const bool by_broker = response.is_by_broker();
   if (c.kind != TxnCall::Kind::commit_offsets && !by_broker) p->own_adds = true;
-  if (a.error != 0) fault(*p, current(*p), name_of(c.kind), a.error);
+  if (a.error != 0) {
+    const bool just_fenced = !p->transactions.empty() && p->transactions.back().end == context_.at;
+    fault(*p, just_fenced ? &p->transactions.back() : current(*p), name_of(c.kind), a.error);
+  }
   const bool any = a.error == 0 || std::any_of(a.partitions.begin(), a.partitions.end(),
                                                [](const PartitionResult& r) { return r.error == 0; });
   if (!any) {
-    if (Txn* t = current(*p); t && is_fencing(a.error)) close(*p, *t, Outcome::fenced);
+    if (Txn* t = current(*p); t && model::fences_producer(a.error)) fence(*p, *t);
     return;
   }
   Txn* t = open(*p, c.producer_epoch, c.first, c.at, by_broker);
@@ -382,7 +387,7 @@ void TxnObserver::on_offset_commit(const OffsetCommit& o) {
 void TxnObserver::on_batch(const BatchSeen& b) {
   if (b.via != Via::fetch || !b.batch.control || (b.control_type != 0 && b.control_type != 1)) return;
   marker(b.batch.producer_id, b.batch.producer_epoch, b.control_type, key_for(b.topic, b.partition),
-         b.batch.base_offset, nanoseconds(b.batch.max_timestamp));
+         b.batch.base_offset);
 }
 
 void TxnObserver::on_sent(const model::ProducerSent& b) {
@@ -401,20 +406,21 @@ void TxnObserver::on_sent(const model::ProducerSent& b) {
   if (b.sequence == Sequence::old_epoch) ++p->old_epochs;
   p->transactional = p->transactional || batch.transactional;
   Txn* t = batch.transactional ? open(*p, batch.producer_epoch, context_.first, context_.at) : nullptr;
-  if (b.write) sent_[*b.write] = {p, t ? t - p->transactions.data() : -1};
+  const std::uint64_t bytes = static_cast<std::uint64_t>(std::max(batch.batch_length, 0)) + log_overhead;
+  if (b.write) sent_[*b.write] = {histories_[b.producer], t ? t - p->transactions.data() : -1, bytes};
   TxnPartition* row = t ? part(*p, *t, key) : nullptr;
   if (!row) return;
   if (!p->own_adds) p->implied_adds = true;
   ++row->batches;
-  row->bytes += static_cast<std::uint64_t>(std::max(batch.batch_length, 0)) + log_overhead;
+  row->bytes += bytes;
   if (!b.duplicate) row->records += records;
 }
 
 void TxnObserver::on_rejected(const model::BatchRejected& a) {
   const Sent* const s = sent_.find(*a.write);
   if (!s || s->transaction < 0) return;
-  Txn& t = s->producer->transactions[static_cast<std::size_t>(s->transaction)];
-  if (TxnPartition* row = part(*s->producer, t, key_of(a.partition)))
+  Producer& p = producers_[s->producer];
+  if (TxnPartition* row = part(p, p.transactions[static_cast<std::size_t>(s->transaction)], key_of(a.partition)))
     row->records -= std::min(row->records, static_cast<std::uint64_t>(a.records));
 }
 
@@ -422,18 +428,15 @@ void TxnObserver::on_appended(const model::Appended& a) {
   const Sent* const s = a.write ? sent_.find(*a.write) : nullptr;
   if (!s) return;
   answered();
-  Producer& p = *s->producer;
+  Producer& p = producers_[s->producer];
   Txn* t = s->transaction >= 0 ? &p.transactions[static_cast<std::size_t>(s->transaction)] : nullptr;
   if (a.error != 0) fault(p, t, "produce", a.error);
   if (!t) return;
   if (TxnPartition* row = part(p, *t, key_of(a.partition))) {
     row->error = a.error;
-    if (a.error == 0 && a.base_offset >= 0) {
-      if (row->first_offset < 0 || a.base_offset < row->first_offset) row->first_offset = a.base_offset;
-      row->last_offset = std::max(row->last_offset, saturated_sum(a.base_offset, a.records - 1));
-    }
+    if (a.error == 0 && a.base_offset >= 0) add_write(*s, a, *row);
   }
-  if (t->outcome == Outcome::open && is_fencing(a.error)) close(p, *t, Outcome::fenced);
+  if (t->outcome == Outcome::open && model::fences_producer(a.error)) fence(p, *t);
 }
 
 void TxnObserver::on_unanswered(const ConversationInfo&, std::uint64_t) {

@@ -6,6 +6,7 @@
 #include <limits>
 #include <map>
 #include <set>
+#include <span>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -14,7 +15,7 @@
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/transactions.h"
 #include "model/producers/holds.h"
-#include "model/producers/sequences.h"
+#include "model/producers/transactions.h"
 
 namespace kparse::analysis::txns {
 
@@ -44,8 +45,27 @@ class TxnObserver final : public Analyzer {
   static constexpr std::size_t max_people = 64, max_gaps = 100'000;
   /// A produced batch that waits for its offset.
   struct Sent {
-    Producer* producer = nullptr;
+    std::size_t producer = 0;
     std::ptrdiff_t transaction = -1;  ///< -1: none
+    std::uint64_t bytes = 0;
+  };
+  /// How the model has decided a transaction.
+  struct Ending {
+    std::uint64_t number = 0;  ///< 0: it has not.
+    Outcome outcome = Outcome::unknown;
+    bool by_marker = false;
+    Stamp first, at;
+    std::int64_t marker_offset = -1;
+    std::int64_t ended_ns = -1;  ///< Of a fetched marker, by the broker's clock.
+  };
+  /// Acknowledged writes that are counted in a row, but are not known to end with it. A row has all that a producer
+  /// did between two ends in the capture, and the capture may lack ends.
+  struct Piece {
+    std::size_t producer = 0, row = 0;
+    PartitionKey key;
+    TxnPartition writes;
+    Stamp first, at;
+    Ending ending;
   };
 
   void on_request(const model::TxnRequested&);
@@ -53,6 +73,7 @@ class TxnObserver final : public Analyzer {
   void on_sent(const model::ProducerSent&);
   void on_appended(const model::Appended&);
   void on_rejected(const model::BatchRejected&);
+  void on_ended(const model::TxnEnded&);
   void on_hold(const model::HoldEnded&);
   void on_joined(const model::TopicsJoined& t) { former_[t.kept.index] = t.merged.index; }
   /// Adds its history if it has none. Null for null, and beyond the limit.
@@ -89,13 +110,21 @@ class TxnObserver final : public Analyzer {
     if (!list.contains(item) && list_quota_.take()) list.insert(item);
   }
   void fault(Producer&, Txn*, std::string_view call, std::int16_t error);
-  void end(Producer&, const model::TxnResponded&);
+  /// The transaction that this EndTxn is for, or null.
+  Txn* ended_by(Producer&, const model::TxnResponded&);
+  Txn* end(Producer&, const model::TxnResponded&);
+  /// Its producer was fenced, but may have committed it before.
+  void fence(Producer&, Txn&);
+  void add_write(const Sent&, const model::Appended&, TxnPartition& row);
+  static void set_ending(Producer&, Txn&, const Ending&);
+  /// Gives the remaining pieces rows of their own, unless they end with the one that has them.
+  void split_rows(const TopicLabels&);
+  void split(Producer&, Txn row, std::span<const Piece* const>, const TopicLabels&);
+  static void merge(TxnPartition& into, const TxnPartition& from);
   static std::uint64_t& counter(Producer&, Outcome) noexcept;
   void close(Producer&, Txn&, Outcome);
   void init(const model::TxnResponded&);
-  /// `written_ns`: by the broker's clock; -1: not known.
-  void marker(std::int64_t id, std::int16_t epoch, std::int16_t type, const PartitionKey&, std::int64_t offset,
-              std::int64_t written_ns);
+  void marker(std::int64_t id, std::int16_t epoch, std::int16_t type, const PartitionKey&, std::int64_t offset);
   static void merge_partitions(Producer&, const TopicLabels&);
   static void match_remaining_markers(Producer&, const TopicLabels&);
 
@@ -106,10 +135,13 @@ class TxnObserver final : public Analyzer {
   model::Topics& topics_ = model_.part<model::Topics>();
   model::Producers& identities_ = model_.part<model::Producers>();
   const model::Connections& context_ = model_.part<model::Connections>();
+  const model::Transactions& outcomes_ = model_.part<model::Transactions>();
   std::deque<Producer> producers_;
-  // In the copy for a snapshot, these four point into the original, and are not used.
-  model::Slot<model::Producer, Producer*> histories_{model_};
+  std::multimap<std::uint64_t, Piece> pieces_;  ///< By model::TxnWrites::serial.
+  std::uint64_t endings_ = 0;
+  model::Slot<model::Producer, std::size_t> histories_{model_};  ///< Places in `producers_`.
   model::PerWrite<Sent> sent_{model_};
+  // In the copy for a snapshot, these two point into the original, and are not used.
   model::PerRequest<Producer*> ends_{model_};  ///< Of EndTxn requests.
   /// See transactions_with().
   std::map<std::pair<const Producer*, PartitionKey>, std::pair<std::size_t, std::size_t>> spans_;

@@ -83,8 +83,6 @@ class Commits final : public Check {
     bool stable = false;
     bool whole_group = false;  ///< It asks one group for all of its offsets.
   };
-  /// How surely no client that the capture lacks has changed an offset.
-  enum class Certainty : std::uint8_t { none, likely, sure };
 
   void on_committed(const Committed& committed) {
     constexpr std::int64_t late_write_ns = 30 * one_second_ns;
@@ -228,7 +226,7 @@ class Commits final : public Check {
   void on_absent(const Progress& progress) {
     const Stored* const stored = stored_.find(progress);
     if (stored == nullptr || stored->fate || stored->newest.offset < 0 ||
-        !coordinators_.precedes(stored->newest.seen) || certainty(progress, {}, stored->newest) == Certainty::none)
+        !coordinators_.precedes(stored->newest.seen) || !is_surprising(progress, {}, stored->newest))
       return;
     history_.report({.guarantee = &row::committed_offset,
                      .partition = progress.partition,
@@ -236,8 +234,7 @@ class Commits final : public Check {
                      .claim = "leaves it out of the group's offsets",
                      .evidence = stored->newest.seen.at,
                      .fact = phrase("confirmed the commit of offset ", stored->newest.offset),
-                     .remark = "The client may lack the permission to see that topic.",
-                     .doubtful = true});
+                     .open = excuse::hidden | excuse::other_client});
   }
 
   void on_deleted(const Group& group, const Progress* progress, std::int64_t error) {
@@ -267,7 +264,7 @@ class Commits final : public Check {
     Fate& fate = *stored->fate;
     const bool is_new = read.offset == stored->newest.offset;
     const bool leaked = is_new && stored->before.seen && read.offset != stored->before.offset &&
-                        certainty(progress, read, stored->before) != Certainty::none;
+                        is_surprising(progress, read, stored->before);
     if (fate.state == State::committed) {
       // The marker follows the EndTxn response.
       if (stable || is_new || (stored->before.seen && read.offset != stored->before.offset))
@@ -276,13 +273,14 @@ class Commits final : public Check {
       const std::string name = partition_name({progress.partition->topic->ref(), progress.partition->number});
       if (stable && read.offset < 0 && may_be_deleted(stored->newest)) return;
       fate.beyond_abort = leaked;
-      fate.denial = std::make_unique<Suspicion>(Suspicion{
-          &row::transactional_offset, coordinators_.here(),
-          leaked ? phrase("returned its offset ", read.offset, " for ", name, " while it was open")
-                 : phrase("returned an offset for ", name, " despite requireStable while it had one pending")});
+      fate.denial = std::make_unique<Suspicion>(
+          Suspicion{&row::transactional_offset, coordinators_.here(),
+                    leaked ? phrase("returned its offset ", read.offset, " for ", name, " while it was open")
+                           : phrase("returned an offset for ", name, " despite requireStable while it had one pending"),
+                    leaked ? excuse::other_client : Excuses{0}});
     } else if (fate.state == State::aborted && leaked) {
-      contradict(row::transactional_offset, progress, certainty(progress, read, stored->before),
-                 phrase("has offset ", read.offset), fate.ended, "aborted the transaction with that offset");
+      report(row::transactional_offset, *progress.group, phrase("has offset ", read.offset), fate.ended,
+             "aborted the transaction with that offset", progress.partition, excuse::other_client);
       stored->before = {};
     } else if (fate.state == State::aborted && stored->before.seen) {
       compare(progress, read, stored->before, stable);
@@ -312,8 +310,9 @@ class Commits final : public Check {
       if (stable) renew(progress, known);
       return;
     }
-    contradict(row::committed_offset, progress, certainty(progress, read, known), std::move(claim), evidence,
-               std::move(fact));
+    if (is_surprising(progress, read, known))
+      report(row::committed_offset, *progress.group, std::move(claim), evidence, std::move(fact), progress.partition,
+             excuse::other_client);
     known = {};
   }
 
@@ -344,44 +343,28 @@ class Commits final : public Check {
     return owner->generation >= known.generation && std::int64_t{owner->generation} - known.generation <= 1;
   }
 
-  [[nodiscard]] Certainty certainty(const Progress& progress, const Value& read, const Value& known) const {
+  /// Whether it is unlikely that a client outside the capture has changed the offset.
+  [[nodiscard]] bool is_surprising(const Progress& progress, const Value& read, const Value& known) const {
     const Group& group = *progress.group;
     const OfGroup* const state = by_group_.find(group);
     if ((state != nullptr && state->unnamed_ns > known.seen.at.time_ns) || (read.offset < 0 && may_be_deleted(known)) ||
         !coordinators_.has_kept(group, known.seen) || !coordinators_.saw_all(known.seen) ||
         coordinators_.offsets_may_change())
-      return Certainty::none;
+      return false;
     const std::int64_t age_ns = coordinators_.age_ns(known.seen);
     const bool outside = known.generation < 0 && group.members.empty();
-    if (outside && coordinators_.shares_connection(known.seen) && age_ns < one_second_ns) return Certainty::sure;
-    // A tool cannot commit for a group with members.
-    if (has_all_owners(progress, known))
-      return read.offset >= 0 || age_ns < one_second_ns ? Certainty::sure : Certainty::likely;
+    // A tool cannot commit for a group with members, and other members rarely do for this partition.
+    if (has_all_owners(progress, known)) return true;
     // Other members would neither remove an offset nor restore a deleted one. Only a tool does.
     const Stored* const stored = stored_.find(progress);
     if (read.offset < 0 || (known.offset < 0 && stored != nullptr && read.offset == stored->deleted_offset))
-      return Certainty::likely;
+      return true;
     // A server on the client's own host is mostly under test, and has no other clients.
-    if (age_ns > (is_loopback(host_of(traffic_.connection->server())) ? minute_ns : one_second_ns))
-      return Certainty::none;
+    if (age_ns > (is_loopback(host_of(traffic_.connection->server())) ? minute_ns : one_second_ns)) return false;
     // Members on other hosts move offsets forward all the time. An empty group takes one generation.
     const bool alone =
         outside || (known.all_members && has_all_members(group) && group.generation - 2 <= known.generation);
-    return alone || read.offset < known.offset ? Certainty::likely : Certainty::none;
-  }
-
-  void contradict(const Guarantee& broken, const Progress& progress, Certainty level, std::string claim,
-                  const Sighting& evidence, std::string fact) {
-    if (level == Certainty::none) return;
-    const bool doubtful = level == Certainty::likely;
-    history_.report({.guarantee = &broken,
-                     .partition = progress.partition,
-                     .group = progress.group->name,
-                     .claim = std::move(claim),
-                     .evidence = evidence.at,
-                     .fact = std::move(fact),
-                     .remark = doubtful ? "A client that is not in the capture may have changed the offset." : "",
-                     .doubtful = doubtful});
+    return alone || read.offset < known.offset;
   }
 
   static constexpr std::int64_t minute_ns = 60 * one_second_ns;

@@ -12,6 +12,8 @@
 
 namespace kparse::model::coordinator_guarantee {
 
+using namespace excuse;
+
 // clang-format off
 inline constexpr Guarantee
     one_generation{"one-generation", "the members of a generation get the same leader and protocol, and the leader gets each of them "
@@ -29,12 +31,12 @@ inline constexpr Guarantee
                       "CurrentAssignmentBuilder.subscribedTopicIds"},
     occupied_group{"occupied-group", "a group with members is not deleted, and accepts no OffsetCommit from outside",
                    "ClassicGroup.validateDeleteGroup, validateOffsetCommit"},
-    described_group{"described-group", "ListGroups has each group with members, and the describe APIs have its protocol and its present "
-                    "members with their epochs and assignments", "GroupMetadataManager.listGroups, describeGroups, ConsumerGroup.asDescribedGroup"},
-    committed_offset{"committed-offset", "OffsetFetch returns the offset, metadata and leader epoch of the last accepted commit, and no "
-                     "offset that was refused or deleted", "OffsetMetadataManager.fetchOffsets, deleteOffsets, deleteAllOffsets"},
-    transactional_offset{"transactional-offset", "OffsetFetch returns no offset of an open or aborted transaction, and with requireStable "
-                         "it fails while one is open", "OffsetMetadataManager.replayEndTransactionMarker, hasPendingTransactionalOffsets"},
+    described_group = Guarantee{"described-group", "ListGroups has each group with members, and the describe APIs have its protocol and its present "
+        "members with their epochs and assignments", "GroupMetadataManager.listGroups, describeGroups, ConsumerGroup.asDescribedGroup"}.unless(hidden),
+    committed_offset = Guarantee{"committed-offset", "OffsetFetch returns the offset, metadata and leader epoch of the last accepted commit, and no "
+        "offset that was refused or deleted", "OffsetMetadataManager.fetchOffsets, deleteOffsets, deleteAllOffsets"}.unless(other_client | hidden),
+    transactional_offset = Guarantee{"transactional-offset", "OffsetFetch returns no offset of an open or aborted transaction, and with requireStable "
+        "it fails while one is open", "OffsetMetadataManager.replayEndTransactionMarker, hasPendingTransactionalOffsets"}.unless(other_client),
     unique_producer{"unique-producer-id", "InitProducerId gives a producer id to one producer", "TransactionCoordinator.handleInitProducerId"},
     granted_epoch{"granted-epoch", "InitProducerId, and EndTxn from v5 on, raise the epoch of a transactional id, except for a retry",
                   "TransactionMetadata.prepareIncrementProducerEpoch, prepareAbortOrCommit"},

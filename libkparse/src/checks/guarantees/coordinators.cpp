@@ -140,13 +140,14 @@ void Coordinators::end_response(const ConversationInfo& /*c*/, const Response& r
 }
 
 void Check::report(const Guarantee& broken, const Group& group, std::string claim, const Sighting& evidence,
-                   std::string fact, const Partition* partition) {
+                   std::string fact, const Partition* partition, Excuses open) {
   history_.report({.guarantee = &broken,
                    .partition = partition,
                    .group = group.name,
                    .claim = std::move(claim),
                    .evidence = evidence.at,
-                   .fact = std::move(fact)});
+                   .fact = std::move(fact),
+                   .open = open});
 }
 
 }  // namespace coordinated

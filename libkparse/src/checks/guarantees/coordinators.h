@@ -30,6 +30,7 @@ struct Suspicion {
   const Guarantee* guarantee = nullptr;
   Sighting seen;
   std::string fact;
+  Excuses open = 0;
 };
 
 [[nodiscard]] inline std::uint64_t digest_of(std::string_view bytes, std::int32_t number = 0) noexcept {
@@ -116,7 +117,7 @@ class Check : public Part {
         coordinators_(model.part<Coordinators>()) {}
 
   void report(const Guarantee& broken, const Group& group, std::string claim, const Sighting& evidence,
-              std::string fact, const Partition* partition = nullptr);
+              std::string fact, const Partition* partition = nullptr, Excuses open = 0);
 
   const Connections& traffic_;
   History& history_;

@@ -3,9 +3,20 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace kparse::model {
+
+/// Legal explanations of a contradiction, as a set of bits. Each needs a setting, a client or a broker that a capture
+/// may lack.
+using Excuses = std::uint16_t;
+namespace excuse {
+inline constexpr Excuses recreated = 1, reelected = 2, cleaned = 4, remote = 8, expired = 16, forced_abort = 32,
+                         other_client = 64, hidden = 128, diskless = 256;
+}
+/// Such as "the topic was deleted and created again, or the log was cleaned".
+[[nodiscard]] std::string excuses_text(Excuses excuses);
 
 struct Guarantee {
   /// It says who has broken the guarantee, and so which lint rule reports it.
@@ -17,6 +28,13 @@ struct Guarantee {
   bool needs_request = false;
   std::string_view redpanda{};  ///< When Redpanda departs from it on purpose, if it does.
   Kind kind = Kind::server;
+  Excuses excuses = 0;  ///< Those that a check must rule out.
+
+  [[nodiscard]] constexpr Guarantee unless(Excuses legal) const noexcept {
+    Guarantee row = *this;
+    row.excuses = legal;
+    return row;
+  }
 };
 
 }  // namespace kparse::model

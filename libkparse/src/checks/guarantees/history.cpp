@@ -6,6 +6,23 @@
 
 namespace kparse::model {
 
+std::string excuses_text(Excuses excuses) {
+  constexpr std::pair<Excuses, std::string_view> texts[] = {
+      {excuse::recreated, "the topic was deleted and created again"},
+      {excuse::reelected, "the broker restarted or was elected again"},
+      {excuse::cleaned, "compaction, retention or DeleteRecords removed records"},
+      {excuse::remote, "the records are in tiered storage"},
+      {excuse::expired, "the producer's state expired"},
+      {excuse::forced_abort, "an admin client aborted the transaction"},
+      {excuse::other_client, "another client changed or deleted the offset"},
+      {excuse::hidden, "an ACL hides it from that client"},
+      {excuse::diskless, "the topic is diskless, so that each zone has its own leader"}};
+  std::string text;
+  for (const auto& [one, words] : texts)
+    if ((excuses & one) != 0) text.append(text.empty() ? "" : ", or ").append(words);
+  return text;
+}
+
 bool is_redpanda(const Connections& traffic) noexcept {
   const Server* const server = traffic.connection->to;
   return server != nullptr && traffic.brokers().cluster_id(*server).starts_with("redpanda.");
@@ -18,13 +35,21 @@ History::History(Model& model) : traffic_(model.part<Connections>()), notes_(mod
 
 void History::report(Violation violation) {
   constexpr std::size_t max_pending = 4'096;
+  if (is_complete) violation.open = 0;
   Violation* const last = pending_.empty() ? nullptr : &pending_.back();
   const bool repeats = last != nullptr && last->guarantee == violation.guarantee && last->partition != nullptr &&
-                       last->partition == violation.partition && last->group == violation.group;
+                       last->partition == violation.partition && last->group == violation.group &&
+                       last->open == violation.open;
   if (last == nullptr || (!repeats && pending_.size() < max_pending)) return pending_.push_back(std::move(violation));
   last->lost += violation.lost;
   last->stored_twice += violation.stored_twice;
   last->changed += violation.changed;
+}
+
+void History::rule_out_recreation(const Partition* partition, const Stamp& since) noexcept {
+  // The violations of one partition follow each other.
+  for (auto next = pending_.rbegin(); next != pending_.rend() && next->partition == partition; ++next)
+    if (since.time_ns <= next->evidence.time_ns) next->open &= static_cast<Excuses>(~excuse::recreated);
 }
 
 // The server may have handled a copy of the request that the capture lacks.
@@ -49,10 +74,14 @@ bool History::is_trusted(const Stamp& message) const {
 }
 
 void History::end_message() {
-  for (const Violation& violation : std::exchange(pending_, {})) {
+  for (Violation& violation : std::exchange(pending_, {})) {
     // A client cannot tell an injected error from a real one, and its duplicates are real.
     const bool any_evidence = violation.guarantee->kind == Guarantee::Kind::duplicate;
     if (!is_trusted(here()) || (!any_evidence && !is_trusted(violation.evidence))) continue;
+    if (violation.open != 0) {
+      violation.lost = violation.changed = 0;
+      violation.remark.clear();
+    }
     records.lost += static_cast<std::uint64_t>(violation.lost);
     records.stored_twice += static_cast<std::uint64_t>(violation.stored_twice);
     records.changed += static_cast<std::uint64_t>(violation.changed);

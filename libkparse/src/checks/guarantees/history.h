@@ -35,8 +35,9 @@ struct Violation {
   std::string claim{};
   Stamp evidence{};  ///< The first packet of the earlier message.
   std::string fact{};
-  std::string remark{};                                  ///< Whole sentences.
-  bool doubtful = false;                                 ///< The remark gives a likely and harmless explanation.
+  std::string remark{};  ///< Whole sentences.
+  /// Those that the check has not ruled out. While one remains, the violation is unproven and has no remark.
+  Excuses open = 0;
   std::int64_t lost = 0, stored_twice = 0, changed = 0;  ///< For RecordCounts.
 };
 
@@ -78,6 +79,8 @@ class History final : public Part, public Channels<Violation> {
 
   /// Keeps the violation until end_message().
   void report(Violation violation);
+  /// The current response shows that this partition's log is the one that an earlier message was about.
+  void rule_out_recreation(const Partition* partition, const Stamp& since) noexcept;
   [[nodiscard]] bool has_pending() const noexcept { return !pending_.empty(); }
   /// The current message is malformed, so nothing follows from it, now or later.
   void distrust();
@@ -86,6 +89,7 @@ class History final : public Part, public Channels<Violation> {
   void end_message();
 
   RecordCounts records;
+  bool is_complete = false;  ///< The user has ruled out all excuses.
 
  private:
   void on_missed(const BytesMissed& missed) { missed_ns_ = missed.at.time_ns; }

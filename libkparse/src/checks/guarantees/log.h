@@ -96,7 +96,7 @@ struct Log : Entity {
   std::uint32_t term = 0;
   std::int64_t term_ns = 0;  ///< When it began.
   Ref<Server> server;        ///< The one that has served it in this term. Others may be followers that are behind.
-  std::int64_t served_ns = 0;
+  std::int64_t served_ns = 0, moved_ns = never_ns;  ///< When it last did, and when it took over.
   struct Bounds {
     RisingOffset replicated, watermark, stable, start;
     RisingOffset epoch_end;  ///< From OffsetForLeaderEpoch.
@@ -104,7 +104,12 @@ struct Log : Entity {
 
   std::int32_t leader = -1, leader_epoch = -1;
   std::int64_t unknown_ns = never_ns;  ///< When a server last did not know the topic.
-  std::uint32_t kept = 0;              ///< How many batches have had their contents kept.
+  /// When a new leader was last named with the topic's id, or in an epoch that a new topic does not have.
+  std::int64_t confirmed_ns = never_ns;
+  bool asked_in_lower_epoch = false;  ///< By the newest Fetch that named it, as in a new topic.
+  /// The newest response that still had a batch of an earlier message, and the oldest such message.
+  Stamp survived_in, survived_since;
+  std::uint32_t kept = 0;  ///< How many batches have had their contents kept.
   bool produced = false;
   bool relayed = false;                      ///< The capture has both sides of a proxy that changes its batches.
   bool verbatim = false, rewritten = false;  ///< Some batch came back byte for byte; some in another encoding.

@@ -118,6 +118,7 @@ void Logs::on_produce_answered(const ProduceAnswered& answer) {
     if (log->server != traffic_.connection->to) {
       begin_term(*log);
       log->server = traffic_.connection->to;
+      log->moved_ns = log->term_ns;
     }
     batch->seen_to = batch->base = answer.base_offset;
     batch->end += batch->base;
@@ -169,12 +170,14 @@ bool Logs::competes(Log& log, const LoggedBatch& batch) {
     rival = &known;
   }
   if (rival == nullptr) return false;
-  report(log, {.guarantee = &log_guarantee::durable_write,
-               .claim = "acknowledges a batch at " + batch.offsets(),
-               .evidence = rival->at(),
-               .fact = "had acknowledged another at " + rival->offsets(),
-               .remark = "One of them is lost, as acks=1 allows when the leader changes.",
-               .lost = lost});
+  report(log,
+         {.guarantee = &log_guarantee::durable_write,
+          .claim = "acknowledges a batch at " + batch.offsets(),
+          .evidence = rival->at(),
+          .fact = "had acknowledged another at " + rival->offsets(),
+          .remark = "One of them is lost, as acks=1 allows when the leader changes.",
+          .lost = lost},
+         log.moved_ns > rival->at().time_ns);
   return true;
 }
 
@@ -242,6 +245,14 @@ Comparison Logs::match(Log& log, LoggedBatch& known, LoggedBatch& batch) {
       log.rewritten = log.rewritten || result.differing == 0;
     }
   }
+  const bool survives = known.producer_id == batch.producer_id && known.producer_epoch == batch.producer_epoch &&
+                        (known.producer_id >= 0 ? known.base - known.sequence == batch.base - batch.sequence
+                                                : result.decided && result.same > 0);
+  if (survives && (log.survived_in != history_.here() || known.at().time_ns < log.survived_since.time_ns)) {
+    log.survived_in = history_.here();
+    log.survived_since = known.at();
+    if (history_.has_pending()) history_.rule_out_recreation(log.partition, known.at());
+  }
   if (known.skipped > 0 && result.same == known.end - known.base)
     history_.records.lost -=
         std::min(history_.records.lost, static_cast<std::uint64_t>(std::exchange(known.skipped, 0)));
@@ -270,7 +281,10 @@ bool Logs::dispute(Log& log, LoggedBatch& known, const LoggedBatch& batch, const
   const std::int32_t epoch = known.fetched() ? known.encoding.leader_epoch : log.leader_epoch;
   const bool has_epochs = batch.fetched() && epoch >= 0 && batch.encoding.leader_epoch >= 0;
   const bool new_epoch = has_epochs && batch.encoding.leader_epoch > epoch;
-  if (new_epoch) begin_term(log);
+  if (new_epoch) {
+    begin_term(log);
+    log.confirmed_ns = log.term_ns;
+  }
   // Another leader has other records. A difference in a detail is the server's own doing.
   if (known.term != log.term && (result.same == 0 || new_epoch) && result.difference != "other headers") {
     if (new_epoch || batch.acknowledged() || result.offset == 0) {

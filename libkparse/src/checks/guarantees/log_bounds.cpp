@@ -105,6 +105,7 @@ class LogBounds final : public Part {
   }
 
   void check_held(Log& log, std::int64_t offset, std::int64_t watermark) {
+    constexpr std::int16_t first_with_start = 5;  // Of Fetch.
     // A transaction whose first records were deleted holds it at the log start.
     if (offset > 0 && (watermark < 0 || log.bounds.start.newest.offset < 0 || offset <= log.bounds.start.newest.offset))
       return;
@@ -116,7 +117,8 @@ class LogBounds final : public Part {
     if (!batch->transactional || batch->control || batch->base != offset)
       logs_.report(log, log_guarantee::stable_offset,
                    phrase("holds the last stable offset at ", offset, ", below the high watermark"), batch->at(),
-                   phrase(batch->verb(), " a record there that begins no transaction"));
+                   phrase(batch->verb(), " a record there that begins no transaction"),
+                   offset > 0 && traffic_.exchange->version < first_with_start ? excuse::cleaned : Excuses{0});
   }
 
   void set_start(Log& log, std::int64_t offset) {

@@ -84,7 +84,7 @@ class LogLookups final : public Part {
   /// Calls `test` for the batches that the current response must know, until it returns true.
   template <class Test>
   void any_current(const Log& log, const Test& test) const {
-    constexpr std::int64_t retained_ns = 30'000'000'000;  // Later, retention or compaction may have removed it unseen.
+    constexpr std::int64_t retained_ns = 30'000'000'000;  // Later, it is common that a record has been removed.
     if (!logs_.is_bound(log)) return;
     int visited = 0;
     for (auto place = log.batches.rbegin(); place != log.batches.rend() && visited++ < Logs::max_visited; ++place) {
@@ -98,21 +98,19 @@ class LogLookups final : public Part {
 
   void report_lookup(const Log& log, const LoggedBatch& batch, const OffsetListed& listed, std::int64_t offset,
                      std::int64_t time) {
-    constexpr std::int64_t least_retention_ms = 60'000, millisecond_ns = 1'000'000;
-    const bool elsewhere = listed.offset < 0 || listed.offset >= batch.end;
+    // Kafka looks for the highest timestamp only in local segments.
+    const Excuses removed = listed.asked == highest_time ? excuse::cleaned | excuse::remote : excuse::cleaned;
     logs_.report(
-        log,
-        {.guarantee = &log_guarantee::time_lookup,
-         .claim =
-             phrase("finds ",
-                    listed.offset < 0 ? "no record"
-                                      : phrase("offset ", listed.offset, " with the timestamp ", listed.timestamp),
-                    listed.asked < 0 ? " as the newest" : phrase(" as the first at or after the time ", listed.asked)),
-         .evidence = batch.at(),
-         .fact = phrase(batch.verb(), " a record with the ", time < listed.asked ? "earlier " : "", "timestamp ", time,
-                        " at offset ", offset),
-         .remark = elsewhere ? "The result is right only if that record has been deleted in the seconds since." : "",
-         .doubtful = elsewhere && time < traffic_.now.time_ns / millisecond_ns - least_retention_ms});
+        log, {.guarantee = &log_guarantee::time_lookup,
+              .claim = phrase(
+                  "finds ",
+                  listed.offset < 0 ? "no record"
+                                    : phrase("offset ", listed.offset, " with the timestamp ", listed.timestamp),
+                  listed.asked < 0 ? " as the newest" : phrase(" as the first at or after the time ", listed.asked)),
+              .evidence = batch.at(),
+              .fact = phrase(batch.verb(), " a record with the ", time < listed.asked ? "earlier " : "", "timestamp ",
+                             time, " at offset ", offset),
+              .open = offset == listed.offset ? Excuses{0} : removed});
   }
 
   bool contradicts(const Log& log, const LoggedBatch& batch, const OffsetListed& listed) {
@@ -194,7 +192,8 @@ class LogLookups final : public Part {
       if (!batch.fetched() || epoch < 0 || (epoch <= row_.epoch ? batch.end <= end : batch.base >= end)) return false;
       logs_.report(log, log_guarantee::epoch_order,
                    phrase("says that leader epoch ", row_.epoch, " ends before offset ", end), batch.fetched_at,
-                   phrase("delivered ", batch.offsets(), " with epoch ", epoch));
+                   phrase("delivered ", batch.offsets(), " with epoch ", epoch),
+                   epoch > row_.epoch ? excuse::cleaned : Excuses{0});  // A deleted epoch ends at the log start.
       return true;
     });
   }
@@ -235,14 +234,13 @@ class LogLookups final : public Part {
 
   void on_leader_seen(const LeaderSeen& seen) {
     constexpr std::uint32_t max_partitions = 8'000;
-    constexpr std::int16_t first_with_ids = 10;
     if (seen.leader < 0 || seen.epoch < 0 || seen.error != 0 || seen.partition.index >= max_partitions ||
         traffic_.exchange == nullptr)
       return;
     // Without a topic id, it may be another topic of that name.
     if (seen.source != LeaderTold::Source::metadata || !seen.partition.topic->stated ||
         seen.connection.info->proxy_leg ||
-        (traffic_.response_key == api_key::metadata && traffic_.exchange->version < first_with_ids))
+        (traffic_.response_key == api_key::metadata && traffic_.exchange->version < Logs::first_metadata_with_ids))
       return;
     Leader& known = leaders_[seen.partition][static_cast<std::size_t>(seen.epoch % 2)];
     if (known.epoch == seen.epoch && known.id != seen.leader)
@@ -250,7 +248,8 @@ class LogLookups final : public Part {
                        .partition = &seen.partition,
                        .claim = phrase("names broker ", seen.leader, " as the leader of epoch ", seen.epoch),
                        .evidence = known.at,
-                       .fact = phrase("named broker ", known.id)});
+                       .fact = phrase("named broker ", known.id),
+                       .open = seen.epoch == 0 ? excuse::diskless : Excuses{0}});
     known = {history_.here(), seen.leader, seen.epoch};
   }
 

@@ -15,6 +15,8 @@ class LogProducers final : public Part {
 
  private:
   static constexpr std::size_t max_writers = 16;
+  /// A producer.id.expiration.ms below this breaks idempotence, since retries take longer.
+  static constexpr std::int64_t remembered_ns = 10'000'000'000;
   static constexpr std::uint8_t max_in_flight = 5;  ///< A broker remembers as many batches of a producer.
   struct Writer {
     std::int64_t id = -1;
@@ -54,13 +56,17 @@ class LogProducers final : public Part {
     const LoggedBatch& batch = failed.batch;
     if (failed.error != error_code::out_of_order_sequence_number || batch.producer_id < 0 || !batch.is_new) return;
     const LoggedBatch* const last = failed.log.at(writer_of(failed).acknowledged);
-    constexpr std::int64_t remembered_ns = 10'000'000'000;  // Later, the producer's state may have expired.
     if (last != nullptr && last->term == failed.log.term && last->producer_epoch == batch.producer_epoch &&
         skipped(*last, batch) == 0 && last->base >= failed.log.bounds.start.newest.offset &&
         failed.at.time_ns - last->at().time_ns < remembered_ns)
-      logs_.report(failed.log, log_guarantee::sequence_order,
-                   phrase("rejects sequence ", batch.sequence, " of producer ", batch.producer_id, " as out of order"),
-                   last->at(), "had acknowledged the sequence just before it");
+      // A new log refuses only a transactional producer's sequence (KIP-890).
+      logs_.report(
+          failed.log,
+          {.guarantee = &log_guarantee::sequence_order,
+           .claim = phrase("rejects sequence ", batch.sequence, " of producer ", batch.producer_id, " as out of order"),
+           .evidence = last->at(),
+           .fact = "had acknowledged the sequence just before it"},
+          !batch.transactional);
   }
 
   void on_placed(const BatchPlaced& placed) {
@@ -83,15 +89,26 @@ class LogProducers final : public Part {
   static bool is_in_log(const Log& log, const LoggedBatch& batch) noexcept {
     return batch.term == log.term || batch.replicated || batch.fetched();
   }
+  /// A producer's state expires by the timestamps of its records, but not within a transaction.
+  [[nodiscard]] Excuses expiry_after(const LoggedBatch& last, const LoggedBatch& next) const noexcept {
+    constexpr std::int64_t millisecond_ns = 1'000'000;
+    if (last.transactional && !last.control && last.end == next.base) return 0;
+    const std::int64_t written_ms = std::max(last.append_time, last.encoding.max_time);
+    return written_ms > (history_.here().time_ns - remembered_ns) / millisecond_ns ? Excuses{0} : excuse::expired;
+  }
   static const char* verb(const BatchPlaced& placed) noexcept { return placed.by_fetch ? "delivers" : "acknowledges"; }
 
   void check_order(const BatchPlaced& placed, const LoggedBatch& last) {
     const LoggedBatch& batch = placed.batch;
     const auto report = [&](const Guarantee& broken, const char* what, std::int64_t now, std::int64_t before) {
-      logs_.report(placed.log, broken,
-                   phrase(verb(placed), what, now, " of producer ", batch.producer_id, " at offset ", batch.base),
-                   placed.by_fetch && last.fetched() ? last.fetched_at : last.at(),
-                   phrase("had its", what, before, " at offset ", last.end - 1));
+      logs_.report(
+          placed.log,
+          {.guarantee = &broken,
+           .claim = phrase(verb(placed), what, now, " of producer ", batch.producer_id, " at offset ", batch.base),
+           .evidence = placed.by_fetch && last.fetched() ? last.fetched_at : last.at(),
+           .fact = phrase("had its", what, before, " at offset ", last.end - 1),
+           .open = expiry_after(last, batch)},
+          true);
     };
     if (batch.producer_epoch < last.producer_epoch)
       return report(log_guarantee::producer_epoch, " epoch ", batch.producer_epoch, last.producer_epoch);
@@ -121,6 +138,7 @@ class LogProducers final : public Part {
                                                 " of producer ", batch.producer_id, " at ", batch.offsets()),
                                 .evidence = other.at(),
                                 .fact = phrase(other.verb(), " that batch at ", other.offsets()),
+                                .open = expiry_after(other, batch),
                                 .stored_twice = batch.fetched() && (batch.acknowledged() || other.acknowledged())
                                                     ? batch.end - batch.base
                                                     : 0});

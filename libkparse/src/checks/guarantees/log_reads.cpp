@@ -86,25 +86,38 @@ class LogReads final : public Part {
     if (may_be_aborted(batch)) return remember(offset, false);
     if (traffic_.connection->info->redacted || may_be_compacted(log, batch, offset, fetched.result.high_watermark))
       return remember(offset, true);
-    const bool counts = batch.acknowledged() && !std::exchange(batch.disputed, true);
-    if (counts) batch.skipped = static_cast<std::int32_t>(std::min(to, batch.end) - offset);
-    logs_.report(log, {.guarantee = batch.term == log.term ? &log_guarantee::no_holes : &log_guarantee::durable_write,
-                       .claim = phrase("skips offset ", offset),
-                       .evidence = batch.at(),
-                       .fact = phrase(batch.verb(), " a record there that compaction cannot have removed"),
-                       .lost = counts ? batch.skipped : 0});
+    // The cleaner drops a record without a key, if compaction is turned on later.
+    const bool keyless = record_at(batch, offset)->key == RecordDigest::null && !history_.is_complete;
+    const bool counts = !keyless && batch.acknowledged() && !std::exchange(batch.disputed, true);
+    const std::int32_t skipped = counts ? static_cast<std::int32_t>(std::min(to, batch.end) - offset) : 0;
+    const bool proven = logs_.report(
+        log, {.guarantee = batch.term == log.term ? &log_guarantee::no_holes : &log_guarantee::durable_write,
+              .claim = phrase("skips offset ", offset),
+              .evidence = batch.at(),
+              .fact = phrase(batch.verb(), " a record there that no later one replaces"),
+              .open = keyless ? excuse::cleaned : Excuses{0},
+              .lost = skipped});
+    if (counts && proven) batch.skipped = skipped;
+    if (keyless) remember(offset, true);
     return true;
   }
 
-  /// The cleaner removes a tombstone, or a record whose key comes again. A compacted topic takes no record without a
-  /// key.
-  bool may_be_compacted(Log& log, const LoggedBatch& batch, std::int64_t offset, std::int64_t watermark) {
-    const auto records_of = [this](const LoggedBatch* of) {
-      return of != nullptr && of->contents ? of->contents->records(logs_.scratch()) : std::span<const RecordDigest>();
-    };
+  std::span<const RecordDigest> records_of(const LoggedBatch* batch) {
+    return batch != nullptr && batch->contents ? batch->contents->records(logs_.scratch())
+                                               : std::span<const RecordDigest>();
+  }
+  /// Null if the contents were not kept.
+  const RecordDigest* record_at(const LoggedBatch& batch, std::int64_t offset) {
     const auto records = records_of(&batch);
-    if (offset - batch.base >= std::ssize(records)) return true;
-    const RecordDigest& skipped = records[static_cast<std::size_t>(offset - batch.base)];
+    return offset - batch.base < std::ssize(records) ? &records[static_cast<std::size_t>(offset - batch.base)]
+                                                     : nullptr;
+  }
+
+  /// The cleaner removes a tombstone, or a record whose key comes again.
+  bool may_be_compacted(Log& log, const LoggedBatch& batch, std::int64_t offset, std::int64_t watermark) {
+    const RecordDigest* const found = record_at(batch, offset);
+    if (found == nullptr) return true;
+    const RecordDigest& skipped = *found;
     if (skipped.key == RecordDigest::null) return logs_.is_reconfigured();
     if (skipped.value == RecordDigest::null) return true;
     std::int64_t next = offset;
@@ -157,7 +170,8 @@ class LogReads final : public Part {
   }
 
   void check_progress(Log& log, const Reader& reader, const Stamp& since, std::uint64_t times) {
-    constexpr std::int64_t surely_local = 10'000;  // Offsets. A read from remote storage may time out without an error.
+    constexpr std::int64_t mostly_local =
+        10'000;  // Offsets. Further back, an empty read from remote storage is common.
     constexpr std::int64_t recent_ns = 30'000'000'000;
     const LoggedBatch* const batch = log.at(reader.position);
     const bool fresh = batch != nullptr && batch->acknowledged() && since.time_ns - batch->at().time_ns < recent_ns;
@@ -165,12 +179,12 @@ class LogReads final : public Part {
     const auto withholds = [&](const RisingOffset& bound, const char* what) {
       const SeenOffset& end = History::is_before(bound.newest.at, since) ? bound.newest : bound.older;
       if (end.offset <= reader.position || !History::is_before(end.at, since) ||
-          (!fresh && end.offset - reader.position > surely_local))
+          (!fresh && end.offset - reader.position > mostly_local))
         return false;
       logs_.report(log, log_guarantee::progress,
                    phrase("has no records for offset ", reader.position,
                           times > 1 ? phrase(", like the ", times - 1, " empty responses before it") : ""),
-                   end.at, phrase("had shown that the ", what, " is at least ", end.offset));
+                   end.at, phrase("had shown that the ", what, " is at least ", end.offset), excuse::remote);
       return true;
     };
     if (traffic_.exchange->read_committed) {

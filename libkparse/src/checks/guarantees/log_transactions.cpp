@@ -72,12 +72,13 @@ class LogTransactions final : public Part {
     transaction.ended_at = history_.here();
     if (transaction.passed_in != nullptr && history_.precedes(transaction.passed.at) &&
         (call.committed || call.version < first_with_new_epochs))
-      history_.report({.guarantee = &log_guarantee::open_transaction,
-                       .partition = transaction.passed_in,
-                       .claim = phrase("only now ends the open transaction of producer ", call.producer_id),
-                       .evidence = transaction.passed.at,
-                       .fact = phrase("had already given its offset ", transaction.passed.offset,
-                                      " as stable for read_committed")});
+      history_.report(
+          {.guarantee = &log_guarantee::open_transaction,
+           .partition = transaction.passed_in,
+           .claim = phrase("only now ends the open transaction of producer ", call.producer_id),
+           .evidence = transaction.passed.at,
+           .fact = phrase("had already given its offset ", transaction.passed.offset, " as stable for read_committed"),
+           .open = excuse::forced_abort});
     transaction.passed_in = nullptr;
   }
 
@@ -122,13 +123,18 @@ class LogTransactions final : public Part {
                       " of producer ", batch.producer_id);
       };
       if (batch.transaction && batch.transaction->has_ended() && batch.transaction->state != ended->state)
-        logs_.report(log, log_guarantee::marker, claim(), batch.transaction->ended_at, batch.transaction->outcome());
+        logs_.report(log, log_guarantee::marker, claim(), batch.transaction->ended_at, batch.transaction->outcome(),
+                     excuse_for(*batch.transaction));
       if (batch.read_committed_at.packet != 0 && batch.listed_as_aborted != (ended->state == State::aborted))
         logs_.report(log, log_guarantee::aborted_list, claim(), batch.read_committed_at, listing_of(batch));
       batch.transaction = ended;
     }
   }
 
+  /// An admin client can write an abort marker without the coordinator, which still confirms the commit.
+  static Excuses excuse_for(const LoggedTransaction& transaction) noexcept {
+    return transaction.state == State::committed && !transaction.by_marker ? excuse::forced_abort : Excuses{0};
+  }
   static std::string listing_of(const LoggedBatch& batch) {
     return batch.listed_as_aborted ? "had listed that transaction as aborted"
                                    : "had delivered those records to a read_committed consumer as committed";
@@ -138,7 +144,7 @@ class LogTransactions final : public Part {
     const PartitionFetched& result = fetched.result;
     if (result.error != 0 || (result.aborted.empty() && unstable_.find(fetched.log) == nullptr)) return;
     check_stable(fetched.log, result.last_stable_offset, result.high_watermark);
-    if (result.last_stable_offset < result.high_watermark) check_released(fetched.log, result.last_stable_offset);
+    if (result.last_stable_offset < result.high_watermark) check_released(fetched.log, result);
     if (!fetched.read_committed || fetched.batches.empty()) return;
     check_stable(fetched.log, fetched.batches.back().end, result.high_watermark, Shown::delivered);
     check_list(fetched);
@@ -187,7 +193,8 @@ class LogTransactions final : public Part {
   }
 
   // Markers may be written long after EndTxn, so only one that was fetched proves the end.
-  void check_released(Log& log, std::int64_t stable) {
+  void check_released(Log& log, const PartitionFetched& result) {
+    const std::int64_t stable = result.last_stable_offset;
     constexpr std::int64_t settling_ns = 1'000'000'000;
     const LoggedBatch* const batch =
         logs_.is_bound(log) && (stable == 0 || stable > log.bounds.start.newest.offset) ? log.at(stable) : nullptr;
@@ -199,7 +206,7 @@ class LogTransactions final : public Part {
       logs_.report(
           log, log_guarantee::stable_offset,
           phrase("holds the last stable offset at ", stable, " for a transaction of producer ", batch->producer_id),
-          transaction->ended_at, transaction->outcome());
+          transaction->ended_at, transaction->outcome(), result.log_start_offset < 0 ? excuse::cleaned : Excuses{0});
   }
 
   void check_list(const LogFetched& fetched) {
@@ -239,7 +246,7 @@ class LogTransactions final : public Part {
     if (batch.transaction && batch.transaction->has_ended()) {
       if (aborted != (batch.transaction->state == State::aborted))
         logs_.report(log, log_guarantee::aborted_list, claim(), batch.transaction->ended_at,
-                     batch.transaction->outcome());
+                     batch.transaction->outcome(), excuse_for(*batch.transaction));
     } else if (batch.read_committed_at.packet == 0) {
       batch.read_committed_at = history_.here();
       batch.listed_as_aborted = aborted;

@@ -40,6 +40,7 @@ Logs::Logs(Model& model)
       by_partition_(model),
       in_flight_(model),
       by_consumer_(model),
+      has_epochs_(model),
       closed_(model),
       recreated_(model) {
   model.listen(this, &Logs::on_sent, &Logs::on_appended, &Logs::on_no_response, &Logs::on_fetched, &Logs::on_failed,
@@ -95,6 +96,7 @@ bool Logs::meet_server(Log& log) {
   if (server != log.server && (log.served_ns <= log.term_ns || traffic_.now.time_ns - log.served_ns > abandoned_ns)) {
     begin_term(log);
     log.server = server;
+    log.moved_ns = log.term_ns;
   }
   return true;
 }
@@ -123,14 +125,19 @@ void Logs::begin_request(const ConversationInfo& /*c*/, const Request& request) 
 
 // The consumer may have learned of a new epoch from a broker that is not in the capture.
 void Logs::on_fetch_asked(const FetchAsked& fetch) {
-  if (fetch.kind == FetchAsked::Kind::incremental || fetch.replica_id >= 0 || log_count_ == 0) return;
+  if (fetch.kind == FetchAsked::Kind::incremental || fetch.replica_id >= 0 || fetch.named.empty()) return;
+  has_epochs_[*traffic_.connection] = fetch.named.front().leader_epoch >= 0;
+  if (log_count_ == 0) return;
   for (const FetchTarget& target : fetch.named) {
     const Partition* const partition =
-        target.leader_epoch > 0 ? partitions_.of(target.topic, target.partition) : nullptr;
+        target.leader_epoch >= 0 ? partitions_.of(target.topic, target.partition) : nullptr;
     const auto* const log = partition != nullptr ? by_partition_.find(*partition) : nullptr;
-    if (log == nullptr || target.leader_epoch <= (*log)->leader_epoch) continue;
+    if (log == nullptr) continue;
+    (*log)->asked_in_lower_epoch = target.leader_epoch < (*log)->leader_epoch;
+    if (target.leader_epoch <= std::max((*log)->leader_epoch, 0)) continue;
     begin_term(**log);
     (*log)->leader_epoch = target.leader_epoch;
+    (*log)->confirmed_ns = traffic_.now.time_ns;
   }
 }
 
@@ -177,7 +184,15 @@ void Logs::on_leader_seen(const LeaderSeen& seen) {
   if (known == nullptr || seen.leader < 0) return;
   Log& log = **known;
   const bool same_epoch = seen.epoch == log.leader_epoch;
-  if (seen.leader != log.leader || (!same_epoch && seen.epoch >= 0)) begin_term(log);
+  const bool changed = seen.leader != log.leader || (!same_epoch && seen.epoch >= 0);
+  if (changed) begin_term(log);
+  const bool has_id = traffic_.exchange != nullptr && traffic_.response_key == api_key::metadata &&
+                      traffic_.exchange->version >= first_metadata_with_ids &&
+                      seen.partition.topic->id_ns < log.served_ns;
+  if (changed && (has_id || seen.epoch > std::max(log.leader_epoch, 0)))
+    log.confirmed_ns = traffic_.now.time_ns;
+  else if (seen.epoch >= 0 && seen.epoch < log.leader_epoch)
+    log.confirmed_ns = never_ns;
   log.leader = seen.partition.leader;
   log.leader_epoch = seen.partition.leader_epoch;
 }
@@ -198,42 +213,44 @@ void Logs::join(const PartitionsJoined& partitions) {
   by_partition_.erase(partitions.merged);
 }
 
-void Logs::report(const Log& log, Violation violation) {
-  const Guarantee::Kind kind = violation.guarantee->kind;
-  const bool by_client = kind == Guarantee::Kind::client || kind == Guarantee::Kind::duplicate;
-  if (!by_client && std::max(log.unknown_ns, recreated_ns(*log.partition->topic)) > violation.evidence.time_ns) return;
-  violation.partition = log.partition;
-  history_.report(std::move(violation));
-}
-
-void Logs::doubt_topic(const Log& log, bool looks_new, Violation& violation) const {
-  constexpr std::int64_t recreation_ns = 1'000'000'000;
+// Time is no proof, except that no controller deletes and creates a topic within a few milliseconds.
+Excuses Logs::unseen_changes(const Log& log, const Stamp& since) const noexcept {
+  constexpr std::int64_t at_once_ns = 10'000'000;
   constexpr std::int16_t first_with_ids = 13;  // Of Produce and Fetch.
   const Exchange& request = *traffic_.exchange;
-  const std::int64_t since_ns = violation.evidence.time_ns;
-  if ((request.api_key <= api_key::fetch && request.version >= first_with_ids) ||
-      (since_ns >= log.term_ns && request.first.time_ns - since_ns <= recreation_ns))
-    return;
-  violation.remark =
-      "The request has no topic id, so it does not show whether the topic was deleted and created again.";
-  violation.doubtful = looks_new;
+  if (history_.here().time_ns - since.time_ns < at_once_ns && since.file == history_.here().file) return 0;
+  const bool by_id = (request.api_key <= api_key::fetch && request.version >= first_with_ids) ||
+                     request.api_key == api_key::share_fetch;
+  const bool* const has_epochs = request.api_key == api_key::fetch ? has_epochs_.find(*traffic_.connection) : nullptr;
+  const bool in_epoch = has_epochs != nullptr && *has_epochs && !log.asked_in_lower_epoch;
+  const bool same_log = (by_id && log.partition->topic->id_ns <= since.time_ns) || (in_epoch && log.leader_epoch > 0) ||
+                        (log.survived_in == history_.here() && log.survived_since.time_ns <= since.time_ns) ||
+                        (since.time_ns < log.term_ns && since.time_ns < log.confirmed_ns);
+  return static_cast<Excuses>((same_log ? 0 : excuse::recreated) | (in_epoch ? 0 : excuse::reelected));
+}
+
+bool Logs::report(const Log& log, Violation violation, bool same_log) {
+  const Guarantee::Kind kind = violation.guarantee->kind;
+  const bool by_client = kind == Guarantee::Kind::client || kind == Guarantee::Kind::duplicate;
+  if (!by_client && std::max(log.unknown_ns, recreated_ns(*log.partition->topic)) > violation.evidence.time_ns)
+    return false;
+  violation.partition = log.partition;
+  constexpr Excuses changes = excuse::recreated | excuse::reelected;
+  if (const Excuses possible = violation.guarantee->excuses & changes; possible != 0 && !same_log)
+    violation.open |= static_cast<Excuses>(possible & unseen_changes(log, violation.evidence));
+  const bool proven = violation.open == 0 || history_.is_complete;
+  history_.report(std::move(violation));
+  return proven;
 }
 
 void Logs::set_start(Log& log, std::int64_t offset) {
-  if (const auto earlier = contradicted(log.bounds.start, offset)) {
-    Violation violation{.guarantee = &log_guarantee::start_order,
-                        .claim = phrase("has the log start offset ", offset),
-                        .evidence = earlier->at,
-                        .fact = phrase("had moved it to ", earlier->offset)};
-    // A new log would also have a lower end, which Produce and Fetch would show.
-    if (offset == 0 && traffic_.response_key == api_key::list_offsets) doubt_topic(log, true, violation);
-    report(log, std::move(violation));
-  }
+  if (const auto earlier = contradicted(log.bounds.start, offset))
+    report(log, log_guarantee::start_order, phrase("has the log start offset ", offset), earlier->at,
+           phrase("had moved it to ", earlier->offset));
   log.bounds.start.raise(offset, history_.here());
 }
 
 void Logs::go_back(Log& log, std::int64_t offset, Violation violation) {
-  constexpr std::int64_t long_silence_ns = 30'000'000'000;
   const bool across_terms = violation.evidence.time_ns < log.term_ns;
   std::int64_t lost = 0;
   bool replicated = false;
@@ -245,20 +262,20 @@ void Logs::go_back(Log& log, std::int64_t offset, Violation violation) {
     lost += batch.end - std::max(batch.base, offset);
     replicated = replicated || batch.replicated;
   }
-  const bool far_back = offset < std::max(log.written.highest().offset, log.committed.highest().offset) / 2;
-  doubt_topic(log, offset == 0 || (far_back && traffic_.now.time_ns - violation.evidence.time_ns > long_silence_ns),
-              violation);
   // Within a term, either response may be the untrue one.
   if (across_terms) {
     violation.guarantee = &log_guarantee::durable_write;
     violation.changed = 0;
-    violation.lost = violation.doubtful ? 0 : lost;
-    if (violation.lost > 0)
+    violation.lost = lost;
+    if (lost > 0)
       violation.remark = phrase("At least ", lost, lost == 1 ? " acknowledged record is" : " acknowledged records are",
-                                " lost", replicated ? "." : ", as acks=1 allows when the leader fails.",
-                                violation.remark.empty() ? "" : " ", violation.remark);
+                                " lost", replicated ? "." : ", as acks=1 allows when the leader fails.");
   }
-  report(log, std::move(violation));
+  // Clients that know neither ids nor epochs show a failover only by the loss of the log's tail at another server.
+  const bool failover =
+      across_terms && log.leader_epoch < 0 && log.moved_ns > violation.evidence.time_ns &&
+      offset >= std::max<std::int64_t>(std::max(log.written.highest().offset, log.committed.highest().offset) / 2, 1);
+  report(log, std::move(violation), failover);
   log.written = {};
   log.committed = {};
   log.bounds = {};

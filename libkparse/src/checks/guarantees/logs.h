@@ -56,6 +56,7 @@ class Logs final : public Part, public Channels<BatchOffered, BatchFailed, Batch
  public:
   /// No check visits more batches than this for one event.
   static constexpr int max_visited = 256;
+  static constexpr std::int16_t first_metadata_with_ids = 10;
 
   explicit Logs(Model& model);
 
@@ -96,10 +97,14 @@ class Logs final : public Part, public Channels<BatchOffered, BatchFailed, Batch
   void set_start(Log& log, std::int64_t offset);
   [[nodiscard]] Scratch& scratch() noexcept { return scratch_; }
 
-  /// Adds the partition, and reports the violation unless the topic has been recreated since the evidence.
-  void report(const Log& log, Violation violation);
-  void report(const Log& log, const Guarantee& broken, std::string claim, const Stamp& evidence, std::string fact) {
-    report(log, {.guarantee = &broken, .claim = std::move(claim), .evidence = evidence, .fact = std::move(fact)});
+  /// Adds the partition, and reports the violation unless the topic has been recreated since the evidence. It decides
+  /// on the excuses `recreated`, unless the caller knows the `same_log`, and `reelected`. Returns whether it is proven.
+  bool report(const Log& log, Violation violation, bool same_log = false);
+  void report(const Log& log, const Guarantee& broken, std::string claim, const Stamp& evidence, std::string fact,
+              Excuses open = 0) {
+    report(
+        log,
+        {.guarantee = &broken, .claim = std::move(claim), .evidence = evidence, .fact = std::move(fact), .open = open});
   }
   /// The log has gone back to this offset. If the evidence is from an earlier term, the violation becomes a loss.
   void go_back(Log& log, std::int64_t offset, Violation violation);
@@ -130,7 +135,7 @@ class Logs final : public Part, public Channels<BatchOffered, BatchFailed, Batch
   void begin_term(Log& log) const noexcept;
   bool meet_server(Log& log);
   [[nodiscard]] std::int64_t recreated_ns(const Topic& topic) const noexcept;
-  void doubt_topic(const Log& log, bool looks_new, Violation& violation) const;
+  [[nodiscard]] Excuses unseen_changes(const Log& log, const Stamp& since) const noexcept;
   void read_recreation(const Response& response);
   void on_failed(const Failed& failed);
   void on_leader_seen(const LeaderSeen& seen);
@@ -165,6 +170,7 @@ class Logs final : public Part, public Channels<BatchOffered, BatchFailed, Batch
   Slot<Partition, std::unique_ptr<Log, Remove>> by_partition_;
   PerWrite<LoggedBatch> in_flight_;
   PerRequest<bool> by_consumer_;
+  PerConnection<bool> has_epochs_;  ///< Its fetches have leader epochs, which the broker checks.
   bool reconfigured_ = false;
   Slot<Server, std::int64_t> closed_;    ///< When it last closed a connection.
   Slot<Topic, std::int64_t> recreated_;  ///< When a server last did not know it, or was creating it.

@@ -31,13 +31,14 @@ bool Memberships::is_alive(const Member& member) const noexcept {
              std::min(session_ns, std::int64_t{member.session_timeout_ms} * 1'000'000);
 }
 
-void Memberships::deny(const Member& member, Denied what, const Guarantee& broken, std::string_view fact) {
+void Memberships::deny(const Member& member, Denied what, const Guarantee& broken, std::string_view fact,
+                       Excuses open) {
   Standing* const standing = standings_.find(member);
   if (standing == nullptr || standing->denial || !coordinators_.precedes(standing->since) ||
       !coordinators_.has_kept(*member.group, standing->confirmed))
     return;
   if (what != Denied::membership && !coordinators_.precedes(standing->given)) return;
-  standing->denial = std::make_unique<Suspicion>(Suspicion{&broken, coordinators_.here(), std::string(fact)});
+  standing->denial = std::make_unique<Suspicion>(Suspicion{&broken, coordinators_.here(), std::string(fact), open});
   standing->denied = what;
   standing->left = false;
 }
@@ -64,7 +65,7 @@ void Memberships::settle_denial(const Member& member, Standing& standing, std::i
                 standing.given ? phrase(", which got ", generation_name(standing.kind, standing.generation),
                                         " in packet ", standing.given.at.packet)
                                : ""),
-         denial->seen, denial->fact);
+         denial->seen, denial->fact, nullptr, denial->open);
 }
 
 void Memberships::check_accepted(const Member& member, Standing& standing, std::int32_t generation) {
@@ -114,8 +115,9 @@ void Memberships::on_response(const GroupResponse& response) {
     if (standing.denial) settle_denial(member, standing, generation, answer.assignment_told);
     check_accepted(member, standing, call.generation);
   }
-  // A ConsumerGroupHeartbeat response that is below its own request has another row.
-  if (gives && generation < standing.generation &&
+  // A ConsumerGroupHeartbeat response that is below its own request has another row. A KIP-848 group may have replaced
+  // a classic one, with new epochs and without a leader.
+  if (gives && (!classic || standing.has_leader) && generation < standing.generation &&
       (generation >= call.generation || call.group_kind != GroupKind::consumer) &&
       coordinators_.precedes(standing.given) && coordinators_.holds(response.group, standing.given) &&
       coordinators_.saw_all(standing.given)) {
@@ -222,7 +224,8 @@ void Memberships::on_listed(const Response& response) {
   standings_.each([&](const Member& member, const Standing&) {
     if (is_alive(member) && member.group->cluster == traffic_.cluster() && !present.contains(member.group) &&
         has_same_rights(member))
-      deny(member, Denied::membership, row::described_group, "listed this coordinator's groups without this one");
+      deny(member, Denied::membership, row::described_group, "listed this coordinator's groups without this one",
+           excuse::hidden);
   });
 }
 

@@ -34,7 +34,7 @@ class Memberships final : public Check {
   /// Whether the current server has accepted the member so recently that its session cannot have expired.
   [[nodiscard]] bool is_alive(const Member& member) const noexcept;
   /// The current response denies something of this member, as `fact` says.
-  void deny(const Member& member, Denied what, const Guarantee& broken, std::string_view fact);
+  void deny(const Member& member, Denied what, const Guarantee& broken, std::string_view fact, Excuses open = 0);
 
  private:
   void deny_members(const Group& group, const Guarantee& broken, std::string_view fact);

@@ -88,12 +88,13 @@ TransactionStates::Target* TransactionStates::target(OfId& state, std::uint64_t 
 }
 
 void TransactionStates::report(const Guarantee& broken, std::string_view name, std::string claim,
-                               const Sighting& evidence, std::string fact) {
+                               const Sighting& evidence, std::string fact, Excuses open) {
   history_.report({.guarantee = &broken,
                    .transactional_id = std::string(name),
                    .claim = std::move(claim),
                    .evidence = evidence.at,
-                   .fact = std::move(fact)});
+                   .fact = std::move(fact),
+                   .open = open});
 }
 
 void TransactionStates::on_requested(const TxnRequested& requested) {
@@ -208,7 +209,7 @@ void TransactionStates::check_taken_over(const OfId& state, const TxnCall& call,
       std::ranges::any_of(state.targets, is_added) && coordinators_.precedes(denial->seen) &&
       coordinators_.is_steady(state.confirmed) && coordinators_.saw_all(state.confirmed))
     report(*denial->guarantee, call.transactional_id, "aborts a transaction of " + state.producer.name(), denial->seen,
-           denial->fact);
+           denial->fact, denial->open);
 }
 
 void TransactionStates::check_accepted(const OfId& state, const TxnCall& call) {
@@ -246,7 +247,7 @@ void TransactionStates::on_ended(OfId& state, const TxnCall& call) {
   if (denial && (call.committed ? History::is_before(denial->seen.at, state.commit_sent.at) : fate.beyond_abort) &&
       coordinators_.saw_all(state.confirmed))
     report(*denial->guarantee, call.transactional_id, phrase(ending(call), " of ", sender.name()), denial->seen,
-           denial->fact);
+           denial->fact, denial->open);
 }
 
 void TransactionStates::on_sent(const BatchSent& sent) {

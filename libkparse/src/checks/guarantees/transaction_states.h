@@ -62,7 +62,7 @@ class TransactionStates final : public Check {
   static void open(OfId& state);
   static Target* target(OfId& state, std::uint64_t key);
   void report(const Guarantee& broken, std::string_view name, std::string claim, const Sighting& evidence,
-              std::string fact);
+              std::string fact, Excuses open = 0);
   void on_requested(const TxnRequested& requested);
   void on_end_requested(OfId& state, const TxnCall& call);
   void on_responded(const TxnResponded& responded);

@@ -73,6 +73,7 @@ Topic* Topics::by_id(const TopicRef& topic) {
       found->first_by_id = true;
     }
     found->has_id = true;
+    found->id_ns = traffic_.now.time_ns;
     std::copy_n(topic.id, found->id.size(), found->id.begin());
     ids.emplace(wire_form(found->ref()), found);
   }

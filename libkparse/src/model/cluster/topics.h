@@ -18,6 +18,7 @@ struct Topic : Entity {
 
   std::string name;  ///< Empty while only the id is known.
   std::array<std::uint8_t, 16> id{};
+  std::int64_t id_ns = INT64_MAX;  ///< When the id was first seen.
   bool has_id = false;
   bool first_by_id = false;
   bool owns_name = false;

@@ -186,6 +186,11 @@ constexpr Pattern patterns[] = {
      .text = [](const Sample& s) { return phrase(s, "the connection had been open for ", Fact::age_ms, duration); },
      .next = "Look for a proxy or firewall that limits the age of connections or resets them regularly, and see the "
              "broker's log for a request that the client sends at that interval."},
+    {.fits = [](const Failure& f) { return f.has(Fact::after_acks_0); },
+     .text = [](const Sample& /*s*/) { return std::string("the close followed a write with acks=0"); },
+     .next =
+         "The broker has probably refused that write, since it can only say so by closing. See its log, or set acks=1 "
+         "to get the error code."},
     {.cause = "idle-timeout",
      .fits = [](const Failure& f) { return f.has(Fact::by_client) && may_still_wait(f); },
      .timer = Fact::silence_ms,
@@ -236,6 +241,17 @@ constexpr Pattern patterns[] = {
      .next = "Another producer, or an admin tool, has probably taken over the transactional id. Check that each "
              "instance has its own transactional.id."},
     {.fits = is_about_producer, .text = producer_text},
+    {.fits =
+         [](const Failure& f) { return f[Fact::error] == error_code::unknown_member_id && f.has(Fact::former_member); },
+     .text =
+         [](const Sample& /*s*/) {
+           return std::string(
+               "the commit had no member id and generation -1, although a client with that id and host had been a "
+               "member");
+         },
+     .next = "It has probably left the group or been removed, as after a late poll, so its records may be processed "
+             "again. Compare "
+             "the time between its polls with max.poll.interval.ms."},
     {.cause = "commit-from-outside",
      .fits =
          [](const Failure& f) { return f[Fact::error] == error_code::unknown_member_id && f[Fact::generation] == -1; },

@@ -34,13 +34,15 @@ enum class Fact : std::uint8_t {
   admitted,        ///< A flag: a request other than for setup had a response.
   limit_ms,        ///< The timeout of the transaction or the group member, or the lifetime of the SASL session.
   // How it failed.
-  used_ms,     ///< How much of `limit_ms` had passed when the request was sent.
-  elapsed_ms,  ///< Since the request.
-  silence_ms,  ///< Since the connection's last byte.
-  age_ms,      ///< Of the connection.
-  requests,    ///< On the connection.
-  by_client,   ///< A flag: the client's side closed first.
-  unfinished,  ///< A flag: the request had not been sent completely.
+  used_ms,        ///< How much of `limit_ms` had passed when the request was sent.
+  elapsed_ms,     ///< Since the request.
+  silence_ms,     ///< Since the connection's last byte.
+  age_ms,         ///< Of the connection.
+  requests,       ///< On the connection.
+  by_client,      ///< A flag: the client's side closed first.
+  unfinished,     ///< A flag: the request had not been sent completely.
+  after_acks_0,   ///< A flag: the server closed just after a write with acks=0.
+  former_member,  ///< A flag: the client had been a member of a group.
   count_
 };
 

@@ -11,6 +11,8 @@ namespace {
 // Beyond these limits, a failure has fewer facts.
 constexpr std::size_t max_clients_of_entity = 8, max_servers_of_client = 256, max_errors_of_response = 256;
 
+constexpr std::int64_t least_patience_ms = 900, least_idle_ms = 900;
+
 constexpr std::int64_t whole_ms(std::int64_t ns) noexcept { return ns / 1'000'000; }
 
 /// The client's value for this entity. Null if there is no room.
@@ -41,7 +43,6 @@ void add_request_facts(Failure& failure, const Connection& on, const Exchange& r
 
 /// A client that exits does not wait for long, and a server's idle timeout does not follow a request at once.
 bool interrupts_work(const Connection& closed, const Exchange* request) noexcept {
-  constexpr std::int64_t least_patience_ms = 900, least_idle_ms = 900;
   const std::int64_t end_ns = closed.ended[closed.closer].time_ns;
   if (closed.closer == closed.direction_of(Side::client))
     return request != nullptr && request->whole && whole_ms(end_ns - request->completed.time_ns) >= least_patience_ms;
@@ -94,6 +95,11 @@ std::optional<Failure> Failures::of_close(const Connection& closed) const {
   if (closed.active_ns != never_ns) failure.set_known(Fact::silence_ms, whole_ms(end_ns - closed.active_ns));
   if (closed.from_syn) failure.set_known(Fact::age_ms, whole_ms(end_ns - closed.opened.time_ns));
   failure.set(Fact::requests, static_cast<std::int64_t>(closed.requests));
+  // A broker reads a request only after it has handled the previous one.
+  if (const std::int64_t since_ns = end_ns - state->acks_0_ns; !failure.has(Fact::by_client) &&
+                                                               state->acks_0_ns >= closed.last_response_ns &&
+                                                               whole_ms(since_ns) < least_idle_ms)
+    failure.set(Fact::after_acks_0, 1);
   // A login may fail although earlier ones have succeeded, and is allowed after the session has expired.
   if (request != nullptr && request->purpose == Purpose::setup) return failure;
   // With acks=0, a broker closes to refuse an earlier write, and the accepted sizes are not known.
@@ -187,6 +193,7 @@ Failure* Failures::add_error(std::int16_t code, const Topic* topic, std::int32_t
 void Failures::on_writing(const TxnWriting& writing) { writers_[*traffic_.exchange].name = &writing.transactional_id; }
 
 void Failures::on_sent(const BatchSent& sent) {
+  if (!sent.exchange.answer_expected) connections_[sent.connection].acks_0_ns = sent.exchange.first.time_ns;
   if (!sent.batch.transactional) return;
   Writer& writer = writers_[sent.exchange];
   writer.id = sent.batch.producer_id;
@@ -258,6 +265,7 @@ void Failures::on_group_response(const GroupResponse& response) {
     if (response.answer.error == error_code::invalid_session_timeout)
       failure->set_known(Fact::limit_ms, call.session_timeout_ms);
   }
+  if (response.client != nullptr && response.answer.error == 0) clients_[*response.client].group = &response.group;
   if (response.member == nullptr) return;
   Membership& known = members_[*response.member];
   known.heard_ns = traffic_.first.time_ns;
@@ -274,7 +282,12 @@ void Failures::on_offset_commit(const OffsetCommit& commit) {
   if (failure == nullptr) return;
   const Group* const group = groups_.find(commit.group);
   add_member(*failure, group != nullptr ? groups_.find(*group, commit.member) : nullptr, commit.generation);
-  if (commit.member.empty() && commit.generation == -1) failure->set(Fact::generation, -1);
+  if (!commit.member.empty() || commit.generation != -1) return;
+  failure->set(Fact::generation, -1);
+  const Client* const client = traffic_.connection->from;
+  if (const OfClient* const state = client != nullptr ? clients_.find(*client) : nullptr;
+      state != nullptr && group != nullptr && state->group == group)
+    failure->set(Fact::former_member, 1);
 }
 
 void Failures::add_member(Failure& failure, const Member* member, std::int32_t generation) const {

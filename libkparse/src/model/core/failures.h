@@ -41,6 +41,7 @@ class Failures final : public Part {
   struct OfClient {
     std::forward_list<Successes> servers;
     std::int64_t gap_ns = never_ns;
+    Ref<Group> group;  ///< The newest of which it was a member.
   };
   struct OfConnection {
     Successes* successes = nullptr;
@@ -48,6 +49,7 @@ class Failures final : public Part {
     Successes own;                          ///< Used if the client is not known or has too many servers.
     std::unique_ptr<Exchange> interrupted;  ///< The oldest request that was waiting when it was closed.
     std::int64_t login_ns = 0, lifetime_ms = 0;
+    std::int64_t acks_0_ns = never_ns;  ///< Of its newest write with acks=0.
   };
   struct Transaction {
     std::int64_t granted_id = -1, granted_epoch = -1, timeout_ms = -1;

@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "model/core/client_ids.h"
 #include "model/core/entity.h"
 
 namespace kparse::model {
@@ -37,7 +38,9 @@ struct Client : Entity {
   bool names_topics = false, is_producer = false;  ///< Until then: in a Metadata request; by InitProducerId.
   std::int64_t metadata_ns = 0;                    ///< The time of that response.
 
-  [[nodiscard]] const std::string& name() const noexcept { return id.empty() ? host : id; }
+  bool anonymous = false;  ///< See is_anonymous().
+
+  [[nodiscard]] std::string name() const { return id.empty() || anonymous ? client_label(id, host) : id; }
 };
 
 /// An address that serves Kafka. If the traffic shows several brokers or clusters behind it, the connections that can

@@ -90,6 +90,7 @@ struct Connection : Entity {
   Stamp ended[2];
   Stamp opened, last;                 ///< The first and the newest packet.
   std::int64_t active_ns = never_ns;  ///< Of the newest data or SYN before either side closed it.
+  std::int64_t handshake_ns = 0;      ///< From the SYN to its reply, unless the SYN was retransmitted.
   Wake wake;
   Flow flows[2];
   Opening opening;
@@ -99,6 +100,11 @@ struct Connection : Entity {
     return side == Side::client ? of_client : 1 - of_client;
   }
   [[nodiscard]] const Flow& flow(Side side) const noexcept { return flows[direction_of(side)]; }
+  /// From the capture point to the server and back, without any queueing. 0 if it is not known.
+  [[nodiscard]] std::int64_t round_trip_ns() const noexcept {
+    const std::int64_t least_ns = flow(Side::client).least_round_trip_ns;
+    return std::max(handshake_ns, least_ns == INT64_MAX ? 0 : least_ns);
+  }
   /// Outstanding::awaited(), or the estimated request.
   [[nodiscard]] std::span<const Exchange* const> awaited_or_estimated() const noexcept {
     return estimated_request != nullptr ? std::span(&estimated_request, 1) : outstanding.awaited();
@@ -134,12 +140,15 @@ struct Connection : Entity {
   }
   [[nodiscard]] std::string_view server() const noexcept { return info->server; }
   [[nodiscard]] std::string_view client_host() const noexcept { return without_port(client()); }
-  /// Whether the receiver lacks the bytes of this gap too. Otherwise the capture has lost them, or nothing shows who
-  /// has.
+  /// Whether the receiver has not acknowledged the bytes of this gap so far.
+  [[nodiscard]] bool is_unacknowledged(const Gap& gap) const noexcept {
+    const Flow& sent = flow(gap.from);
+    return !gap.cut && sent.stall && sent.stall->hole && gap.at.time_ns >= sent.stall->first.time_ns;
+  }
+  /// Whether the receiver surely lacks them too.
   [[nodiscard]] bool network_lost(const Gap& gap, std::int64_t now_ns) const noexcept {
     constexpr std::int64_t in_flight_ns = 1'000'000'000;  // Until then, an acknowledgement may still be on its way.
-    const Flow& sent = flow(gap.from);
-    return !gap.cut && sent.stuck_ns(now_ns) >= in_flight_ns && gap.at.time_ns >= sent.stall->first.time_ns;
+    return is_unacknowledged(gap) && flow(gap.from).stuck_ns(now_ns) >= in_flight_ns;
   }
   /// A request waits until now, or until the server closed the connection.
   [[nodiscard]] std::int64_t waited_until_ns(std::int64_t now_ns) const noexcept {

@@ -66,14 +66,15 @@ void Estimates::add_request(Connection& on, State& state, const TlsRecordSeen& r
   request.estimated = role != ClientRole::unknown && role != ClientRole::idle && state.pattern.expects_responses();
   if (!request.estimated) return;
   const bool fetch = role == ClientRole::consumer;
+  const bool write = role == ClientRole::producer && state.pattern.shows_produce();
   request.serial = on.next_serial++;
-  request.api_key = fetch ? api_key::fetch : role == ClientRole::producer ? api_key::produce : api_key::heartbeat;
+  request.api_key = fetch ? api_key::fetch : write ? api_key::produce : api_key::heartbeat;
   // A group member's request may be a JoinGroup.
-  request.needs = fetch ? Needs::nothing : role == ClientRole::producer ? Needs::replicas : Needs::other;
+  request.needs = fetch ? Needs::nothing : write ? Needs::replicas : Needs::other;
   request.first = record.first;
   request.completed = record.at;
   request.sent_ns = traffic_.now.time_ns;
-  request.wait_ns = fetch ? std::max(usual_fetch_wait_ns, state.pattern.longest_wait_ns()) : 0;
+  request.wait_ns = fetch ? std::max(usual_fetch_wait_ns, state.pattern.usual_wait_ns()) : 0;
   on.estimated_request = &request;
   emit(Requested{traffic_.origin(), request});
 }

@@ -60,10 +60,12 @@ struct Troubles {
 struct Flow {
   /// Smaller segments fit the MTU of any tunnel in practical use.
   static constexpr std::uint32_t large = 1'000;
+  static constexpr std::uint32_t small = 500;           ///< No maximum segment size is lower.
   static constexpr std::uint32_t full_segment = 1'400;  ///< The least on Ethernet.
 
   std::uint64_t next = 0, acknowledged = 0;      ///< Offsets in the stream.
   std::uint64_t message_end = 0;                 ///< The offset after the newest Kafka message.
+  std::uint64_t small_end = 0;                   ///< The offset after the newest small segment.
   std::uint64_t probe_begin = 0, probe_end = 0;  ///< The oldest unacknowledged segment above largest_delivered.
   std::uint64_t timed_end = 0;                   ///< Of the segment whose round trip is being timed, or 0.
   std::int64_t timed_ns = 0;                     ///< When it, or the SYN, was sent.
@@ -83,7 +85,8 @@ struct Flow {
   bool seen = false;                                      ///< The capture has a packet of it.
   bool placed = false;  ///< Its segments have offsets. Without a SYN, the first ones have none.
   bool syn = false, progress = false, retransmitted = false;
-  bool connecting = false;  ///< Its SYN has had no reply.
+  bool connecting = false;     ///< Its SYN has had no reply.
+  bool without_nagle = false;  ///< A small segment has followed another one that was not yet acknowledged.
   bool window_closed = false;
   bool window_full = false;                   ///< `window` is closed, or too small for a large segment.
   bool probed = false;                        ///< Something was retransmitted since `sent`.

@@ -139,7 +139,8 @@ RecordPattern::Step RecordPattern::add_from_server(const TlsRecordSeen& record) 
   }
   signs_.server_bytes += record.size;
   signs_.smallest_response = std::min(signs_.smallest_response, record.size);
-  if (first) longest_wait_ns_ = std::max(longest_wait_ns_, step.service_ns);
+  if (first)
+    usual_wait_ns_ = std::max(usual_wait_ns_, std::min(step.service_ns, std::exchange(last_wait_ns_, step.service_ns)));
   if (record.size >= full_record || all_.turns == 0) return step;
   ++all_.responses;
   // Requests without records have no mark at their end.
@@ -215,6 +216,12 @@ ClientRole RecordPattern::role(bool known_broker) const noexcept {
   // A Produce response for one partition has 45 to 110 bytes, which is less than the headers of most HTTP responses.
   const bool like_produce = signs_.smallest_response >= 45 + 17 && signs_.smallest_response <= 110 + 33;
   return sends_more() && (known_broker || like_produce) ? ClientRole::producer : ClientRole::unknown;
+}
+
+bool RecordPattern::shows_produce() const noexcept {
+  constexpr std::uint16_t least_response = 45 + 17;
+  return signs_.produce_ends >= 2 ||
+         (signs_.smallest_response >= least_response && signs_.client_bytes > 2 * signs_.server_bytes);
 }
 
 bool RecordPattern::is_full() const noexcept {

@@ -45,8 +45,10 @@ class RecordPattern {
   [[nodiscard]] bool expects_responses() const noexcept;
   /// Whether a request has had a response after the handshake.
   [[nodiscard]] bool has_exchanged() const noexcept { return all_.turns > 0 && all_.responses > 0; }
-  /// The longest that a response has taken.
-  [[nodiscard]] std::int64_t longest_wait_ns() const noexcept { return longest_wait_ns_; }
+  /// The longest that two responses in a row have both taken. A single one may have met a frozen broker.
+  [[nodiscard]] std::int64_t usual_wait_ns() const noexcept { return usual_wait_ns_; }
+  /// Whether it has more of a producer than that it sends more than it gets, as a group member also does.
+  [[nodiscard]] bool shows_produce() const noexcept;
 
   /// Whether enough has gathered that take() should be called.
   [[nodiscard]] bool is_full() const noexcept;
@@ -95,7 +97,7 @@ class RecordPattern {
   Counts all_, taken_;
   Signs signs_;
   Turn turn_;
-  std::int64_t last_ns_ = 0, longest_wait_ns_ = 0;
+  std::int64_t last_ns_ = 0, last_wait_ns_ = 0, usual_wait_ns_ = 0;
   std::int64_t heartbeat_ns_ = 0, heartbeat_pause_ns_ = 0, periodic_ns_ = 0;
   std::uint16_t periodic_size_ = 0, last_response_ = 0;
   std::vector<std::int64_t> turn_latencies_ns_;

@@ -294,6 +294,7 @@ void Tcp::follow_flags(const Step& step) const {
     mine.mss = s.mss;
     mine.timed_ns = s.at.time_ns;
     if (theirs.connecting) theirs.round_trip_ns = s.at.time_ns - theirs.timed_ns;
+    if (theirs.connecting && theirs.attempts == 1) on.handshake_ns = theirs.round_trip_ns;
     mine.connecting = attempt && mine.segments == 0;
     if (mine.connecting && s.again) {
       step.doubt_server();
@@ -376,7 +377,11 @@ void Tcp::follow_window(const Step& step) const {
     follow_disorder(step);
   } else if (s.offset != mine.message_end && s.placed && mine.sent.packet != 0 && mine.acknowledged >= s.offset) {
     follow_pause(step);
+  } else if (s.offset == mine.small_end && mine.acknowledged < s.offset && s.length < Flow::small && s.placed &&
+             !s.has(SegmentSeen::fin) && mine.sent.packet != 0) {
+    mine.without_nagle = true;
   }
+  if (s.length < Flow::small) mine.small_end = s.offset + s.length;
   if (s.placed) advance_flow(mine, s);
 }
 

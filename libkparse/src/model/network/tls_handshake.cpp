@@ -29,7 +29,7 @@ bool find_encrypted_alert(const Connection& c, const Opening& state, HandshakeFa
                              after_hello == 104;  // ChangeCipherSpec, Finished and close_notify together
   return state.flight_count >= 4 && has_size_of_tls13_alert(state.flights[3]) && !client_closed &&
          state.end[static_cast<std::size_t>(c.direction_of(Side::server))] == state.flights[1] + state.flights[3] &&
-         state.fourth_ns - state.third_ns < at_once_ns && c.closer == c.direction_of(Side::server);
+         state.fourth_ns - state.third_ns < at_once_ns;
 }
 
 }  // namespace

@@ -6,6 +6,10 @@
 
 namespace kparse::model {
 
+bool fences_producer(std::int16_t error) noexcept {
+  return error == error_code::invalid_producer_epoch || error == error_code::producer_fenced;
+}
+
 Registry& TransactionalId::registry(Model& model) { return model.part<Producers>().names_; }
 Registry& Producer::registry(Model& model) { return model.part<Producers>().producers_; }
 
@@ -15,7 +19,8 @@ Producers::Producers(Model& model)
       producers_(model, "producer ids", 100'000),
       writers_(model),
       leaves_(model),
-      waits_(model) {
+      waits_(model),
+      refusals_(model) {
   model.add_limit("waiting transactions of a connection", wait_quota_);
   model.listen(this, &Producers::on_appended);
 }
@@ -63,8 +68,13 @@ Producer* Producers::get(const TransactionalId* name, std::int64_t id) {
   return producer;
 }
 
+const Producer* Producers::find(std::int64_t id) const {
+  const auto known = newest_.find({id, traffic_.cluster()});
+  return known != newest_.end() ? known->second : nullptr;
+}
+
 const Producer* Producers::of_marker(std::int64_t id) {
-  if (const auto known = newest_.find({id, traffic_.cluster()}); known != newest_.end()) return known->second;
+  if (const Producer* const known = find(id)) return known;
   Producer* const added = get(nullptr, id);
   if (added != nullptr) added->only_markers = true;
   return added;
@@ -90,6 +100,7 @@ void Producers::on_transactional_id(std::string_view name) {
 
 void Producers::on_appended(const Appended& appended) {
   follow_wait(&appended.partition, appended.error);
+  if (appended.error != 0 || refusals_.find(appended.connection) != nullptr) follow_refusals(appended);
   if (const TransactionalId* const id = writer(); id != nullptr && appended.base_offset >= 0)
     emit(TxnWritten{{traffic_.origin(), *id}, appended.partition, appended.base_offset});
 }
@@ -132,6 +143,21 @@ void Producers::follow_wait(const Entity* subject, std::int16_t error) {
     long_wait_ = {on.number, on.responses};
 }
 
+void Producers::follow_refusals(const Appended& appended) {
+  constexpr std::int64_t prompt_retry_ns = 5'000'000'000;
+  const Connection& on = appended.connection;
+  auto& refusals = refusals_[on];
+  const auto known = refusals.find(&appended.partition);
+  if (appended.error == 0) {
+    if (known != refusals.end()) refusals.erase(known);
+    if (refusals.empty()) refusals_.erase(on);
+  } else if (appended.error != error_code::out_of_order_sequence_number) {
+    if (refusals.size() < wait_quota_.limit()) refusals.try_emplace(&appended.partition, appended.at.time_ns);
+  } else if (known == refusals.end() || appended.at.time_ns - known->second > prompt_retry_ns) {
+    bad_sequence_ = {on.number, on.responses};
+  }
+}
+
 void Producers::on_group_call(const GroupCall& call) {
   if (call.group_kind != GroupKind::classic && call.generation < 0 && traffic_.exchange != nullptr)
     leaves_[*traffic_.exchange] = true;
@@ -140,7 +166,10 @@ void Producers::on_group_call(const GroupCall& call) {
 bool Producers::is_excused(std::int16_t code) const noexcept {
   if (code == error_code::group_id_not_found)
     return traffic_.exchange != nullptr && leaves_.find(*traffic_.exchange) != nullptr;
-  return asks_to_wait(code) && long_wait_ != std::pair(traffic_.connection->number, traffic_.connection->responses);
+  const std::pair response(traffic_.connection->number, traffic_.connection->responses);
+  if (code == error_code::out_of_order_sequence_number)
+    return refusals_.find(*traffic_.connection) != nullptr && bad_sequence_ != response;
+  return asks_to_wait(code) && long_wait_ != response;
 }
 
 }  // namespace kparse::model

@@ -32,12 +32,21 @@ struct Producer : Entity {
   bool only_markers = false;  ///< It is known only from fetched markers, so its transactional id is not.
 };
 
+/// Whether this error code says that the producer's epoch has been replaced.
+[[nodiscard]] bool fences_producer(std::int16_t error) noexcept;
+
 /// A request about a transaction or a producer id, other than one that only verifies.
 struct TxnRequested : Origin {
   using Source = Producers;
   const TxnCall& call;
   const TransactionalId* transactional_id;  ///< Null if it has none.
   const Producer* producer;                 ///< Likewise, and for WriteTxnMarkers.
+
+  /// Whether a leader adds a partition on behalf of the producer (KIP-890).
+  [[nodiscard]] bool is_by_broker() const noexcept {
+    return call.kind == TxnCall::Kind::add_partitions && call.version >= 4 &&
+           connection.client_id.starts_with("AddPartitionsManager-");
+  }
 };
 
 /// Its response. For InitProducerId, `producer` is the one that had the transactional id until now.
@@ -68,12 +77,15 @@ class Producers final : public Part, public Channels<TxnRequested, TxnResponded,
   const Producer* of_marker(std::int64_t id);
   /// Null if the current cluster has had no such id.
   [[nodiscard]] const TransactionalId* find(std::string_view name) const { return names_.find(key(name)); }
+  /// The newest producer with this id in the current cluster, or null.
+  [[nodiscard]] const Producer* find(std::int64_t id) const;
   /// That of the current Produce request or response, or null.
   [[nodiscard]] const TransactionalId* writer() const noexcept;
 
   /// Whether this error code of the current response has made a transaction wait for less than a second. That is normal
   /// while the markers of the previous one are written, or its coordinator moves. Lint and incidents both excuse it.
-  /// They also excuse GROUP_ID_NOT_FOUND for a member that leaves, which is fatal for any other.
+  /// They also excuse GROUP_ID_NOT_FOUND for a member that leaves, which is fatal for any other, and
+  /// OUT_OF_ORDER_SEQUENCE_NUMBER soon after the refusal of an earlier batch, which leaves a gap until its retry.
   [[nodiscard]] bool is_excused(std::int16_t code) const noexcept;
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::transactions | Wants::groups; }
@@ -92,6 +104,7 @@ class Producers final : public Part, public Channels<TxnRequested, TxnResponded,
   [[nodiscard]] bool asks_to_wait(std::int16_t code) const noexcept;
   Producer* get(const TransactionalId* name, std::int64_t id);
   void on_appended(const Appended& appended);
+  void follow_refusals(const Appended& appended);
   void follow_wait(const Entity* subject, std::int16_t error);
 
   const Connections& traffic_;
@@ -103,6 +116,8 @@ class Producers final : public Part, public Channels<TxnRequested, TxnResponded,
   PerRequest<bool> leaves_;
   /// Since when each partition or transactional id has got CONCURRENT_TRANSACTIONS.
   PerConnection<std::map<Ref<Entity>, std::int64_t>> waits_;
+  PerConnection<std::map<Ref<Entity>, std::int64_t>> refusals_;  ///< Since when each partition has had no success.
+  std::pair<std::uint64_t, std::uint64_t> bad_sequence_;  ///< Like `long_wait_`, for one that this does not explain.
   Quota wait_quota_{10'000};
   std::pair<std::uint64_t, std::uint64_t> long_wait_;  ///< The newest response with one: its connection and count.
 };

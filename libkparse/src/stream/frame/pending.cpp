@@ -52,13 +52,15 @@ void PendingTable::enter_newest() {
 }
 
 void PendingTable::push(const Request& r) {
-  if (!r.frame.whole() && r.answer_expected && !full() && newest_.push_cut(r)) return;
+  const bool cut = r.frame.error.code == Code::cut;
+  if (cut && r.answer_expected && !full() && newest_.push_cut(r)) return;
   enter_newest();
   const Stamp& at = r.frame.completed;
   Entry& e =
       enter({r.serial, r.frame.offset, at.time_ns, at.packet, at.file, r.correlation_id, 0, 0, r.api_key, r.version},
             !r.answer_expected);
   e.whole = r.frame.whole();
+  e.lost = !e.whole && !cut;
   keep_ends(r.frame, e);
 }
 

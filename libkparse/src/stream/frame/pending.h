@@ -112,6 +112,7 @@ class PendingTable {
   [[gnu::always_inline]] static void tell(const Asked& a, Response& r) noexcept {
     r.matched = r.expected = true;
     r.request_whole = a.whole;
+    if (!a.whole) [[unlikely]] r.request_cut = !a.lost;
     r.request_version = a.version;
     r.serial = a.serial;
     r.request_offset = a.offset;

@@ -23,6 +23,7 @@ struct Asked {
   std::uint32_t began_ns, began_packets;  ///< so much earlier; its last packet is the one that completed it
   std::int16_t key, version;
   bool whole = true;  ///< it has all its bytes
+  bool lost = false;  ///< See Response::request_cut.
 };
 
 /// Finds began_ns and began_packets. False: they can't tell this frame's stamps.

@@ -175,9 +175,11 @@ Candidate begin(Facts& facts, const AnyRows& outages, const std::string& address
     incident.servers.insert(neighbour.address);
   } else if (!facts.is_kafka(address)) {
     incident.causes_others = false;
-    incident.doubt =
-        "Nothing in the capture shows that this address was ever a broker. A capture with a Metadata response would "
-        "settle it.";
+    const bool has_metadata =
+        std::ranges::any_of(facts.nodes().all, [](const auto& node) { return !node.advertised.empty(); });
+    incident.doubt = fmt::format("Nothing in the capture shows that this address was ever a broker. {}",
+                                 has_metadata ? "Check whether a name that the brokers advertise resolves to it."
+                                              : "A capture with a Metadata response would settle it.");
   }
   find_end(facts, outages, incident);
   return incident;
@@ -205,9 +207,12 @@ Candidate describe_refusals(Facts& facts, const RowList<Refusals>& outages) {
       fmt::format("{} was down for {}{}: it {}refused {} to connect{}.", facts.name_of(incident.culprit, true),
                   incident.ongoing || closed == 0 ? "at least " : "",
                   duration_text(incident.ongoing ? tried : incident.period().length()),
-                  closed > 0 ? fmt::format("closed {} and then ", plural(closed, "connection")) : "",
+                  closed > 0 ? fmt::format("closed at least {} and then ", plural(closed, "connection")) : "",
                   plural(all.attempts, "attempt"), elsewhere);
-  if (incident.ongoing) incident.summary += " It was not seen again.";
+  if (incident.ongoing)
+    incident.summary += facts.near_end(all.first_refusal.time_ns + all.tried_ns, longest_backoff)
+                            ? " It was not seen again."
+                            : " Nobody tried to connect after that, so it may have come back.";
   if (closed > 0) incident.evidence.push_back({all.first, "It closes the first connection."});
   incident.evidence.push_back({outages.front()->first_refusal, "It refuses a connection (RST in reply to SYN)."});
   add_affected(incident, all.clients);

@@ -48,12 +48,12 @@ Candidate describe(Facts& facts, const Row<Term>& before, const Row<Term>& after
   incident.culprit = facts.server(before.subject->server);
   incident.servers = {before.subject->server};
   incident.summary = fmt::format(
-      "{} stopped being the active controller, and {} took over {} later.", facts.name_of(incident.culprit, true),
+      "{} stopped being the active controller, and {} took over within {}.", facts.name_of(incident.culprit, true),
       facts.name_of(facts.server(after.subject->server), false), duration_text(incident.period().length()));
   incident.evidence = {{before.last, "The old controller's last successful response."},
                        {after.first, "The new controller's first successful response."}};
   add_affected(incident, after.hosts);
-  incident.next = "Find out why the old controller stopped. Meanwhile no leader could be elected and no topic changed.";
+  incident.next = "Unless it was planned, see the old controller's log for why it lost its role.";
   return incident;
 }
 

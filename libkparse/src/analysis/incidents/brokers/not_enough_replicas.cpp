@@ -71,6 +71,9 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     // With this error, a leader also makes a producer retry when it cannot verify a transaction (KIP-890).
     if (std::ranges::all_of(rows, [](const auto* row) { return row->subject->number == transactional; })) {
       incident.fault = Fault::retries;
+      incident.next =
+          "Check the transaction coordinator, and the in-sync replicas (kafka-topics.sh --describe "
+          "--under-min-isr-partitions).";
       incident.doubt =
           "All were in transactions, which also get this error while their coordinator is unavailable. The error "
           "message in the response (kparse dump) would settle it.";

@@ -19,6 +19,9 @@ constexpr int recurring_requests = 5;  ///< or if they keep coming: this many re
 constexpr double recurring_s = 15;     ///< for longer than a leader election disturbs,
 constexpr int recurring_divisor = 5;   ///< with delays that fill this part of the time.
 
+/// In place of an API. Only writes are timed under TLS, and whether they wait for replication is not known.
+constexpr const char* estimated_write = "write";
+
 using model::Bottleneck;
 using signals::LateRequests;
 
@@ -103,7 +106,7 @@ class Watcher final : public Tracker {
     ++e.requests;
     e.overdue_ns = saturated_sum(e.overdue_ns, overdue);
     e.open = open;
-    if (overdue > e.longest_ns) e.slowest_api = name_or_key(request.api_key);
+    if (overdue > e.longest_ns) e.slowest_api = request.estimated ? estimated_write : name_or_key(request.api_key);
     e.longest_ns.raise(overdue, request.first);
     if (link.from != nullptr && request.purpose == Purpose::application) e.clients.add(link.from->name());
   }
@@ -151,7 +154,9 @@ Candidate describe(Facts& facts, const RowList<LateRequests>& waits, bool only_r
       brokers.push_back(listener);
   }
   const bool one = brokers.size() == 1;
-  if (one && !only_replicated) incident.culprit = server;
+  const bool only_writes =
+      std::ranges::all_of(waits, [](const auto* row) { return row->slowest_api == estimated_write; });
+  if (one && !only_replicated && !only_writes) incident.culprit = server;
   incident.summary = fmt::format("{} to {} {} overdue by up to {}.{}", plural(all.requests, "request"),
                                  one ? facts.name_of(server, false) : plural(brokers.size(), "server"),
                                  all.requests == 1 ? "was" : "were", duration_text(seconds(all.longest_ns)),
@@ -165,6 +170,9 @@ Candidate describe(Facts& facts, const RowList<LateRequests>& waits, bool only_r
     incident.next = "Compare the followers' lag, and look at the in-sync replicas of the partitions.";
     incident.doubt =
         "No single follower stands out here. A capture on the leader, with its followers' fetches, would settle it.";
+  } else if (one && only_writes) {
+    incident.next = "Look at that broker, at the followers of its partitions, and at the network on the way to it.";
+    incident.doubt = "Writes may also wait for followers. A key log, or a capture on the broker, would settle it.";
   } else if (one) {
     incident.next = "Look at that broker's request queue, disk and CPU at this time.";
     incident.doubt =

@@ -125,6 +125,11 @@ bool others_wait(Facts& facts, const Row<ResponseTimes>& suspect) {
   });
 }
 
+/// Whether Metadata has listed just one broker, which then has no followers.
+bool is_only_broker(const Facts& facts) {
+  return facts.nodes().all.size() == 1 && !facts.nodes().all.front().advertised.empty();
+}
+
 /// The report's latency tables include queueing, and so may have higher figures.
 constexpr const char* without_queueing = " Time behind earlier requests on a connection is not counted.";
 
@@ -141,7 +146,9 @@ Candidate describe(Facts& facts, const RowList<ResponseTimes>& rows) {
   incident.ongoing = facts.near_end(all.last.time_ns, 2 * gauge_window);
   incident.servers = distinct(rows, &Subject::server);
   incident.tolerable = worst.mean_s() < warm_up_mean_s && !incident.ongoing && all.length() < warm_up_s;
-  if (one) incident.culprit = server;
+  const bool may_be_followers = replicated && !is_only_broker(facts) && (!usual.peers || others_wait(facts, worst)) &&
+                                !has_prompt_followers(facts, worst);
+  if (one && !may_be_followers) incident.culprit = server;
   incident.summary =
       fmt::format("{} took {} on average for {}{}{}{}.", facts.name_of(server, true), duration_text(worst.mean_s()),
                   worst.subject->name, worst.subject->name.ends_with("Fetch") ? ", beyond its wait" : "",
@@ -160,11 +167,12 @@ Candidate describe(Facts& facts, const RowList<ResponseTimes>& rows) {
     incident.doubt =
         "A slow broker also delays the others, so it need not be this one. A capture on the leader, with its "
         "followers' fetches, would settle it.";
-  } else if (!usual.past || worst.mean_s() < certain_slowdown * *usual.past || worst.length() < certain_length_s) {
-    incident.doubt = "This may be usual for that broker and its load. A capture of a healthy period would settle it.";
-  } else if (replicated && (!usual.peers || others_wait(facts, worst)) && !has_prompt_followers(facts, worst)) {
+  } else if (may_be_followers) {
+    incident.next = "Look at the disk latency and CPU of that broker, and of the followers of its partitions.";
     incident.doubt =
         "These requests also wait for followers. A capture on that broker, and one on them, would settle it.";
+  } else if (!usual.past || worst.mean_s() < certain_slowdown * *usual.past || worst.length() < certain_length_s) {
+    incident.doubt = "This may be usual for that broker and its load. A capture of a healthy period would settle it.";
   }
   return incident;
 }

@@ -13,7 +13,7 @@ struct Truncation {
   Peak old_end;
   std::int64_t new_offset = -1, lost_records = 0;
   bool acknowledged = false;  ///< Produce responses show it, and not the high watermark.
-  enum Caveat : std::uint64_t { none, leader_acks_only, cluster_unknown } caveat = none;
+  enum Caveat : std::uint64_t { none, leader_acks_only, cluster_unknown, no_election } caveat = none;
   Names clients;
   void map(auto as) {
     as.maximum(old_end).newest(new_offset).sum(lost_records).counter(caveat).names(clients);
@@ -22,10 +22,16 @@ struct Truncation {
 };
 constexpr SignalType<Truncation> truncated{"truncated", 0, 1};
 
+/// The newest of a partition.
+struct Election {
+  std::int32_t epoch = 0;
+  std::int64_t time_ns = 0;
+};
+
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_appended, &Watcher::on_fetched);
+    model.listen(this, &Watcher::on_appended, &Watcher::on_fetched, &Watcher::on_leader);
   }
 
  private:
@@ -40,6 +46,14 @@ class Watcher final : public Tracker {
       follow(committed_[f.partition], f, f.partition, {f.result.high_watermark, f.result.high_watermark});
   }
 
+  // A new topic begins in epoch 0, perhaps at another leader.
+  void on_leader(const model::LeaderSeen& seen) {
+    if (seen.leader < 0 || (seen.epoch <= 0 && !seen.moved)) return;
+    auto& [epoch, elected_ns] = elections_[seen.partition];
+    if (seen.epoch > epoch || seen.epoch < 0) elected_ns = seen.at.time_ns;
+    epoch = std::max(epoch, seen.epoch);
+  }
+
   /// `ends` are those of the log before and after the current request.
   void follow(model::LogEnd& end, const model::Origin& origin, const model::Partition& partition,
               std::pair<std::int64_t, std::int64_t> ends) {
@@ -52,6 +66,8 @@ class Watcher final : public Tracker {
         cut->to.at, origin.at);
     e.old_end.raise(cut->from.offset, cut->from.at);
     e.caveat = write && seen_.exchange->acks == 1 ? Truncation::leader_acks_only : Truncation::none;
+    const auto* const election = elections_.find(partition);
+    if (election == nullptr || election->time_ns < cut->from.at.time_ns) e.caveat = Truncation::no_election;
     if (!cut->one_cluster) e.caveat = Truncation::cluster_unknown;
     e.new_offset = cut->to.offset;
     e.lost_records = e.old_end - e.new_offset;
@@ -60,6 +76,7 @@ class Watcher final : public Tracker {
   }
 
   model::Slot<model::Partition, model::LogEnd> written_{model_}, committed_{model_};
+  model::Slot<model::Partition, Election> elections_{model_};
 };
 
 Candidate describe(Facts& facts, const RowList<Truncation>& rows) {
@@ -68,12 +85,14 @@ Candidate describe(Facts& facts, const RowList<Truncation>& rows) {
   Candidate incident = candidate("records-lost", all);
   incident.culprit = {.topic = facts.topic(*worst.subject).shown(), .partition = worst.subject->number};
   for (const auto* row : rows) incident.topics.insert(facts.topic(*row->subject).shown());
+  const bool may_be_new = worst.new_offset == 0 || worst.caveat == Truncation::cluster_unknown ||
+                          worst.caveat == Truncation::no_election || !facts.server(worst.subject->server).broker;
+  const std::string loss = "lost " + plural(static_cast<std::uint64_t>(worst.lost_records),
+                                            worst.acknowledged ? "acknowledged record" : "committed record");
   incident.summary =
-      fmt::format("{}-{} lost {}: its log had reached offset {}, and {} continued it at {}.", incident.culprit.topic,
-                  worst.subject->number,
-                  plural(static_cast<std::uint64_t>(worst.lost_records),
-                         worst.acknowledged ? "acknowledged record" : "committed record"),
-                  worst.old_end.amount, facts.name_of(facts.server(worst.subject->server), false), worst.new_offset);
+      fmt::format("{}-{} {}: its log had reached offset {}, and {} continued it at {}.", incident.culprit.topic,
+                  worst.subject->number, may_be_new ? "went back" : loss, worst.old_end.amount,
+                  facts.name_of(facts.server(worst.subject->server), false), worst.new_offset);
   if (std::ranges::any_of(rows, [&](const auto* row) { return row->subject->number != worst.subject->number; }))
     incident.summary += " Other partitions went back too.";
   incident.evidence = {{worst.old_end.at, "The response with the old end."},
@@ -84,8 +103,7 @@ Candidate describe(Facts& facts, const RowList<Truncation>& rows) {
       "again.";
   if (worst.caveat == Truncation::leader_acks_only)
     incident.doubt = "The producer uses acks=1, so its application may accept such a loss. Its owner can settle that.";
-  if (worst.new_offset == 0 || !worst.acknowledged || worst.caveat == Truncation::cluster_unknown ||
-      !facts.server(worst.subject->server).broker)
+  if (may_be_new || !worst.acknowledged)
     incident.doubt =
         "The topic may have been recreated on purpose, or be in two clusters. The controller's log would settle it.";
   return incident;

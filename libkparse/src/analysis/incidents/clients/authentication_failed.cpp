@@ -85,6 +85,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     incident.evidence = {{row->first, "The first token that gets no reply."},
                          {row->last, "The server closes the connection."}};
     if (row->bare_token) incident.next = "Make the client send SaslHandshake, and then its tokens in SaslAuthenticate.";
+    if (row->attempts == 1 && !row->bare_token)
+      incident.doubt = "A broker that stops, or a proxy, also closes a connection. The broker's log would settle it.";
   }
   for (const auto* row : facts.suspects(rejected)) {
     Candidate& incident = found.emplace_back(begin(facts, *row, row->error));

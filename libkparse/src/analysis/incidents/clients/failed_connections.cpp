@@ -164,6 +164,8 @@ void explain_closes(Facts& facts, const RowList<FailedConnections>& rows, Candid
   if (ending == Ending::abandoned && !admitted) why.next = {};  // It may be no Kafka listener at all.
   add_explanation(incident, why);
   if (!why.next.empty() && why.count == sample.size() && ending != Ending::cut_off) incident.doubt.clear();
+  if (why.cause.empty() && all([](const model::Failure& f) { return f.has(model::Fact::after_acks_0); }))
+    incident.doubt = "Only the broker's log shows whether it refused those writes. The producer is not told.";
 }
 
 Candidate describe(Facts& facts, const RowList<FailedConnections>& rows) {

@@ -270,7 +270,7 @@ std::string find_target(const Facts& facts, const RowList<Failures>& rows, Candi
   const std::set<std::string>& topics = named.empty() ? incident.topics : named;
   incident.culprit.topic = only(topics);
   incident.culprit.group = only(distinct(rows, &Subject::name));
-  if (incident.servers.size() == 1 && has_kind(code_of(rows), {"cluster", "fault"})) {
+  if (incident.servers.size() == 1 && code_of(rows) == error_code::kafka_storage_error) {
     const Culprit server = facts.server(only(incident.servers));
     incident.culprit = {.broker = server.broker, .address = server.address, .topic = only(topics)};
   }
@@ -401,8 +401,11 @@ std::set<Subject> all_stored(Facts& facts) {
 
 void add_wait(Facts& facts, const Row<Failures>& row) {
   const Period wait = row.failing_ns > 0 ? instant(row.failing_ns.at.time_ns).widened(0, row.failing_ns) : row.period();
+  // A producer gives up on a batch that can never be stored.
+  const bool dropped =
+      code_of({&row}) == error_code::message_too_large || code_of({&row}) == error_code::invalid_record;
   facts.waits.push_back({client_of(*row.subject), Waiting::refused,
-                         WaitSums::of(persists(row) ? wait : instant(wait.to)),
+                         WaitSums::of(persists(row) && !dropped ? wait : instant(wait.to)),
                          fmt::format("{}, {}", row.apis.newest, error_text(code_of({&row}))), true});
 }
 

@@ -81,9 +81,11 @@ Candidate describe(Facts& facts, const RowList<Waits>& rows) {
   incident.doubt = "The protocol allows this wait, so the application may expect it. Check the client's log.";
   if (waits_for_members(key)) {
     incident.culprit.group = facts.group_of(*all.subject);
-    incident.summary += fmt::format(" The rebalance{} was waiting for another member.",
-                                    incident.culprit.group.empty() ? "" : " of group " + incident.culprit.group);
-    incident.next = "Find the member that did not join again (kparse groups): it is dead, or busy between polls.";
+    incident.summary += " They waited for a rebalance" +
+                        (incident.culprit.group.empty() ? "" : " of group " + incident.culprit.group) + '.';
+    incident.next =
+        "See whether a member was late to join (kparse groups). Otherwise check the coordinator and "
+        "group.initial.rebalance.delay.ms.";
   }
   return incident;
 }

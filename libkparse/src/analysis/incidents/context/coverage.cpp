@@ -24,7 +24,8 @@ class Watcher final : public Tracker {
                                                             {"requests at the end", in_flight_},
                                                             {"responses at the start", orphans_},
                                                             {"messages cut by the end", cut_},
-                                                            {"bytes lost by the network", undelivered_}};
+                                                            {"bytes lost by the network", undelivered_},
+                                                            {"bytes not yet acknowledged", unacknowledged_}};
     for (const auto& [name, count] : counts)
       copy.extend(signals::coverage, {.name = name}, seen_.now, seen_.now)->times = count;
   }
@@ -49,7 +50,11 @@ class Watcher final : public Tracker {
   }
 
   void on_missed(const model::BytesMissed& r) {
-    if (r.connection.kafka && r.connection.network_lost(r.gap, r.at.time_ns)) undelivered_ += r.gap.bytes;
+    if (!r.connection.kafka) return;
+    if (r.connection.network_lost(r.gap, r.at.time_ns))
+      undelivered_ += r.gap.bytes;
+    else if (r.connection.is_unacknowledged(r.gap))
+      recent_gaps_[r.connection][static_cast<std::size_t>(r.gap.from)] = r.gap;
   }
 
   /// On such a connection, only the end of the capture can have cut a message.
@@ -63,6 +68,11 @@ class Watcher final : public Tracker {
 
   void on_closed(const model::Closed& r) {
     if (r.connection.estimated_exchange) log_.extend(signals::estimated, subject_of(r.connection), r.at, r.at);
+    // Only the packets after a gap show that the receiver lacks its bytes too.
+    if (const auto* const gaps = recent_gaps_.find(r.connection))
+      for (const Gap& gap : *gaps)
+        if (gap.bytes > 0 && r.connection.is_unacknowledged(gap) && r.connection.flow(gap.from).stall->receiver_alive)
+          unacknowledged_ += gap.bytes;
   }
 
   static Subject subject_of(const model::Connection& c) {
@@ -71,8 +81,9 @@ class Watcher final : public Tracker {
 
   void on_served(const model::ReaderServed& r) { positions_ += r.reader.follower ? 0 : 1; }
 
-  std::uint64_t positions_ = 0, in_flight_ = 0, orphans_ = 0, cut_ = 0, undelivered_ = 0;
+  std::uint64_t positions_ = 0, in_flight_ = 0, orphans_ = 0, cut_ = 0, undelivered_ = 0, unacknowledged_ = 0;
   model::PerConnection<TrackOf<Presence>> estimated_{model_};
+  model::PerConnection<std::array<Gap, 2>> recent_gaps_{model_};
 };
 
 }  // namespace

@@ -103,15 +103,19 @@ void judge(Facts& facts, std::vector<Candidate>& /*found*/) {
     add(facts, "reassignment", *row, requested_text("A reassignment of partitions", *row));
   auto elections = facts.rows(electing);
   std::ranges::copy(facts.rows(leader_moved), std::back_inserter(elections));
+  const std::set moves(facts.rows(leader_moved).begin(), facts.rows(leader_moved).end());
   for (const auto& rows : bursts(elections, electing.join_ns)) {
     std::set<std::string> topics;
     for (const auto* row : rows) topics.insert(facts.topic(*row->subject).name);
     topics.erase("");
     const bool only_requested = rows.size() == 1 && rows.front()->subject->topic == TopicKept();
+    // A client may learn of a new leader long after the election.
+    const bool moved = std::ranges::any_of(rows, [&](const auto* row) { return moves.contains(row); });
+    const std::string partitions = "partitions" + (topics.empty() ? "" : " of " + names_text(topics, "topic"));
     add(facts, "leader-election", joined(rows),
-        only_requested
-            ? requested_text("A leader election", *rows.front())
-            : fmt::format("Partitions{} got new leaders.", topics.empty() ? "" : " of " + names_text(topics, "topic")));
+        only_requested ? requested_text("A leader election", *rows.front())
+        : moved        ? "Responses named new leaders for " + partitions + '.'
+                       : "Brokers denied leading " + partitions + ", as after an election.");
   }
   add_rebalances(facts);
 }

@@ -87,10 +87,9 @@ void explain(Facts& facts, const RowList<Timeouts>& rows, const std::string& hos
     incident.next = "Check firewalls, and the broker's max.connections, connection rate limits and listen backlog.";
   } else if (no_connects && !incident.ongoing && incident.hosts.contains(host) &&
              rows.front()->subject->name == signals::from_client) {
-    incident.summary += " Only established connections failed, as when a firewall or NAT has dropped their state.";
     incident.next =
-        "Check the links of that host, and set connections.max.idle.ms below the idle timeout of firewalls and load "
-        "balancers.";
+        "Check the links of that host. If the connections had been idle, set connections.max.idle.ms below the idle "
+        "timeout of firewalls and load balancers.";
   } else if (!cover_half_of(signs_of_life(facts, host), period)) {
     incident.doubt = "The network may be at fault, or a host may have failed. A capture on both ends would settle it.";
   }
@@ -103,10 +102,10 @@ Candidate describe(Facts& facts, const RowList<Timeouts>& rows, const std::strin
     incident.hosts = all.client_hosts.items();
     add_affected(incident, all.client_hosts);
   }
-  incident.summary =
-      fmt::format("The network did not deliver packets between {} and {} for at least {}: {} got no acknowledgement.",
-                  names_text(incident.hosts, "host"), servers_text(facts, incident.servers),
-                  duration_text(all.length()), plural(all.retransmissions, "retransmission"));
+  incident.summary = fmt::format(
+      "The network did not deliver packets between {} and {}: connections were stuck for at least {}, with {}.",
+      names_text(incident.hosts, "host"), servers_text(facts, incident.servers), duration_text(all.length()),
+      plural(all.retransmissions, "retransmission"));
   const auto served = std::ranges::find(rows, host, [](const auto* row) { return server_host(*row); });
   if (served != rows.end()) incident.culprit = facts.server((*served)->subject->server);
   // Retransmissions come ever more rarely, so the fault may outlast the last one by as long again.
@@ -119,7 +118,7 @@ Candidate describe(Facts& facts, const RowList<Timeouts>& rows, const std::strin
       back = row->first;
   incident.ongoing = !back && facts.near_end(all.last.time_ns, saturated_sum(all.longest_ns, same_moment));
   incident.evidence = {{all.first, "The first retransmission that gets no acknowledgement."},
-                       {all.last, "The last one."}};
+                       {all.last, "The last retransmission."}};
   if (back) {
     incident.end_ns = back->time_ns;
     incident.evidence.push_back({*back, "Packets arrive again."});

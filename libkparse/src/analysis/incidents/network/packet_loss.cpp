@@ -165,10 +165,10 @@ Candidate describe(Facts& facts, const Suspect& suspect, const Row<LostSegments>
                                ? facts.name_of(incident.culprit, false)
                                : client_name(incident.culprit.client_id, suspect.host);
   incident.summary =
-      fmt::format("The connections of {} lost packets: TCP had to recover {} ({:.1f} %) exchanged with {}.", name,
-                  plural(all.lost, "segment"), 100 * rate.share(),
+      fmt::format("The connections of {} lost packets: TCP had to recover at least {} ({:.1f} %) exchanged with {}.",
+                  name, plural(all.lost, "segment"), 100 * rate.share(),
                   suspect.peers.size() == 1 ? *suspect.peers.begin() : plural(suspect.peers.size(), "host"));
-  incident.evidence.push_back({all.first, "The first retransmitted segment."});
+  incident.evidence.push_back({all.first, "A retransmitted segment at its beginning."});
   if (all.longest_ns.at != all.first)
     incident.evidence.push_back({all.longest_ns.at, fmt::format("The longest wait for a retransmission, {}.",
                                                                 duration_text(seconds(all.longest_ns)))});

@@ -47,6 +47,10 @@ class CommitWatcher final : public Tracker {
       });
       if (committing) e.evidence = GroupLag::committing;
       if (std::ranges::any_of(partitions, has_stale_end)) e.evidence = GroupLag::stale;
+      for (const model::Progress* progress : positions_.read_elsewhere(partitions, allowed_ns)) {
+        e.records -= std::min(e.records, progress->lag);
+        e.evidence = GroupLag::stale;
+      }
       positions_.add_unread(copy, subject, partitions, allowed_ns);
       positions_.add_work(copy, subject, partitions);
     }

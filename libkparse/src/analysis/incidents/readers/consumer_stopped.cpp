@@ -201,13 +201,20 @@ void add_stops(Facts& facts, const Consumer& consumer, AnyRows activity, double 
   std::ranges::sort(lengths, std::greater());
   std::vector<double> sums(lengths.size());
   std::partial_sum(lengths.begin(), lengths.end(), sums.begin());
+  // The capture may have cut the rests before and after a pause.
+  const std::int64_t begun_ns = activity.front()->first.time_ns;
+  const double before =
+      consumer.beats.empty() ? 0 : Period{std::min(joined(consumer.beats).first.time_ns, begun_ns), begun_ns}.length();
+  const double after = !gaps.empty() && gaps.back().open ? gaps.back().length() : 0;
   for (const auto& gap : gaps) {
     if (gap.length() < least) continue;
+    const bool rests =
+        !gap.open && std::min(before, after) >= seconds(one_poll) && before + after >= gap.length() / similar_factor;
     const auto similar =
         std::ranges::upper_bound(lengths, gap.length() / similar_factor, std::greater()) - lengths.begin();
     const bool repeats = similar >= 2 && sums[static_cast<std::size_t>(similar) - 1] >= habit_share * span;
     if (!repeats || similar < least_repeats)
-      stops.push_back({.consumer = &consumer, .gap = gap, .fetches_go_on = fetches_go_on, .repeats = repeats});
+      stops.push_back({.consumer = &consumer, .gap = gap, .fetches_go_on = fetches_go_on, .repeats = repeats || rests});
   }
 }
 
@@ -312,6 +319,9 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
   if (rejoins_soon) {
     incident.summary += " For most of that time it was joining its group again.";
     incident.next = "See why the group rebalanced, and which member it waited for (kparse groups).";
+  } else if (facts.client_has(leaving.name, who, period)) {
+    incident.summary += " It left its group meanwhile, as a consumer does after a late poll.";
+    incident.next = "Look in that application's log for what kept it from polling within max.poll.interval.ms.";
   } else if (alive) {
     incident.summary += " Its heartbeats continued, so it is paused or its application is stuck.";
     incident.next = "Take a thread dump of that application, and look for calls of pause().";
@@ -345,7 +355,7 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
     incident.doubt = "It pauses for much of the capture, as a batch job would. A longer capture would settle it.";
   } else if (!member || !facts.complete(fetching.name)) {
     incident.doubt =
-        "The capture does not have its group's coordinator, so it may have left, or got other partitions in a "
+        "The capture does not have its heartbeats from that time, so it may have left, or got other partitions in a "
         "rebalance. A capture on the consumer's host would settle it.";
   }
   return incident;

@@ -131,7 +131,7 @@ class FetchWatcher final : public Tracker {
     const model::Reader& reader = r.reader;
     if (reader.end < 0 || !is_known(reader) || r.connection.purpose == Purpose::controller) return;
     const bool at_end = reader.end - r.next < least_lag;
-    if (at_end && !reader.follower && (r.pause_ns < 0 || r.pause_ns >= late_read)) add_wait(r);
+    if (at_end && !reader.follower && r.repeated == 0 && (r.pause_ns < 0 || r.pause_ns >= late_read)) add_wait(r);
     const std::pair key(reader.server->index, r.connection.replica_id);
     // Readers that keep up need no state.
     if (at_end && r.repeated == 0) {
@@ -163,7 +163,7 @@ class FetchWatcher final : public Tracker {
     }
     // The reader's position moved back. Restart the measurement, so that the jump does not count as new lag.
     if (r.repeated == 0 && r.position <= state.place.position - least_lag) state.place.position = -1;
-    if (r.timestamp > 0) state.age_ns = age_at(r.at, r.timestamp);
+    if (r.timestamp > 0 && r.repeated == 0) state.age_ns = age_at(r.at, r.timestamp);
     state.fetcher->backlog.add(log_, state.place, {r.at, r.next, r.reader.end, *r.reader.partition, r.reader.client});
     // A consumer has no standstill here, since other partitions may fill its responses. See StarvationWatcher.
     if (!r.reader.follower) state.place.still_since = r.at;

@@ -127,7 +127,7 @@ Candidate describe_waits(Facts& facts, const RowList<LateRead>& waits) {
   incident.evidence = {{waits.front()->wait_ns.at, "The first late records."},
                        {waits.back()->wait_ns.at, "The latest ones."}};
   incident.doubt = waits.back()->subject->name.empty()
-                       ? "It still fetches all there is each time. A longer capture, with its commits, would settle it."
+                       ? "Each fetch still reaches the log's end. A longer capture, with its commits, would settle it."
                        : "Only the timestamps show it. kafka-share-groups.sh --describe --group GROUP would settle it.";
   return incident;
 }
@@ -212,6 +212,11 @@ Candidate describe_returns(Facts& facts, const RowList<Rereading>& rows) {
       "Look in its log for a record at or soon after that offset on which it fails "
       "(kparse records --topic {} -p {} --offset {}- -c 10).",
       incident.culprit.topic, worst.subject->number, worst.offset);
+  if (facts.client_has(signals::leaving.name, *worst.subject, worst.period()))
+    incident.next =
+        "It left its group meanwhile, as after a late poll. Compare the time for which it processes records with "
+        "max.poll.interval.ms. " +
+        incident.next;
   if (worst.from_session) {
     incident.detail = fmt::format(
         "It was sent the records at {} again {}. Its requests did not name that partition, so the broker used the "

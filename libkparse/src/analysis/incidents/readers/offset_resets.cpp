@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
-// records-lost: a consumer's position is reset after OFFSET_OUT_OF_RANGE, or skips far ahead without an error. If its
-// group commits a far lower offset without an error, the cause is consumer-lag.
+// records-lost: a consumer's position is reset after OFFSET_OUT_OF_RANGE, or skips far ahead without an error, or
+// begins a partition that its topic has gained behind the first records. If its group commits a far lower offset
+// without an error, the cause is consumer-lag.
 #include "analysis/incidents/detector.h"
 #include "checks/lint/errors/error_severity.h"
 #include "model/consumers/offsets.h"
 #include "model/consumers/readers.h"
+#include "model/core/partition_map.h"
 #include "model/error_code.h"
 
 namespace kparse::analysis::incidents::offset_resets {
@@ -12,9 +14,10 @@ namespace {
 
 constexpr std::int64_t least_jump = 1'000;  ///< Without an error, rebalances and error handlers explain less.
 
-/// Subject: client_id, host, topic, the partition as number, and one of these four kinds as name.
+/// Subject: client_id, host, topic, the partition as number, and one of these kinds as name.
 struct Jumps {
-  static constexpr const char *reset_forward = "forward", *reset_back = "back", *skip = "skip", *rewind = "rewind";
+  static constexpr const char *reset_forward = "forward", *reset_back = "back", *skip = "skip", *rewind = "rewind",
+                              *late_start = "start";
   std::uint64_t jumps = 0;
   std::int64_t distance = 0, old_offset = -1;
   std::string new_offset;
@@ -22,13 +25,60 @@ struct Jumps {
 };
 constexpr SignalType<Jumps> resets{"offset-resets", 60 * second, 1};
 
-class Watcher final : public Tracker {
+class Watcher final : public Tracker, public Observer {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_reset, &Watcher::on_skipped, &Watcher::on_committed);
+    model.listen(this, &Watcher::on_reset, &Watcher::on_skipped, &Watcher::on_committed, &Watcher::on_served);
+    model.events().add(*this);
+  }
+
+  [[nodiscard]] Wants wants() const noexcept override { return Wants::offsets; }
+
+  void on_offset_fetched(const OffsetFetched& fetched) override {
+    const model::Partition* const partition =
+        fetched.error == 0 ? partitions_.of(fetched.topic, fetched.partition) : nullptr;
+    if (partition != nullptr)
+      looked_up_.push_back({std::hash<std::string_view>()(fetched.group), partition, fetched.offset >= 0});
+  }
+
+  // Partitions are added at the end, so a group that has read the topic lacks offsets for the highest ones.
+  void end_response(const ConversationInfo& /*c*/, const Response& /*response*/, const Error& /*error*/) override {
+    if (looked_up_.empty()) return;
+    const auto topic_of = [](const Lookup& l) { return std::pair(l.group, l.partition->topic->index); };
+    sort_rows(looked_up_, {}, [&](const Lookup& l) { return std::pair(topic_of(l), l.partition->number); });
+    const Client* const client = seen_.connection->from;
+    std::vector<const model::Partition*> added;
+    for (std::size_t i = looked_up_.size(); i-- > 0 && client != nullptr;) {
+      const Lookup& lookup = looked_up_[i];
+      if (i + 1 < looked_up_.size() && topic_of(looked_up_[i + 1]) != topic_of(lookup)) added.clear();
+      if (!new_partitions_.empty()) new_partitions_.erase(*lookup.partition, client->number);
+      if (!lookup.has_offset) {
+        if (i + 1 == looked_up_.size() || topic_of(looked_up_[i + 1]) != topic_of(lookup) || !added.empty())
+          added.push_back(lookup.partition);
+        continue;
+      }
+      for (const model::Partition* partition : std::exchange(added, {}))
+        (void)new_partitions_.get(*partition, client->number);
+    }
+    looked_up_.clear();
   }
 
  private:
+  struct Lookup {
+    std::size_t group;
+    const model::Partition* partition;
+    bool has_offset;
+  };
+
+  void on_served(const model::ReaderServed& r) {
+    const model::Partition& partition = *r.reader.partition;
+    if (new_partitions_.empty() || r.client == nullptr || new_partitions_.find(partition, r.client->number) == nullptr)
+      return;
+    new_partitions_.erase(partition, r.client->number);
+    if (const std::int64_t start = r.result.log_start_offset; r.previous_end < 0 && start >= 0 && r.position > start)
+      add(r, partition, Jumps::late_start, {start, r.position});
+  }
+
   void on_reset(const model::PositionReset& r) {
     // A reset from offset 0 loses nothing: some clients find the start of a log that way.
     if (r.from > 0)
@@ -61,25 +111,32 @@ class Watcher final : public Tracker {
     e.old_offset = jump.first;
     e.new_offset = std::to_string(jump.second);
   }
+
+  model::Partitions& partitions_ = model_.part<model::Partitions>();
+  std::vector<Lookup> looked_up_;  ///< In the current response.
+  model::PartitionMap<bool> new_partitions_{model_, "partitions without a committed offset"};
 };
 
 Candidate describe(Facts& facts, const RowList<Jumps>& rows) {
   const auto& worst = largest(rows, &Jumps::distance);
   const std::string& kind = worst.subject->name;
-  const bool forward = kind == Jumps::reset_forward || kind == Jumps::skip,
+  const bool forward = kind != Jumps::reset_back && kind != Jumps::rewind,
              forced = kind == Jumps::reset_forward || kind == Jumps::reset_back;
+  const bool late = kind == Jumps::late_start;
   Candidate incident = about_clients(kind == Jumps::rewind ? "consumer-lag" : "records-lost", rows);
   if (kind == Jumps::rewind) incident.fault = Fault::lag;
   if (forced) incident.errors = {error_code::offset_out_of_range};
   incident.culprit.group = facts.group_of(*worst.subject);
   incident.culprit.topic = facts.topic(*worst.subject).shown();
-  incident.summary = fmt::format("{}, {}{} {} {} in {}{}: {}-{} continued at {} instead of {}.",
-                                 forced ? "After OFFSET_OUT_OF_RANGE" : "Without an error", clients_text(incident),
-                                 incident.culprit.group.empty() ? "" : " of group " + incident.culprit.group,
-                                 forward ? "skipped" : "went back by",
-                                 plural(static_cast<std::uint64_t>(joined(rows).distance), "offset"),
-                                 plural(rows.size(), "partition"), forward ? " without reading them" : "",
-                                 incident.culprit.topic, worst.subject->number, worst.new_offset, worst.old_offset);
+  incident.summary = fmt::format(
+      "{}, {}{} {} {} in {}{}: {}-{} {} at {} instead of {}.",
+      forced ? "After OFFSET_OUT_OF_RANGE"
+      : late ? "Without a committed offset"
+             : "Without an error",
+      clients_text(incident), incident.culprit.group.empty() ? "" : " of group " + incident.culprit.group,
+      forward ? "skipped" : "went back by", plural(static_cast<std::uint64_t>(joined(rows).distance), "offset"),
+      plural(rows.size(), "partition"), forward ? " without reading them" : "", incident.culprit.topic,
+      worst.subject->number, late ? "began" : "continued", worst.new_offset, worst.old_offset);
   incident.evidence = {{worst.last, "The request with the new offset."}};
   incident.next = lint::error_advice(error_code::offset_out_of_range)->advice;
   if (!forward)
@@ -88,13 +145,20 @@ Candidate describe(Facts& facts, const RowList<Jumps>& rows) {
   if (forced) return incident;
   incident.next = "Look for a call of seek() in that application, or a reset of its group's offsets.";
   incident.doubt = "It may have been moved on purpose. Its owner can settle that.";
+  if (!late) return incident;
+  incident.next =
+      "A group learns of added partitions only with its next metadata refresh. Set auto.offset.reset=earliest, "
+      "and read the skipped records again.";
+  incident.doubt =
+      "The group has offsets for the topic's lower partitions, so these are probably new. But a member may have "
+      "read the records without committing. Check when the partitions were added.";
   return incident;
 }
 
 void judge(Facts& facts, std::vector<Candidate>& found) {
   auto series = bursts_by(facts.rows(resets), resets.join_ns, [&](const auto& row) {
     const std::string group = facts.group_of(*row.subject);
-    return std::pair(group.empty() ? row.subject->client_id : group, row.subject->name);
+    return std::pair(group.empty() ? id_or_host(*row.subject) : group, row.subject->name);
   });
   facts.keep_largest(series, [](const auto& rows) { return rows.size(); });
   for (const auto& rows : series) found.push_back(describe(facts, rows));

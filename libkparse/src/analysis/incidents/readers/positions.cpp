@@ -115,6 +115,23 @@ const Positions::Position* Positions::overdue(const model::Progress& progress, s
   return progress.lag >= least_lag || growth->ordinary_end > position->offset ? position : nullptr;
 }
 
+Positions::OfGroup Positions::read_elsewhere(const OfGroup& partitions, std::int64_t allowed_ns) const {
+  OfGroup found;
+  std::set<std::pair<std::string, std::string>> seen;
+  for (const model::Progress* progress : partitions) {
+    const std::optional<model::Owner> owner = assignments_.owner_of(*progress->group, *progress->partition);
+    const Position* const position = positions_.find(*progress);
+    if (owner && owner->seen)
+      seen.emplace(owner->client_id, owner->host);
+    else if (progress->lag >= 0 && position != nullptr && seen_.now.time_ns - position->shown_ns > allowed_ns)
+      found.push_back(progress);
+  }
+  std::erase_if(found, [&](const model::Progress* progress) {
+    return progress->client == nullptr || !seen.contains({progress->client->id, progress->client->host});
+  });
+  return found;
+}
+
 void Positions::add_unread(Log& log, const Subject& group, const OfGroup& partitions, std::int64_t allowed_ns) const {
   std::set<const model::Topic*> committed_topics, advancing_topics;
   for (const model::Progress* progress : partitions) {

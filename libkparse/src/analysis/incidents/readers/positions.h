@@ -27,6 +27,8 @@ class Positions {
 
   /// Whether no record has waited in the partition for longer than `allowed_ns`.
   [[nodiscard]] bool is_up_to_date(const model::Progress& progress, std::int64_t allowed_ns) const;
+  /// Those that a member has given up for one outside the capture, whose commits are not seen.
+  [[nodiscard]] OfGroup read_elsewhere(const OfGroup& partitions, std::int64_t allowed_ns) const;
   void add_unread(Log& log, const Subject& group, const OfGroup& partitions, std::int64_t allowed_ns) const;
   void add_work(Log& log, Subject group, const OfGroup& partitions) const;
 

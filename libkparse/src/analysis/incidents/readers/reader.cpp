@@ -252,8 +252,9 @@ void add_state(const Facts& facts, Reader& reader) {
   // A late read counts until the next one is due, but not alone: that may be an error of the producer's clock.
   for (const auto* row : reader.late_reads)
     if (facts.end_ns() - row->last.time_ns - step_time <= row->wait_ns &&
-        joined(AnyRows{reader.late_reads.front(), row}).length() >= seconds(least_wait))
-      state.behind_ns = std::max(state.behind_ns.value_or(0), row->wait_ns.amount);
+        joined(AnyRows{reader.late_reads.front(), row}).length() >= seconds(least_wait) &&
+        row->wait_ns.amount > state.behind_ns)
+      std::tie(state.behind_ns, reader.only_late) = std::pair(row->wait_ns.amount, true);
 
   const auto is_open = [](const auto* row) { return row->open; };
   if (!reader.longer_waits.empty() ||

@@ -82,7 +82,8 @@ class Watcher final : public Tracker {
     const std::int64_t stayed = seen_.now.time_ns - consumer->joined.time_ns, limit = consumer->poll_interval;
     // Not every client gives a reason, but one that leaves soon after its poll interval has most likely exceeded it.
     if (limit > 0 && !evicted &&
-        (reason.find("poll") != std::string_view::npos || (stayed >= limit && stayed <= limit + limit / 2))) {
+        (reason.find("poll") != std::string_view::npos ||
+         (reason.empty() && stayed >= limit && stayed <= limit + limit / 2))) {
       consumer->exceeded_poll_ns = limit;
     } else if (evicted) {
       consumer->exceeded_poll_ns = Flapping::evicted;
@@ -204,9 +205,9 @@ Candidate describe(Facts& facts, const RowList<Flapping>& rows) {
     // The application had stopped polling that long before it first left.
     incident.start_ns =
         std::max(all.period().widened(worst.exceeded_poll_ns, 0).from, facts.captured_around(all.first.time_ns).from);
-    incident.summary +=
-        fmt::format(" It leaves after its max.poll.interval.ms ({}), so its application takes too long between polls.",
-                    duration_text(seconds(worst.exceeded_poll_ns)));
+    incident.summary += fmt::format(
+        " It leaves after its max.poll.interval.ms ({}), so its application probably takes too long between polls.",
+        duration_text(seconds(worst.exceeded_poll_ns)));
     incident.next = "Find what takes that consumer so long. Lower max.poll.records, or raise max.poll.interval.ms.";
   }
   incident.evidence = {{worst.first, "The first time that it left the group."},

@@ -15,12 +15,12 @@ std::string unread_partitions(const Facts& facts, const Row<Unread>& row) {
 std::string backlog_detail(const Facts& facts, const Reader& reader) {
   if (!reader.unread.empty()) {
     const auto& worst = largest(reader.unread, &Unread::lag);
-    const std::string& owner = id_or_host(*worst.subject);
+    const std::string owner = id_or_host(*worst.subject);
     return fmt::format("nothing committed for {}{}", unread_partitions(facts, worst),
                        owner.empty() ? "" : ", owned by " + owner);
   }
   const ReaderState& state = reader.state;
-  if (state.behind_ns.value_or(0) == 0) return {};
+  if (state.behind_ns.value_or(0) == 0 || reader.only_late) return {};
   return fmt::format("{}{} behind at the end{}{}", state.behind_at_least ? "at least " : "",
                      duration_text(seconds(state.behind_ns.value_or(0))), state.trend.empty() ? "" : ", ", state.trend);
 }

@@ -43,6 +43,7 @@ class Accounting {
   };
   struct Entry : Application {
     std::vector<Queue> queues;               ///< The worst one for each reason.
+    std::set<std::string> labels;            ///< Of its clients.
     std::optional<std::int64_t> trouble_ns;  ///< When it was last stuck or held up.
     std::int64_t failed_ns = INT64_MIN;
     bool measured = false, reaches_end = false, has_members = false, waits_unmeasured = false;
@@ -55,6 +56,7 @@ class Accounting {
     Entry& e = found->second;
     if (added) std::tie(e.kind, e.name) = found->first;
     if (!who.client_id.empty()) e.client_ids.insert(who.client_id);
+    if (!who.client_id.empty()) e.labels.insert(model::client_label(who.client_id, who.address));
     if (!who.address.empty()) e.hosts.insert(who.address);
     return e;
   }
@@ -201,16 +203,29 @@ class Accounting {
 
   /// These signals name several clients, or only a host.
   void add_shared_waits() {
-    std::map<std::string_view, std::map<Waiting, Queue>> worst;
-    const auto offer = [&](std::string_view party, Queue queue) {
+    std::map<std::string, std::map<Waiting, Queue>> worst;
+    const auto offer = [&](const std::string& party, Queue queue) {
       Queue& known = worst[party].try_emplace(queue.reason, queue).first->second;
       if (queue.sums.age_s2 > known.sums.age_s2) known = std::move(queue);
     };
-    for (const auto* row : facts_.rows(signals::held))
-      for (const std::string& consumer : row->consumers.items())
-        offer(consumer, {Waiting::transaction, WaitSums::of(row->period()),
-                         fmt::format("an open transaction on {}-{} for {}", facts_.topic(*row->subject).shown(),
-                                     row->subject->number, duration_text(row->length()))});
+    std::map<std::string, Queue> longest_holds;
+    for (const auto* row : facts_.rows(signals::held)) {
+      const std::string topic = facts_.topic(*row->subject).shown();
+      const Queue hold{Waiting::transaction, WaitSums::of(row->period()),
+                       fmt::format("an open transaction on {}-{} for {}", topic, row->subject->number,
+                                   duration_text(row->length()))};
+      for (const std::string& consumer : row->consumers.items()) offer(consumer, hold);
+      Queue& longest = longest_holds.try_emplace(topic, hold).first->second;
+      if (hold.sums.age_s2 > longest.sums.age_s2) longest = hold;
+    }
+    // A fetch session does not show a consumer the partitions that stay held.
+    for (const auto* row : facts_.rows(signals::receiving)) {
+      if (longest_holds.empty() || row->isolation != signals::Receipt::read_committed) continue;
+      const auto hold = longest_holds.find(facts_.topic(*row->subject).shown());
+      if (hold != longest_holds.end() && hold->second.sums.until_ns > row->first.time_ns &&
+          seconds(hold->second.sums.until_ns - row->last.time_ns) <= hold->second.sums.longest_s + seconds(same_moment))
+        offer(id_or_host(*row->subject), hold->second);
+    }
     for (const auto& [type, what] :
          {std::pair(signals::black_hole, "large packets"), {stuck_streams::stuck, "packets"}})
       for (const auto* row : facts_.rows(type))
@@ -222,7 +237,7 @@ class Accounting {
             {Waiting::network, WaitSums::steady(row->mean_s() / 2, row->period()),
              fmt::format("round trips to {} take {}", row->subject->host, duration_text(row->mean_s()))});
     for (auto& [key, e] : entries_)
-      for (const auto* parties : {&e.client_ids, &e.hosts})
+      for (const auto* parties : {&e.labels, &e.hosts})
         for (const std::string& party : *parties)
           if (const auto known = worst.find(party); known != worst.end())
             for (const auto& [reason, queue] : known->second) add(e, queue);

@@ -8,22 +8,6 @@
 namespace kparse::analysis::incidents::work {
 namespace {
 
-/// Unrelated applications share the ids that libraries give by default.
-constexpr std::string_view default_ids[] = {"adminclient",
-                                            "aiokafka",
-                                            "aiokafka-producer",
-                                            "console-consumer",
-                                            "console-producer",
-                                            "consumer",
-                                            "kafka-python",
-                                            "kafka-python-producer",
-                                            "kafkajs",
-                                            "kgo",
-                                            "producer",
-                                            "pykafka",
-                                            "rdkafka",
-                                            "ruby-kafka",
-                                            "sarama"};
 constexpr std::string_view streams_threads[] = {"-StreamThread", "-StateUpdater", "-GlobalStreamThread"};
 constexpr std::string_view uuid_form = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx", separators = "-_.#";
 
@@ -94,7 +78,7 @@ Directory::Key Directory::of_client(const std::string& id, const std::string& ho
     return {group, std::string(known->second)};
   if (id.empty()) return {Application::Kind::host, host};
   std::string name = application_name(id);
-  if (std::ranges::count(default_ids, name) > 0) return {client, name + '@' + host};
+  if (model::is_anonymous(name)) return {client, name + '@' + host};
   return {groups_.contains(name) ? group : client, name};
 }
 

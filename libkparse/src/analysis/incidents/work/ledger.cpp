@@ -143,7 +143,8 @@ void Ledger::save(Log& log, const Stamp& now, const Copies& unfinished) const {
       auto e = log.extend(waited, about(client, server, static_cast<std::int32_t>(queue.reason)), until, until);
       e.age_ms2 = scaled(queue.sums.age_s2);
       e.busy_us = static_cast<std::uint64_t>(scaled(queue.sums.busy_s));
-      e.longest_us.raise(scaled(queue.sums.longest_s), now);
+      if (queue.sums.longest_s > 0) until.time_ns = std::min(queue.sums.longest_until_ns, now.time_ns);
+      e.longest_us.raise(scaled(queue.sums.longest_s), until);
       if (queue.api_key >= 0) e.api = name_or_key(queue.api_key);
     }
   });

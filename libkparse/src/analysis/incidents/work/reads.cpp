@@ -18,7 +18,7 @@ std::int64_t size_of(const auto& range) {
 class Watcher final : public Tracker, public Observer {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_served, &Watcher::on_closed);
+    model.listen(this, &Watcher::on_served, &Watcher::on_nothing, &Watcher::on_closed);
     model.events().add(*this);
   }
 
@@ -56,6 +56,26 @@ class Watcher final : public Tracker, public Observer {
     std::int64_t since_ns = 0;
   };
 
+  /// The newest partition of a connection in which a response has left readable records.
+  struct Owed {
+    model::Ref<model::Partition> partition;
+    std::int64_t offset = -1, since_ns = INT64_MAX;
+  };
+
+  // A fetch session omits a partition whose records it withholds.
+  void on_nothing(const model::NothingFetched& r) {
+    Owed* const owed = owed_.find(r.connection);
+    if (owed == nullptr) return;
+    const model::Reader* const reader = readers_.find(owed->partition->topic->ref(), owed->partition->number);
+    if (reader == nullptr || reader->position != owed->offset || reader->behind() == 0 || reader->max_bytes <= 0 ||
+        reader->connection != r.connection.number || !readers_.confirmation_of(*reader))
+      return owed_.erase(r.connection);
+    // Records that arrived during this request's wait are not late.
+    const std::int64_t since_ns = std::exchange(owed->since_ns, std::min(owed->since_ns, r.at.time_ns));
+    if (Account* const account = since_ns != INT64_MAX ? ledger_.of(r.connection) : nullptr)
+      account->wait(Waiting::broker, {since_ns, r.at.time_ns}, api_key::fetch);
+  }
+
   void end_hold(const model::Connection& c, const Stamp& at) {
     const Held* const held = held_.find(c);
     if (held == nullptr) return;
@@ -74,6 +94,11 @@ class Watcher final : public Tracker, public Observer {
   void on_served(const model::ReaderServed& r) {
     Account* const account = r.connection.purpose != Purpose::controller ? ledger_.of(r.connection) : nullptr;
     if (account == nullptr) return;
+    if (r.next < r.reader.end && !r.reader.follower) {
+      Owed& owed = owed_[r.connection];
+      if (owed.partition != r.reader.partition || owed.offset != r.next)
+        owed = {r.reader.partition, r.next, r.result.record_bytes > 0 ? r.at.time_ns : INT64_MAX};
+    }
     const auto& [records, first_time, exact] = r.delivery;
     // A response that is cut may never have reached the client.
     if (!seen_.whole) return account->leave_undecided(Activity::fetched, records);
@@ -86,6 +111,8 @@ class Watcher final : public Tracker, public Observer {
 
   work::Ledger& ledger_ = model_.part<work::Ledger>();
   model::PerConnection<Held> held_{model_};
+  model::PerConnection<Owed> owed_{model_};
+  model::Readers& readers_ = model_.part<model::Readers>();
   model::Groups& groups_ = model_.part<model::Groups>();
 };
 

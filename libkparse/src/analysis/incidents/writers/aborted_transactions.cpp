@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // transactions-aborted: a producer's transactions keep aborting, so its records reach no consumer with read_committed.
 #include "analysis/incidents/detector.h"
-#include "model/producers/producers.h"
+#include "model/producers/transactions.h"
 
 namespace kparse::analysis::incidents::aborted_transactions {
 namespace {
@@ -11,7 +11,8 @@ constexpr double least_length_s = 5;             ///< A rebalance is over sooner
 constexpr double least_share = 0.5;              ///< Of the transactions. Applications abort some on purpose.
 constexpr std::uint64_t commits_to_recover = 5;  ///< After so many commits in a row, the producer has recovered.
 
-/// Subject: client_id, host and the transactional id as name; or, from markers, server and the producer id as name.
+/// Subject: client_id, host and the transactional id as name; or, from markers, server and the producer id as name, and
+/// for fetched ones the partition.
 struct Aborts {
   std::uint64_t transactions = 0;  ///< From the first abort to the last.
   std::int64_t aborts = 0, producer_id = -1;
@@ -24,7 +25,7 @@ class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.add_limit("producers that abort", quota_);
-    model.listen(this, &Watcher::on_response, &Watcher::on_sent);
+    model.listen(this, &Watcher::on_ended, &Watcher::on_sent);
   }
 
   void expire(std::int64_t before_ns) override {
@@ -38,45 +39,70 @@ class Watcher final : public Tracker {
     std::int64_t last_ns = 0;
   };
 
-  void on_response(const model::TxnResponded& r) {
-    // A partition's leader sees only the markers, unless it is the coordinator too.
-    const bool marker = r.call.kind == TxnCall::Kind::write_markers;
-    if ((!marker && r.call.kind != TxnCall::Kind::end) || !r.call.whole || r.answer.error != 0 || r.client == nullptr)
+  // A capture may have any kind of evidence, or all. Each source counts apart, and the judge takes the fullest.
+  void on_ended(const model::TxnEnded& ended) {
+    using Evidence = model::TxnEnded::Evidence;
+    std::uint64_t source = 0;
+    if (ended.evidence == Evidence::fetched) {
+      if (ended.fetched == nullptr || !is_new_marker(*ended.fetched)) return;
+      source = UINT64_MAX - ended.fetched->partition->index;
+    } else if (ended.evidence == Evidence::written_marker) {
+      if (ended.response->answer.error != 0) return;
+      source = seen_.connection->number + 1;
+    } else if (seen_.connection->from == nullptr || (ended.evidence == Evidence::fenced && ended.open_epoch < 0)) {
       return;
-    const Key key(marker ? identities_.of_marker(r.call.producer_id) : r.producer,
-                  marker ? r.connection.number + 1 : 0);
-    if (key.first == nullptr) return;
+    }
+    const Key key(&ended.producer, source);
     const auto known = producers_.find(key);
-    if (r.call.committed) {
+    if (ended.committed) {
       if (known != producers_.end() && ++known->second.commits == commits_to_recover) producers_.erase(known);
       return;
     }
     if (known == producers_.end() && !quota_.has_room(producers_.size())) return;
     Producer& producer = producers_[key];
-    Subject subject{.client_id = r.client->id, .host = r.client->host, .name = model::clipped(r.call.transactional_id)};
-    if (marker) subject = {.server = std::string(r.connection.server()), .name = std::to_string(r.call.producer_id)};
+    Subject subject{.server = std::string(seen_.connection->server()), .name = std::to_string(ended.producer.id)};
+    if (ended.fetched != nullptr) {
+      subject.topic = ended.fetched->partition->topic->kept();
+      subject.number = ended.fetched->partition->number;
+    } else if (source == 0) {
+      subject = about(ended.writes.empty() || ended.evidence == Evidence::end_txn ? *seen_.connection->from
+                                                                                  : *ended.writes.front().client);
+      if (const model::TransactionalId* const id = ended.producer.transactional_id) subject.name = id->name;
+    }
     subject.cluster = here();
     const auto track = log_.track(aborting, std::move(subject));
-    auto e = producer.last_ns == 0 ? log_.begin(track, r.at, r.at) : log_.extend(track, r.at, r.at);
+    auto e = producer.last_ns == 0 ? log_.begin(track, seen_.now, seen_.now) : log_.extend(track, seen_.now, seen_.now);
     e.transactions += 1 + std::exchange(producer.commits, 0);
     ++e.aborts;
-    e.producer_id = r.call.producer_id;
+    e.producer_id = ended.producer.id;
     if (!producer.writer.empty()) e.writers.add(producer.writer);
-    producer.last_ns = r.at.time_ns;
+    producer.last_ns = seen_.now.time_ns;
+  }
+
+  /// Whether it was written during the capture, and no other reader has fetched it.
+  bool is_new_marker(const model::OutcomeFetched& fetched) {
+    if (fetched.marker_offset < 0 || fetched.partition->high_watermark.offset < 0) return false;
+    std::optional<std::int64_t>& next = next_markers_[*fetched.partition];
+    if (!next) next = fetched.partition->high_watermark.offset;
+    if (fetched.marker_offset < *next) return false;
+    next = saturated_sum(fetched.marker_offset, std::int64_t{1});
+    return true;
   }
 
   void on_sent(const model::BatchSent& sent) {
     if (producers_.empty() || !sent.batch.transactional) return;
     const model::Producer* const sender = identities_.of(sent);
-    const auto known = producers_.lower_bound({sender, 1});
-    if (known != producers_.end() && known->first.first == sender && sent.client != nullptr)
-      known->second.writer = sent.client->name();
+    // The first sources are enough to name it.
+    auto known = producers_.lower_bound({sender, 1});
+    for (int n = 0; n < least_repeats && known != producers_.end() && known->first.first == sender; ++n, ++known)
+      if (sent.client != nullptr) known->second.writer = sent.client->name();
   }
 
-  using Key = std::pair<model::Ref<model::Producer>, std::uint64_t>;  ///< With the connection of its markers plus one.
+  using Key = std::pair<model::Ref<model::Producer>, std::uint64_t>;  ///< With the source of the evidence.
   model::Producers& identities_ = model_.part<model::Producers>();
   Quota quota_{model_.budget().rows(Signal::max_tracks)};
   std::map<Key, Producer> producers_;
+  model::Slot<model::Partition, std::optional<std::int64_t>> next_markers_{model_};
 };
 
 Candidate describe(Facts& facts, const RowList<Aborts>& rows) {
@@ -89,7 +115,7 @@ Candidate describe(Facts& facts, const RowList<Aborts>& rows) {
   std::string producer = fmt::format("{}, transactional id {},", client_name(who.client_id, who.host), who.name);
   if (who.host.empty()) {
     add_affected(incident, joined(rows).writers);
-    if (incident.affected.size() == 1) incident.culprit.client_id = incident.affected.front();
+    if (incident.affected.size() == 1) incident.culprit.client_id = model::id_in_label(incident.affected.front());
     producer = incident.culprit.client_id.empty() ? "producer id " + who.name : incident.culprit.client_id;
   } else {
     incident.culprit.transactional_id = who.name;

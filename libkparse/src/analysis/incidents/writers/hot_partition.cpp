@@ -212,14 +212,18 @@ void describe(Facts& facts, const RowList<Skew>& rows, std::vector<Candidate>& f
       static_cast<double>(hot.records) / static_cast<double>(std::max<std::uint64_t>(hot.topic_records, 1));
   const bool dominant = !usual.known() && !topic.name.empty() && hot.partitions >= dominant_partitions &&
                         rate >= dominant_rate && share >= dominant_share && share < 1;
+  const bool as_usual =
+      usual.known() && rate < least_rise * usual.rate / static_cast<double>(std::max<std::int64_t>(hot.partitions, 1));
   // A sticky partitioner fills one partition after the other, and some topics always have one key.
   const bool taking_turns = usual.rivals >= static_cast<double>(hot.records) / 2;
-  if (topic.name.starts_with("__") || (taking_turns && (rise < least_rise || usual.skewed > usual.seconds / 2)) ||
+  if (topic.name.starts_with("__") || as_usual ||
+      (taking_turns && (rise < least_rise || usual.skewed > usual.seconds / 2)) ||
       (rise < least_rise && !shifted && !lagging && !dominant))
     return;
 
   Candidate incident = candidate("hot-partition", hot);
   incident.ongoing = facts.near_end(hot.last.time_ns, skewed.join_ns);
+  incident.waited = rise < least_rise && !shifted;  // Its share may be large only because the others get little.
   incident.culprit = {.topic = topic.shown(), .partition = partition};
   for (const auto* row : rows) {
     if (row->producer_host.empty() || row->producer_id.items().empty()) continue;

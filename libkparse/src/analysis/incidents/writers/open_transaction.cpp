@@ -288,12 +288,12 @@ Candidate begin(Facts& facts, const AnyRow& all, const Subject& who) {
                              "forceTerminateTransaction --transactionalId ID ends it at once."
                            : "Find what that producer was waiting for. A lower transaction.timeout.ms limits how long "
                              "it can hold up consumers.";
-  std::set<std::string_view> affected;
+  std::set<std::string> affected;
   for (const auto* row : facts.rows(signals::receiving)) {
     if (row->isolation != signals::Receipt::read_committed ||
         facts.topic(*row->subject).shown() != incident.culprit.topic)
       continue;
-    const std::string& client = id_or_host(*row->subject);
+    const std::string client = id_or_host(*row->subject);
     incident.more_affected = affected.size() == max_affected && !affected.contains(client);
     if (incident.more_affected) break;
     affected.insert(client);
@@ -358,7 +358,8 @@ Candidate describe_holds(Facts& facts, const RowList<HeldOffset>& rows, double u
         "producer's host would settle it.";
   } else if (usual < 0) {
     incident.doubt =
-        "The capture has no other transaction to compare it with, and some applications keep theirs open this long. A "
+        "The capture does not show how long transactions usually hold up this topic, and some applications keep theirs "
+        "open this long. A "
         "longer capture would settle it.";
   }
   return incident;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/core/client_ids.h"
 #include "protocol/headers/distinctive.h"
 
 namespace kparse::analysis::report {
@@ -51,13 +52,13 @@ void keep_common_headers(std::vector<HeaderDigest>& headers, const std::vector<H
 }  // namespace
 
 std::string application_of(std::string_view client_id) {
-  constexpr std::string_view general[] = {
-      "consumer", "producer", "reader",  "writer", "in", "out",  "kafka",    "rdkafka", "sarama", "kafkajs", "kgo",
-      "python",   "aiokafka", "console", "ruby",   "go", "kcat", "kafkacat", "perf",    "client", "node",    "java"};
+  constexpr std::string_view general[] = {"reader", "writer", "in",       "out",  "kafka",  "python", "console", "ruby",
+                                          "go",     "kcat",   "kafkacat", "perf", "client", "node",   "java"};
+  if (model::is_anonymous(client_id)) return {};
   std::string rest;
   while (!client_id.empty()) {
     const std::string_view word = client_id.substr(0, client_id.find_first_of("-_."));
-    if (std::ranges::count(general, word) == 0) rest.append(word).push_back('-');
+    if (std::ranges::count(general, word) == 0 && !model::is_anonymous(word)) rest.append(word).push_back('-');
     client_id.remove_prefix(std::min(word.size() + 1, client_id.size()));
   }
   return rest.find_first_not_of("0123456789-") == std::string::npos ? std::string() : rest;

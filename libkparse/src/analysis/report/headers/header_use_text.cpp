@@ -291,7 +291,7 @@ void compose_producers(Page& page, const Report& report) {
                key_column("client"),
                key_column("host"),
                {"records", Align::right},
-               {"on the wire", Align::right},
+               {"bytes", Align::right},
                {"codec"},
                {"acks"}});
   std::size_t all = 0;

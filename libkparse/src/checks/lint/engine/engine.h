@@ -220,7 +220,7 @@ struct Engine final : Observer, Desk {
       return false;
     }
     here_.set(static_cast<std::size_t>(n));
-    here_tells_ = here_tells_ || rule.severity > Severity::info;
+    here_tells_ = here_tells_ || rule.severity > Severity::info || rule.scope == RuleScope::batch;
     Stamp at = end_;
     if (frames_.request) {
       at = frames_.request->frame.first;
@@ -316,8 +316,8 @@ struct Engine final : Observer, Desk {
   std::vector<Answered> errors_;
   std::optional<std::int32_t> throttle_ms_;
 
-  std::bitset<max_rules> here_;                         ///< rules that spoke of the frame at hand
-  bool here_tells_ = false;                             ///< ... more than an info: only then it counts for the answer
+  std::bitset<max_rules> here_;  ///< rules that spoke of the frame at hand
+  bool here_tells_ = false;      ///< ... more than an info, or of a batch: it counts for the answer
   const std::bitset<max_rules>* asked_said_ = nullptr;  ///< ... of its request
   Stamp end_;
 };

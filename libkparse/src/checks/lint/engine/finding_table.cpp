@@ -110,7 +110,7 @@ bool FindingTable::add(const RuleInfo& rule, int number, const Place& p, const C
   if (recent.client == client) {
     const Row& r = rows_[recent.row];
     if (r.number == number && same_name(r.finding.topic, p.topic) && r.finding.group == p.group && r.cause == p.cause &&
-        r.finding.harmless == p.harmless && r.finding.injected == p.injected)
+        r.finding.harmless == p.harmless && r.finding.injected == p.injected && r.finding.unproven == p.unproven)
       return again(recent.row, p, at);
   }
   const bool first = look_up(rule, number, p, conn, api, at);
@@ -138,8 +138,9 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   part(p.cause);
   if (p.harmless) key_ += 'h';
   if (p.injected) key_ += 'i';
+  if (p.unproven) key_ += 'u';
   if (const auto known = places_.find(key_); known != places_.end()) return again(known->second, p, at);
-  if (!make_room(p.harmless ? Severity::info : rule.severity)) {
+  if (!make_room(p.harmless ? Severity::info : p.unproven ? Severity::notice : rule.severity)) {
     left_out_ += p.count;
     last_ = rows_.size();
     return false;
@@ -167,6 +168,7 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
   f.error_code = p.error_code;
   f.harmless = p.harmless;
   f.injected = p.injected;
+  f.unproven = p.unproven;
   f.cause = p.stable_cause.value_or(p.cause);
   if (w) {
     f.in_conversation = true;

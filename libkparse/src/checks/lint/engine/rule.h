@@ -64,6 +64,7 @@ struct Place {
   std::int16_t error_code = 0;          ///< The Kafka error code that the message names.
   bool harmless = false;                ///< Report it as an info, whatever the rule's severity.
   bool injected = false;                ///< See Finding::injected. The Desk sets it.
+  bool unproven = false;                ///< See Finding::unproven.
   const Stamp* evidence = nullptr;      ///< For a model::Violation: the message that this one contradicts.
 };
 

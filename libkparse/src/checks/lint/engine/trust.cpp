@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checks/guarantees/parts.h"
+#include "checks/lint/engine/registry.h"
 #include "checks/lint/passes/diagnoses.h"
 #include "protocol/decode/misread.h"
 
@@ -12,6 +13,7 @@ namespace kparse::lint {
 bool Trust::follow_history() {
   if (has_traffic_ && history_ == nullptr) {
     history_ = &desk_.model().part<model::History>();
+    history_->is_complete = values_of(desk_.options(), *find_rule("KP-RESPONSE-IMPOSSIBLE")).front() != 0;
     model::follow_logs(desk_.model());
     model::follow_coordinators(desk_.model());
   }

@@ -8,6 +8,13 @@
 
 namespace kparse::lint {
 
+/// An option of KP-RESPONSE-IMPOSSIBLE. It applies to KP-RECORDS-LOST too.
+inline constexpr RuleOption complete_history{"complete-history", 0, "",
+                                             "1 says that the capture has every client, and that the server neither "
+                                             "cleans a log, nor moves it to other storage, "
+                                             "nor forgets a producer, and has no ACLs and no diskless topics. Notices "
+                                             "of this rule and of KP-RECORDS-LOST then become errors"};
+
 class Trust {
  public:
   Trust(Desk& desk, Needs available) : desk_(desk), has_traffic_(available >= Needs::traffic) {}

@@ -15,6 +15,7 @@
 #include "checks/lint/text/subject.h"
 #include "model/core/explanation.h"
 #include "model/core/failures.h"
+#include "model/error_code.h"
 
 namespace kparse::lint {
 
@@ -98,7 +99,15 @@ class ErrorRule : public Rule {
           t << (quote.empty() ? ":" : ".") << quote << " ";
           const model::Explanation why = explain(e);
           if (!why.facts.empty()) t << why.facts << " ";
-          t << (why.next.empty() ? advice(e, quote.empty() ? a.advice_in(api) : a.without_guess_in(api)) : why.next);
+          if (harmless && e.code == error_code::out_of_order_sequence_number) {
+            t << "An earlier batch had just been refused, so the client must send this one again after it.";
+          } else if (e.code == error_code::not_enough_replicas && exchange() && exchange()->transactional) {
+            t << "In a transaction, the leader also sends this while it cannot verify the transaction with its "
+                 "coordinator. If it persists, check the coordinator and the in-sync replicas.";
+          } else {
+            t << (why.next.empty() ? advice(e, quote.empty() ? a.advice_in(api) : a.without_guess_in(api)) : why.next);
+          }
+          if (severity == Severity::error && quote.empty() && r->api_key == api_key::produce) mention_infos(t, e.code);
         });
   }
 
@@ -115,6 +124,12 @@ class ErrorRule : public Rule {
   model::Explanation explain(const ErrorSeen& e) {
     const bool has_topic = !e.topic.name.empty() || e.topic.id != nullptr;
     return model::explain({failures_.of_error(e.code, has_topic ? topics_.of(e.topic) : nullptr, e.partition)});
+  }
+  /// An info is hidden, but one about unusual compression may be why the broker could not read the batch.
+  void mention_infos(Text& t, std::int16_t code) const {
+    if (code != error_code::unknown_server_error && code != error_code::corrupt_message && code != error_code::invalid_record) return;
+    for (const std::string_view id : {"KP-SNAPPY-AMBIG", "KP-LZ4-HC-LEGACY", "KP-ZSTD-FRAMES", "KP-ZSTD-NOSIZE"})
+      if (desk_.said_here(id)) t << " Its compression is unusual: see " << id << " (--all).";
   }
   /// Its keys in their order: each is taken once.
   LookedFor key_of(std::int16_t error) {

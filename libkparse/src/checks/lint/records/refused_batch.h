@@ -72,7 +72,7 @@ class TooLargeRule : public Rule {
     }
   }
 
-  // Java sends a batch of more than one record once more as it is before it splits it.
+  // Java may send a batch of several records as it is a few times before its split succeeds.
   void on_appended(const model::Appended& a) {
     const bool large = a.error == error_code::message_too_large || a.error == error_code::record_list_too_large;
     if (!a.exchange || (!large && refused_.empty())) return;
@@ -88,7 +88,9 @@ class TooLargeRule : public Rule {
     }
     if (refused) {
       refused->times += large;
-      if (refused->next != request || (large && ++refused->retries < 2)) return;
+      if (refused->next != request || (!large && a.error != 0)) return;
+      const bool may_split = refused->records > 1 && seconds_between(refused->first.at, a.at) < 5;
+      if (large && ++refused->retries < (may_split ? 16 : 2)) return;
       tell(&TooLargeRule::too_large, *refused);
       refused_.erase(key);
       return;

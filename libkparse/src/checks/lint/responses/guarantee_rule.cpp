@@ -79,12 +79,19 @@ void report_violation(Desk& desk, const RuleInfo& rule, const model::Violation& 
                     .cause = cause,
                     .any_client = of_server || is_loss,
                     .stable_cause = broken.cause,
-                    .harmless = by_design || violation.doubtful,
+                    .harmless = by_design,
+                    .unproven = !by_design && violation.open != 0,
                     .evidence = &violation.evidence};
   if (!desk.found(rule, rule_number(rule.id), place)) return;
   Text t;
   write_contradiction(t, desk, violation, place);
-  if (!place.harmless) t << " " << blame_for(broken) << " (" << broken.cause << ").";
+  if (place.unproven) {
+    t << " That is legal if " << model::excuses_text(violation.open) << " (" << broken.cause
+      << "). If you can rule that out, --set KP-RESPONSE-IMPOSSIBLE." << complete_history.name
+      << "=1 makes it an error.";
+  } else if (!by_design) {
+    t << " " << blame_for(broken) << " (" << broken.cause << ").";
+  }
   if (!violation.remark.empty()) t << " " << escaped_phrase(violation.remark);
   if (by_design) t << " Redpanda does this " << broken.redpanda << ".";
   desk.say(std::move(t));

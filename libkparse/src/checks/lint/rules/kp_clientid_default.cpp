@@ -1,32 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include <algorithm>
-
 #include "checks/lint/engine/rule.h"
+#include "model/core/client_ids.h"
 
 namespace kparse::lint::kp_clientid_default {
 namespace {
-
-constexpr std::string_view fixed[] = {"rdkafka",         "sarama",  "kafkajs",      "kgo",        "no-kafka-client",
-                                      "pykafka",         "rskafka", "ruby-kafka",   "kafka-node-client", "kafka-go",
-                                      "confluent-kafka", "brod",    "kafka-client", "franz-go",   "kafka-rust"};
-/// With what must follow: a version, or a number at the end.
-constexpr std::string_view versioned[] = {"kafka-python-", "aiokafka-"};
-constexpr std::string_view numbered[] = {"producer-", "consumer-", "adminclient-"};
-
-bool digits_at_end(std::string_view s) {
-  const std::size_t dash = s.rfind('-');
-  const std::string_view n = s.substr(dash + 1);
-  return dash != s.npos && !n.empty() && std::ranges::all_of(n, [](char c) { return c >= '0' && c <= '9'; });
-}
-
-bool is_default(std::string_view id) {
-  if (std::ranges::find(fixed, id) != std::ranges::end(fixed)) return true;
-  for (const std::string_view p : versioned)
-    if (id.starts_with(p)) return true;
-  for (const std::string_view p : numbered)
-    if (id.starts_with(p) && digits_at_end(id)) return true;
-  return id.ends_with("(github.com/segmentio/kafka-go)");
-}
 
 class ClientIdDefault final : public Rule {
  public:
@@ -38,7 +15,7 @@ class ClientIdDefault final : public Rule {
     if (r.client_id.empty()) return;
     if (r.client_id != last_) {   // requests come in runs
       last_ = r.client_id;
-      last_is_default_ = is_default(last_);
+      last_is_default_ = model::default_id(last_).has_value();
     }
     if (!last_is_default_ || c.inter_broker) return;
     attend(c, Next::request);

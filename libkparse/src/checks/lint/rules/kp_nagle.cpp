@@ -31,7 +31,7 @@ class Nagle final : public SendRule {
     if (const auto* const both = seen_.find(c)) {
       for (const Side side : {Side::client, Side::server}) {
         const Seen& s = (*both)[static_cast<std::size_t>(side)];
-        if (s.count == 0 || static_cast<double>(s.count) < option(1)) continue;
+        if (s.count == 0 || static_cast<double>(s.count) < option(1) || c.flow(side).without_nagle) continue;
         hit({.cause = name_of_side(side), .conn = &c, .at = &s.first, .count = s.count}, [&](Text& t) {
           t << name_of_side(side) << " " << address_of(c, side)
             << " waits for an ACK before it sends the last part of a message: about "
@@ -55,8 +55,8 @@ class Nagle final : public SendRule {
 
 KPARSE_RULE(Nagle, Needs::packets, .id = "KP-NAGLE", .severity = Severity::warning, .scope = RuleScope::connection,
             .condition = "At least nagle-min times, the last segment of a message is shorter than the MSS and is sent "
-                         "only after an ACK that arrived nagle-ms or more after the previous segment. TLS connections "
-                         "are not checked.",
+                         "only after an ACK that arrived nagle-ms or more after the previous segment. That side has never sent a "
+                         "small segment while another was unacknowledged. TLS connections are not checked.",
             .why = "Nagle's algorithm and delayed ACKs together add about 40 ms to requests of certain sizes.",
             .fix = "Set TCP_NODELAY (socket.nagle.disable=true in librdkafka).",
             .example = "client 10.0.0.1:50000 waits for an ACK before it sends the last part of a message: about 40 "

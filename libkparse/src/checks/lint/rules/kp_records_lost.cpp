@@ -7,7 +7,8 @@ KPARSE_RULE(GuaranteeRule<>, Needs::traffic, .id = "KP-RECORDS-LOST", .severity 
             .scope = RuleScope::topic,
             .condition =
                 "After a restart or a change of leader, a partition's log lacks records that were acknowledged or "
-                "readable before. It is only an info if that has a likely and harmless explanation.",
+                "readable before. It is only a notice while the capture leaves a legal explanation open, such as a "
+                "recreated topic.",
             .why =
                 "Producers will not send these records again. Their offsets are reused, so consumers can also skip the "
                 "records that replace them.",
@@ -18,8 +19,7 @@ KPARSE_RULE(GuaranteeRule<>, Needs::traffic, .id = "KP-RECORDS-LOST", .severity 
             .example =
                 "The Produce v9 response from 10.0.0.3:9092 for orders-0 acknowledges a new batch at offsets 12 to 13, "
                 "but packet 18 had acknowledged offset 15. The cluster has lost data (durable-write). At least 4 "
-                "acknowledged records are lost. The request has no topic id, so it does not show whether the topic was "
-                "deleted and created again.",
+                "acknowledged records are lost.",
             .sources = "KIP-101; KIP-207");
 
 }  // namespace kparse::lint::kp_records_lost

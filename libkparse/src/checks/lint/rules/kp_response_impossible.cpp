@@ -214,8 +214,8 @@ KPARSE_RULE(
     .condition =
         "A well-formed response breaks a guarantee of Apache Kafka, by itself or because it contradicts an earlier "
         "message. "
-        "Malformed messages, and responses that kparse proxy has changed, do not count. It is only an info if the "
-        "contradiction has a likely and harmless explanation, or if a Redpanda cluster does it on purpose.",
+        "Malformed messages, and responses that kparse proxy has changed, do not count. It is only a notice while "
+        "the capture leaves a legal explanation open, and an info if a Redpanda cluster does it on purpose.",
     .why =
         "Clients rely on these guarantees. They may wait forever, skip or repeat records, or fail, often without "
         "naming the cause.",
@@ -226,6 +226,6 @@ KPARSE_RULE(
         "The Metadata v12 response from 10.0.0.2:9092 names broker 0 as the leader of orders-0 without an "
         "error, but does not list that broker.",
     .sources = "KafkaApis; KRaftMetadataCache; ReplicaManager; FetchSession; GroupCoordinator; KIP-74",
-    .instead = instead);
+    .options = std::span(&complete_history, 1), .instead = instead);
 
 }  // namespace kparse::lint::kp_response_impossible

@@ -38,7 +38,7 @@ class Closed final : public Rule {
       } else {
         t << Quoted{user};
       }
-      t << ": the login failed.";
+      t << ", as when a login fails.";
     });
   }
 
@@ -65,7 +65,7 @@ KPARSE_RULE(Closed, Needs::packets, .id = "KP-SASL-CLOSED", .severity = Severity
                 "Kafka broker returns the reason.",
             .example =
                 "10.0.0.9:9092 closed the connection without replying to the SASL SCRAM-SHA-256 token of "
-                "alice: the login failed.",
+                "alice, as when a login fails.",
             .sources = "KIP-43; KIP-152", .instead = instead);
 
 }  // namespace kparse::lint::kp_sasl_closed

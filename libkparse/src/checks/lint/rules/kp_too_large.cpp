@@ -35,7 +35,7 @@ KPARSE_RULE(TooLarge, Needs::traffic, .id = "KP-TOO-LARGE", .severity = Severity
                 "A Produce response has MESSAGE_TOO_LARGE (10) or RECORD_LIST_TOO_LARGE (18) for a partition, and the "
                 "client's next batch for it is no smaller, or none follows. A single record, which cannot be split, "
                 "is also reported if the next batch is rejected too, or if it was left over from a split. A client "
-                "that retries once before splitting is not reported.",
+                "that retries a few times before splitting is not reported.",
             .why = "A retry of the same size cannot succeed, and one oversized record fails its whole batch. The Java client splits a batch only if it has more than one record.",
             .fix =
                 "Raise the topic's max.message.bytes, or lower the producer's max.request.size and batch.size.",
