@@ -34,7 +34,7 @@ from coordinator_steps import (
     txn_commit,
 )
 from kit.incident_run import Run
-from verdict import CLIENT, SERVER, Verdict, causes_in, keep
+from verdict import CLIENT, COMPLETE, HIDDEN, OTHER_CLIENT, SERVER, Verdict, causes_in, expect_blame, keep
 
 TIMED_OUT, TOO_LARGE, BIG_METADATA, NOT_COORDINATOR, ILLEGAL_GENERATION, UNKNOWN_MEMBER = 7, 10, 12, 16, 22, 25
 INVALID_TXN_STATE, NON_EMPTY, UNSTABLE, PRODUCER_FENCED, INVALID_RECORD_STATE = 48, 68, 88, 90, 121
@@ -44,19 +44,26 @@ run = Run()
 tested = set()
 
 
-def check(name, steps, causes=(), host="10.0.0.9"):
-    capture = run.craft("crafted", script(steps, host))
+def check(name, steps, causes=()):
+    """The setting makes no difference."""
+    capture = run.craft("crafted", script(steps, "10.0.0.9"))
     got = Verdict(run, capture)
     run.expect(f"{name} gives {causes or 'nothing'}", got.causes == set(causes), got)
+    run.equal(f"{name} with the setting", Verdict(run, capture, *COMPLETE).findings, got.findings)
     keep(capture, name)
     return got
 
 
-def row(cause, before, good, bad, after=(), rule=SERVER):
+def blame(name, steps, cause, legal=(), host="10.0.0.9"):
+    return expect_blame(run, name, run.craft("crafted", script(steps, host)), cause, legal)[0]
+
+
+def row(cause, before, good, bad, after=(), rule=SERVER, legal=()):
     tested.add(cause)
     name = f"{cause} {run.checked} by {bad.get('request')}"
     check(f"{name}, kept", [*before, good, *after])
-    got = check(f"{name}, broken", [*before, bad, *after], [(rule, cause)])
+    broken = f"{name}, broken", [*before, bad, *after]
+    got = blame(*broken, cause, legal) if rule == SERVER else check(*broken, [(rule, cause)])
     run.expect(
         f"{name} names two packets", all(len(f["packets"]) > 1 and f["severity"] != "info" for f in got.findings), got
     )
@@ -86,10 +93,10 @@ for description in (
     describe({}),
     describe({"a": [1]}),
     describe({"a": [0]}, "sticky"),
-    list_groups(),
     list_groups("Empty"),
 ):
     row("described-group", [*ALONE, list_groups("Stable")], describe({"a": [0]}), description, STAYS)
+row("described-group", [*ALONE, list_groups("Stable")], describe({"a": [0]}), list_groups(), STAYS, legal=[HIDDEN])
 row("described-group", [*ALONE, leave("a")], describe({}), describe({"a": [0]}))
 row("foreign-commit", [*PAIR, sync("b", 1, [1])], commit(5, "a", 1), commit(5, "b", 1), rule=CLIENT)
 
@@ -128,13 +135,17 @@ row("claimed-partition", REVOKING, beat("a", 1, 1, owned=[0, 1]), beat("a", 1, 1
 check("expired owner", [*OWNER, beat("b", 2, 3, [0, 1]), beat("a", 0, 4, [])])
 check("overtaken release", [*REVOKING, beat("a", 1, 2, owned=[0]) | SLOW, beat("b", 2, 2, [1]), beat("a", 2, 2)])
 
-# Offsets.
+# Offsets. No capture shows that it has every client that commits.
+ELSEWHERE = [OTHER_CLIENT]
 for answer in read(4), read(6), read(-1), read(5, metadata="other"), read(5, committedLeaderEpoch=9):
-    row("committed-offset", [commit(5)], read(5), answer)
-row("committed-offset", [*ALONE, commit(5, "a", 1)], read(5), read(4))
-row("committed-offset", [commit(5), commit(6, error=BIG_METADATA)], read(5), read(6))
+    row("committed-offset", [commit(5)], read(5), answer, legal=ELSEWHERE)
+row("committed-offset", [*ALONE, commit(5, "a", 1)], read(5), read(4), legal=ELSEWHERE)
+row("committed-offset", [commit(5), commit(6, error=BIG_METADATA)], read(5), read(6), legal=ELSEWHERE)
 for deletion in delete_group(), delete_offset():
-    row("committed-offset", [commit(5), deletion], read(-1), read(5))
+    row("committed-offset", [commit(5), deletion], read(-1), read(5), legal=ELSEWHERE)
+EVERY_OFFSET = read(5) | {"body": {"groupId": "g", "topics": None}}
+OTHER_TOPIC = EVERY_OFFSET | {"answer": {"topics": [read(5)["answer"]["topics"][0] | {"name": "other"}]}}
+row("committed-offset", [commit(5)], EVERY_OFFSET, OTHER_TOPIC, legal=[OTHER_CLIENT, HIDDEN])
 row("commit-beyond-end", [fetch(5)], commit(5), commit(6), [fetch(5)], CLIENT)
 check("outdated watermark", [fetch(5), commit(6), fetch(6)])
 check("commit after a timeout", [commit(5), commit(6, error=TIMED_OUT), read(6)])
@@ -147,8 +158,7 @@ RESTARTED = [join("b", 1) | STATIC, sync("b", 1, [0])]
 check("unseen static owner", [ALONE[0] | STATIC, ALONE[1], commit(5, "a", 1), *RESTARTED, read(9)])
 RESET = [*ALONE, commit(5, "a", 1), leave("a"), read(0) | {"wait": 10_000}]
 check("unseen reset", RESET)
-local = check("reset of a local server", RESET, [(SERVER, "committed-offset")], "127.0.0.1")
-run.equal("which is in doubt", [f["severity"] for f in local.findings], ["info"])
+blame("reset of a local server", RESET, "committed-offset", ELSEWHERE, "127.0.0.1")
 
 # Transactions.
 OPEN = [init(), add_partition(), produce()]
@@ -169,10 +179,10 @@ for description in (
     row("described-transaction", [*OPEN, list_txns(7)], describe_txn(), description, [end_txn(True)])
 row("described-transaction", [*OPEN, end_txn(True)], describe_txn("PrepareCommit"), describe_txn("CompleteAbort"))
 for outcome in True, False:
-    row("transactional-offset", PENDING, read(5), read(8), [end_txn(outcome)])
+    row("transactional-offset", PENDING, read(5), read(8), [end_txn(outcome)], legal=ELSEWHERE)
 row("transactional-offset", PENDING, read(-1, True, errorCode=UNSTABLE), read(5, True), [end_txn(True)])
-row("transactional-offset", [*PENDING, end_txn(False)], read(5), read(8))
-row("committed-offset", [*PENDING, end_txn(True)], read(8, True), read(5, True))
+row("transactional-offset", [*PENDING, end_txn(False)], read(5), read(8), legal=ELSEWHERE)
+row("committed-offset", [*PENDING, end_txn(True)], read(8, True), read(5, True), legal=ELSEWHERE)
 row("incomplete-transaction", [*OPEN[:2], produce(TOO_LARGE)], end_txn(False), end_txn(True), rule=CLIENT)
 row("incomplete-transaction", [*OPEN[:2], produce() | SLOW], end_txn(False), end_txn(True), rule=CLIENT)
 row("unadded-partition", [init()], add_partition(), add_partition(1), [produce(), end_txn(True)], CLIENT)

@@ -15,15 +15,22 @@ def on(broker, *steps):
 
 
 def script(steps):
-    """One step after the other. Each broker has one connection for transactions, and one for each other API."""
-    connections = {}
-    for number, one in enumerate(steps, 1):
-        one = {**one, "at": f"{number * 600}ms"}
+    """One step after the other. Each broker has one connection for transactions, and one for each other API.
+
+    A step begins `wait` milliseconds after the previous one. With `closes`, the broker then closes its connection.
+    """
+    connections, now = {}, 0
+    for one in map(dict, steps):
+        now += one.pop("wait", 600)
+        one["at"] = f"{now}ms"
         api = one.pop("instead", None) or one["request"]
         api = "coordinator" if api in ("InitProducerId", "AddPartitionsToTxn", "EndTxn") else api
         one.pop("cited", None)
         server = f"10.0.1.{one.pop('broker', 1)}:9092"
-        connections.setdefault((server, api), {"server": server, "close": "open", "steps": []})["steps"].append(one)
+        connection = connections.setdefault((server, api), {"server": server, "close": "open", "steps": []})
+        if one.pop("closes", False):
+            connection |= {"close": "fin", "closedBy": "server"}
+        connection["steps"].append(one)
     # Small segments tell a message's first packet from its last.
     return {"clientId": "app", "mss": 48, "connections": list(connections.values())}
 

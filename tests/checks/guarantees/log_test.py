@@ -33,7 +33,23 @@ from log_steps import (
     time_of,
     unseen,
 )
-from verdict import CLIENT, DUPLICATE, LOSS, SERVER, Verdict, causes_in, keep
+from verdict import (
+    CLEANED,
+    CLIENT,
+    COMPLETE,
+    DUPLICATE,
+    FORCED_ABORT,
+    LOSS,
+    RECREATED,
+    REELECTED,
+    REMOTE,
+    SERVER,
+    Verdict,
+    causes_in,
+    excuses_of,
+    expect_blame,
+    keep,
+)
 
 OUT_OF_RANGE, TIMED_OUT, TOO_LARGE, NOT_ENOUGH_REPLICAS, NOT_AUTHORIZED, OUT_OF_ORDER = 1, 7, 10, 19, 29, 45
 OLD_EPOCH, INVALID_RECORD = 47, 87
@@ -43,10 +59,10 @@ tested = []
 
 
 class Conversation(Verdict):
-    def __init__(self, name, steps, cluster="east"):
+    def __init__(self, name, steps, cluster="east", options=COMPLETE):
         self.name, self.steps = name, [metadata(cluster=cluster), *steps]
         self.capture = run.craft("log", script(self.steps))
-        super().__init__(run, self.capture)
+        super().__init__(run, self.capture, *options)
 
     def expect(self, what, holds):
         run.expect(f"{self.name}: {what}", holds, self)
@@ -66,28 +82,42 @@ def cited(step):
     return step | {"cited": True}
 
 
+def unless(step, *legal):
+    """The step has other legal explanations than the rest of its row."""
+    return step | {"legal": legal}
+
+
 def silent(name, *steps):
     got = Conversation(name, steps)
-    harm = [count for count in ("lost", "storedTwice", "changed") if got.counts.get(count)]
-    got.expect(f"is silent {harm}", not got.findings and not harm)
+    for one in got, Verdict(run, got.capture):
+        harm = [count for count in ("lost", "storedTwice", "changed") if one.counts.get(count)]
+        got.expect(f"is silent {harm}{one}", not one.findings and not harm)
 
 
-def row(cause, before, good, *bad, rule=SERVER):
+def row(cause, before, good, *bad, rule=SERVER, legal=()):
     """After the same steps, one last step keeps the guarantee and each of the others breaks it."""
     tested.append(cause)
     name = f"{cause} {tested.count(cause)}"
     silent(f"{name} good", *before, good)
     for number, last in enumerate(bad, 1):
+        excuses = last.pop("legal", legal)
         got = Conversation(f"{name} bad {number}", [*before, last])
+        if rule in (SERVER, LOSS):
+            expect_blame(run, got.name, got.capture, cause, excuses, rule)
+        else:
+            got.expect("does not depend on the setting", Verdict(run, got.capture).findings == got.findings)
         if got.expect(f"has its cause, not only {got.causes}", (rule, cause) in got.causes):
             got.expect("names both packets", got.names_both())
             got.expect("blames nobody else", got.of(rule) == got.findings)
 
 
-def held(name, steps, **counts):
+def held(name, steps, by_default=None, **counts):
+    """`by_default` has the counts that differ without the setting."""
     got = Conversation(f"counts {name}", steps)
     wanted = dict.fromkeys(["acknowledged", "seenAgain", "lost", "storedTwice", "changed"], 0) | counts
     got.expect(f"are {counts}, not {got.counts}", wanted.items() <= got.counts.items())
+    usual = Verdict(run, got.capture).counts
+    got.expect(f"are by default not {usual}", (wanted | (by_default or {})).items() <= usual.items())
 
 
 AB, CD, EF = batch(0, "ab"), batch(2, "cd"), batch(4, "ef")
@@ -98,34 +128,65 @@ OPEN = [*begin(), cited(produce(IN_TXN))]
 ABORTED, COMMITTED = [*OPEN, cited(end_txn(False))], [*OPEN, cited(end_txn(True))]
 ABORT, COMMIT = marker(2, "ABORT"), marker(2, "COMMIT")
 NEW_LEADER = metadata(leader=2, epoch=1)
+# These requests name the topic, and epoch 0 is also that of a new topic. The epoch of a Fetch rules out an election.
+NEW_TOPIC, NEW_TERM = [RECREATED], [RECREATED, REELECTED]
 
 # Offsets and bounds.
-row("append-order", [cited(produce(AB))], produce(CD), produce(moved(CD, 1)), produce(moved(CD, 0)))
-row("append-order", [cited(fetch(4, 4))], produce(EF), produce(moved(EF, 3)))
-row("visible-write", WRITTEN, fetch(0, 4, AB), fetch(0, 2, AB), list_offsets(LATEST, 3))
-row("watermark-order", [cited(fetch(0, 6, AB))], fetch(2, 6, CD), fetch(2, 4, CD), list_offsets(LATEST, 5))
-row("stable-order", [cited(fetch(0, 9, AB, stable=6))], fetch(2, 9, CD, stable=6), fetch(2, 9, CD, stable=4))
-row("start-order", [cited(fetch(4, 4, start=2))], fetch(4, 4, start=3), fetch(4, 4, start=1), list_offsets(EARLIEST, 1))
-row("start-order", [cited(delete_records(2))], fetch(2, 4, CD, start=2), fetch(0, 4, AB, CD))
+row("append-order", [cited(produce(AB))], produce(CD), produce(moved(CD, 1)), produce(moved(CD, 0)), legal=NEW_TOPIC)
+row("append-order", [cited(fetch(4, 4))], produce(EF), produce(moved(EF, 3)), legal=NEW_TOPIC)
+row("visible-write", WRITTEN, fetch(0, 4, AB), fetch(0, 2, AB), unless(list_offsets(LATEST, 3), *NEW_TERM))
+row(
+    "watermark-order",
+    [cited(fetch(0, 6, AB))],
+    fetch(2, 6, CD),
+    fetch(2, 4, CD),
+    unless(list_offsets(LATEST, 5), *NEW_TERM),
+    legal=NEW_TOPIC,
+)
+row(
+    "stable-order",
+    [cited(fetch(0, 9, AB, stable=6))],
+    fetch(2, 9, CD, stable=6),
+    fetch(2, 9, CD, stable=4),
+    legal=NEW_TOPIC,
+)
+row(
+    "start-order",
+    [cited(fetch(4, 4, start=2))],
+    fetch(4, 4, start=3),
+    fetch(4, 4, start=1),
+    unless(list_offsets(EARLIEST, 1), *NEW_TERM),
+    legal=NEW_TOPIC,
+)
+row("start-order", [cited(delete_records(2))], fetch(2, 4, CD, start=2), fetch(0, 4, AB, CD), legal=NEW_TOPIC)
 # Only a later response shows that retention had not removed the offset.
 REFUSED = [fetch(0, 6, AB), cited(fetch(2, -1, error=OUT_OF_RANGE))]
-row("in-range", REFUSED, fetch(4, 6, EF, start=4), fetch(4, 6, EF))
-row("progress", WRITTEN, fetch(0, 4, throttle=50), fetch(0, 4))
+row("in-range", REFUSED, fetch(4, 6, EF, start=4), fetch(4, 6, EF), legal=NEW_TOPIC)
+row("progress", WRITTEN, fetch(0, 4, throttle=50), fetch(0, 4), legal=[REMOTE])
 
 # Records.
 CHANGES = {"key": "x"}, {"value": "x" * 9}, {"value": None}, {"headers": []}, {"timestamp": NOW + 5}
-row("same-records", [cited(produce(AB))], fetch(0, 2, AB), *(fetch(0, 2, batch(0, "ab", each)) for each in CHANGES))
-row("same-records", [cited(fetch(0, 2, AB))], fetch(0, 2, AB), fetch(0, 2, batch(0, "ba")))
+row(
+    "same-records",
+    [cited(produce(AB))],
+    fetch(0, 2, AB),
+    *(fetch(0, 2, batch(0, "ab", each)) for each in CHANGES),
+    legal=NEW_TOPIC,
+)
+row("same-records", [cited(fetch(0, 2, AB))], fetch(0, 2, AB), fetch(0, 2, batch(0, "ba")), legal=NEW_TOPIC)
 row("same-records", [cited(produce(AB))], share_fetch(AB), share_fetch(batch(0, "ax")))
-row("same-records", [cited(produce(FIRST))], fetch(0, 2, FIRST), fetch(0, 2, FIRST | {"producerId": 8}))
-# A compacted topic rejects records without a key.
+row(
+    "same-records", [cited(produce(FIRST))], fetch(0, 2, FIRST), fetch(0, 2, FIRST | {"producerId": 8}), legal=NEW_TOPIC
+)
+# A compacted topic rejects records without a key, but its cleaner drops those from before it was compacted.
 KEYLESS = [batch(n, letter, {"key": None}) for n, letter in enumerate("abc")]
 row(
     "no-holes",
     [cited(produce(one)) for one in KEYLESS],
     fetch(0, 3, *KEYLESS),
     fetch(0, 3, *KEYLESS[::2]),
-    fetch(0, 3, *KEYLESS[1:]),
+    unless(fetch(0, 3, *KEYLESS[1:]), RECREATED, CLEANED),
+    legal=[CLEANED],
 )
 for error in TOO_LARGE, NOT_AUTHORIZED, INVALID_RECORD:
     row("rejected-write", [produce(AB), cited(produce(CD, error))], fetch(2, 4, moved(EF, 2)), fetch(2, 4, CD))
@@ -135,8 +196,15 @@ row(
     list_offsets(time_of("b") - 1, 1, time_of("b")),
     list_offsets(time_of("b") - 1, 2, time_of("c")),
     list_offsets(time_of("b"), -1),
+    legal=[RECREATED, CLEANED],
 )
-row("time-lookup", WRITTEN, list_offsets(NEWEST, 3, time_of("d")), list_offsets(NEWEST, 1, time_of("b")))
+row(
+    "time-lookup",
+    WRITTEN,
+    list_offsets(NEWEST, 3, time_of("d")),
+    list_offsets(NEWEST, 1, time_of("b")),
+    legal=[RECREATED, CLEANED, REMOTE],
+)
 
 # Idempotence.
 row("stored-once", [cited(produce(FIRST))], produce(FIRST), produce(moved(FIRST, 2)))
@@ -167,11 +235,17 @@ row(
     OPEN,
     fetch(0, 2, stable=0, aborted=[]),
     fetch(0, 2, IN_TXN, aborted=[]),
-    list_offsets(LATEST, 2, isolation=1),
+    unless(list_offsets(LATEST, 2, isolation=1), RECREATED),
 )
 # The coordinator may have aborted it after a timeout, unless EndTxn succeeds later.
 FENCED = end_txn(True) | {"answer": {"errorCode": OLD_EPOCH}}
-row("open-transaction", [*OPEN, cited(list_offsets(LATEST, 3, isolation=1))], FENCED, end_txn(True))
+row(
+    "open-transaction",
+    [*OPEN, cited(list_offsets(LATEST, 3, isolation=1))],
+    FENCED,
+    end_txn(True),
+    legal=[FORCED_ABORT],
+)
 row(
     "aborted-list",
     ABORTED,
@@ -179,8 +253,14 @@ row(
     cited(fetch(0, 3, IN_TXN, ABORT, aborted=[])),
     fetch(0, 3, IN_TXN, aborted=[]),
 )
-row("aborted-list", COMMITTED, fetch(0, 3, IN_TXN, COMMIT, aborted=[]), fetch(0, 3, IN_TXN, aborted=[0]))
-row("marker", COMMITTED, fetch(0, 3, IN_TXN, COMMIT), fetch(0, 3, IN_TXN, ABORT))
+row(
+    "aborted-list",
+    COMMITTED,
+    fetch(0, 3, IN_TXN, COMMIT, aborted=[]),
+    fetch(0, 3, IN_TXN, aborted=[0]),
+    legal=[FORCED_ABORT],
+)
+row("marker", COMMITTED, fetch(0, 3, IN_TXN, COMMIT), fetch(0, 3, IN_TXN, ABORT), legal=[FORCED_ABORT])
 row("marker", ABORTED, fetch(0, 3, IN_TXN, ABORT), fetch(0, 3, IN_TXN, COMMIT))
 
 # Leaders.
@@ -192,7 +272,14 @@ row(
     fetch(4, 6, in_epoch(EF, 1), epoch=2),
     fetch(0, 6, in_epoch(AB, 2), epoch=2),
 )
-row("leader-epoch-order", EPOCHS, end_of_epoch(1, 2), end_of_epoch(1, 1), end_of_epoch(1, 4))
+row(
+    "leader-epoch-order",
+    EPOCHS,
+    end_of_epoch(1, 2),
+    end_of_epoch(1, 1),
+    unless(end_of_epoch(1, 4), RECREATED, CLEANED),
+    legal=NEW_TOPIC,
+)
 row("one-leader", [cited(NEW_LEADER)], metadata(leader=1, epoch=2), metadata(leader=1, epoch=1))
 REPLACED = fetch(2, 4, in_epoch(moved(EF, 2), 1), epoch=1)
 row("durable-write", [*WRITTEN, NEW_LEADER], *on(2, produce(EF), produce(moved(EF, 2)), REPLACED), rule=LOSS)
@@ -216,12 +303,12 @@ run.equal("rows without a case", causes_in("log_guarantees.h") - set(tested), se
 # Facts end, or never applied.
 silent("retention", *WRITTEN, fetch(0, -1, error=OUT_OF_RANGE), list_offsets(EARLIEST, 2), fetch(2, 4, CD, start=2))
 silent("retention before a lookup", *WRITTEN, list_offsets(EARLIEST, 2), list_offsets(NOW, 2, time_of("c")))
-got = Conversation("unseen deletion of new records", [*WRITTEN, list_offsets(NOW, 2, time_of("c"))])
-got.expect("is named as the only excuse", "has been deleted" in str(got))
+got = Conversation("unseen deletion of new records", [*WRITTEN, list_offsets(NOW, 2, time_of("c"))], options=())
+got.expect("is named as an excuse", [CLEANED in excuses_of(f) for f in got.findings] == [True])
 silent("log start inside a batch", *WRITTEN, delete_records(1), fetch(1, 4, AB, CD, start=1))
 silent("producer state deleted", produce(FIRST), delete_records(2), produce(SKIPS, logStartOffset=2))
-NEWER, CLEANED = batch(4, "acd", {"value": "new"}), batch(0, "b", {"offset": 1}, lastOffsetDelta=1)
-silent("compaction", *WRITTEN, produce(NEWER), fetch(0, 7, AB, CD, NEWER), fetch(0, 7, CLEANED, NEWER))
+NEWER, COMPACTED = batch(4, "acd", {"value": "new"}), batch(0, "b", {"offset": 1}, lastOffsetDelta=1)
+silent("compaction", *WRITTEN, produce(NEWER), fetch(0, 7, AB, CD, NEWER), fetch(0, 7, COMPACTED, NEWER))
 TOMBSTONES = batch(0, "ab", {"value": None})
 silent("delete horizon", produce(TOMBSTONES), fetch(0, 9, TOMBSTONES | {"deleteHorizon": NOW + 86400000}))
 for sent, stored in ("none", "zstd"), ("gzip", "lz4"), ("snappy", "none"):
@@ -305,7 +392,7 @@ held("read twice", [*WRITTEN, fetch(0, 6, AB, CD, EF), fetch(0, 6, AB, CD)], ack
 held("read before the response", [produce(AB) | {"took": "900ms"}, fetch(0, 2, AB)], acknowledged=2, seenAgain=2)
 held("rejected", [produce(AB), produce(CD, TOO_LARGE), produce(EF, acks=0)], acknowledged=2)
 held("retried", [produce(FIRST), produce(FIRST), fetch(0, 2, FIRST)], acknowledged=2, seenAgain=2)
-held("compacted", [*WRITTEN, produce(NEWER), fetch(0, 7, CLEANED, NEWER)], acknowledged=7, seenAgain=4)
+held("compacted", [*WRITTEN, produce(NEWER), fetch(0, 7, COMPACTED, NEWER)], acknowledged=7, seenAgain=4)
 held("with a marker", [*COMMITTED, fetch(0, 3, IN_TXN, COMMIT)], acknowledged=2, seenAgain=2)
 held(
     "changed",
@@ -337,4 +424,6 @@ for cluster, severity in ("redpanda.1234", "info"), ("east", "error"):
         got = Conversation(f"{cause} in {cluster}", [*WRITTEN, *steps], cluster)
         said = {(f["severity"], "Redpanda" in f["message"]) for f in got.findings}
         got.expect(f"is an {wanted}", got.causes == {(SERVER, cause)} and said == {(wanted, wanted == "info")})
+        if wanted == "info":
+            got.expect("is the same by default", Verdict(run, got.capture).findings == got.findings)
 run.finish()

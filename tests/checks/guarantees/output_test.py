@@ -6,8 +6,7 @@ import unittest
 
 from kit.parts_case import PartsCase
 from kit.paths import TESTS
-
-SERVER = "KP-RESPONSE-IMPOSSIBLE"
+from verdict import COMPLETE, RECREATED, SERVER
 
 
 def batch(value, offset=0, **more):
@@ -51,22 +50,69 @@ class Output(PartsCase):
     def text(self, *args):
         return " ".join(self.run_kparse(*args).split())
 
+    def sarif(self, *args):
+        (result,) = self.lines("lint", "--select", SERVER, "--format", "sarif", *args)[0]["runs"][0]["results"]
+        return result
+
     def response(self, capture, api):
         rows = self.lines("frames", "--format", "ndjson", "--api", api, capture)
         return {"capture": capture, "packet": rows[1]["packet"]}
 
     def test_both_packets_are_named(self):
         capture = self.capture(writer(), reader(fetch("x")))
-        (found,) = self.broken(capture)
+        (found,) = self.broken(*COMPLETE, capture)
+        self.assertEqual(found["severity"], "error")
         self.assertEqual(found["packets"], [self.response(capture, "Fetch"), self.response(capture, "Produce")])
         later, earlier = (place["packet"] for place in found["packets"])
         self.assertRegex(found["message"], f"but packet {earlier} .* The server broke a guarantee .same-records")
-        self.assertIn(f". packets {later}, {earlier} ", self.text("lint", capture))
-        result = self.lines("lint", "--format", "sarif", capture)[0]["runs"][0]["results"][0]
+        self.assertIn(f". packets {later}, {earlier} ", self.text("lint", *COMPLETE, capture))
+        result = self.sarif(*COMPLETE, capture)
         self.assertEqual(
             result["relatedLocations"][0]["logicalLocations"][0]["fullyQualifiedName"], f"packet {earlier}"
         )
-        self.assertEqual(self.merged(*self.shards(1, capture))["findings"][0], found)
+        self.assertEqual(self.merged(*self.shards(1, *COMPLETE, capture))["findings"][0], found)
+
+    def test_a_notice_names_both_packets_its_excuse_and_the_setting(self):
+        capture = self.capture(writer(), reader(fetch("x")))
+        (found,) = self.broken(capture)
+        self.assertEqual(found["severity"], "notice")
+        self.assertEqual(found["packets"], [self.response(capture, "Fetch"), self.response(capture, "Produce")])
+        for text in found["message"], self.text("lint", "--select", SERVER, capture):
+            self.assertIn(f"That is legal if {RECREATED} (same-records).", text)
+            self.assertIn(" ".join(COMPLETE), text)
+            self.assertNotIn("broke a guarantee", text)
+        self.assertIn(f"legal if {RECREATED}", self.text("rules", SERVER))
+
+    def test_a_notice_fails_no_run(self):
+        options = "lint", "--select", SERVER, "--fail-on", "warning", self.capture(writer(), reader(fetch("x")))
+        self.run_kparse(*options)
+        self.run_kparse(*options, *COMPLETE, status=1)
+
+    def test_sarif_keeps_a_notice_apart(self):
+        capture = self.capture(writer(), reader(fetch("x")))
+        notice, error = self.sarif(capture), self.sarif(*COMPLETE, capture)
+        self.assertEqual((notice["level"], error["level"]), ("note", "error"))
+        self.assertNotEqual(notice["partialFingerprints"], error["partialFingerprints"])
+
+    def test_a_known_notice_hides_no_error(self):
+        capture = self.capture(writer(), reader(fetch("x")))
+        self.broken("--write-baseline", "notice.json", capture)
+        self.broken("--write-baseline", "error.json", *COMPLETE, capture)
+        self.assertEqual(self.broken("--baseline", "notice.json", capture), [])
+        self.assertEqual(self.broken("--baseline", "error.json", *COMPLETE, capture), [])
+        (found,) = self.broken("--baseline", "notice.json", *COMPLETE, capture)
+        self.assertEqual(found["severity"], "error")
+
+    def test_a_merge_keeps_a_notice_apart(self):
+        capture = self.capture(writer(), reader(fetch("x")))
+        (notice,), (error,) = self.broken(capture), self.broken(*COMPLETE, capture)
+        for parts in [self.save("all.kps", capture)], self.shards(1, capture):
+            self.assertEqual([f for f in self.merged(*parts)["findings"] if f["rule"] == SERVER], [notice])
+        # Within a few milliseconds, no topic is created again.
+        at_once = {"client": "10.0.0.7:50001", "begin": "20s", "steps": [produce("a", 10), fetch("x")]}
+        parts = self.save("a.kps", capture), self.save("b.kps", self.capture(at_once, name="b.pcapng"))
+        found = [(f["severity"], f["count"]) for f in self.merged(*parts)["findings"] if f["rule"] == SERVER]
+        self.assertEqual(found, [(error["severity"], 1), ("notice", 1)])
 
     def test_two_files(self):
         first, second = self.capture(writer(), name="a.pcapng"), self.capture(reader(fetch("x")), name="b.pcapng")
@@ -86,7 +132,7 @@ class Output(PartsCase):
         ):
             capture = self.capture(writer(written), reader(read))
             self.assertEqual(self.broken(capture), [])
-            self.assertEqual(self.lint(capture).get("guarantees", {}).get("changed", 0), 0)
+            self.assertEqual(self.lint(*COMPLETE, capture).get("guarantees", {}).get("changed", 0), 0)
 
     def test_nothing_follows_from_the_response_to_a_malformed_request(self):
         read = fetch("x")

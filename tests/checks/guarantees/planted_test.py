@@ -3,13 +3,15 @@
 """planted_test.py KPARSE CAPTURES [SEED [PATTERN]]: lint finds an untrue value in one response of a real capture.
 
 A value counts if an oracle finds that the rest of the capture contradicts it. Lint must name that response for at least
-9 of 10. PATTERN, a regular expression, selects rows of the score.
+9 of 10, with and without complete-history=1. That setting must turn each notice into an error. PATTERN, a regular
+expression, selects rows of the score.
 """
 
 import copy
 import random
 import re
 import sys
+from collections import Counter
 from itertools import chain, islice
 
 import coordinator_oracle
@@ -17,7 +19,7 @@ import log_oracle
 from kit.incident_run import Run
 from plants import PLANTS, cleared
 from recording import Recording, objects, read
-from verdict import LOSS, SERVER, Verdict, keep
+from verdict import COMPLETE, LOSS, SERVER, Verdict, excuses_of, keep
 
 CAPTURES = """
     k111-admin k231-transactions k281-transactions k231-java-clients-codecs k391-logappendtime k01103-logappendtime
@@ -48,7 +50,7 @@ def recordings():
             print(f"skipped: {name} needs editcap")
             continue
         recording = Recording(run, paths[name], capture)
-        reason, verdict = contradiction(recording), Verdict(run, paths[name])
+        reason, verdict = contradiction(recording), Verdict(run, paths[name], *COMPLETE)
         run.expect(f"the oracles accept {name}", not reason, reason)
         run.expect(f"lint accepts {name}", not verdict.of(SERVER, LOSS), verdict)
         if not reason and not verdict.of(SERVER, LOSS):
@@ -77,8 +79,13 @@ def candidates(originals, api, field, edit, dice):
             yield recording, e, body, f" {old} to {holder[field]}" * (isinstance(old, int) and old != holder[field])
 
 
+def worst(verdict, packet):
+    found = {finding["severity"] for finding in verdict.naming(packet) if finding["rule"] in (SERVER, LOSS)}
+    return next((severity for severity in ("error", "warning", "notice", "info") if severity in found), None)
+
+
 def trials(originals, row, *plant):
-    """For each contradicted value, the severities of the findings that name it."""
+    """For each contradicted value, the highest severity of the findings that name it, without and with the setting."""
     path = run.folder / "planted.pcap"
     for recording, e, body, change in islice(candidates(originals, *plant, random.Random(SEED + row)), TRIES):
         true, e.response = e.response, body
@@ -87,11 +94,14 @@ def trials(originals, row, *plant):
         if not reason or not recording.write(e, body, path):
             continue
         name = f"{row}{change} in {recording.path.stem} packet {e.packet}"
-        verdict = Verdict(run, path)
+        verdict, complete = Verdict(run, path), Verdict(run, path, *COMPLETE)
         broken = list(filter(MALFORMED.match, verdict.rules - originals[recording]))
         run.expect(f"{name} is well-formed", not broken, broken)
-        found = {finding["severity"] for finding in verdict.naming(e.packet) if finding["rule"] in (SERVER, LOSS)}
-        if not found:
+        found = worst(verdict, e.packet), worst(complete, e.packet)
+        run.expect(f"{name} is an error with the setting, not {found}", found[1] == (found[0] and "error"), complete)
+        notices = [finding for finding in verdict.of(SERVER, LOSS) if finding["severity"] != "error"]
+        run.expect(f"{name} is an error or has a legal explanation", all(map(excuses_of, notices)), verdict)
+        if not found[0]:
             print(f"missed: {name}: {reason}{verdict}")
             keep(path, name)
         yield found
@@ -107,13 +117,14 @@ def main():
         if re.search(PATTERN, row):
             scores[row] = list(islice(trials(originals, row, api, field, edit), VALUES))
     for row, results in sorted(scores.items()):
-        print(
-            f"{row:52}",
-            f"{sum(map(bool, results))} of {len(results)}" if results else "no contradiction in these captures",
-        )
+        usual = [severity for severity, _ in results if severity]
+        score = f"{len(usual)} of {len(results)}, {usual.count('error')} as errors"
+        print(f"{row:52}", score if results else "no contradiction in these captures")
     results = list(chain(*scores.values()))
-    print(f"seed {SEED}: {sum(map(bool, results))} of {len(results)} found, {results.count({'info'})} only as an info")
-    run.expect("at least 9 of 10 are found", results and sum(map(bool, results)) >= 0.9 * len(results))
+    for column, how in enumerate(["by default", "with the setting"]):
+        found = Counter(result[column] for result in results if result[column])
+        print(f"seed {SEED}, {how}: {found.total()} of {len(results)} found, {dict(found)}")
+        run.expect(f"at least 9 of 10 are found {how}", results and found.total() >= 0.9 * len(results))
     run.finish()
 
 

@@ -118,6 +118,8 @@ def main():
         limits = {"lost": LOST.get(stem, 0), "changed": 0, "storedTwice": STORED_TWICE.get(stem, 0)} | logged
         whole = check(name, path, options, limits)
         run.equal(f"{name} has a loss", bool(whole.of(LOSS)), stem in LOST)
+        if stem in LOST:
+            run.equal(f"{name}: the loss is an error", {f["severity"] for f in whole.of(LOSS)}, {"error"})
         check_report(name, path, options, whole)
         totals.update(whole.counts, captures=1, withLogs=int(bool(logged)))
         capture = read(run, path)

@@ -5,17 +5,17 @@
 from pathlib import Path
 
 from kit.incident_run import Run
-from verdict import SERVER, Verdict
+from verdict import HIDDEN, OTHER_CLIENT, expect_blame
 
 run = Run()
-for name, cause, packets in (
-    ("deleted-offset-returns", "committed-offset", (86, 120)),
-    ("commit-not-stored", "committed-offset", (56, 86)),
-    ("offset-under-another-name", "committed-offset", (56, 86)),
-    ("later-epoch", "leader-epoch-order", (66, 68)),
+for name, cause, packets, legal in (
+    ("deleted-offset-returns", "committed-offset", (86, 120), [OTHER_CLIENT]),
+    ("commit-not-stored", "committed-offset", (56, 86), [OTHER_CLIENT]),
+    ("offset-under-another-name", "committed-offset", (56, 86), [OTHER_CLIENT, HIDDEN]),
+    ("later-epoch", "leader-epoch-order", (66, 68), []),
 ):
     capture = run.folder / f"{name}.pcapng"
     run.run("craft", Path(__file__).parent / "server_bugs" / f"{name}.yaml", "--output", capture)
-    got = Verdict(run, capture)
-    run.expect(name, got.causes == {(SERVER, cause)} and bool(got.naming(*packets)), got)
+    for got in expect_blame(run, name, capture, cause, legal):
+        run.expect(f"{name} names its packets", bool(got.naming(*packets)), got)
 run.finish()

@@ -10,6 +10,18 @@ from pathlib import Path
 from kit.paths import ROOT
 
 SERVER, LOSS, DUPLICATE, CLIENT = "KP-RESPONSE-IMPOSSIBLE", "KP-RECORDS-LOST", "KP-DUP-PRODUCE", "KP-GUARANTEE-CLIENT"
+COMPLETE = "--set", f"{SERVER}.complete-history=1"
+
+# The legal explanations, in the words of a notice.
+RECREATED = "the topic was deleted and created again"
+REELECTED = "the broker restarted or was elected again"
+CLEANED = "compaction, retention or DeleteRecords removed records"
+REMOTE = "the records are in tiered storage"
+EXPIRED = "the producer's state expired"
+FORCED_ABORT = "an admin client aborted the transaction"
+OTHER_CLIENT = "another client changed or deleted the offset"
+HIDDEN = "an ACL hides it from that client"
+DISKLESS = "the topic is diskless, so that each zone has its own leader"
 
 
 class Verdict:
@@ -33,6 +45,31 @@ class Verdict:
         return "".join(
             f"\n    {f['rule']} {f['severity']}, packet {f['packet']}: {f['message']}" for f in self.findings
         )
+
+
+def excuses_of(finding):
+    named = re.search(r"That is legal if (.*) \([a-z-]+\)\. If you can rule that out", finding["message"])
+    return set(named[1].split(", or ")) if named else set()
+
+
+def expect_blame(run, name, capture, cause, legal=(), rule=SERVER):
+    """The cause is an error with the setting. Without it, it is a notice if `legal` explains it, and else the same.
+
+    Returns the verdicts without and with the setting.
+    """
+    usual, complete = Verdict(run, capture), Verdict(run, capture, *COMPLETE)
+    for how, got, excuses in ("by default", usual, set(legal)), ("with the setting", complete, set()):
+        said = [(f["severity"], excuses_of(f), " ".join(COMPLETE) in f["message"]) for f in got.of(rule)]
+        wanted = "notice" if excuses else "error", excuses, bool(excuses)
+        holds = got.causes == {(rule, cause)} and said and all(one == wanted for one in said)
+        run.expect(f"{name} is {cause} {how}, as {wanted[:2]}", holds, got)
+        if not holds:
+            keep(capture, name)
+    places = [[finding["packets"] for finding in got.findings] for got in (usual, complete)]
+    run.equal(f"{name}: the packets with and without the setting", *places)
+    if legal:
+        run.equal(f"{name}: the harm in a notice", [usual.counts.get(n, 0) for n in ("lost", "changed")], [0, 0])
+    return usual, complete
 
 
 def causes_in(table):
