@@ -78,6 +78,17 @@ def migration(traffic):
             link.produce(at, base + n)
 
 
+def truncation(*leaders):
+    """After 40 s, the log lacks its last 30 records. Just before, Metadata names these leaders in turn."""
+
+    def build(traffic):
+        writer(offset=lambda at: round(at * 2) - 30 * (at > 40))(traffic)
+        for n, leader in enumerate(leaders):
+            traffic.link(at=40.1 + n / 10).metadata(40.15 + n / 10, leader=leader)
+
+    return build
+
+
 def moving_leader(traffic):
     links, leader = [traffic.link(broker=n) for n in (1, 2)], 0
     for n, at in enumerate(every(0.5)):
@@ -218,7 +229,8 @@ case(
 )
 case("two elections", writer(error=lambda at: 6 * (at in (20, 21, 28, 29))), operations=["leader-election"])
 case("retries that succeed", writer(error=lambda at: 51 * (at % 2 > 0)))
-case("truncation", writer(offset=lambda at: round(at * 2) - 30 * (at > 40)), "records-lost", says="30 acknowledged")
+case("truncation", truncation(2, 1), "records-lost", says="30 acknowledged", operations=["leader-election"])
+case("without an election it may be a new topic", truncation(), "records-lost", "low", says="went back")
 case("one topic in two clusters", migration, "records-lost", "low")
 case("retention", reset(100), "records-lost", culprit=APP, says="skipped 800 offsets")
 case("a start at offset 0", reset(0))
@@ -304,9 +316,9 @@ traffic = Traffic()
 both(writer(error=lambda at: 56), reader(lambda at: 40 * at), bystander(2, 0.5, 0.25))(traffic)
 found = brief(run.incidents(traffic.write(run.folder / "two.pcap")))
 run.equal(
-    "a doubtful cause hides no certain harm",
+    "a doubtful cause hides no certain harm, and refused writes explain no lag",
     [f[:2] for f in found],
-    [("requests-refused", "high"), ("slow-requests", "low")],
+    [("requests-refused", "high"), ("consumer-lag", "high"), ("slow-requests", "low")],
 )
 
 
@@ -334,7 +346,7 @@ run.equal("an unknown level", status("report", "--fail-on-incident=some", captur
 
 lines = run.run("report", "--no-lint", captures["healthy"]).stdout.splitlines()
 checked, _, unjudged = " ".join(lines[2 : lines.index("", 2)]).partition("Could not be judged")
-run.expect("the verdict says that no consumer was seen", "lag" not in checked and "lag;" in unjudged, lines[:7])
+run.expect("the verdict says that no consumer was seen", "lag" not in checked and "lag, " in unjudged, lines[:7])
 verdict, _, rest = run.run("report", captures["full disk"]).stdout.partition("\nFindings\n")
 run.expect("an explained finding is listed once", "KP-ERR-REFUSED" in verdict and "KP-ERR-REFUSED" not in rest, verdict)
 run.expect("another finding stays apart", "KP-CRC" in rest and "KP-CRC" not in verdict, rest[:500])
