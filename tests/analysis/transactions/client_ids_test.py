@@ -1,0 +1,38 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A library's default client id never joins two hosts, and every command knows the same default ids."""
+
+from kit import craft_steps
+from kit.incident_run import Run
+from steps import connection, fetch, script
+
+run = Run()
+HOSTS = "10.0.0.1", "10.0.0.2"
+
+
+def applications(capture):
+    return run.json("report", "--no-lint", capture)["applications"]
+
+
+# One host's partition has its last stable offset at 5 for 30 s. The other host reads another topic, and keeps up.
+held = [fetch(n + 1, 5, [], 10 + n, stable=5, took="500ms") for n in range(30)]
+plain = {"records": [{"value": "a"}]}
+free = [fetch(n + 1, n, [{**plain, "baseOffset": n}], n + 1, topic="other") for n in range(30)]
+capture = run.craft("held", script(connection("rdkafka", held, HOSTS[0]), connection("rdkafka", free, HOSTS[1])))
+waiting = [a["hosts"] for a in applications(capture) if a["waitsFor"] == "transaction"]
+run.equal("behind an open transaction", waiting, [[HOSTS[0]]])
+
+
+def treatment(client_id):
+    """The hosts of each application, and whether lint calls the id a default."""
+    steps = [craft_steps.produce(n + 1, "t") for n in range(5)]
+    capture = run.craft(client_id, script(*(connection(client_id, steps, host) for host in HOSTS)))
+    findings = run.run("lint", "--select", "KP-CLIENTID-DEFAULT", capture).stdout
+    return sorted(a["hosts"] for a in applications(capture)), "KP-CLIENTID-DEFAULT" in findings
+
+
+for default in "sarama", "rskafka", "pykafka", "kafka-node-client":
+    run.equal(default, treatment(default), ([[host] for host in HOSTS], True))
+run.equal("an id that the application chose", treatment("billing"), ([list(HOSTS)], False))
+
+run.finish()
