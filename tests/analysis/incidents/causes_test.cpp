@@ -66,7 +66,8 @@ Candidate incident_of(Fault fault, std::int64_t start_s) {
 std::vector<Candidate> roots_of(std::vector<Candidate> all) {
   Summary summary;
   summary.observations.emplace().last.time_ns = 1000 * second;
-  absorb_symptoms(Facts(summary), all, summary.run);
+  Facts facts(summary);
+  absorb_symptoms(facts, all, summary.run);
   return all;
 }
 

@@ -152,10 +152,9 @@ run.expect("read_uncommitted does not", application(result, "monitor")["delayMs"
 
 
 def refused(error):
-    """Every write to one topic fails, each with a new batch, while those to another succeed."""
+    """Every write to one topic fails, each with a new batch."""
     failing = [produce(at, "t", error=error, timestamp=round(1000 * (instant(START) + at))) for at in range(1, 31)]
-    healthy = [produce(at, "other", 20) for at in range(1, 31)]
-    return application(report(connection("shop", failing), connection("shop", healthy)), "shop")
+    return application(report(connection("shop", failing)), "shop")
 
 
 row = refused(10)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # Kafka's guarantees across exchanges: crafted conversations, real captures, and untrue values planted in real captures.
-foreach(name log coordinator server_bugs)
+foreach(name log coordinator excuses server_bugs)
   kparse_script_test(guarantees_${name} ${name}_test.py)
 endforeach()
 foreach(name planted real)

@@ -150,8 +150,8 @@ void compose_applications(Page& page, const std::vector<Application>& all, std::
     if (const std::string details = details_of(*rows[i]); !details.empty())
       page.paragraph(fmt::format("{}: {}", report::shown(rows[i]->name), details), 4, "  ");
   std::string legend =
-      "Backlog: what is not yet written, read or committed at the end. Mean backlog age: how long the oldest waiting "
-      "work had waited, averaged over the whole capture.";
+      "Backlog: not yet written, read or committed at the end. Mean backlog age: the oldest work's wait, averaged over "
+      "the capture.";
   if (std::ranges::any_of(std::span(rows).first(std::min(most_rows, rows.size())), [](const Application* a) {
         return a->waits_for == Waiting::itself && a->delay_ns >= millisecond;
       }))

@@ -38,8 +38,8 @@ std::vector<std::string> remarks(const ApiRow& a, bool of_clients) {
   if (a.long_polls > 0) out.push_back(fmt::format("* excludes {}", plural(a.long_polls, "empty long poll")));
   // Responses that could not be timed share that histogram.
   if (a.long_polls > a.other_latency.count() / 2)
-    out.back() += fmt::format(", which took {} (p50){}", brief_percentile(a.other_latency, 50),
-                              of_clients ? ", as fetch.max.wait.ms allows" : "");
+    out.back() += fmt::format(", p50 {}{}", brief_percentile(a.other_latency, 50),
+                              of_clients ? " (fetch.max.wait.ms)" : "");
   if (a.no_answer_due > 0) out.push_back(fmt::format("{} with acks=0", human_count(a.no_answer_due)));
   if (slow_to_finish(a)) {
     out.push_back(fmt::format("first byte after {} (p50), {} (p99)", brief_percentile(a.first_byte, 50), brief_percentile(a.first_byte, 99)));

@@ -213,7 +213,7 @@ void text_topics(Page& page, const Report& r) {
   const std::size_t most = r.rows_shown(15);
   const bool replicas = !replicated.empty() && r.shows_brokers_traffic();
   std::vector<Column> columns({{"Topic"}, {"partitions", Align::right}, {"produced", Align::right}, {"fetched", Align::right},
-                    {"bytes, all copies", Align::right}, list_column("batches by codec"), {"size p50", Align::right}, related_column("p99"), related_column("max"),
+                    {"bytes, all copies", Align::right}, list_column("batches"), {"size p50", Align::right}, related_column("p99"), related_column("max"),
                     {"per batch", Align::right}});
   if (replicas) columns.insert(columns.begin() + 4, {"replicated", Align::right});
   Table table(std::move(columns));

@@ -271,9 +271,11 @@ void Logs::go_back(Log& log, std::int64_t offset, Violation violation) {
       violation.remark = phrase("At least ", lost, lost == 1 ? " acknowledged record is" : " acknowledged records are",
                                 " lost", replicated ? "." : ", as acks=1 allows when the leader fails.");
   }
-  // Clients that know neither ids nor epochs show a failover only by the loss of the log's tail at another server.
+  // The loss of the log's tail at another server shows a failover if the clients know neither ids nor epochs, or if a
+  // stalled leader has acknowledged a write after its successor was named.
   const bool failover =
-      across_terms && log.leader_epoch < 0 && log.moved_ns > violation.evidence.time_ns &&
+      across_terms && (log.leader_epoch < 0 || (log.confirmed_ns != never_ns && is_leader(log))) &&
+      log.moved_ns > violation.evidence.time_ns &&
       offset >= std::max<std::int64_t>(std::max(log.written.highest().offset, log.committed.highest().offset) / 2, 1);
   report(log, std::move(violation), failover);
   log.written = {};

@@ -25,6 +25,8 @@ void Transactions::on_markers(const TxnResponded& response) {
   if (producer == nullptr) return;
   TxnEnded ended{*producer, TxnEnded::Evidence::written_marker, call.committed, &response};
   if (State* const state = states_.find(*producer)) {
+    // An operator's abort, as by kafka-transactions.sh, ends the transaction in one partition only.
+    if (response.client != nullptr && response.client->id.starts_with("adminclient-")) separate(*state);
     const bool ends_open = state->begun_ns <= call.first.time_ns && response.answer.error == 0 &&
                            std::ranges::count(epochs_before(call.producer_epoch), state->epoch) > 0;
     if (ends_open && call.committed && state->commits == 0) separate(*state);

@@ -144,7 +144,7 @@ void Transactions::on_requested(const TxnRequested& request) {
     separate(state);
     state.since_ns = call.first.time_ns;
   }
-  if (!state.is_watched()) state.witness = witness();
+  if (std::exchange(state.only_granted, false) || !state.is_watched()) state.witness = witness();
   state.moved = false;
   state.unconfirmed = step;
   if (step.second) ++state.commits;
@@ -212,6 +212,7 @@ void Transactions::on_responded(const TxnResponded& response) {
   next.witness = witness();
   next.since_ns = call.first.time_ns;
   next.moved = false;
+  next.only_granted = call.kind == Kind::init;
 }
 
 void Transactions::on_refused(State& state, const TxnResponded& response) {
@@ -238,6 +239,10 @@ void Transactions::on_sent(const ProducerSent& sent) {
   State& state = states_[sent.producer];
   state.unnamed = sent.partition.topic->name.empty();
   (void)written_as_[sent.partition];
+  // Before KIP-890, AddPartitionsToTxn comes first. So it went over a connection that the capture lacks.
+  constexpr std::int16_t first_that_adds = 12;
+  if (batch.epoch == state.epoch && sent.exchange.version < first_that_adds && std::exchange(state.only_granted, false))
+    separate(state);
   if (batch.epoch != state.epoch || !state.is_watched() || state.is_ending() || sent.duplicate ||
       sent.exchange.first.time_ns < state.since_ns)
     return;

@@ -77,7 +77,8 @@ class Transactions final : public Part, public Channels<TxnEnded> {
     std::int64_t begun_ns = INT64_MAX;  ///< When a broker first accepted a part of it.
     std::int32_t commits = 0;           ///< Requests to commit it that may have been carried out.
     std::int16_t epoch = -1;
-    bool moved = false;                                         ///< The producer was sent to another coordinator.
+    bool only_granted = false;  ///< `witness` has had InitProducerId, and no request since.
+    bool moved = false;         ///< The producer was sent to another coordinator.
     std::optional<std::pair<TxnCall::Kind, bool>> unconfirmed;  ///< The newest request, with TxnCall::committed.
 
     /// The other writes, by epoch, partition key, last offset and client.

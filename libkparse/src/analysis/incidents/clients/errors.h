@@ -23,6 +23,11 @@ namespace kparse::analysis::incidents {
   return probe ? Severity::info : severity;
 }
 
+/// A producer gives up on a batch that can never be stored.
+[[nodiscard]] inline bool drops_batch(std::int32_t code) noexcept {
+  return code == error_code::message_too_large || code == error_code::invalid_record;
+}
+
 /// Transactions wait for their predecessors, commits race with heartbeats, and brokers evict fetch sessions.
 [[nodiscard]] inline bool recurs_by_design(std::int16_t code) noexcept {
   return code == error_code::concurrent_transactions || code == error_code::unstable_offset_commit ||

@@ -401,11 +401,8 @@ std::set<Subject> all_stored(Facts& facts) {
 
 void add_wait(Facts& facts, const Row<Failures>& row) {
   const Period wait = row.failing_ns > 0 ? instant(row.failing_ns.at.time_ns).widened(0, row.failing_ns) : row.period();
-  // A producer gives up on a batch that can never be stored.
-  const bool dropped =
-      code_of({&row}) == error_code::message_too_large || code_of({&row}) == error_code::invalid_record;
   facts.waits.push_back({client_of(*row.subject), Waiting::refused,
-                         WaitSums::of(persists(row) && !dropped ? wait : instant(wait.to)),
+                         WaitSums::of(persists(row) && !drops_batch(code_of({&row})) ? wait : instant(wait.to)),
                          fmt::format("{}, {}", row.apis.newest, error_text(code_of({&row}))), true});
 }
 

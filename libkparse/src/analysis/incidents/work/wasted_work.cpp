@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Attempts that go on without completed work are harm, whatever the protocol and however they fail.
+#include "analysis/incidents/clients/errors.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/work/signals.h"
 #include "analysis/incidents/work/work.h"
@@ -55,9 +56,15 @@ void add_wasted_work(Facts& facts, std::vector<Candidate>& all) {
                          facts.client_has(signals::committing.name, *row.subject, row.period().later_half());
     return index_of(row.subject->number) < failing_names.size() && !commits;
   });
+  std::set<std::pair<std::string_view, std::string_view>> dropping;
+  for (const auto* row : facts.rows(refused_batches))
+    if (drops_batch(row->subject->number)) dropping.emplace(row->subject->client_id, row->subject->host);
   for (const auto* row : rows) {
     const Subject& who = *row->subject;
-    if (failing_of(row) == Failing::rejected) continue;  // A rejected record waits no longer.
+    // A record that is rejected or dropped waits no longer.
+    if (failing_of(row) == Failing::rejected ||
+        (failing_of(row) == Failing::refused && dropping.contains({who.client_id, who.host})))
+      continue;
     facts.waits.push_back(
         {{.address = who.host, .client_id = who.client_id, .group = who.name},
          failing_of(row) == Failing::refused ? Waiting::refused : Waiting::repeated,
