@@ -312,6 +312,7 @@ TEST(Txns, what_the_broker_says_is_not_open_is_not_open) {
     Talk talk(o);
     Client c{talk};
     c.call(Kind::init, 0);
+    c.call(Kind::add_partitions, 0, 0, false, {{c.produced, 0}});
     c.produce(0, 1, 10);
     c.call(Kind::end, error, 0, true);
     c.call(Kind::end, error, 0, true);  // again

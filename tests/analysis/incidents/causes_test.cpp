@@ -43,7 +43,6 @@ const Situation situations[] = {
     {"a slow path causes retransmissions", slow_path, packet_loss},
     {"a black hole looks like a dead path", black_hole, dead_path},
     {"a slow broker has late responses", slow_broker, late_responses},
-    {"a slow broker holds consumers back", slow_broker, lag},
     {"another controller takes over", broker_down, controller_failover, true},
     {"a dead broker leaves the ISR", broker_down, too_few_replicas, true},
 };
@@ -63,10 +62,11 @@ Candidate incident_of(Fault fault, std::int64_t start_s) {
   return made;
 }
 
-std::vector<Candidate> roots_of(std::vector<Candidate> all) {
+std::vector<Candidate> roots_of(std::vector<Candidate> all, std::vector<KnownWait> waits = {}) {
   Summary summary;
   summary.observations.emplace().last.time_ns = 1000 * second;
   Facts facts(summary);
+  facts.waits = std::move(waits);
   absorb_symptoms(facts, all, summary.run);
   return all;
 }
@@ -78,6 +78,19 @@ TEST(Causes, AnEffectAtTheSameTimeIsExplained) {
     EXPECT_EQ(roots.size(), s.listed ? 2U : 1U) << s.what;
     EXPECT_EQ(!roots.back().caused_by.empty(), s.listed) << s.what;
   }
+}
+
+TEST(Causes, ASlowBrokerExplainsLagOnlyByAWaitAtThatTime) {
+  const auto incidents_with = [](std::int64_t from_s, std::int64_t to_s) {
+    const KnownWait wait{{.address = "10.0.1.1", .client_id = "app"},
+                         Waiting::broker,
+                         WaitSums::of({from_s * second, to_s * second}),
+                         ""};
+    return roots_of({incident_of(slow_broker, 100), incident_of(lag, 101)}, {wait}).size();
+  };
+  EXPECT_EQ(incidents_with(102, 112), 1U);
+  EXPECT_EQ(incidents_with(102, 103), 2U);
+  EXPECT_EQ(incidents_with(10, 20), 2U);
 }
 
 TEST(Causes, ALaterOneIsNot) {

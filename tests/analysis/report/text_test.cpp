@@ -81,8 +81,8 @@ API       requests  no response  errors     p50     p99     max     bytes  versi
 Produce          3            –       1  2.00ms  3.00ms  3.00ms  6.00 KiB  v9
 Metadata         1            1       –       –       –       –      24 B  v12
 
-Topic   partitions  produced  fetched  on the wire  codec  size p50   p99   max  per batch
-orders           1         6        –        450 B  none        1 B  71 B  71 B        2.0
+Topic   partitions  produced  fetched  bytes, all copies  batches       size p50   p99   max  per batch
+orders           1         6        –              450 B  uncompressed       1 B  71 B  71 B        2.0
   orders  produced by checkout (6 records, 450 B, uncompressed, acks=all) · 3 null values
 Records: 6 produced, 0 fetched in 3 batches, 6 B of keys, 12 B of values, 198 B in 3 headers
 
@@ -119,7 +119,7 @@ TEST(ReportText, NothingMissingIsSaidToo) {
   script.exchange(t, {.key = 3, .version = 12, .client_id = "x"}, 0, 1, ms);
   script.close(t);
   const std::string text = text_of(finish(observer), two_files());
-  EXPECT_NE(text.find("Nothing is missing"), std::string::npos) << text;
+  EXPECT_NE(text.find("The capture is complete"), std::string::npos) << text;
   EXPECT_EQ(text.find("Not seen"), std::string::npos);
   EXPECT_EQ(text.find("Incomplete"), std::string::npos);
 }

@@ -220,6 +220,16 @@ TEST_F(Routine, PausesInsideFramesAndAnswersOutOfTurn) {
     SCOPED_TRACE(round);
     same_either_way(round % 2 ? troubled(crafted(script)) : crafted(script), {});
   }
+  // KP-NAGLE needs a client that never sends a small segment while another is unacknowledged.
+  std::string waiting = "acks: false\nsteps:\n";
+  for (int n = 10; n < 40; ++n) {
+    const std::string id = "000000" + std::to_string(n);
+    waiting += "  - {bytes: 00000017 0000 0003 " + id + " 0001 61, from: client}\n";
+    waiting += "  - {window: 65535, from: server, pause: 40ms}\n";
+    waiting += "  - {bytes: ffff 0001 00000000 00000000, from: client, pause: 50us}\n";
+    waiting += "  - {bytes: 0000000c " + id + " 00000000 00000000, from: server}\n";
+  }
+  same_either_way(crafted(waiting), {});
   expect_spoke({"KP-ZEROWIN", "KP-SEND-STALL", "KP-NAGLE", "KP-CORR", "KP-IDLE-DROP", "KP-FRAME-DESYNC"});
 }
 

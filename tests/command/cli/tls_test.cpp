@@ -274,7 +274,7 @@ TEST(TlsReport, says_what_was_opened) {
   const Result text = run({"report", "--keylog", key_log, capture});
   EXPECT_NE(text.out.find("TLS 1.3  TLS_AES_256_GCM_SHA384"), std::string::npos) << text.out;
   EXPECT_EQ(text.out.find("Not read as Kafka"), std::string::npos);
-  EXPECT_NE(text.out.find("Nothing is missing"), std::string::npos) << text.out;
+  EXPECT_NE(text.out.find("The capture is complete"), std::string::npos) << text.out;
   const Result closed = run({"report", capture});
   EXPECT_NE(closed.out.find("Not read as Kafka: 4 TLS (encrypted)"), std::string::npos) << closed.out;
   EXPECT_NE(closed.out.find("content of 4 TLS connections: no matching TLS secret"), std::string::npos)

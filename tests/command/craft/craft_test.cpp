@@ -168,7 +168,7 @@ connections:
   EXPECT_LT(out.find("\"Heartbeat\""), out.find(R"("latencyNs":50000000)"));
   EXPECT_HAS(out, R"("client":"[2001:db8::1]:50001")");
   const std::string report = run({"report", (folder / "x.pcapng").string()}).out;
-  EXPECT_HAS(report, "Nothing is missing");
+  EXPECT_HAS(report, "The capture is complete");
 }
 
 TEST(Craft, NestedMessagesAndDefaults) {

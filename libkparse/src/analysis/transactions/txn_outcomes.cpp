@@ -135,6 +135,7 @@ void TxnObserver::split(Producer& p, Txn row, std::span<const Piece* const> piec
       added.begin_first = piece->first;
       added.begin = piece->at;
       added.epoch = row.epoch;
+      added.whole = row.whole;
     }
     const std::size_t place = by_ending.try_emplace(ending.number, parts.size() - 1).first->second;
     TxnPartition& moved = parts[place].first.partitions[key];

@@ -265,7 +265,8 @@ void Failures::on_group_response(const GroupResponse& response) {
     if (response.answer.error == error_code::invalid_session_timeout)
       failure->set_known(Fact::limit_ms, call.session_timeout_ms);
   }
-  if (response.client != nullptr && response.answer.error == 0) clients_[*response.client].group = &response.group;
+  if (response.client != nullptr && response.answer.error == 0)
+    clients_[*response.client].group = std::hash<std::string_view>()(call.group);
   if (response.member == nullptr) return;
   Membership& known = members_[*response.member];
   known.heard_ns = traffic_.first.time_ns;
@@ -286,7 +287,7 @@ void Failures::on_offset_commit(const OffsetCommit& commit) {
   failure->set(Fact::generation, -1);
   const Client* const client = traffic_.connection->from;
   if (const OfClient* const state = client != nullptr ? clients_.find(*client) : nullptr;
-      state != nullptr && group != nullptr && state->group == group)
+      state != nullptr && state->group == std::hash<std::string_view>()(commit.group))
     failure->set(Fact::former_member, 1);
 }
 

@@ -41,7 +41,7 @@ class Failures final : public Part {
   struct OfClient {
     std::forward_list<Successes> servers;
     std::int64_t gap_ns = never_ns;
-    Ref<Group> group;  ///< The newest of which it was a member.
+    std::size_t group = 0;  ///< The hash of the name of the newest one of which it was a member.
   };
   struct OfConnection {
     Successes* successes = nullptr;

@@ -54,6 +54,8 @@ void Transactions::on_markers(const TxnResponded& response) {
         ended.writes.push_back(std::move(state->loose.extract(last).mapped()));
       }
     }
+    // With KIP-890 an epoch has one transaction, so the marker need not name the topic as the writes did.
+    if (call.committed && state->adds_itself && epoch != call.producer_epoch) take_epoch(*state, epoch, &ended.writes);
     if (refused) known->second = call.first.time_ns;  // Its retry may go to another leader.
     end_by_marker(*state, call.producer_epoch, ends_open, ended);
   }

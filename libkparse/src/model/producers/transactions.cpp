@@ -239,10 +239,10 @@ void Transactions::on_sent(const ProducerSent& sent) {
   State& state = states_[sent.producer];
   state.unnamed = sent.partition.topic->name.empty();
   (void)written_as_[sent.partition];
-  // Before KIP-890, AddPartitionsToTxn comes first. So it went over a connection that the capture lacks.
   constexpr std::int16_t first_that_adds = 12;
-  if (batch.epoch == state.epoch && sent.exchange.version < first_that_adds && std::exchange(state.only_granted, false))
-    separate(state);
+  state.adds_itself = sent.exchange.version >= first_that_adds;
+  // Otherwise AddPartitionsToTxn comes first. So it went over a connection that the capture lacks.
+  if (batch.epoch == state.epoch && !state.adds_itself && std::exchange(state.only_granted, false)) separate(state);
   if (batch.epoch != state.epoch || !state.is_watched() || state.is_ending() || sent.duplicate ||
       sent.exchange.first.time_ns < state.since_ns)
     return;

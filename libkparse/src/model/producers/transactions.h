@@ -84,6 +84,7 @@ class Transactions final : public Part, public Channels<TxnEnded> {
     /// The other writes, by epoch, partition key, last offset and client.
     std::map<std::tuple<std::int16_t, std::uint32_t, std::int64_t, std::uint64_t>, TxnWrites> loose;
     std::int16_t missed_epoch = -1;  ///< The capture may lack an EndTxn of this epoch.
+    bool adds_itself = false;        ///< Its newest write added its partition to the transaction (KIP-890).
     bool unnamed = false;            ///< The topic of its newest write had no name.
 
     [[nodiscard]] bool is_unbroken() const noexcept { return witness && !witness->broken && !moved; }

@@ -279,8 +279,9 @@ class Accounting {
     e.waits_for = main->reason;
     if (e.delay_ns < Application::noticeable_ns) return;
     e.wait_detail = main->detail;
-    const bool held_up = main->reason != Waiting::itself &&
-                         (main->sums.longest_s >= least_trouble_s || main->sums.busy_s >= length_s_ / 2);
+    const bool held_up =
+        main->reason != Waiting::itself &&
+        (main->sums.longest_s >= least_trouble_s || main->sums.busy_s >= std::max(length_s_ / 2, least_trouble_s));
     e.rank = Application::Rank::late;
     if (held_up) e.note_trouble(main->sums.until_ns);
   }
