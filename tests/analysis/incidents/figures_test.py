@@ -223,6 +223,6 @@ def names_worst_served(steps):
 
 start = [fetch(1, 0, 200, 200, written=-4), *(fetch(at, 200, 0, 200) for at in every(0.6, 1.1, 10))]
 run.expect("a consumer that starts with records 5 s old is in no trouble", not names_worst_served(start))
-slow = [produce(at, "t", took="800ms") for at in range(1, 5)]
+slow = [produce(at, "t", took="800ms") for at in range(1, 8)]
 run.expect("a producer that waits for most of the time is", names_worst_served(slow))
 run.finish()

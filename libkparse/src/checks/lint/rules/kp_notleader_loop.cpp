@@ -41,6 +41,8 @@ class NotLeaderLoop final : public Rule {
     // The same leader in a newer epoch: only who still names the old one has to be told.
     const bool same_leader = told->only_epoch || brokers().serves(told->leader, conn().server()) == Serves::yes;
     if (same_leader && e.code != error_code::fenced_leader_epoch) return;
+    // The server is behind the client, and may well be the new leader.
+    if (e.code == error_code::unknown_leader_epoch && brokers().serves(told->leader, conn().server()) != Serves::no) return;
     Count* const n = counts_.get(*partition, instances_.of(conn()));
     if (!n) return;
     if (n->since != told->at) *n = {.since = told->at};
