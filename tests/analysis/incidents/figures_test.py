@@ -223,6 +223,8 @@ def names_worst_served(steps):
 
 start = [fetch(1, 0, 200, 200, written=-4), *(fetch(at, 200, 0, 200) for at in every(0.6, 1.1, 10))]
 run.expect("a consumer that starts with records 5 s old is in no trouble", not names_worst_served(start))
-slow = [produce(at, "t", took="800ms") for at in range(1, 8)]
-run.expect("a producer that waits for most of the time is", names_worst_served(slow))
+brief = [produce(at, "t", took="800ms") for at in range(1, 3)]
+run.expect("nor is a producer that waits for most of a short capture", not names_worst_served(brief))
+joining = [{"request": "JoinGroup", "version": 5, "body": {"groupId": "g"}, "answer": {}, "took": "5s"}]
+run.expect("a member that waits 5 s for a rebalance is", names_worst_served(joining))
 run.finish()

@@ -83,7 +83,7 @@ def logged_limits(path, manifest):
 
 def check(name, path, options, limits):
     wrong = run.wrong
-    got = Verdict(run, path, *options)
+    got = Verdict(run, path, *options, causes=False)
     counts = Counter(got.counts)
     run.expect(f"{name} blames no server", not got.of(SERVER) and (limits["lost"] or not got.of(LOSS)), got)
     limits = limits | {"seenAgain": counts["acknowledged"]}

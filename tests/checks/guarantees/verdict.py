@@ -25,13 +25,15 @@ DISKLESS = "the topic is diskless, so that each zone has its own leader"
 
 
 class Verdict:
-    def __init__(self, run, *arguments):
+    def __init__(self, run, *arguments, causes=True):
+        """Only a baseline has the causes, and lint writes none for a capture without a request."""
         baseline = run.folder / "baseline.json"
-        result = run.json("lint", "--no-config", "--threads", 1, "--write-baseline", baseline, *arguments)
+        options = ("--write-baseline", baseline) if causes else ("--fail-on", "never")
+        result = run.json("lint", "--no-config", "--threads", 1, *options, *arguments)
         rules = SERVER, LOSS, DUPLICATE, CLIENT
         self.rules = {finding["rule"] for finding in result["findings"]}
         self.findings = [finding for finding in result["findings"] if finding["rule"] in rules]
-        known = json.loads(baseline.read_text())["findings"]
+        known = json.loads(baseline.read_text())["findings"] if causes else []
         self.causes = {(entry["rule"], entry.get("cause")) for entry in known if entry["rule"] in rules}
         self.counts = result.get("guarantees", {})
 

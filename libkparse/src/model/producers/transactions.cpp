@@ -53,12 +53,12 @@ void Transactions::lose_requests() {
 
 void Transactions::on_closed(const Closed& closed) {
   // A client that lives on closes a connection after a timeout, or once it is idle: franz-go does so after 20 seconds.
-  constexpr std::int64_t least_idle_ns = 10'000'000'000;
+  constexpr std::int64_t idle_close_ns = 10'000'000'000;
   const Connection& on = closed.connection;
   const auto* const known = witnesses_.find(on);
   if (known == nullptr) return;
   const bool may_return = on.is_ended() && (on.closer == on.direction_of(Side::server) || on.responses < on.requests ||
-                                            on.ended[on.closer].time_ns - on.active_ns >= least_idle_ns);
+                                            on.ended[on.closer].time_ns - on.active_ns >= idle_close_ns);
   (may_return ? (*known)->broken : (*known)->closed) = true;
 }
 

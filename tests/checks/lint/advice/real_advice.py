@@ -26,7 +26,7 @@ NOT_SETTINGS = re.compile(
     r"(kafka|kparse|frame|tcp|google|confluent|java|org|io|listener\.name)\..*"
     r"|.*\.(pcap|pcapng|zst|gz|json|ndjson|csv|html|txt|md|kps|lua|yaml|xml|py|sh|pem|log|bin|snappy|sarif|avsc|proto"
     r"|properties|exe|com|de|dev|arrow|prom)"
-    r"|acme\.tenant|brokers\.host|topics\.name|customer\.name|stamp\.file|partition\.metadata"
+    r"|acme\.tenant|brokers\.host|topics\.name|customer\.name|stamp\.file|partition\.metadata|facts\.control"
 )
 # Only the user of one library reads these files' texts. The second is about a Java properties file.
 ONE_LIBRARY = {"libraries.cpp": "librdkafka", "properties.cpp": "java"}
