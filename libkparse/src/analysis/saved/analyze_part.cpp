@@ -74,7 +74,7 @@ class PartRecorder final : public Analyzer {
     events.clear();  // The files may be read a second time.
     if (parts::Recorder::is_needed(analyzers, split))
       model.events().add(events_.emplace(analyzers, split, max_bytes), model::Stage::caller);
-    if (events_) model.listen(&*events_, &parts::Recorder::on_clue, &parts::Recorder::on_described);
+    if (events_) model.listen<&parts::Recorder::on_clue, &parts::Recorder::on_described>(&*events_);
   }
 
   void snapshot(Summary& /*summary*/) const override {}

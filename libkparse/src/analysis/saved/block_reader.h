@@ -106,7 +106,7 @@ class BlockReader {
       const std::uint64_t number = varint();
       if (require(number <= static_cast<std::uint64_t>(highest(T())))) value = static_cast<T>(number);
     } else {
-      std::apply([&](auto&... member) { (this->get(member), ...); }, Members<T>::tie(value));
+      Members<T>::apply(value, [&](auto&... member) { (this->get(member), ...); });
     }
   }
 

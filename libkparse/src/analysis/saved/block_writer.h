@@ -44,10 +44,10 @@ class BlockWriter {
   }
   void put(Bytes value) {
     put(value.data() != nullptr);
-    put(text(value));
+    put(kparse::text(value));
   }
   void put(const TopicRef& topic) {
-    put(topic.id != nullptr ? text({topic.id, 16}) : std::string_view());
+    put(topic.id != nullptr ? kparse::text({topic.id, 16}) : std::string_view());
     put(topic.name);
   }
   void put(const Stamp& stamp) {
@@ -70,7 +70,7 @@ class BlockWriter {
     } else if constexpr (std::is_unsigned_v<T> || std::is_enum_v<T>) {
       varint(static_cast<std::uint64_t>(value));
     } else {
-      std::apply([&](const auto&... member) { (this->put(member), ...); }, Members<T>::tie(value));
+      Members<T>::apply(value, [&](const auto&... member) { (this->put(member), ...); });
     }
   }
 

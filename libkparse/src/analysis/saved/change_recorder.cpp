@@ -45,10 +45,10 @@ ChangeRecorder::ChangeRecorder(model::Model& model, std::uint64_t max_bytes, std
       resendable_(model),
       described_ns_(model) {
   using Self = ChangeRecorder;
-  model.listen(this, &Self::on_closed, &Self::on_inferred, &Self::on_clue, &Self::on_failed, &Self::on_leader_seen,
+  model.listen<&Self::on_closed, &Self::on_inferred, &Self::on_clue, &Self::on_failed, &Self::on_leader_seen,
                &Self::on_group_request, &Self::on_group_response, &Self::on_described, &Self::on_sent, &Self::on_stored,
                &Self::on_appended, &Self::on_fetched, &Self::on_end_moved, &Self::on_committed, &Self::on_settled,
-               &Self::on_txn_writing, &Self::on_txn_request, &Self::on_txn_response);
+               &Self::on_txn_writing, &Self::on_txn_request, &Self::on_txn_response>(this);
   model.events().add(*this);
 }
 

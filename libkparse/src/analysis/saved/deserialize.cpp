@@ -109,19 +109,29 @@ class Loader {
     return items.size() == json.Size();
   }
 
-  /// An unknown member is an error, because ignoring it would lose data silently.
-  template <class T>
-  bool read_members(const JsonValue& json, T& value) {
-    bool good = true;
-    rapidjson::SizeType known = 0;
-    each_member(value, [&](std::string_view name, auto& member) {
+  /// Loads the members of an object. A lambda would be compiled again for each struct.
+  struct Members {
+    template <class T>
+    void operator()(std::string_view name, T& member) {
       const JsonValue* const found = good ? member_of(json, name) : nullptr;
       if (found == nullptr) return;
       ++known;
-      good = load(*found, member);
-      if (!good) note(name);
-    });
-    if (!good || known == json.MemberCount()) return good;
+      good = loader.load(*found, member);
+      if (!good) loader.note(name);
+    }
+
+    Loader& loader;
+    const JsonValue& json;
+    bool good = true;
+    rapidjson::SizeType known = 0;
+  };
+
+  /// An unknown member is an error, because ignoring it would lose data silently.
+  template <class T>
+  bool read_members(const JsonValue& json, T& value) {
+    Members members{*this, json};
+    each_member(value, members);
+    if (!members.good || members.known == json.MemberCount()) return members.good;
     note_unknown_member(json, Stored<T>::member_names);
     return false;
   }

@@ -184,13 +184,13 @@ using Event = std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, Requ
 template <class T>
 struct Members;
 
-#define KPARSE_MEMBERS(Type, ...)   \
-  template <>                       \
-  struct Members<Type> {            \
-    static auto tie(auto& event_) { \
-      auto& [__VA_ARGS__] = event_; \
-      return std::tie(__VA_ARGS__); \
-    }                               \
+#define KPARSE_MEMBERS(Type, ...)                            \
+  template <>                                                \
+  struct Members<Type> {                                     \
+    static void apply(auto& event_, const auto& function_) { \
+      auto& [__VA_ARGS__] = event_;                          \
+      function_(__VA_ARGS__);                                \
+    }                                                        \
   }
 
 KPARSE_MEMBERS(Step, at, connection);
@@ -265,7 +265,7 @@ KPARSE_MEMBERS(model::GroupDescription, group, kind, protocol_type, protocol, co
 template <class T>
 requires std::is_empty_v<T>
 struct Members<T> {
-  static std::tuple<> tie(const T& /*event*/) { return {}; }
+  static void apply(const T& /*event*/, const auto& /*function*/) {}
 };
 
 // The highest value of each enum.

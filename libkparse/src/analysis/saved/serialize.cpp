@@ -59,7 +59,7 @@ class Saver {
       save(name, Stored<T>::form_of(value));
     } else if constexpr (HasMembers<T>) {
       to_.begin(name, Nesting::object);
-      each_member(value, [this](std::string_view member_name, const auto& member) { this->save(member_name, member); });
+      each_member(value, *this);
       to_.end(Nesting::object);
     } else {
       // Lists of rows are streamed, so that the text is never in memory as a whole.
@@ -68,6 +68,11 @@ class Saver {
       for (const auto& item : value) save({}, item);
       to_.end(nesting);
     }
+  }
+  /// For each_member(). A lambda would be compiled again for each struct.
+  template <class T>
+  void operator()(std::string_view name, const T& member) {
+    save(name, member);
   }
 
  private:

@@ -6,7 +6,6 @@
 #pragma once
 
 #include <string_view>
-#include <tuple>
 #include <type_traits>
 
 #include "kparse/analysis/summary.h"
@@ -17,9 +16,9 @@ namespace kparse::analysis {
   template <>                                                      \
   struct Stored<Type> {                                            \
     static constexpr std::string_view member_names = #__VA_ARGS__; \
-    static auto tie(auto& stored_) {                               \
+    static void apply(auto& stored_, const auto& function_) {      \
       auto& [__VA_ARGS__] = stored_;                               \
-      return std::tie(__VA_ARGS__);                                \
+      function_(__VA_ARGS__);                                      \
     }                                                              \
   }
 
@@ -199,13 +198,13 @@ KPARSE_STORED(Finding::Folding, key, peak, any_client, settled);
 template <class Row>
 struct Stored<Rows<Row>> {
   static constexpr std::string_view member_names = "by_key, left_out, too_long";
-  static auto tie(auto& rows) { return std::tie(rows.by_key, rows.left_out, rows.too_long); }
+  static void apply(auto& rows, const auto& function) { function(rows.by_key, rows.left_out, rows.too_long); }
 };
 
 template <class T>
 struct Stored<SmallSet<T>> {
   static constexpr std::string_view member_names = "limit, cut, items";
-  static auto tie(auto& set) { return std::tie(set.limit_, set.cut_, set.items_); }
+  static void apply(auto& set, const auto& function) { function(set.limit_, set.cut_, set.items_); }
 };
 
 // These classes keep caches and have invariants, so they are stored through a plain Form. restore() returns false for
@@ -244,17 +243,19 @@ struct Stored<report::CarrierTally> {
 
 #undef KPARSE_STORED
 
+/// Removes the first name from a list such as "a, b, c", and returns it.
+[[gnu::noinline]] inline std::string_view take_name(std::string_view& names) noexcept {
+  const std::string_view name = names.substr(0, names.find(','));
+  names.remove_prefix(std::min(names.size(), name.size() + 2));
+  return name;
+}
+
 /// Calls visit(name, member) for each stored member of `value`.
 template <class T, class Visit>
-void each_member(T& value, const Visit& visit) {
+void each_member(T& value, Visit&& visit) {
   using Members = Stored<std::remove_const_t<T>>;
   std::string_view names = Members::member_names;
-  const auto next_name = [&names] {
-    const std::string_view name = names.substr(0, names.find(','));
-    names.remove_prefix(std::min(names.size(), name.size() + 2));
-    return name;
-  };
-  std::apply([&](auto&... member) { (visit(next_name(), member), ...); }, Members::tie(value));
+  Members::apply(value, [&](auto&... member) { (visit(take_name(names), member), ...); });
 }
 
 template <class T>
@@ -275,9 +276,9 @@ void add_up(T& to, const T& from) {
     to += from;
   } else if constexpr (HasMembers<T>) {
     const auto add_members = [&from](auto&... mine) {
-      std::apply([&](const auto&... theirs) { (add_up(mine, theirs), ...); }, Stored<T>::tie(from));
+      Stored<T>::apply(from, [&](const auto&... theirs) { (add_up(mine, theirs), ...); });
     };
-    std::apply(add_members, Stored<T>::tie(to));
+    Stored<T>::apply(to, add_members);
   } else {
     for (const auto& [key, value] : from) add_up(to[key], value);
   }
