@@ -6,20 +6,28 @@
 function(kparse_optimise level)
   foreach(target ${ARGN})
     if(TARGET ${target})
-      target_compile_options(${target} PRIVATE $<$<CONFIG:Release,RelWithDebInfo>:${level}>)
+      target_compile_options(${target} PRIVATE "$<$<CONFIG:Release,RelWithDebInfo>:${level}>")
     endif()
   endforeach()
 endfunction()
 kparse_optimise(-Og kschema_core kparse_main kparse_tool_commands kparse_tool_shared kparse_tool_lint
-  kparse_analysis_findings kparse_analysis_html kparse_tool_conform kparse_tool_verdicts)
-kparse_optimise(-O1 kparse_platform kparse_platform_process kparse_diagnose kparse_analysis_audit kparse_analysis_details kparse_analysis_diff kparse_analysis_groups
+  kparse_analysis_once kparse_tool_conform kparse_tool_verdicts)
+kparse_optimise("-O1;-foptimize-sibling-calls" kparse_lint_rare kparse_platform kparse_platform_process kparse_diagnose kparse_analysis_audit kparse_analysis_details kparse_analysis_diff kparse_analysis_groups
   kparse_analysis_incidents kparse_analysis_detectors kparse_analysis_saved
   kparse_analysis_trace kparse_analysis_transactions
   kparse_tool_craft kparse_tool_decrypt kparse_tool_extract kparse_tool_paste kparse_tool_proxy
   kparse_tool_relay kparse_tool_top)
 
 # Each unit of rules compiles the model's templates again.
-set_target_properties(kparse_lint PROPERTIES UNITY_BUILD_BATCH_SIZE 72)
+set_target_properties(kparse_lint kparse_lint_rare PROPERTIES UNITY_BUILD_BATCH_SIZE 80)
+
+# Of the copies of an inline function, a linker keeps the first, so the fully optimised units must come first.
+if(TARGET kparse_command)
+  foreach(unit decode records headers frame session model guarantees lint capture analysis_pipeline analysis_report
+               analysis_timeline analysis_records analysis_run analysis_render)
+    target_sources(kparse_command PRIVATE $<TARGET_OBJECTS:kparse_${unit}>)
+  endforeach()
+endif()
 
 # Only gcc accepts a precompiled header under other macros and optimisation levels. A build without unity shows that
 # each file has its own includes.
@@ -54,7 +62,7 @@ function(kparse_precompile owner folder pattern)
   endforeach()
 endfunction()
 
-kparse_precompile(kparse_decode libkparse "decode|encode|frame|records|headers|dump|diagnose|session|model|guarantees|lint|tls|capture|serde.*")
+kparse_precompile(kparse_decode libkparse "decode|encode|frame|records|headers|dump|diagnose|session|model|guarantees|lint.*|tls|capture|serde.*")
 set(fmt_header <fmt/format.h>)
 if(TARGET kparse_fmt_definitions)
   set(fmt_header ${PROJECT_SOURCE_DIR}/libkparse/package/fmt/instances.h)

@@ -27,8 +27,18 @@ target_link_libraries(kparse_analysis_headers INTERFACE kparse kparse_private ab
 add_library(kparse_analysis_private INTERFACE)
 target_link_libraries(kparse_analysis_private INTERFACE kparse_analysis kparse_analysis_headers)
 
+# What runs once for each analysis or result is a unit of its own, which tools/cmake/build_time.cmake optimises less.
+set(run_once findings/* html/* report/section_* report/limits report/missing_records report/nodes report/report
+  report/text_parts report/headers/header_use* report/headers/section_* run/analyzers run/full_report run/pipeline
+  run/readers_text run/render run/rows saved/analyze_part saved/merge_parts saved/part_file saved/part_sets saved/replay)
+list(TRANSFORM run_once REPLACE "(.+)" "src/analysis/\\1.cpp")
+file(GLOB run_once CONFIGURE_DEPENDS ${run_once})
+
 function(kparse_analysis_unit name)
   file(GLOB sources CONFIGURE_DEPENDS ${ARGN})
+  if(NOT name STREQUAL once)
+    list(REMOVE_ITEM sources ${run_once})
+  endif()
   add_library(kparse_analysis_${name} OBJECT ${sources})
   target_link_libraries(kparse_analysis_${name} PRIVATE kparse_analysis_headers)
   target_sources(kparse_analysis PRIVATE $<TARGET_OBJECTS:kparse_analysis_${name}>)
@@ -36,7 +46,7 @@ endfunction()
 
 # Each folder is compiled as one unit, so that calls within it can be inlined.
 file(GLOB folders CONFIGURE_DEPENDS LIST_DIRECTORIES true ${CMAKE_CURRENT_LIST_DIR}/*)
-list(FILTER folders EXCLUDE REGEX "/([^/]*\\.[^/]*|incidents)$")
+list(FILTER folders EXCLUDE REGEX "/([^/]*\\.[^/]*|findings|html|incidents)$")
 foreach(folder ${folders})
   cmake_path(GET folder FILENAME name)
   kparse_analysis_unit(${name} ${folder}/*.cpp ${folder}/*/*.cpp)
@@ -45,6 +55,7 @@ kparse_analysis_unit(incidents src/analysis/incidents/*.cpp)
 # The folders of the detectors are small, so they share a few units.
 kparse_analysis_unit(detectors src/analysis/incidents/*/*.cpp)
 set_target_properties(kparse_analysis_detectors PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
+kparse_analysis_unit(once ${run_once})
 
 target_link_libraries(kparse_analysis_saved PRIVATE PkgConfig::ZSTD)
 
@@ -56,4 +67,4 @@ file(READ ${html}/report.js script)
 string(SHA256 style_hash "${style}")
 string(SHA256 script_hash "${script}")
 configure_file(${html}/html_assets.h.in html/html_assets.h @ONLY)
-target_include_directories(kparse_analysis_html PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/html)
+target_include_directories(kparse_analysis_once PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/html)
