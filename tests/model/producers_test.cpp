@@ -15,8 +15,8 @@ constexpr TopicRef orders{"orders", nullptr};
 
 struct ProducerModel : testing::Test {
   ProducerModel() {
-    model.listen(this, &ProducerModel::on_sent, &ProducerModel::on_rejected, &ProducerModel::on_wrong,
-                 &ProducerModel::on_ended, &ProducerModel::on_appended);
+    model.listen<&ProducerModel::on_sent, &ProducerModel::on_rejected, &ProducerModel::on_wrong,
+                 &ProducerModel::on_ended, &ProducerModel::on_appended>(this);
     other.info.number = 1;
     other.info.server = "10.0.0.3:9092";
   }

@@ -16,7 +16,7 @@ class DetailObserver final : public Analyzer {
  public:
   /// `stuck_fetches` is null for saved events, whose parts have found theirs.
   DetailObserver(Model& model, const lint::StuckFetches* stuck_fetches) : model_(model), stuck_(stuck_fetches) {
-    model.listen(this, &DetailObserver::on_leader_seen);
+    model.listen<&DetailObserver::on_leader_seen>(this);
   }
 
   void snapshot(Summary& summary) const override { DetailObserver(*this).finish(summary); }

@@ -16,7 +16,7 @@ class NetworkObserver final : public Analyzer {
   static constexpr std::int64_t idle = 60'000'000'000;
 
   explicit NetworkObserver(Model& model) : traffic_(model.part<model::Connections>()) {
-    model.listen(this, &NetworkObserver::on_closed);
+    model.listen<&NetworkObserver::on_closed>(this);
   }
 
   void snapshot(Summary&) const override;

@@ -22,7 +22,7 @@ EndTracker::EndTracker(const PipelineOptions& options, const Cluster& cluster, C
       report_(std::move(report)) {
   model_.part<model::Brokers>().set_given_ports(options.ports.ranges());
   model_.events().add(*this, model::Stage::caller);
-  model_.listen(this, &EndTracker::on_side_closed);
+  model_.listen<&EndTracker::on_side_closed>(this);
 }
 
 void EndTracker::on_side_closed(const model::SideClosed& closed) {

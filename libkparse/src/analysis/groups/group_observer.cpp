@@ -32,8 +32,8 @@ GroupObserver::GroupObserver(Model& model, std::vector<std::string> only, const 
   for (Quota* quota : {&budget_.events, &budget_.members, &budget_.people, &budget_.commits, &budget_.partitions,
                        &budget_.rows, &budget_.bytes, &budget_.texts})
     *quota = Quota(model.budget().rows(quota->limit()));
-  model.listen(this, &GroupObserver::on_request, &GroupObserver::on_response, &GroupObserver::on_departed,
-               &GroupObserver::on_committed, &GroupObserver::on_described, &GroupObserver::on_listed);
+  model.listen<&GroupObserver::on_request, &GroupObserver::on_response, &GroupObserver::on_departed,
+               &GroupObserver::on_committed, &GroupObserver::on_described, &GroupObserver::on_listed>(this);
 }
 
 GroupState* GroupObserver::group(const model::Group* of) {

@@ -34,7 +34,10 @@ struct TextPhrase {
 /// Each word is painted by itself, so that a line may end after any of them.
 std::vector<TextWord> split_words(std::string_view text) {
   constexpr Painter paint(true);
-  std::vector<TextWord> words(1);
+  constexpr std::size_t usual_words = 256;
+  std::vector<TextWord> words;
+  words.reserve(std::min(static_cast<std::size_t>(std::ranges::count(text, ' ')), usual_words) + 1);
+  words.emplace_back();
   for (Style style = Style::plain; !text.empty();) {
     if (take_style(text, style)) continue;
     if (text.front() == ' ') {
@@ -43,7 +46,8 @@ std::vector<TextWord> split_words(std::string_view text) {
       text.remove_prefix(1);
       continue;
     }
-    const std::string_view run = text.substr(0, text.find_first_of(" \x1b", 1));
+    const std::string_view run(
+        text.begin(), std::find_if(text.begin() + 1, text.end(), [](char c) { return c == ' ' || c == '\x1b'; }));
     words.back().painted += paint(style, run);
     words.back().plain += run;
     text.remove_prefix(run.size());
@@ -101,7 +105,9 @@ bool continues(const TextPhrase& phrase, std::string_view word) {
 
 std::vector<TextPhrase> split_phrases(std::string_view text) {
   std::vector<TextPhrase> phrases;
-  for (TextWord& word : split_words(text)) {
+  std::vector<TextWord> words = split_words(text);
+  phrases.reserve(words.size());
+  for (TextWord& word : words) {
     const bool command = is_program_name(word.plain);
     if (phrases.empty() || command || !continues(phrases.back(), word.plain))
       phrases.push_back({.words = {}, .command = command});

@@ -52,7 +52,7 @@ bool has_kafka_role(const TlsEstimates::Key& key) { return key.role != TlsRole::
 }  // namespace
 
 EstimateAnalyzer::EstimateAnalyzer(Model& model) : source_(model.part<model::Estimates>()), so_far_(model) {
-  model.listen(this, &EstimateAnalyzer::on_estimated);
+  model.listen<&EstimateAnalyzer::on_estimated>(this);
 }
 
 void EstimateAnalyzer::on_estimated(const model::Estimated& record) {

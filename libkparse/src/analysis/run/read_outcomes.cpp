@@ -75,7 +75,7 @@ TransactionOutcomes outcomes_in_traffic(const std::vector<std::string>& files, P
   state.part<model::TopicInference>();
   TrafficOutcomes found{state.part<model::Connections>(),
                         TransactionOutcomes(state.budget().rows(most_outcome_ranges))};
-  state.listen(&found, &TrafficOutcomes::on_fetched, &TrafficOutcomes::on_ended);
+  state.listen<&TrafficOutcomes::on_fetched, &TrafficOutcomes::on_ended>(&found);
   Summary summary;
   summary.run = read_events(reading, files, cluster, state.events().entry());
   state.part<model::Topics>().learn_names();

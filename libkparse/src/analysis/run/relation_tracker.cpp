@@ -30,7 +30,7 @@ RelationTracker::RelationTracker(Model& model)
     : traffic_(model.part<model::Connections>()),
       room_(model.budget().rows(ClientRelations::max_entries)),
       rows_(model) {
-  model.listen(this, &RelationTracker::on_described);
+  model.listen<&RelationTracker::on_described>(this);
 }
 
 bool RelationTracker::take_room() {

@@ -6,7 +6,7 @@
 namespace kparse::analysis::timeline {
 
 PartitionTracker::PartitionTracker(Model& model, Timeline& timeline) : model_(model), timeline_(timeline) {
-  model.listen(this, &PartitionTracker::on_lag, &PartitionTracker::on_rebalanced, &PartitionTracker::on_leader);
+  model.listen<&PartitionTracker::on_lag, &PartitionTracker::on_rebalanced, &PartitionTracker::on_leader>(this);
 }
 
 void PartitionTracker::History::widen(std::uint8_t to) {

@@ -28,7 +28,7 @@ TrafficCounter::TrafficCounter(Model& model, const report::Seen& seen, Timeline&
       topic_quota_(budget_.rows(report::TopicRow::max_rows)),
       internal_(model) {
   model.events().add(*this);
-  model.listen(this, &TrafficCounter::on_no_response);
+  model.listen<&TrafficCounter::on_no_response>(this);
 }
 
 inline const Moment& TrafficCounter::now() {
@@ -50,8 +50,9 @@ TrafficCounter::Kind& TrafficCounter::kind_of(std::int16_t api_key, Purpose purp
 
 PackedRow& TrafficCounter::row_of(const TopicRef& topic) {
   const model::Topic* const known = known_topics_.of(topic);
-  if (known == nullptr || (topics_.find(*known) == nullptr && !topic_quota_.take())) return other_topics_;
-  TopicCounts& counts = topics_[*known];
+  TopicCounts* const found = known != nullptr ? topics_.find(*known) : nullptr;
+  if (found == nullptr && (known == nullptr || !topic_quota_.take())) return other_topics_;
+  TopicCounts& counts = found != nullptr ? *found : topics_[*known];
   if (topic.id != nullptr && known->has_id) counts.by_id = true;
   return counts.row;
 }

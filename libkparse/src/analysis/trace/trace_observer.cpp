@@ -33,7 +33,7 @@ TraceObserver::TraceObserver(Model& model, const Options& options, std::optional
       clients_(options_.max_actors),
       join_(options_.delays) {
   options_.records.verify_crc = false;  // A batch with a wrong CRC has offsets too.
-  model.listen(this, &TraceObserver::on_appended);
+  model.listen<&TraceObserver::on_appended>(this);
 }
 
 void TraceObserver::begin_frame() {

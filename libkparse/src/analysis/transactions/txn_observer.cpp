@@ -47,9 +47,9 @@ std::string_view name_of(Outcome o) noexcept {
 TxnObserver::TxnObserver(Model& model) : TxnObserver(model, budget_of(model.budget())) {}
 
 TxnObserver::TxnObserver(Model& model, const Budget& budget) : budget_(budget), model_(model) {
-  model.listen(this, &TxnObserver::on_request, &TxnObserver::on_response, &TxnObserver::on_sent,
+  model.listen<&TxnObserver::on_request, &TxnObserver::on_response, &TxnObserver::on_sent,
                &TxnObserver::on_appended, &TxnObserver::on_rejected, &TxnObserver::on_ended, &TxnObserver::on_hold,
-               &TxnObserver::on_joined);
+               &TxnObserver::on_joined>(this);
 }
 
 Producer* TxnObserver::producer(const model::Producer* of) {

@@ -39,7 +39,7 @@ class Commits final : public Check {
         by_group_(model),
         ahead_(model),
         questions_(model) {
-    model.listen(this, &Commits::on_committed, &Commits::on_fetched, &Commits::on_unanswered_request);
+    model.listen<&Commits::on_committed, &Commits::on_fetched, &Commits::on_unanswered_request>(this);
     coordinators_.on_requests(api_key::delete_topics,
                               [this](const Request&) { topic_gone_ns_ = traffic_.now.time_ns; });
     for (const std::int16_t key : {api_key::offset_fetch, api_key::offset_delete})

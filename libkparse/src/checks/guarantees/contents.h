@@ -27,7 +27,7 @@ class Contents {
  public:
   /// Copies the bytes. `total` counts the memory of all Contents, and must outlive them.
   Contents(Bytes batches, bool produced, std::size_t& total);
-  Contents(const Contents&) = delete;
+  Contents(Contents&&) noexcept = default;
   Contents& operator=(const Contents&) = delete;
   ~Contents() { total_ -= memory(); }
 

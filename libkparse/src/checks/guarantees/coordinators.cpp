@@ -46,7 +46,7 @@ Coordinators::Coordinators(Model& model)
       max_followed_(model.budget().rows(4'096)),
       tenures_(model),
       upset_ns_(model) {
-  model.listen(this, &Coordinators::on_closed);
+  model.listen<&Coordinators::on_closed>(this);
 }
 
 bool Coordinators::is_usable() const noexcept {

@@ -15,8 +15,8 @@ class Generations final : public Check {
         rounds_(model),
         members_(model),
         static_leaders_(model) {
-    model.listen(this, &Generations::on_request, &Generations::on_response, &Generations::on_committed,
-                 &Generations::on_described);
+    model.listen<&Generations::on_request, &Generations::on_response, &Generations::on_committed,
+                 &Generations::on_described>(this);
     coordinators_.on_responses(api_key::join_group, [this](const Response& response) { forget_if_returned(response); });
   }
 

@@ -30,7 +30,7 @@ bool is_redpanda(const Connections& traffic) noexcept {
 
 History::History(Model& model) : traffic_(model.part<Connections>()), notes_(model.part<ProxyNotes>()) {
   model.part<Partitions>();  // Pending violations refer to them.
-  model.listen(this, &History::on_missed);
+  model.listen<&History::on_missed>(this);
 }
 
 void History::report(Violation violation) {

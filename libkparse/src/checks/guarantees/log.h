@@ -4,6 +4,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 
 #include "checks/guarantees/contents.h"
 #include "checks/guarantees/history.h"
@@ -50,14 +51,14 @@ struct LoggedBatch {
     bool legacy = false, compressed = false, server_time = false;
   } encoding;
 
-  Stamp acknowledged_at, fetched_at;   ///< The first such responses. The packet is 0 if there was none.
-  std::int64_t append_time = -1;       ///< In the Produce response.
-  std::int64_t seen_to = 0;            ///< The end of its records that RecordCounts has as seen again, or changed.
-  std::int32_t skipped = 0;            ///< Its records that count as lost because a Fetch has left them out.
-  bool replicated = false;             ///< It was acknowledged with acks=-1.
-  bool is_new = false;                 ///< That response cannot be for a retry of a batch that was already stored.
-  bool disputed = false;               ///< A violation has counted its records.
-  std::unique_ptr<Contents> contents;  ///< Null if they were not kept.
+  Stamp acknowledged_at, fetched_at;  ///< The first such responses. The packet is 0 if there was none.
+  std::int64_t append_time = -1;      ///< In the Produce response.
+  std::int64_t seen_to = 0;           ///< The end of its records that RecordCounts has as seen again, or changed.
+  std::int32_t skipped = 0;           ///< Its records that count as lost because a Fetch has left them out.
+  bool replicated = false;            ///< It was acknowledged with acks=-1.
+  bool is_new = false;                ///< That response cannot be for a retry of a batch that was already stored.
+  bool disputed = false;              ///< A violation has counted its records.
+  mutable std::optional<Contents> contents;  ///< If they were kept. They are decoded on their first use.
 
   std::shared_ptr<LoggedTransaction> transaction;  ///< Null if it is not known.
   Stamp read_committed_at;                         ///< The first such Fetch response.

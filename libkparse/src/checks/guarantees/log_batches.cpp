@@ -58,13 +58,13 @@ void Logs::keep(Log& log, LoggedBatch& batch, Bytes bytes) {
   const bool wanted = log.rewritten || log.kept < (log.produced ? first_produced : first_fetched);
   if (!wanted || content_bytes_ + bytes.size() > Contents::max_total) return batch.contents.reset();
   ++log.kept;
-  if (!batch.contents) batch.contents = std::make_unique<Contents>(bytes, !batch.fetched(), content_bytes_);
+  if (!batch.contents) batch.contents.emplace(bytes, !batch.fetched(), content_bytes_);
 }
 
 // Before format 2, only its records show the length of a compressed message.
 bool Logs::measure(LoggedBatch& batch, Bytes bytes) {
   if (bytes.size() > Contents::max_total) return false;
-  batch.contents = std::make_unique<Contents>(bytes, !batch.fetched(), content_bytes_);
+  batch.contents.emplace(bytes, !batch.fetched(), content_bytes_);
   const auto records = batch.contents->records(scratch_);
   if (records.empty()) return false;
   batch.encoding.count = static_cast<std::int32_t>(records.size());
@@ -307,7 +307,7 @@ std::int64_t Logs::place_fetched(Log& log, LoggedBatch& batch, Bytes bytes) {
        place != log.batches.end() && place->second.base < batch.end && visited++ < max_visited; ++place) {
     LoggedBatch& known = place->second;
     if (known.contents && !batch.contents && !is_verbatim(known, batch) && bytes.size() <= Contents::max_total)
-      batch.contents = std::make_unique<Contents>(bytes, false, content_bytes_);
+      batch.contents.emplace(bytes, false, content_bytes_);
     const Comparison result = match(log, known, batch);
     if (result.differing > 0 && dispute(log, known, batch, result)) return -1;
     if (absent < 0) absent = result.absent;

@@ -13,7 +13,7 @@ class LogBounds final : public Part {
         history_(model.part<History>()),
         logs_(model.part<Logs>()),
         refusals_(model) {
-    model.listen(this, &LogBounds::on_fetched);
+    model.listen<&LogBounds::on_fetched>(this);
   }
 
   void on_offset_listed(const OffsetListed& listed) override {

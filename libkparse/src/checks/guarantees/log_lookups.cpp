@@ -24,7 +24,7 @@ class LogLookups final : public Part {
         asked_(model),
         epoch_ends_(model),
         leaders_(model) {
-    model.listen(this, &LogLookups::on_placed, &LogLookups::on_leader_seen);
+    model.listen<&LogLookups::on_placed, &LogLookups::on_leader_seen>(this);
   }
 
   void on_offset_listed(const OffsetListed& listed) override {

@@ -9,8 +9,8 @@ namespace {
 class LogProducers final : public Part {
  public:
   explicit LogProducers(Model& model) : history_(model.part<History>()), logs_(model.part<Logs>()), writers_(model) {
-    model.listen(this, &LogProducers::on_offered, &LogProducers::on_failed, &LogProducers::on_placed,
-                 &LogProducers::on_cut);
+    model.listen<&LogProducers::on_offered, &LogProducers::on_failed, &LogProducers::on_placed, &LogProducers::on_cut>(
+        this);
   }
 
  private:

@@ -15,7 +15,7 @@ class LogReads final : public Part {
         readers_(model.part<Readers>()),
         holes_(model),
         sessions_(model) {
-    model.listen(this, &LogReads::on_fetched, &LogReads::on_nothing);
+    model.listen<&LogReads::on_fetched, &LogReads::on_nothing>(this);
   }
 
   void on_fetch_asked(const FetchAsked& fetch) override {

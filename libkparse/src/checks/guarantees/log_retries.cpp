@@ -10,7 +10,7 @@ namespace {
 class LogRetries final : public Part {
  public:
   explicit LogRetries(Model& model) : traffic_(model.part<Connections>()), logs_(model.part<Logs>()), failures_(model) {
-    model.listen(this, &LogRetries::on_offered, &LogRetries::on_failed, &LogRetries::on_placed);
+    model.listen<&LogRetries::on_offered, &LogRetries::on_failed, &LogRetries::on_placed>(this);
   }
 
  private:

@@ -17,8 +17,8 @@ class LogTransactions final : public Part {
         logs_(model.part<Logs>()),
         current_(model),
         unstable_(model) {
-    model.listen(this, &LogTransactions::on_requested, &LogTransactions::on_responded, &LogTransactions::on_offered,
-                 &LogTransactions::on_placed, &LogTransactions::on_fetched);
+    model.listen<&LogTransactions::on_requested, &LogTransactions::on_responded, &LogTransactions::on_offered,
+                 &LogTransactions::on_placed, &LogTransactions::on_fetched>(this);
   }
 
   void on_offset_listed(const OffsetListed& listed) override {

@@ -43,8 +43,8 @@ Logs::Logs(Model& model)
       has_epochs_(model),
       closed_(model),
       recreated_(model) {
-  model.listen(this, &Logs::on_sent, &Logs::on_appended, &Logs::on_no_response, &Logs::on_fetched, &Logs::on_failed,
-               &Logs::on_leader_seen, &Logs::on_closed, &Logs::join);
+  model.listen<&Logs::on_sent, &Logs::on_appended, &Logs::on_no_response, &Logs::on_fetched, &Logs::on_failed,
+               &Logs::on_leader_seen, &Logs::on_closed, &Logs::join>(this);
 }
 
 void Logs::Remove::operator()(Log* log) const noexcept {

@@ -14,8 +14,8 @@ std::string generation_name(GroupKind kind, std::int32_t number) {
 
 Memberships::Memberships(Model& model)
     : Check(model), groups_(model.part<Groups>()), standings_(model), filtered_(model) {
-  model.listen(this, &Memberships::on_request, &Memberships::on_response, &Memberships::on_departed,
-               &Memberships::on_committed, &Memberships::on_described);
+  model.listen<&Memberships::on_request, &Memberships::on_response, &Memberships::on_departed,
+               &Memberships::on_committed, &Memberships::on_described>(this);
   coordinators_.on_responses(api_key::delete_groups, [this](const Response& response) { on_deleted(response); });
   coordinators_.on_responses(api_key::list_groups, [this](const Response& response) { on_listed(response); });
   coordinators_.on_requests(api_key::list_groups, [this](const Request& request) {

@@ -14,8 +14,8 @@ class Ownership final : public Check {
         assignments_(model.part<Assignments>()),
         memberships_(model.part<Memberships>()),
         members_(model) {
-    model.listen(this, &Ownership::on_request, &Ownership::on_response, &Ownership::on_committed,
-                 &Ownership::on_described);
+    model.listen<&Ownership::on_request, &Ownership::on_response, &Ownership::on_committed, &Ownership::on_described>(
+        this);
   }
 
  private:

@@ -50,8 +50,8 @@ struct TransactionStates::Description {
 };
 
 TransactionStates::TransactionStates(Model& model) : Check(model), producers_(model.part<Producers>()), ids_(model) {
-  model.listen(this, &TransactionStates::on_requested, &TransactionStates::on_responded, &TransactionStates::on_sent,
-               &TransactionStates::on_appended);
+  model.listen<&TransactionStates::on_requested, &TransactionStates::on_responded, &TransactionStates::on_sent,
+               &TransactionStates::on_appended>(this);
   for (const std::int16_t key : {api_key::describe_transactions, api_key::list_transactions})
     coordinators_.on_responses(key, [this](const Response& response) { on_described(response); });
 }

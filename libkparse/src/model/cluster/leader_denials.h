@@ -33,7 +33,7 @@ class LeaderDenials {
         runs_(model, "partitions that a leader denies"),
         on_refusal_(std::move(on_refusal)),
         on_takeover_(std::move(on_takeover)) {
-    model.listen(this, &LeaderDenials::on_leader, &LeaderDenials::on_fetched, &LeaderDenials::on_appended);
+    model.listen<&LeaderDenials::on_leader, &LeaderDenials::on_fetched, &LeaderDenials::on_appended>(this);
   }
 
   /// Calls `f(partition, run)` for those that have had neither a success nor a new leader.

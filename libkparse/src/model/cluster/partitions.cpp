@@ -25,14 +25,14 @@ Partitions::Partitions(Model& model)
       write_quota_(model.budget().rows(200'000)),
       writes_(model) {
   model.add_limit("batches that wait for their answer", write_quota_);
-  model.listen(this, &Partitions::join);
+  model.listen<&Partitions::join>(this);
 }
 
 Wants Partitions::wants() const noexcept {
   return Wants::offsets | Wants::batches | (Channel<LeaderSeen>::has_listeners() ? Wants::cluster : Wants::basics);
 }
 
-Partition* Partitions::get(const TopicRef& topic, std::int32_t number) {
+[[gnu::always_inline]] inline Partition* Partitions::get(const TopicRef& topic, std::int32_t number) {
   const Topic* const owner = topics_.of(topic);
   if (owner == nullptr) return nullptr;
   Partition*& recent = recent_[(owner->index * 61 + static_cast<std::uint32_t>(number)) % recent_.size()];
@@ -41,7 +41,9 @@ Partition* Partitions::get(const TopicRef& topic, std::int32_t number) {
   return recent;
 }
 
-Partition* Partitions::look_up(const Topic& topic, std::int32_t number) {
+const Partition* Partitions::of(const TopicRef& topic, std::int32_t number) { return get(topic, number); }
+
+[[gnu::noinline]] Partition* Partitions::look_up(const Topic& topic, std::int32_t number) {
   auto& partitions = by_topic_[topic];
   auto found = partitions.find(number);
   if (found == partitions.end()) {
@@ -109,15 +111,21 @@ std::span<const Write* const> Partitions::writes_of(const Exchange& request) con
   return writes != nullptr ? std::span(writes->all) : std::span<const Write* const>();
 }
 
-const Write* Partitions::add_write(const Partition* partition) {
+[[gnu::always_inline]] inline const Write* Partitions::write_to(const Partition* partition) {
   const Exchange* const request = traffic_.exchange;
   if (partition == nullptr || request == nullptr || !request->answer_expected) return nullptr;
   const Writes* const known = writes_.find(*request);
   if (known != nullptr && !known->all.empty() && known->all.back()->partition == partition) return known->all.back();
+  return add_write(*request, partition);
+}
+
+const Write* Partitions::write(const TopicRef& topic, std::int32_t number) { return write_to(get(topic, number)); }
+
+const Write* Partitions::add_write(const Exchange& request, const Partition* partition) {
   // Connections whose responses are not captured would fill the table, and nothing is missed without their writes.
   if (!traffic_.connection->server_seen && write_quota_.remaining() < write_quota_.limit() / 2) return nullptr;
   if (!write_quota_.take()) return nullptr;
-  Writes& writes = writes_[*request];
+  Writes& writes = writes_[request];
   writes.owner = this;
   Write* const added = in_flight_.add();
   added->partition = partition;
@@ -125,7 +133,7 @@ const Write* Partitions::add_write(const Partition* partition) {
 }
 
 // A request and its response name a topic in the same form, while its Topic may change between them.
-const Write* Partitions::find_write(const ProduceAnswered& answer) {
+[[gnu::always_inline]] inline const Write* Partitions::find_write(const ProduceAnswered& answer) {
   Writes* const writes = traffic_.exchange != nullptr ? writes_.find(*traffic_.exchange) : nullptr;
   if (writes == nullptr || writes->all.empty()) return nullptr;
   const auto key_of = [by_id = answer.topic.id != nullptr](const Write* write) {
@@ -146,7 +154,7 @@ void Partitions::on_batch(const BatchSeen& seen) {
       seen.via == Via::produce && request != nullptr ? get(seen.topic, seen.partition) : nullptr;
   if (partition == nullptr) return;
   const std::int64_t records = std::max(seen.batch.count, 1);
-  const Write* const sent = add_write(partition);
+  const Write* const sent = write_to(partition);
   const bool may_be_resent =
       seen.sequence == Sequence::repeated || seen.sequence == Sequence::changed || seen.sequence == Sequence::behind;
   if (sent != nullptr && sent->records == 0) {

@@ -107,10 +107,10 @@ class Partitions final : public Part,
   explicit Partitions(Model& model);
 
   /// The partition that the current message refers to. Null beyond the limit.
-  const Partition* of(const TopicRef& topic, std::int32_t number) { return get(topic, number); }
+  const Partition* of(const TopicRef& topic, std::int32_t number);
   [[nodiscard]] const Pool<Partition>& all() const noexcept { return partitions_; }
   /// For the current records field of a Produce request. Null if no response is expected, and beyond the limit.
-  const Write* write(const TopicRef& topic, std::int32_t number) { return add_write(get(topic, number)); }
+  const Write* write(const TopicRef& topic, std::int32_t number);
   /// Adds a batch to such a write. Saved series call it, since they count the batches that were sent separately.
   void add_batch(const Write& write, std::int64_t records, bool may_be_resent) noexcept {
     in_flight_.edit(write).records += records;
@@ -142,7 +142,8 @@ class Partitions final : public Part,
     bool sorted = false;
   };
 
-  const Write* add_write(const Partition* partition);
+  const Write* write_to(const Partition* partition);
+  const Write* add_write(const Exchange& request, const Partition* partition);
   const Write* find_write(const ProduceAnswered& answer);
   Partition* get(const TopicRef& topic, std::int32_t number);
   Partition* look_up(const Topic& topic, std::int32_t number);

@@ -22,7 +22,7 @@ Routing::Routing(Model& model)
       moved_(model),
       racks_(model),
       has_rack_(model) {
-  model.listen(this, &Routing::on_leader_seen, &Routing::on_appended, &Routing::on_fetched);
+  model.listen<&Routing::on_leader_seen, &Routing::on_appended, &Routing::on_fetched>(this);
 }
 
 void Routing::on_fetch_asked(const FetchAsked& fetch) {

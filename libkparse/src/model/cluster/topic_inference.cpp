@@ -41,7 +41,7 @@ TopicInference::TopicInference(Model& model)
       quota_(model.budget().rows(50'000)),
       trails_(model),
       partners_(model) {
-  model.listen(this, &TopicInference::on_sent, &TopicInference::on_appended);
+  model.listen<&TopicInference::on_sent, &TopicInference::on_appended>(this);
 }
 
 void TopicInference::expire(std::int64_t /*before_ns*/) {

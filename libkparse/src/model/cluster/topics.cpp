@@ -17,6 +17,13 @@ Registry& Topic::registry(Model& model) { return model.part<Topics>().topics_; }
 Topics::Topics(Model& model)
     : cluster_(model.cluster()), traffic_(model.part<Connections>()), topics_(model, "topics", 100'000) {}
 
+const Topic* Topics::look_up(const TopicRef& topic) {
+  const Topic*& recent = recent_[cache_place(topic, recent_bits)];
+  if (recent == nullptr || !is(*recent, topic)) recent = topic.id != nullptr ? by_id(topic) : by_name(topic.name);
+  if (recent != nullptr) recent->seen_ns = traffic_.now.time_ns;
+  return last_[topic.id != nullptr ? 1 : 0] = recent;
+}
+
 Topic* Topics::find_name(std::string_view name, std::uint32_t cluster) {
   const Index& names = names_[cluster];
   const auto found = names.find(kept_name(name));
@@ -130,6 +137,7 @@ void Topics::on_error(const ErrorSeen& error) {
 
 void Topics::expire(std::int64_t before_ns) {
   recent_ = {};
+  last_ = {};
   topics_.expire(before_ns, [this](const Topic& topic) {
     const auto erase_from = [&topic](Index& ids) {
       if (const auto own = ids.find(wire_form(topic.ref())); own != ids.end() && own->second == &topic) ids.erase(own);

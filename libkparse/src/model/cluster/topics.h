@@ -63,11 +63,11 @@ class Topics final : public Part, public Channels<TopicsJoined, TopicInferred, F
   explicit Topics(Model& model);
 
   /// The topic that the current message refers to. Null beyond the limit. It may emit TopicsJoined.
-  const Topic* of(const TopicRef& topic) {
-    const Topic*& recent = recent_[cache_place(topic, recent_bits)];
-    if (recent == nullptr || !is(*recent, topic)) recent = topic.id != nullptr ? by_id(topic) : by_name(topic.name);
-    if (recent != nullptr) recent->seen_ns = traffic_.now.time_ns;
-    return recent;
+  [[gnu::always_inline]] const Topic* of(const TopicRef& topic) {
+    const Topic* const last = last_[topic.id != nullptr ? 1 : 0];
+    if (last == nullptr || !is(*last, topic)) return look_up(topic);
+    last->seen_ns = traffic_.now.time_ns;
+    return last;
   }
   [[nodiscard]] const Pool<Topic>& all() const noexcept { return topics_; }
   /// Call it before results are taken. It applies the names that the Cluster has from messages that a filter hid.
@@ -88,10 +88,11 @@ class Topics final : public Part, public Channels<TopicsJoined, TopicInferred, F
 
   [[nodiscard, gnu::always_inline]] bool is(const Topic& known, const TopicRef& topic) const noexcept {
     if (topic.id == nullptr)
-      return known.owns_name && same_name(known.name, topic.name) && known.cluster == traffic_.cluster();
+      return known.owns_name && same_text(known.name, topic.name) && known.cluster == traffic_.cluster();
     return known.has_id && same_id(known.id.data(), topic.id) && (topic.name.empty() || !known.name.empty()) &&
            known.cluster == traffic_.cluster();
   }
+  const Topic* look_up(const TopicRef& topic);
   Topic* by_id(const TopicRef& topic);
   Topic* by_name(std::string_view name);
   Topic* find_name(std::string_view name, std::uint32_t cluster);
@@ -104,6 +105,7 @@ class Topics final : public Part, public Channels<TopicsJoined, TopicInferred, F
   std::map<std::uint32_t, Index> twins_;  ///< By cluster: those whose id another cluster has too, as a clone does.
   std::map<std::uint32_t, Index> names_;  ///< By cluster.
   std::array<const Topic*, 1U << recent_bits> recent_{};
+  std::array<const Topic*, 2> last_{};  ///< Found by name and by id. Each event of a message asks for the same.
 };
 
 }  // namespace kparse::model

@@ -28,8 +28,8 @@ Assignments::Assignments(Model& model)
       members_(model),
       described_(model),
       claims_(model) {
-  model.listen(this, &Assignments::on_group_response, &Assignments::on_departed, &Assignments::on_committed,
-               &Assignments::on_partitions_joined);
+  model.listen<&Assignments::on_group_response, &Assignments::on_departed, &Assignments::on_committed,
+               &Assignments::on_partitions_joined>(this);
   model.add_limit("owners of partitions", quota_);
 }
 

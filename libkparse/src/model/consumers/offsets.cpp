@@ -35,7 +35,7 @@ Offsets::Offsets(Model& model)
       sweeps_(model, "groups that read one partition"),
       by_group_(model),
       by_partition_(model) {
-  model.listen(this, &Offsets::on_group_response, &Offsets::on_end_moved, &Offsets::on_partitions_joined);
+  model.listen<&Offsets::on_group_response, &Offsets::on_end_moved, &Offsets::on_partitions_joined>(this);
 }
 
 std::optional<std::int64_t> Offsets::lag_of(const Group& group) const noexcept {

@@ -23,7 +23,7 @@ Readers::Readers(Model& model)
       progress_(model, "readers of partitions", 300'000),
       out_of_range_(model, "offsets out of range") {
   model.add_limit("a Fetch request's partitions", listed_quota_);
-  model.listen(this, &Readers::on_fetched, &Readers::join);
+  model.listen<&Readers::on_fetched, &Readers::join>(this);
 }
 
 const Reader* Readers::find(const TopicRef& topic, std::int32_t number) {

@@ -63,7 +63,9 @@ class Registry {
 
  private:
   friend class SlotBase;
-  std::vector<SlotBase*> slots_;
+  static constexpr std::size_t bits = 64;
+  std::array<SlotBase*, bits> slots_{};  ///< For each bit of Entity::slots, a list of the slots that have it.
+  std::size_t count_ = 0;
 };
 
 class SlotBase {
@@ -75,13 +77,22 @@ class SlotBase {
   SlotBase(const SlotBase& other);
   virtual ~SlotBase();
   void mark(const Entity& entity) const noexcept { entity.slots |= bit_; }
+  /// Makes `pages_` long enough for this number.
+  void add_page_numbers(std::size_t number);
+
+  /// Slot owns them. They have no type here, since a vector for each of several hundred types is slow to compile.
+  std::vector<void*> pages_;
+  std::uint32_t page_count_ = 0;  ///< The size of `pages_`, which takes half of a lookup's time to compute.
 
  private:
   friend class Registry;
   virtual void clear(std::uint32_t index) noexcept = 0;
 
+  [[nodiscard]] SlotBase*& link_to(const SlotBase* slot) const noexcept;
+
   Registry& registry_;
   std::uint64_t bit_;  ///< Several slots may share one.
+  SlotBase* next_ = nullptr;
 };
 
 /// A listener's own value for each entity of type E. It is freed with the entity, and keeps its address until then.
@@ -90,8 +101,12 @@ class Slot final : SlotBase {
  public:
   explicit Slot(Model& model) : SlotBase(E::registry(model)) {}
   explicit Slot(Registry& registry) : SlotBase(registry) {}
-  Slot(const Slot& other) : SlotBase(other) {
-    for (const auto& page : other.pages_) pages_.push_back(page ? std::make_unique<Page>(*page) : nullptr);
+  Slot(const Slot& other) : Slot(static_cast<const SlotBase&>(other)) {
+    for (std::size_t n = 0; n < page_count_; ++n)
+      if (const Page* const page = other.page_at(n)) pages_[n] = new Page(*page);
+  }
+  ~Slot() override {
+    for (std::size_t n = 0; n < page_count_; ++n) free_page(n);
   }
 
   /// Adds a default value if the entity has none.
@@ -109,9 +124,9 @@ class Slot final : SlotBase {
   /// Calls f(entity, value) for each value, by index. `f` must not add one.
   template <class F>
   void each(const F& f) {
-    for (const auto& page : pages_) {
-      for (std::size_t i = 0; i < per_page && page; ++i)
-        if (Cell& cell = (*page)[i]; cell.entity != nullptr) f(*cell.entity, cell.value);
+    for (std::size_t n = 0; n < page_count_; ++n) {
+      for (std::size_t i = 0; i < per_page && page_at(n) != nullptr; ++i)
+        if (Cell& cell = page_at(n)->cells[i]; cell.entity != nullptr) f(*cell.entity, cell.value);
     }
   }
   template <class F>
@@ -139,17 +154,26 @@ class Slot final : SlotBase {
   };
   /// An allocation of its own would cost a small value more than its size.
   static constexpr std::size_t per_page = sizeof(Cell) <= 80 ? 8 : 1;
-  using Page = std::array<Cell, per_page>;
+  struct Page {
+    Cell cells[per_page];
+  };
 
+  /// After it, the destructor frees the pages of a copy that fails.
+  explicit Slot(const SlotBase& other) : SlotBase(other) {}
+
+  [[nodiscard]] Page* page_at(std::size_t number) const noexcept { return static_cast<Page*>(pages_[number]); }
+  [[gnu::noinline]] void free_page(std::size_t number) noexcept {
+    delete static_cast<Page*>(std::exchange(pages_[number], nullptr));
+  }
   [[nodiscard]] Cell* cell_at(std::uint32_t index) noexcept {
-    Page* const page = index / per_page < pages_.size() ? pages_[index / per_page].get() : nullptr;
-    return page != nullptr ? &(*page)[index % per_page] : nullptr;
+    Page* const page = index / per_page < page_count_ ? page_at(index / per_page) : nullptr;
+    return page != nullptr ? &page->cells[index % per_page] : nullptr;
   }
   [[gnu::noinline]] T& add(const E& entity) {
     const std::size_t number = entity.index / per_page;
-    if (number >= pages_.size()) pages_.resize(number + 1);
-    if (!pages_[number]) pages_[number] = std::make_unique<Page>();
-    Cell& cell = (*pages_[number])[entity.index % per_page];
+    if (number >= page_count_) add_page_numbers(number);
+    if (pages_[number] == nullptr) pages_[number] = new Page();
+    Cell& cell = page_at(number)->cells[entity.index % per_page];
     cell.entity = &entity;
     mark(entity);
     return cell.value;
@@ -157,14 +181,12 @@ class Slot final : SlotBase {
   void clear(std::uint32_t index) noexcept override {
     constexpr std::uint32_t max_kept = 4'096;
     Cell* const cell = cell_at(index);
-    if (cell == nullptr) return;
-    auto& page = pages_[index / per_page];
-    const auto is_in_use = [cell](const Cell& other) { return &other != cell && other.entity != nullptr; };
-    if ((E::short_lived && index < max_kept) || std::ranges::any_of(*page, is_in_use)) return cell->recycle();
-    page.reset();
+    if (cell == nullptr || cell->entity == nullptr) return;
+    if (E::short_lived && index < max_kept) return cell->recycle();
+    for (const Cell& other : page_at(index / per_page)->cells)
+      if (&other != cell && other.entity != nullptr) return cell->recycle();
+    free_page(index / per_page);
   }
-
-  std::vector<std::unique_ptr<Page>> pages_;
 };
 
 /// Owns the entities of one kind. They keep their addresses.

@@ -63,8 +63,8 @@ Failures::Failures(Model& model)
       transactions_(model),
       log_starts_(model),
       members_(model) {
-  model.listen(this, &Failures::on_txn_request, &Failures::on_txn_response, &Failures::on_writing,
-               &Failures::on_written, &Failures::on_sent, &Failures::on_group_response);
+  model.listen<&Failures::on_txn_request, &Failures::on_txn_response, &Failures::on_writing, &Failures::on_written,
+               &Failures::on_sent, &Failures::on_group_response>(this);
 }
 
 Failure Failures::of_error(std::int16_t code, const Topic* topic, std::int32_t partition) const {

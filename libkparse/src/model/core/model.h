@@ -8,6 +8,7 @@
 #include <functional>
 #include <memory>
 #include <string_view>
+#include <typeinfo>
 #include <vector>
 
 #include "kparse/cluster.h"
@@ -25,20 +26,37 @@ class Part : public Observer {
   virtual void expire(std::int64_t /*before_ns*/) {}
 };
 
+/// A member function of an object. It is no std::function, which is slower to call and to compile.
+struct Subscription {
+  void* listener;
+  void (*call)(void* listener, const void* record);
+};
+
+/// The record that a listener's member function takes.
+template <class Listener, class Record>
+Record* record_taken_by(void (Listener::*function)(const Record&));
+template <auto function>
+using RecordOf = std::remove_pointer_t<decltype(record_taken_by(function))>;
+
 /// Passes one kind of record to its listeners. A record is valid during the call, and names its part as `Source`.
 template <class Record>
 class Channel {
  public:
-  void connect(std::function<void(const Record&)> listener) { listeners_.push_back(std::move(listener)); }
+  template <auto function, class Listener>
+  void connect(Listener* listener) {
+    listeners_.push_back({listener, [](void* object, const void* record) {
+                            (static_cast<Listener*>(object)->*function)(*static_cast<const Record*>(record));
+                          }});
+  }
 
  protected:
   [[nodiscard]] bool has_listeners() const noexcept { return !listeners_.empty(); }
   void emit(const Record& record) const {
-    for (const auto& listener : listeners_) listener(record);
+    for (const Subscription& one : listeners_) one.call(one.listener, &record);
   }
 
  private:
-  std::vector<std::function<void(const Record&)>> listeners_;
+  std::vector<Subscription> listeners_;
 };
 
 template <class... Records>
@@ -65,8 +83,8 @@ class Model {
   /// Builds the part if there is none yet.
   template <class P>
   P& part() {
-    for (const auto& known : parts_)
-      if (P* const found = dynamic_cast<P*>(known.get())) return *found;
+    static_assert(std::is_final_v<P>);
+    if (Part* const found = find_part(typeid(P))) return static_cast<P&>(*found);
     auto built = std::make_unique<P>(*this);
     P& added = *built;
     parts_.push_back(std::move(built));
@@ -75,9 +93,9 @@ class Model {
   }
 
   /// Calls each of these member functions with the records that it takes, after their part has been updated.
-  template <class Listener, class... Records>
-  void listen(Listener* listener, void (Listener::*... functions)(const Records&)) {
-    (connect(listener, functions), ...);
+  template <auto... functions, class Listener>
+  void listen(Listener* listener) {
+    (connect<functions>(listener), ...);
   }
 
   /// For code that needs the messages themselves.
@@ -110,10 +128,11 @@ class Model {
     for (const Limit& table : limits_) rows += table.quota->remaining();
     return rows;
   }
-  template <class Listener, class Record>
-  void connect(Listener* listener, void (Listener::*function)(const Record&)) {
-    Channel<Record>& channel = part<typename Record::Source>();
-    channel.connect([listener, function](const Record& record) { (listener->*function)(record); });
+  [[nodiscard]] Part* find_part(const std::type_info& type) const noexcept;
+  template <auto function, class Listener>
+  void connect(Listener* listener) {
+    Channel<RecordOf<function>>& channel = part<typename RecordOf<function>::Source>();
+    channel.template connect<function>(listener);
   }
 
   const Cluster& cluster_;

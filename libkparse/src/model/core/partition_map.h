@@ -30,7 +30,7 @@ class PartitionMap {
   PartitionMap(Model& model, std::string_view name, std::size_t rows = 100'000)
       : traffic_(model.part<Connections>()), quota_(model.budget().rows(rows)), rows_(model) {
     model.add_limit(name, quota_);
-    model.listen(this, &PartitionMap::join, &PartitionMap::expire);
+    model.listen<&PartitionMap::join, &PartitionMap::expire>(this);
   }
   PartitionMap(const PartitionMap&) = delete;
   PartitionMap& operator=(const PartitionMap&) = delete;

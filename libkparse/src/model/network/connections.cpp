@@ -152,7 +152,7 @@ void Connections::on_segment(const ConversationInfo& c, const SegmentSeen& segme
   tcp_.add(enter(c), segment, now, brokers_.servers_);
 }
 
-void Connections::release_exchange() noexcept {
+[[gnu::always_inline]] inline void Connections::release_exchange() noexcept {
   if (std::exchange(exchange_ends_, false)) exchanges_.remove(*exchange);
   exchange = nullptr;
   outcome = {};
@@ -315,10 +315,10 @@ void Connections::on_principal(const PrincipalSeen& principal) {
 void Connections::end_request(const ConversationInfo& /*c*/, const Request& request, const Error& /*error*/) {
   if (exchange == nullptr) return;
   if (!connection->works) note_work(connections_.edit(*connection), request);
-  emit(Requested{origin(), *exchange});
+  if (Channel<Requested>::has_listeners()) emit(Requested{origin(), *exchange});
 }
 
-void Connections::take(Connection& from, std::uint64_t serial, bool answered) {
+[[gnu::always_inline]] inline void Connections::take(Connection& from, std::uint64_t serial, bool answered) {
   const auto awaited = from.outstanding.awaited();
   if (answered && !awaited.empty() && awaited.front()->serial < serial) {
     from.first_sure = std::max(from.first_sure, serial);
@@ -378,6 +378,7 @@ void Connections::on_throttle(std::int32_t ms) {
 }
 
 void Connections::end_response(const ConversationInfo& /*c*/, const Response& response, const Error& error) {
+  if (!Channel<Responded>::has_listeners()) return;
   emit(Responded{origin(), outcome, exchange, first, overdue_ns(), response.api_key, response.timed(), !error});
 }
 

@@ -25,9 +25,9 @@ class Estimates final : public Part, public Channels<Requested, Responded, NoRes
   explicit Estimates(Model& model);
 
   /// As Model::listen(), for estimated records.
-  template <class Listener, class... Records>
-  void listen(Listener* listener, void (Listener::*... functions)(const Records&)) {
-    (connect_to(listener, functions), ...);
+  template <auto... functions, class Listener>
+  void listen(Listener* listener) {
+    (Channel<RecordOf<functions>>::template connect<functions>(listener), ...);
   }
   /// Passes on what the open connections would add if they closed now.
   void each_unfinished(const std::function<void(const Estimated&)>& listener) const;
@@ -43,10 +43,6 @@ class Estimates final : public Part, public Channels<Requested, Responded, NoRes
     bool broker = false;
   };
 
-  template <class Listener, class Record>
-  void connect_to(Listener* listener, void (Listener::*function)(const Record&)) {
-    Channel<Record>::connect([listener, function](const Record& record) { (listener->*function)(record); });
-  }
   void recognise_broker(Connection& on, State& state);
   void add_gap(Connection& on, Side from, const Stamp& at);
   void add_request(Connection& on, State& state, const TlsRecordSeen& record);

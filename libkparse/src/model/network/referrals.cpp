@@ -80,7 +80,7 @@ Referrals::Referrals(Model& model)
       reached_quota_(model.budget().rows(max_destinations)) {
   model.add_limit("unreachable servers", failure_quota_);
   model.add_limit("reachable servers", reached_quota_);
-  model.listen(this, &Referrals::on_advertised, &Referrals::on_closed);
+  model.listen<&Referrals::on_advertised, &Referrals::on_closed>(this);
 }
 
 void Referrals::expire(std::int64_t before_ns) {
@@ -125,7 +125,7 @@ void Referrals::on_leader(const LeaderTold& leader) {
 
 void Referrals::on_coordinator(const CoordinatorTold& coordinator) { count_lookup(coordinator.node, true); }
 
-void Referrals::count_lookup(std::int32_t broker, bool coordinator) {
+[[gnu::always_inline]] inline void Referrals::count_lookup(std::int32_t broker, bool coordinator) {
   const Connection& on = *traffic_.connection;
   // Without segments, as under a filter, neither the client's work nor its other connections need be there.
   if (on.from == nullptr || (on.from->works & cluster_bits(on.to)) != 0 || !on.segments || traffic_.outcome.error != 0)

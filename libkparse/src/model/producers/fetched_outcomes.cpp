@@ -10,7 +10,7 @@ FetchedOutcomes::FetchedOutcomes(Model& model)
       partitions_(model.part<Partitions>()),
       readings_(model),
       max_followed_(model.budget().rows(50'000)) {
-  model.listen(this, &FetchedOutcomes::on_fetched, &FetchedOutcomes::on_closed);
+  model.listen<&FetchedOutcomes::on_fetched, &FetchedOutcomes::on_closed>(this);
 }
 
 void FetchedOutcomes::forget(const Connection& on) {

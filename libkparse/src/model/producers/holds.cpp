@@ -22,7 +22,7 @@ Holds::Holds(Model& model)
       holds_(model, "partitions with open transactions", 100'000),
       by_partition_(model) {
   model.add_limit("servers that hold back one partition", server_quota_);
-  model.listen(this, &Holds::on_fetched, &Holds::join);
+  model.listen<&Holds::on_fetched, &Holds::join>(this);
 }
 
 const Hold* Holds::find(const Partition& partition, std::int64_t offset) const noexcept {

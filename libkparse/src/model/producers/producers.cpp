@@ -22,7 +22,7 @@ Producers::Producers(Model& model)
       waits_(model),
       refusals_(model) {
   model.add_limit("waiting transactions of a connection", wait_quota_);
-  model.listen(this, &Producers::on_appended);
+  model.listen<&Producers::on_appended>(this);
 }
 
 std::string Producers::key(std::string_view name) const {
@@ -99,7 +99,8 @@ void Producers::on_transactional_id(std::string_view name) {
 }
 
 void Producers::on_appended(const Appended& appended) {
-  follow_wait(&appended.partition, appended.error);
+  if (appended.error != 0 || waits_.find(appended.connection) != nullptr)
+    follow_wait(&appended.partition, appended.error);
   if (appended.error != 0 || refusals_.find(appended.connection) != nullptr) follow_refusals(appended);
   if (const TransactionalId* const id = writer(); id != nullptr && appended.base_offset >= 0)
     emit(TxnWritten{{traffic_.origin(), *id}, appended.partition, appended.base_offset});

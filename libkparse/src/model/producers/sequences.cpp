@@ -43,7 +43,7 @@ Sequences::Sequences(Model& model)
       stream_quota_(model.budget().rows(200'000)) {
   model.add_limit("producers of a partition", stream_quota_);
   model.add_limit("doubtful sequences of a connection", doubt_quota_);
-  model.listen(this, &Sequences::on_granted, &Sequences::on_sent, &Sequences::on_appended);
+  model.listen<&Sequences::on_granted, &Sequences::on_sent, &Sequences::on_appended>(this);
 }
 
 // A producer that nothing holds has no batch in flight.

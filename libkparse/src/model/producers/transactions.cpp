@@ -20,8 +20,9 @@ Transactions::Transactions(Model& model)
       loose_quota_(max_kept_) {
   model.add_limit("partitions of open transactions", open_quota_);
   model.add_limit("transactional writes without an outcome", loose_quota_);
-  model.listen(this, &Transactions::on_closed, &Transactions::on_requested, &Transactions::on_responded,
-               &Transactions::on_sent, &Transactions::on_appended, &Transactions::on_outcome, &Transactions::join);
+  model.listen<&Transactions::on_closed, &Transactions::on_requested, &Transactions::on_responded,
+               &Transactions::on_sent, &Transactions::on_appended, &Transactions::on_outcome, &Transactions::join>(
+      this);
 }
 
 // Undecided writes would keep their partitions and clients from expiring.

@@ -44,7 +44,8 @@ void BatchPass::record(const Batch&, const Record& r) noexcept {
 void BatchPass::end_batch(const Batch& b, const Error&) noexcept try {
   if (!b.readable || heard_ || no_memory_) return;
   Sequence sequence = Sequence::none;
-  if (seen_->via == Via::produce) sequence = producers_.follow(seen_->topic, seen_->partition, b, client_);
+  if (seen_->via == Via::produce && b.producer_id >= 0)
+    sequence = producers_.follow(seen_->topic, seen_->partition, b, Producers::client_of(*conversation_, *request_));
   observer_.on_batch({.via = seen_->via,
                       .topic = seen_->topic,
                       .partition = seen_->partition,

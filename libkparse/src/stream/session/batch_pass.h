@@ -18,7 +18,11 @@ class BatchPass final : public RecordListener {
       : observer_(observer), producers_(producers), scratch_(scratch) {}
 
   /// The records that follow are those of this Produce request.
-  void produced_by(const ConversationInfo& c, const Request& r) noexcept { client_ = Producers::client_of(c, r); }
+  /// Both must last until end().
+  void produced_by(const ConversationInfo& c, const Request& r) noexcept {
+    conversation_ = &c;
+    request_ = &r;
+  }
   /// What follows is about this field, which must last until end().
   void begin(const RecordsSeen&) noexcept;
   void end();
@@ -34,7 +38,8 @@ class BatchPass final : public RecordListener {
   Producers& producers_;
   Scratch& scratch_;
   const RecordsSeen* seen_ = nullptr;
-  std::uint64_t client_ = 0;
+  const ConversationInfo* conversation_ = nullptr;
+  const Request* request_ = nullptr;
   bool heard_ = false;
   std::int16_t control_type_ = -1;  ///< of the first record
   std::uint64_t records_ = 0;       ///< of the batches before

@@ -110,13 +110,13 @@ const Cluster::Advertised* Cluster::advertised(std::string_view server, std::int
 void Cluster::learn_advertised(std::string_view server, std::int16_t api_key, const Advertised& told) noexcept {
   constexpr std::size_t most_servers = 1024, most_apis = 1024;
   try {
-    auto it = state_->advertised_.find(server);
-    if (it == state_->advertised_.end()) {
-      if (state_->advertised_.size() >= most_servers) {
+    auto*& it = state_->last_advertiser_;
+    if (it == nullptr || !same_text(it->first, server)) {
+      if (state_->advertised_.size() >= most_servers && !state_->advertised_.contains(server)) {
         ++left_out_;
         return;
       }
-      it = state_->advertised_.try_emplace(std::string(server)).first;
+      it = &*state_->advertised_.try_emplace(std::string(server)).first;
     }
     if (it->second.size() >= most_apis && !it->second.contains(api_key)) {
       ++left_out_;

@@ -101,6 +101,7 @@ class ClusterState {
   friend class Cluster;
   Leaders by_id_, by_name_;
   std::map<std::string, std::unordered_map<std::int16_t, Cluster::Advertised>, std::less<>> advertised_;
+  decltype(advertised_)::value_type* last_advertiser_ = nullptr;  ///< A response lists some 70 APIs of one server.
 };
 
 }  // namespace kparse

@@ -42,7 +42,7 @@ using signals::Timeouts;
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_reached, &Watcher::on_side_closed, &Watcher::on_reply);
+    model.listen<&Watcher::on_reached, &Watcher::on_side_closed, &Watcher::on_reply>(this);
   }
 
   void add_unfinished(Log& copy) const override {

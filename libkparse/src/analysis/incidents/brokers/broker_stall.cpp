@@ -41,9 +41,9 @@ constexpr SignalType<Silence> silent{"silent", 0, 2 * second};
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_request, &Watcher::on_no_response, &Watcher::on_silence_ended, &Watcher::on_window,
-                 &Watcher::on_missed, &Watcher::on_closed);
-    model.part<model::Estimates>().listen(this, &Watcher::on_request, &Watcher::on_no_response, &Watcher::on_missed);
+    model.listen<&Watcher::on_request, &Watcher::on_no_response, &Watcher::on_silence_ended, &Watcher::on_window,
+                 &Watcher::on_missed, &Watcher::on_closed>(this);
+    model.part<model::Estimates>().listen<&Watcher::on_request, &Watcher::on_no_response, &Watcher::on_missed>(this);
   }
 
   void add_unfinished(Log& copy) const override {

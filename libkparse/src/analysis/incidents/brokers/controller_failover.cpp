@@ -18,7 +18,7 @@ constexpr SignalType<Term> controlling{"controlling", 3 * second};
 
 class Watcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_response); }
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_response>(this); }
 
   // Only the active controller accepts heartbeats, and serves the metadata log.
   void on_response(const model::Responded& r) {

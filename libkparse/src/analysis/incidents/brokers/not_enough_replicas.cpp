@@ -23,7 +23,7 @@ constexpr SignalType<FailedWrites> rejecting{"too-few-replicas", short_lull, 1};
 
 class Watcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_failed); }
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_failed>(this); }
 
   void on_failed(const model::Failed& f) {
     if (f.code != error_code::not_enough_replicas && f.code != error_code::not_enough_replicas_after_append) return;

@@ -22,7 +22,7 @@ using signals::Pauses, signals::pausing;
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_side_closed, &Watcher::on_fetched);
+    model.listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_side_closed, &Watcher::on_fetched>(this);
   }
 
   void add_unfinished(Log& copy) const override {

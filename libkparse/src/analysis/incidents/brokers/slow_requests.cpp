@@ -28,8 +28,8 @@ using signals::LateRequests;
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_response, &Watcher::on_no_response);
-    model.part<model::Estimates>().listen(this, &Watcher::on_response, &Watcher::on_no_response);
+    model.listen<&Watcher::on_response, &Watcher::on_no_response>(this);
+    model.part<model::Estimates>().listen<&Watcher::on_response, &Watcher::on_no_response>(this);
   }
 
   void on_response(const model::Responded& r) {

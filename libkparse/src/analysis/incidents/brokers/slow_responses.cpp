@@ -36,8 +36,8 @@ constexpr Gauge::Scale writer_scale{nullptr, slow_writes, 2 * slow_response, 2 *
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_response);
-    model.part<model::Estimates>().listen(this, &Watcher::on_response);
+    model.listen<&Watcher::on_response>(this);
+    model.part<model::Estimates>().listen<&Watcher::on_response>(this);
   }
 
   void add_unfinished(Log& copy) const override {

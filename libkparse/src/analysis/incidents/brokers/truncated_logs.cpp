@@ -31,7 +31,7 @@ struct Election {
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_appended, &Watcher::on_fetched, &Watcher::on_leader);
+    model.listen<&Watcher::on_appended, &Watcher::on_fetched, &Watcher::on_leader>(this);
   }
 
  private:

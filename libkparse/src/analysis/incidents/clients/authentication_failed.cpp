@@ -32,7 +32,7 @@ constexpr SignalType<Drops> dropped{"authentication-dropped", 60 * second, 1};
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_rejected, &Watcher::on_closed);
+    model.listen<&Watcher::on_rejected, &Watcher::on_closed>(this);
   }
 
  private:

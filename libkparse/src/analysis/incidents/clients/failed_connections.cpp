@@ -31,7 +31,7 @@ constexpr SignalType<FailureSample> close_facts{"close-facts", signals::failed_c
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_no_response, &Watcher::on_closed);
+    model.listen<&Watcher::on_no_response, &Watcher::on_closed>(this);
   }
 
  private:

@@ -46,8 +46,8 @@ class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.add_limit("requests that are being retried", quota_);
-    model.listen(this, &Watcher::on_failed, &Watcher::on_response, &Watcher::on_appended, &Watcher::on_fetched,
-                 &Watcher::on_leader, &Watcher::on_group_response, &Watcher::on_committed, &Watcher::on_missed);
+    model.listen<&Watcher::on_failed, &Watcher::on_response, &Watcher::on_appended, &Watcher::on_fetched,
+                 &Watcher::on_leader, &Watcher::on_group_response, &Watcher::on_committed, &Watcher::on_missed>(this);
   }
 
   void expire(std::int64_t /*before_ns*/) override { remove_old(); }

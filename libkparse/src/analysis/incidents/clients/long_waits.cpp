@@ -24,7 +24,7 @@ constexpr SignalType<Waits> waiting{"waiting", short_lull, least_total};
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_response, &Watcher::on_no_response);
+    model.listen<&Watcher::on_response, &Watcher::on_no_response>(this);
   }
 
   void add_unfinished(Log& copy) const override {

@@ -29,7 +29,7 @@ constexpr SignalType<Throttles> throttling{"throttling", short_lull, second};
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_appended, &Watcher::on_fetched, &Watcher::on_response);
+    model.listen<&Watcher::on_appended, &Watcher::on_fetched, &Watcher::on_response>(this);
   }
 
   void on_appended(const model::Appended& appended) { topic_ = appended.partition.topic; }

@@ -39,7 +39,7 @@ constexpr SignalType<Storm> connecting{"connection-storm", 3 * second, 100},
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_side_closed);
+    model.listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_side_closed>(this);
     model.part<model::Estimates>();
   }
 

@@ -11,9 +11,9 @@ namespace {
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_served,
-                 &Watcher::on_missed, &Watcher::on_closed);
-    model.part<model::Estimates>().listen(this, &Watcher::on_estimated);
+    model.listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_served,
+                 &Watcher::on_missed, &Watcher::on_closed>(this);
+    model.part<model::Estimates>().listen<&Watcher::on_estimated>(this);
   }
 
   void add_unfinished(Log& copy) const override {

@@ -27,7 +27,7 @@ class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.part<model::Routing>();
-    model.listen(this, &Watcher::on_identified, &Watcher::on_checked);
+    model.listen<&Watcher::on_identified, &Watcher::on_checked>(this);
   }
 
   void add_unfinished(Log& copy) const override {

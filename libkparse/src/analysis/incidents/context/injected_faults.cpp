@@ -26,7 +26,7 @@ using Effects = model::ProxyEffects;
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_fault, &Watcher::on_response, &Watcher::on_no_response);
+    model.listen<&Watcher::on_fault, &Watcher::on_response, &Watcher::on_no_response>(this);
   }
 
  private:

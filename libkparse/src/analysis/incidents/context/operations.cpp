@@ -28,7 +28,7 @@ constexpr SignalType<Requests> leader_moved{"leader-moved", electing.join_ns, IN
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_requested, &Watcher::on_failed);
+    model.listen<&Watcher::on_requested, &Watcher::on_failed>(this);
   }
 
  private:
@@ -59,7 +59,7 @@ class Watcher final : public Tracker {
 
 class LeaderWatcher final : public Tracker {
  public:
-  LeaderWatcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &LeaderWatcher::on_leader); }
+  LeaderWatcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&LeaderWatcher::on_leader>(this); }
 
  private:
   void on_leader(const model::LeaderSeen& r) {

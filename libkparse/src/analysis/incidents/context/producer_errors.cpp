@@ -10,7 +10,7 @@ namespace {
 
 class Watcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_response); }
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_response>(this); }
 
  private:
   void on_response(const model::Responded& r) {

@@ -17,7 +17,7 @@ using signals::Timeouts;
 
 class Watcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_retransmitted); }
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_retransmitted>(this); }
 
  private:
   struct Counted {

@@ -37,7 +37,7 @@ class Watcher final : public Tracker {
             [this](const auto& r, const auto& /*partition*/, const auto& run) {
               if (!run.names_itself) on_takeover(r, run.leader, run.refusals);
             }) {
-    model.listen(this, &Watcher::on_checked, &Watcher::on_coordinator_denied);
+    model.listen<&Watcher::on_checked, &Watcher::on_coordinator_denied>(this);
   }
 
  private:

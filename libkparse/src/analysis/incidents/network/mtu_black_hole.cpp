@@ -9,7 +9,7 @@ namespace {
 
 class Watcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_closed); }
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_closed>(this); }
 
   void on_closed(const model::Closed& closed) { left_out_ += add(holes_, closed.connection); }
 

@@ -29,7 +29,7 @@ constexpr SignalType<LostSegments> losing{"losing", 8 * second, many_losses};
 
 class Watcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_data, &Watcher::on_loss); }
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_data, &Watcher::on_loss>(this); }
 
   void expire(std::int64_t before_ns) override { paths_.expire(before_ns); }
 

@@ -20,7 +20,7 @@ constexpr Gauge::Scale scale{&signals::quick_acks, signals::slow_acks, model::Tc
 
 class Watcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_round_trip); }
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_round_trip>(this); }
 
   void add_unfinished(Log& copy) const override {
     hosts_.each([&](const Host& host) { Gauge(host.gauge).end_window(copy, scale, {.host = host.key}); });

@@ -10,7 +10,7 @@ namespace {
 
 class Watcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_closed); }
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_closed>(this); }
 
   void add_unfinished(Log& copy) const override {
     seen_.open().each([&](const model::Connection& open) { add(copy, open); });

@@ -16,7 +16,7 @@ constexpr int overdue_factor = 2;  ///< Times the longest interval between commi
 class CommitWatcher final : public Tracker {
  public:
   CommitWatcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &CommitWatcher::on_committed, &CommitWatcher::on_lag);
+    model.listen<&CommitWatcher::on_committed, &CommitWatcher::on_lag>(this);
   }
 
   void add_unfinished(Log& copy) const override {

@@ -45,9 +45,9 @@ using signals::committing, signals::heartbeats, signals::leaving, signals::Recei
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_fetched,
-                 &Watcher::on_group_request, &Watcher::on_committed, &Watcher::on_side_closed);
-    model.part<model::Estimates>().listen(this, &Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response);
+    model.listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_fetched,
+                 &Watcher::on_group_request, &Watcher::on_committed, &Watcher::on_side_closed>(this);
+    model.part<model::Estimates>().listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response>(this);
   }
 
  private:

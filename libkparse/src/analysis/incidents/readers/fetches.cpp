@@ -69,7 +69,7 @@ class FetchWatcher final : public Tracker {
  public:
   FetchWatcher(Model& model, Log& log) : Tracker(model, log) {
     model.add_limit("clients that are behind at a server", quota_);
-    model.listen(this, &FetchWatcher::on_served, &FetchWatcher::on_window);
+    model.listen<&FetchWatcher::on_served, &FetchWatcher::on_window>(this);
   }
 
   // Count the fetchers again, since those of an expired client have gone with it.
@@ -209,7 +209,7 @@ class FetchWatcher final : public Tracker {
 class StarvationWatcher final : public Tracker {
  public:
   StarvationWatcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &StarvationWatcher::on_served, &StarvationWatcher::on_end_moved);
+    model.listen<&StarvationWatcher::on_served, &StarvationWatcher::on_end_moved>(this);
   }
 
  private:

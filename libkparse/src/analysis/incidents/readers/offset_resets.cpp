@@ -28,7 +28,7 @@ constexpr SignalType<Jumps> resets{"offset-resets", 60 * second, 1};
 class Watcher final : public Tracker, public Observer {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_reset, &Watcher::on_skipped, &Watcher::on_committed, &Watcher::on_served);
+    model.listen<&Watcher::on_reset, &Watcher::on_skipped, &Watcher::on_committed, &Watcher::on_served>(this);
     model.events().add(*this);
   }
 

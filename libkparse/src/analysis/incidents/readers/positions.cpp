@@ -24,7 +24,7 @@ Positions::Positions(Model& model, Log& log)
       positions_(model),
       growth_(model),
       asked_on_(model) {
-  model.listen(this, &Positions::on_settled, &Positions::on_appended, &Positions::on_end_moved, &Positions::on_joined);
+  model.listen<&Positions::on_settled, &Positions::on_appended, &Positions::on_end_moved, &Positions::on_joined>(this);
 }
 
 void Positions::on_end_moved(const model::EndMoved& moved) {

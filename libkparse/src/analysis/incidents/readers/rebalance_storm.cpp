@@ -32,7 +32,7 @@ constexpr SignalType<Flapping> flapping{"flapping", 2 * stable_time, 2};
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_request, &Watcher::on_response);
+    model.listen<&Watcher::on_request, &Watcher::on_response>(this);
   }
 
  private:

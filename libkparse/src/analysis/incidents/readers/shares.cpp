@@ -64,7 +64,7 @@ class ShareAgeWatcher final : public Tracker, public Observer {
  public:
   ShareAgeWatcher(Model& model, Log& log) : Tracker(model, log) {
     model.events().add(*this);
-    model.listen(this, &ShareAgeWatcher::on_response);
+    model.listen<&ShareAgeWatcher::on_response>(this);
   }
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::share | Wants::batches; }

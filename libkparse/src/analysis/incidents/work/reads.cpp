@@ -18,7 +18,7 @@ std::int64_t size_of(const auto& range) {
 class Watcher final : public Tracker, public Observer {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_served, &Watcher::on_nothing, &Watcher::on_closed);
+    model.listen<&Watcher::on_served, &Watcher::on_nothing, &Watcher::on_closed>(this);
     model.events().add(*this);
   }
 

@@ -15,8 +15,8 @@ using work::Account;
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_failed, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_lost,
-                 &Watcher::on_closed, &Watcher::on_described);
+    model.listen<&Watcher::on_failed, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_lost,
+                 &Watcher::on_closed, &Watcher::on_described>(this);
   }
 
   void expire(std::int64_t /*before_ns*/) override { ledger_.count_accounts(); }

@@ -15,7 +15,7 @@ struct ClientTrack {
 
 class Watcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen(this, &Watcher::on_ended); }
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_ended>(this); }
 
  private:
   void on_ended(const model::TxnEnded& ended) {

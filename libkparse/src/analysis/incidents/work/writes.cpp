@@ -16,7 +16,7 @@ constexpr std::int64_t longest_backoff = 3 * second;  ///< Then the client has g
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_appended, &Watcher::on_stored, &Watcher::on_no_response);
+    model.listen<&Watcher::on_appended, &Watcher::on_stored, &Watcher::on_no_response>(this);
   }
 
   void add_unfinished(Log& copy) const override {

@@ -25,7 +25,7 @@ class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.add_limit("producers that abort", quota_);
-    model.listen(this, &Watcher::on_ended, &Watcher::on_sent);
+    model.listen<&Watcher::on_ended, &Watcher::on_sent>(this);
   }
 
   void expire(std::int64_t before_ns) override {

@@ -42,7 +42,7 @@ constexpr SignalType<Skew> skewed{"skewed", 3 * second, 1'000};
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &Watcher::on_stored, &Watcher::on_fetched, &Watcher::on_joined);
+    model.listen<&Watcher::on_stored, &Watcher::on_fetched, &Watcher::on_joined>(this);
   }
 
  private:

@@ -58,7 +58,7 @@ void count(Log& log, const TrackOf<Lengths>& track, const Stamp& now, std::int64
 class HoldWatcher final : public Tracker {
  public:
   HoldWatcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &HoldWatcher::on_written, &HoldWatcher::on_hold, &HoldWatcher::on_hold_ended);
+    model.listen<&HoldWatcher::on_written, &HoldWatcher::on_hold, &HoldWatcher::on_hold_ended>(this);
   }
 
   void add_unfinished(Log& copy) const override {
@@ -156,7 +156,7 @@ class HoldWatcher final : public Tracker {
 class IdleWatcher final : public Tracker {
  public:
   IdleWatcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen(this, &IdleWatcher::on_writing, &IdleWatcher::on_written, &IdleWatcher::on_request);
+    model.listen<&IdleWatcher::on_writing, &IdleWatcher::on_written, &IdleWatcher::on_request>(this);
   }
 
   void add_unfinished(Log& copy) const override {

@@ -26,7 +26,7 @@ class SendRule : public Rule {
   SendRule(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) {
     // A little less, for rounding.
     model().part<model::Tcp>().report_pauses(static_cast<std::int64_t>(std::clamp(option(0), 0.0, 1e12) * 0.99e6));
-    model().listen(this, &SendRule::on_pause);
+    model().listen<&SendRule::on_pause>(this);
   }
 
   Hooks skips(Routine) const noexcept override { return these(Hook::begin_request, Hook::begin_response); }

@@ -10,7 +10,7 @@ StuckFetches::StuckFetches(model::Model& model, const LintOptions& options)
     : min_times_(values_of(options, *find_rule(rule)).front()),
       quota_(model.budget().rows(50'000)),
       places_(model, "stuck readers") {
-  model.listen(this, &StuckFetches::on_repeated);
+  model.listen<&StuckFetches::on_repeated>(this);
 }
 
 void StuckFetches::on_repeated(const model::FetchRepeated& repeat) {

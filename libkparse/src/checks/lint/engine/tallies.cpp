@@ -14,7 +14,7 @@ Usages::Usages(model::Model& model)
       usages_(model, "client and topic pairs", 200'000),
       by_topic_(model),
       by_client_(model) {
-  model.listen(this, &Usages::join);
+  model.listen<&Usages::join>(this);
 }
 
 Usage* Usages::touch(Usage*& usage, const model::Client* client, const model::Topic* topic) {

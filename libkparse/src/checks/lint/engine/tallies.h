@@ -87,7 +87,7 @@ template <class T>
 class Tallies {
  public:
   explicit Tallies(Rule& rule) : rule_(rule), usages_(rule.model().part<Usages>()), values_(rule.model()) {
-    rule.model().listen(this, &Tallies::join, &Tallies::expire);
+    rule.model().listen<&Tallies::join, &Tallies::expire>(this);
   }
   Tallies(const Tallies&) = delete;
   Tallies& operator=(const Tallies&) = delete;

@@ -22,9 +22,11 @@ class PartitionCounts {
   void add(const LeaderTold& leader) {
     if (leader.source != LeaderTold::Source::metadata || leader.partition < 0 || leader.partition >= max_partitions)
       return;
-    const std::uint64_t topic = text_hash(leader.topic.name);
     // A response lists the partitions of a topic together. A full table is asked again, to count what it leaves out.
-    if (response_ != desk_.responses() || topic_ != topic || room_.left_out() > 0) begin_topic(topic);
+    const std::string_view name = leader.topic.name;
+    if (response_ != desk_.responses() || name.data() != topic_.data() || name.size() != topic_.size() ||
+        room_.left_out() > 0)
+      begin_topic(name);
     for (Count* const count : current_)
       if (count != nullptr) count->partitions = std::max(count->partitions, leader.partition + 1);
   }
@@ -59,12 +61,12 @@ class PartitionCounts {
 
   using Counts = Bounded<std::uint64_t, Count>;
 
-  void begin_topic(std::uint64_t topic) {
-    const std::uint64_t server = text_hash(desk_.conn()->server());
+  [[gnu::noinline]] void begin_topic(std::string_view name) {
+    const std::uint64_t topic = text_hash(name), server = text_hash(desk_.conn()->server());
     current_ = {counts_.get(topic, room_), counts_.get(mixed(topic, client_hash(*desk_.conn())), room_),
                 counts_.get(mixed(topic, server), room_)};
     response_ = desk_.responses();
-    topic_ = topic;
+    topic_ = name;
     for (Count* const count : current_) {
       if (count == nullptr || count->response == response_) continue;
       *count = {.response = response_,
@@ -77,7 +79,8 @@ class PartitionCounts {
   const Desk& desk_;
   ExpiringRoom room_;
   Counts& counts_;  ///< Rules share it, since adding a partition of one response twice changes nothing.
-  std::uint64_t response_ = 0, topic_ = 0;
+  std::uint64_t response_ = 0;
+  std::string_view topic_;           ///< Its place in `response_`, and never read.
   std::array<Count*, 3> current_{};  ///< The counts of `topic_`. They are valid only during `response_`.
 };
 

@@ -33,7 +33,7 @@ class TooLargeRule : public Rule {
  public:
   TooLargeRule(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) {
     room_.same_as(family_.head().room_);
-    if (&family_.head() == this) model().listen(this, &TooLargeRule::on_appended, &TooLargeRule::on_joined);
+    if (&family_.head() == this) model().listen<&TooLargeRule::on_appended, &TooLargeRule::on_joined>(this);
   }
 
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch); }

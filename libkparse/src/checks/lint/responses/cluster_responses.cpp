@@ -179,7 +179,10 @@ void ClusterResponses::check_versions(const Response& response) {
 }
 
 void ClusterResponses::check_metadata(const Response& response, Bytes request) {
+  constexpr std::size_t least_partition_size = 14;
   Metadata metadata;
+  metadata.numbers.reserve(response.body.size() / least_partition_size);
+  metadata.leaders.reserve(metadata.numbers.capacity());
   if (walk(program(*response.api->response, response, response.body), response.body, metadata) || metadata.failed)
     return;
   check_brokers(metadata);

@@ -15,7 +15,7 @@ template <class Base = Rule>
 class GuaranteeRule : public Base {
  public:
   GuaranteeRule(Desk& desk, const RuleInfo& info, const double* options) : Base(desk, info, options) {
-    if (desk.trust().follow_history()) desk.model().listen(this, &GuaranteeRule::on_violation);
+    if (desk.trust().follow_history()) desk.model().listen<&GuaranteeRule::on_violation>(this);
   }
 
   void end_bad_batch(const RecordsSeen& /*field*/, const BatchFacts& /*facts*/, const Error& error) override {

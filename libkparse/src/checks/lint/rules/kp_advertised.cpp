@@ -16,7 +16,7 @@ using model::AddressFault, model::endpoint, model::Reach;
 class Advertised final : public Rule {
  public:
   Advertised(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &Advertised::on_unreachable);
+    model().listen<&Advertised::on_unreachable>(this);
   }
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }

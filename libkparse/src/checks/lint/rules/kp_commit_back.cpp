@@ -10,7 +10,7 @@ namespace {
 class CommitBack final : public Rule {
  public:
   CommitBack(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &CommitBack::on_committed);
+    model().listen<&CommitBack::on_committed>(this);
   }
 
   void on_committed(const model::Committed& c) {

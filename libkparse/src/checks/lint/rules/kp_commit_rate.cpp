@@ -19,7 +19,7 @@ constexpr std::size_t most_kept = 100'000;
 class CommitRate final : public Rule {
  public:
   CommitRate(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &CommitRate::on_committed);
+    model().listen<&CommitRate::on_committed>(this);
   }
 
   void on_committed(const model::Committed& c) {

@@ -20,8 +20,8 @@ constexpr std::uint64_t min_percent = 80;
 class CommitShort final : public Rule {
  public:
   CommitShort(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &CommitShort::on_served);
-    model().listen(this, &CommitShort::on_committed);
+    model().listen<&CommitShort::on_served>(this);
+    model().listen<&CommitShort::on_committed>(this);
   }
 
   void on_served(const model::ReaderServed& served) {

@@ -19,7 +19,7 @@ std::string key_of(CoordinatorTold::Of of, std::string_view key) {
 class CoordLoop final : public Rule {
  public:
   CoordLoop(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &CoordLoop::on_settled);
+    model().listen<&CoordLoop::on_settled>(this);
   }
 
   void on_coordinator(const CoordinatorTold& c) override {

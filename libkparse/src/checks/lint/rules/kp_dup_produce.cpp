@@ -53,7 +53,7 @@ std::uint64_t exact_hash(const Batch& b, std::int32_t partition) noexcept {
 class DupProduce final : public GuaranteeRule<AdvertisedRule> {
  public:
   DupProduce(Desk& desk, const RuleInfo& info, const double* values) : GuaranteeRule(desk, info, values) {
-    model().listen(this, &DupProduce::on_sent, &DupProduce::on_appended, &DupProduce::on_joined);
+    model().listen<&DupProduce::on_sent, &DupProduce::on_appended, &DupProduce::on_joined>(this);
   }
 
   Hooks skips(Routine /*kind*/) const noexcept override { return these(Hook::end_response); }
@@ -129,6 +129,22 @@ class DupProduce final : public GuaranteeRule<AdvertisedRule> {
     sent_[write].push_back(s);
     const Stamp& at = request.first;
     const auto keys = keys_of(s, partition);
+    if (!doubts_.empty()) check_doubts(s, partition, keys, at);
+    Newest& n = newest_of(keys[0]);
+    if (n.key == keys[0] && n.at.time_ns > at.time_ns) return;
+    auto& sender = senders_[conn()];
+    if (!sender || !same_text(sender->client_id, conn().client_id))
+      sender = std::make_shared<Witness>(witness_of(conn(), at));
+    n.key = keys[0];
+    n.serial = request.serial;
+    n.stamp = s.stamp;
+    n.sender = sender;
+    n.at = at;
+    n.unanswered = false;
+  }
+
+  [[gnu::noinline]] void check_doubts(const Sent& s, const model::Partition& partition,
+                                      const std::array<std::uint64_t, 2>& keys, const Stamp& at) {
     for (const std::uint64_t key : keys) {
       const Doubt* const d = doubts_.find(key);
       if (!d || at.time_ns < d->sent_ns) continue;  // A connection may be reported only at the end of the capture.
@@ -136,11 +152,6 @@ class DupProduce final : public GuaranteeRule<AdvertisedRule> {
         say(partition, nullptr, s, d->code);
       doubts_.erase(key);
     }
-    Newest& n = newest_of(keys[0]);
-    if (n.key == keys[0] && n.at.time_ns > at.time_ns) return;
-    auto& sender = senders_[conn()];
-    if (!sender || sender->client_id != conn().client_id) sender = std::make_shared<Witness>(witness_of(conn(), at));
-    n = {.key = keys[0], .serial = request.serial, .stamp = s.stamp, .sender = sender, .at = at};
   }
 
   void on_appended(const model::Appended& a) {
@@ -151,7 +162,7 @@ class DupProduce final : public GuaranteeRule<AdvertisedRule> {
     for (const Sent& s : *batches) {
       if (s.stamp == 0) continue;
       const std::uint64_t key = keys_of(s, a.partition)[0];
-      written_.resize(max_written);
+      if (written_.empty()) written_.resize(max_written);
       written_[(key >> 32) % max_written] = key;
     }
   }

@@ -12,7 +12,7 @@ constexpr std::uint64_t min_fetches = 2;
 class FetchHeld final : public Rule {
  public:
   FetchHeld(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &FetchHeld::on_responded);
+    model().listen<&FetchHeld::on_responded>(this);
   }
 
   void on_fetch_asked(const FetchAsked& fetch) override {

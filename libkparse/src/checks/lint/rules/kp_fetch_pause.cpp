@@ -17,7 +17,7 @@ constexpr double min_seconds = 5, min_share = 0.8;
 class FetchPause final : public Rule {
  public:
   FetchPause(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &FetchPause::on_served);
+    model().listen<&FetchPause::on_served>(this);
   }
 
   void on_served(const model::ReaderServed& served) {

@@ -12,7 +12,7 @@ namespace {
 class HbLate final : public Rule {
  public:
   HbLate(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &HbLate::on_request, &HbLate::on_response, &HbLate::on_committed);
+    model().listen<&HbLate::on_request, &HbLate::on_response, &HbLate::on_committed>(this);
   }
 
   void on_request(const model::GroupRequest& r) {

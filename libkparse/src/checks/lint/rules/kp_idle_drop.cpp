@@ -12,7 +12,7 @@ constexpr RuleOption options[] = {{"idle-seconds", 200, "s", "time without any s
 class IdleDrop final : public Rule {
  public:
   IdleDrop(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) {
-    model().listen(this, &IdleDrop::on_side_closed);
+    model().listen<&IdleDrop::on_side_closed>(this);
   }
 
   void on_side_closed(const model::SideClosed& closed) {

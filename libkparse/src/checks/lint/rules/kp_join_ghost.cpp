@@ -18,7 +18,7 @@ constexpr RuleOption options[] = {{"ghost-ms", 1000, "ms",
 class JoinGhost final : public Rule {
  public:
   JoinGhost(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &JoinGhost::on_request, &JoinGhost::on_response);
+    model().listen<&JoinGhost::on_request, &JoinGhost::on_response>(this);
   }
 
   void on_request(const model::GroupRequest& r) {

@@ -33,7 +33,7 @@ struct KeySink : RecordSink {
 class KeySplit final : public BatchRule {
  public:
   KeySplit(Desk& desk, const RuleInfo& info, const double* values) : BatchRule(desk, info, values) {
-    model().listen(this, &KeySplit::join, &KeySplit::expire);
+    model().listen<&KeySplit::join, &KeySplit::expire>(this);
   }
 
   [[nodiscard]] Hooks skips(Routine routine) const noexcept override { return all_if(routine == Routine::fetch); }

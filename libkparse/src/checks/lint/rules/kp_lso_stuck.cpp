@@ -15,7 +15,7 @@ constexpr std::uint64_t least_answers = 3;
 class LsoStuck final : public Rule {
  public:
   LsoStuck(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &LsoStuck::on_hold);
+    model().listen<&LsoStuck::on_hold>(this);
   }
 
   Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::produce); }

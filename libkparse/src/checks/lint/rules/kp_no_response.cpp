@@ -30,7 +30,7 @@ bool never_arrived(const Conn& c, const Asked& a) noexcept {
 class NoResponse final : public Rule {
  public:
   NoResponse(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) {
-    model().listen(this, &NoResponse::on_no_response);
+    model().listen<&NoResponse::on_no_response>(this);
   }
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }

@@ -19,7 +19,7 @@ bool about_leader(std::int16_t code) noexcept { return code == 6 || code == 74 |
 class NotLeaderLoop final : public Rule {
  public:
   NotLeaderLoop(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &NotLeaderLoop::on_leader_seen);
+    model().listen<&NotLeaderLoop::on_leader_seen>(this);
   }
 
   void on_error(const ErrorSeen& e) override {

@@ -17,7 +17,7 @@ constexpr double min_total_ms = 3000, min_share = 0.6;
 class ProduceLinger final : public Rule {
  public:
   ProduceLinger(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &ProduceLinger::on_sent);
+    model().listen<&ProduceLinger::on_sent>(this);
   }
 
   void on_sent(const model::BatchSent& sent) {

@@ -16,7 +16,7 @@ constexpr double window = 60;
 class RebalStorm final : public Rule {
  public:
   RebalStorm(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &RebalStorm::on_request, &RebalStorm::on_rebalanced);
+    model().listen<&RebalStorm::on_request, &RebalStorm::on_rebalanced>(this);
   }
 
   void on_request(const model::GroupRequest& r) {

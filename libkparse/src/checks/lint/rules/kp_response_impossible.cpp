@@ -29,7 +29,7 @@ struct WholeGroupFinder : Sink {
 class ResponseImpossible final : public GuaranteeRule<RequestedPartitionsRule> {
  public:
   ResponseImpossible(Desk& desk, const RuleInfo& info, const double* options) : GuaranteeRule(desk, info, options) {
-    model().listen(this, &ResponseImpossible::on_served);
+    model().listen<&ResponseImpossible::on_served>(this);
   }
 
   Hooks skips(Routine routine) const noexcept override {

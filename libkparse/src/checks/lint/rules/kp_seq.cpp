@@ -9,7 +9,7 @@ namespace {
 class Seq final : public Rule {
  public:
   Seq(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &Seq::report);
+    model().listen<&Seq::report>(this);
   }
 
  private:

@@ -9,7 +9,7 @@ namespace {
 class SeqDup final : public Rule {
  public:
   SeqDup(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &SeqDup::report);
+    model().listen<&SeqDup::report>(this);
   }
 
  private:

@@ -10,7 +10,7 @@ namespace {
 class SeqDupChanged final : public Rule {
  public:
   SeqDupChanged(Desk& desk, const RuleInfo& info, const double* values) : Rule(desk, info, values) {
-    model().listen(this, &SeqDupChanged::report);
+    model().listen<&SeqDupChanged::report>(this);
   }
 
  private:

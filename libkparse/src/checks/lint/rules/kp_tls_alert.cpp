@@ -67,7 +67,7 @@ std::string_view advice_for(const FailedHandshake& h) {
 class Alert final : public TlsHandshakeRule {
  public:
   Alert(Desk& desk, const RuleInfo& info, const double* values) : TlsHandshakeRule(desk, info, values) {
-    model().listen(this, &Alert::on_proxy_failure);
+    model().listen<&Alert::on_proxy_failure>(this);
   }
 
  private:

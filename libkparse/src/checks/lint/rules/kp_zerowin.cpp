@@ -14,7 +14,7 @@ constexpr RuleOption options[] = {{"zerowin-min", 3, "", "zero windows needed fo
 class ZeroWindow final : public Rule {
  public:
   ZeroWindow(Desk& d, const RuleInfo& i, const double* o) : Rule(d, i, o) {
-    model().listen(this, &ZeroWindow::on_window);
+    model().listen<&ZeroWindow::on_window>(this);
   }
 
   Hooks skips(Routine) const noexcept override { return all_hooks; }

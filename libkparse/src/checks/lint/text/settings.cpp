@@ -69,8 +69,16 @@ Library library_of(std::string_view software, std::string_view client_id) {
 }
 
 bool names_setting(std::string_view text) noexcept {
-  return std::ranges::any_of(differing_settings,
-                             [text](const Setting& s) { return text.find(s.java) != std::string_view::npos; });
+  // Most sentences have dots only in addresses and at their end.
+  constexpr auto has_dotted_word = [](std::string_view words) {
+    for (std::size_t at = words.find('.'); at != std::string_view::npos; at = words.find('.', at + 1))
+      if (at + 1 < words.size() && words[at + 1] >= 'a' && words[at + 1] <= 'z') return true;
+    return false;
+  };
+  static_assert(std::ranges::all_of(differing_settings, has_dotted_word, &Setting::java));
+  return has_dotted_word(text) && std::ranges::any_of(differing_settings, [text](const Setting& s) {
+           return text.find(s.java) != std::string_view::npos;
+         });
 }
 
 std::string with_settings_of(Library library, std::string_view text) {
