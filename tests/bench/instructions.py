@@ -5,8 +5,7 @@
 Counted by callgrind, so the machine's speed and load don't matter. Each sample is repeated, as conversations of other
 ports: what 21 of them cost more than one is what traffic costs, without a program's start and warm-up. The budget (instructions.json) holds instructions per packet, per frame and per record of each
 sample; more than 10 % above or below is a fault: a regression, or an improvement that nobody wrote down (--write does).
-A budget above its figure in instructions_ceiling.json, which is never raised, needs a "reason" beside it. --write keeps
-a reason only while the budget does not rise again.
+No budget may be above its figure in instructions_ceiling.json, which is never raised. --write records at most that figure.
 Our code and the C library's are kept to their baseline; ISA-L (CRCs, gzip) has no such switch, so what it executes isn't counted.
 Status 77: valgrind isn't there, or the build isn't the optimised one that the budget is for.
 """
@@ -89,22 +88,24 @@ def repeated(data, times):
 
 
 def exceeds(figures, limits):
-    return any(n > limits.get(what, 0) for what, n in figures.items() if what != 'reason')
+    return any(what not in limits or n > limits[what] for what, n in figures.items())
 
 
 def check_ceiling(budget):
-    """Prints and counts the budgets that are above their ceiling, or have none, and give no reason."""
+    """Prints and counts the budgets that are above their ceiling, or have none."""
     with open(CEILING) as f:
         ceiling = json.load(f)
-    wrong = [name for name, figures in budget.items()
-             if exceeds(figures, ceiling.get(name, {})) and not figures.get('reason', '').strip()]
+    wrong = [name for name, figures in budget.items() if exceeds(figures, ceiling.get(name, {}))]
     for name in wrong:
-        print(f'WRONG {name}: the budget is above its ceiling. Lower it, or add a "reason" to it in instructions.json')
+        print(f'WRONG {name}: the budget is above its ceiling.')
     return len(wrong)
 
 
-def with_reason(figures, old):
-    return figures | {'reason': old['reason']} if 'reason' in old and not exceeds(figures, old) else figures
+def capped(measured):
+    with open(CEILING) as f:
+        ceiling = json.load(f)
+    return {name: {what: min(n, ceiling.get(name, {}).get(what, n)) for what, n in figures.items()}
+            for name, figures in measured.items()}
 
 
 def main():
@@ -135,11 +136,12 @@ def main():
         if one['records']:
             measured[name]['perRecord'] = round(cost / one['records'])
     if '--write' in sys.argv:
-        budget = {name: with_reason(figures, budget.get(name, {})) for name, figures in measured.items()}
+        budget = capped(measured)
         with open(BUDGET, 'w') as f:
             json.dump(budget, f, indent=2)
             f.write('\n')
-        return 1 if check_ceiling(budget) else 0
+        if check_ceiling(budget):
+            return 1
     wrong = 0
     for name, figures in measured.items():
         for what, now in figures.items():

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Checks that instructions.py refuses a budget that was raised without a reason. It needs no valgrind."""
+"""Checks that instructions.py refuses a budget above its ceiling. It needs no valgrind."""
 
 import contextlib
 import io
@@ -35,19 +35,17 @@ class Ceiling(unittest.TestCase):
     def test_the_recorded_budget_is_accepted(self) -> None:
         self.assertEqual(status_of(json.loads(Path(instructions.BUDGET).read_text())), ACCEPTED)
 
-    def test_one_instruction_more_needs_a_reason(self) -> None:
+    def test_one_instruction_more_is_refused(self) -> None:
         self.assertEqual(status_of({CASE: {"perFrame": LIMIT}}), ACCEPTED)
         self.assertEqual(status_of({CASE: {"perFrame": LIMIT + 1}}), REFUSED)
-        self.assertEqual(status_of({CASE: {"perFrame": LIMIT + 1, "reason": " "}}), REFUSED)
-        self.assertEqual(status_of({CASE: {"perFrame": LIMIT + 1, "reason": "It checks more."}}), ACCEPTED)
+        self.assertEqual(status_of({CASE: {"perFrame": LIMIT + 1, "reason": "It checks more."}}), REFUSED)
 
     def test_a_renamed_case_does_not_escape(self) -> None:
         self.assertEqual(status_of({"renamed": {"perFrame": LIMIT + 1}}), REFUSED)
 
-    def test_a_reason_does_not_cover_the_next_rise(self) -> None:
-        old = {"perFrame": 100, "reason": "It checks more."}
-        self.assertEqual(instructions.with_reason({"perFrame": 100}, old), old)
-        self.assertEqual(instructions.with_reason({"perFrame": 101}, old), {"perFrame": 101})
+    def test_writing_lowers_a_budget_but_stops_at_the_ceiling(self) -> None:
+        self.assertEqual(instructions.capped({CASE: {"perFrame": LIMIT - 1}}), {CASE: {"perFrame": LIMIT - 1}})
+        self.assertEqual(instructions.capped({CASE: {"perFrame": LIMIT + 1}}), {CASE: {"perFrame": LIMIT}})
 
 
 if __name__ == "__main__":
