@@ -11,7 +11,7 @@
 #include "analysis/pipeline/reading.h"
 #include "options/inputs.h"
 #include "platform/files.h"
-#include "platform/process/available_memory.h"
+#include "platform/process/resources.h"
 #include "platform/scheduling.h"
 
 namespace kparse::cli {
@@ -77,8 +77,8 @@ SeparateAnalyses::SeparateAnalyses(Context& context, const ReportSetup& setup)
   if (threads_ < 2 || captures.size() < 2 || !are_independent(context.options, setup.analyzers())) return;
   // More jobs than threads, so that small captures go on while a large one before them is not finished.
   most_jobs_ = std::min<std::uint64_t>(analyses_that_fit(context.options), std::uint64_t{8} * threads_);
-  // macOS allows 256 open files by default, and each analysis opens its capture and the key logs.
-  const std::size_t most_open = 200 / (2 + context.options.key_logs.size());
+  // Each analysis opens its capture and the key logs. Half of the limit is left for the files that are open already.
+  const std::size_t most_open = platform::open_file_limit() / 2 / (2 + context.options.key_logs.size());
   const auto workers = static_cast<unsigned>(std::min<std::size_t>({threads_, captures.size(), most_jobs_, most_open}));
   if (workers < 2) return;
 

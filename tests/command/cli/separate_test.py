@@ -75,7 +75,7 @@ class Separate(KparseCase):
         self.assertEqual((process.stderr.read(), process.wait()), (b"", 0))
 
     @needs_linux("/proc")
-    def test_threads_and_memory_limit_the_analyses(self):
+    def test_threads_memory_and_open_files_limit_the_analyses(self):
         def one_gib(kind):
             return lambda: resource.setrlimit(kind, (1 << 30, 1 << 30))
 
@@ -83,6 +83,11 @@ class Separate(KparseCase):
             (["--threads", "3", "--memory-budget", "10M"], None, 3),
             (["--threads", "8", "--memory-budget", "200M"], one_gib(resource.RLIMIT_DATA), 2),
             (["--threads", "2", "--memory-budget", "10M"], one_gib(resource.RLIMIT_AS), 0),
+            (
+                ["--threads", "8", "--memory-budget", "10M"],
+                lambda: resource.setrlimit(resource.RLIMIT_NOFILE, (12, 12)),
+                3,
+            ),
         ):
             if limit and b"__asan_init" in Path(KPARSE).read_bytes():
                 continue  # AddressSanitizer reserves terabytes.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "platform/process/available_memory.h"
+#include "platform/process/resources.h"
 
 #include "platform/windows/win32.h"
 
@@ -10,5 +10,8 @@ std::uint64_t available_memory() {
   status.dwLength = sizeof status;
   return GlobalMemoryStatusEx(&status) ? status.ullAvailPhys : 0;
 }
+
+// The default of the C runtime's streams. The system's own limit is far higher.
+std::uint64_t open_file_limit() noexcept { return 512; }
 
 }  // namespace kparse::platform

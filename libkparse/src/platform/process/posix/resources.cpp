@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "platform/process/available_memory.h"
+#include "platform/process/resources.h"
 
 #include <sys/resource.h>
 #include <unistd.h>
@@ -61,5 +61,7 @@ std::uint64_t available_memory() {
   if (limit_of_process(RLIMIT_AS) != UINT64_MAX) return 0;
   return std::min({memory_of_machine(), limit_of_control_groups(), limit_of_process(RLIMIT_DATA)});
 }
+
+std::uint64_t open_file_limit() noexcept { return limit_of_process(RLIMIT_NOFILE); }
 
 }  // namespace kparse::platform
