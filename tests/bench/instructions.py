@@ -137,6 +137,9 @@ def main():
             measured[name]['perRecord'] = round(cost / one['records'])
     if '--write' in sys.argv:
         budget = capped(measured)
+        for name in measured:
+            if budget[name] != measured[name]:
+                print(f'{name}: the count is above its ceiling, so the ceiling is recorded')
         with open(BUDGET, 'w') as f:
             json.dump(budget, f, indent=2)
             f.write('\n')

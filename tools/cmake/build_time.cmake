@@ -19,14 +19,17 @@ kparse_optimise("-O1;-foptimize-sibling-calls" kparse_lint_rare kparse_platform 
   kparse_tool_relay kparse_tool_top)
 
 # Each unit of rules compiles the model's templates again.
-set_target_properties(kparse_lint kparse_lint_rare PROPERTIES UNITY_BUILD_BATCH_SIZE 80)
+set_target_properties(kparse_lint kparse_lint_rare PROPERTIES UNITY_BUILD_BATCH_SIZE 90)
 
 # Of the copies of an inline function, a linker keeps the first, so the fully optimised units must come first.
-if(TARGET kparse_command)
+function(kparse_link_optimised_units_first command)
   foreach(unit decode records headers frame session model guarantees lint capture analysis_pipeline analysis_report
                analysis_timeline analysis_records analysis_run analysis_render)
-    target_sources(kparse_command PRIVATE $<TARGET_OBJECTS:kparse_${unit}>)
+    target_sources(${command} PRIVATE $<TARGET_OBJECTS:kparse_${unit}>)
   endforeach()
+endfunction()
+if(TARGET kparse_command)
+  kparse_link_optimised_units_first(kparse_command)
 endif()
 
 # Only gcc accepts a precompiled header under other macros and optimisation levels. A build without unity shows that

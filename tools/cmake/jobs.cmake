@@ -4,7 +4,7 @@
 cmake_minimum_required(VERSION 3.25)
 
 block(PROPAGATE kparse_jobs)
-  set(mib_for_each_job 2048)  # The largest unit takes a little less.
+  set(mib_for_each_job 2048)  # The largest unit takes a little more, and the others less.
   set(mib_for_the_system 1024)
 
   # The test passes the figures of other machines.

@@ -36,7 +36,7 @@ file(GLOB run_once CONFIGURE_DEPENDS ${run_once})
 
 function(kparse_analysis_unit name)
   file(GLOB sources CONFIGURE_DEPENDS ${ARGN})
-  if(NOT name STREQUAL once)
+  if(NOT name STREQUAL "once")
     list(REMOVE_ITEM sources ${run_once})
   endif()
   add_library(kparse_analysis_${name} OBJECT ${sources})

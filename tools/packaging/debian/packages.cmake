@@ -6,6 +6,7 @@ add_executable(kparse_packaged_command EXCLUDE_FROM_ALL)
 set_target_properties(kparse_packaged_command PROPERTIES OUTPUT_NAME kparse KPARSE_SYSTEM_LIBRARIES ON SKIP_BUILD_RPATH ON
   RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/debian)
 target_link_libraries(kparse_packaged_command PRIVATE kparse_main)
+kparse_link_optimised_units_first(kparse_packaged_command)
 target_link_options(kparse_packaged_command PRIVATE LINKER:--as-needed)
 if(CMAKE_CXX_FLAGS MATCHES "-ffat-lto-objects")  # from tools/packaging/profile.sh
   target_link_options(kparse_packaged_command PRIVATE -flto -flto=auto -fuse-ld=bfd)  # -flto cancels -fno-lto

@@ -105,7 +105,7 @@ class Topics final : public Part, public Channels<TopicsJoined, TopicInferred, F
   std::map<std::uint32_t, Index> twins_;  ///< By cluster: those whose id another cluster has too, as a clone does.
   std::map<std::uint32_t, Index> names_;  ///< By cluster.
   std::array<const Topic*, 1U << recent_bits> recent_{};
-  std::array<const Topic*, 2> last_{};  ///< Found by name and by id. Each event of a message asks for the same.
+  std::array<const Topic*, 2> last_{};  ///< Found by name and by id. Consecutive events mostly name one topic.
 };
 
 }  // namespace kparse::model

@@ -158,7 +158,7 @@ class Slot final : SlotBase {
     Cell cells[per_page];
   };
 
-  /// After it, the destructor frees the pages of a copy that fails.
+  /// The copy constructor delegates to this, so that the destructor frees the pages if copying fails.
   explicit Slot(const SlotBase& other) : SlotBase(other) {}
 
   [[nodiscard]] Page* page_at(std::size_t number) const noexcept { return static_cast<Page*>(pages_[number]); }

@@ -18,7 +18,7 @@ class BatchPass final : public RecordListener {
       : observer_(observer), producers_(producers), scratch_(scratch) {}
 
   /// The records that follow are those of this Produce request.
-  /// Both must last until end().
+  /// `c` and `r` must last until the request has been read.
   void produced_by(const ConversationInfo& c, const Request& r) noexcept {
     conversation_ = &c;
     request_ = &r;

@@ -10,7 +10,7 @@ template <class Change>
 class ChangeRule : public Rule {
  public:
   ChangeRule(Desk& desk, const RuleInfo& info, const double* options) : Rule(desk, info, options) {
-    model().listen<&ChangeRule::on_change>(this);
+    desk.model().listen<&ChangeRule::on_change>(this);
   }
   virtual void on_change(const Change& change) = 0;
 };

@@ -80,7 +80,7 @@ class PartitionCounts {
   ExpiringRoom room_;
   Counts& counts_;  ///< Rules share it, since adding a partition of one response twice changes nothing.
   std::uint64_t response_ = 0;
-  std::string_view topic_;           ///< Its place in `response_`, and never read.
+  std::string_view topic_;           ///< In `response_`. Only its address and size are compared.
   std::array<Count*, 3> current_{};  ///< The counts of `topic_`. They are valid only during `response_`.
 };
 
