@@ -22,6 +22,7 @@ using FileId = std::tuple<std::uint64_t, std::uint64_t, std::int64_t, std::int64
 
 std::vector<FileId> files_of(const Part& part) {
   std::vector<FileId> files;
+  files.reserve(part.summary.run.inputs.size());
   for (const capture::FileInfo& f : part.summary.run.inputs)
     files.emplace_back(f.packets, f.bytes, f.first_time.value_or(0), f.last_time.value_or(0),
                        f.packets == 0 ? f.name.substr(f.name.find_last_of("/\\") + 1) : "");
