@@ -12,10 +12,11 @@ def sample(name):
     return (ROOT / f"samples/code/{name}.cpp").read_text("utf-8").partition("\n")[2]
 
 
-for program in map(sample, ("request_headers", "capture_headers")):
+for name, page in (("request_headers", "README.md"), ("capture_headers", "docs/library/README.md")):
+    program = sample(name)
     assert program.count("\n") <= 16 and program.count('#include "kparse') == 1, program
-    assert program in (ROOT / "docs/library/README.md").read_text("utf-8"), program
-assert sample("request_headers") in (ROOT / "README.md").read_text("utf-8")
+    assert program in (ROOT / page).read_text("utf-8"), program
+assert "samples/code/request_headers.cpp)" in (ROOT / "docs/library/README.md").read_text("utf-8")
 
 SLIPS = """#include "kparse/for_each_record.h"
 struct Misspelt : kparse::RecordSink { void on_record(const kparse::Batch&, const kparse::Record&) {} };
