@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Runs the Python and SQL examples of docs/python.md, and checks its lists of columns."""
+"""Runs the examples of docs/python.md and the sample queries, and checks that the columns are documented."""
 
 import contextlib
 import unittest
@@ -11,6 +11,8 @@ from kit.pages import ROOT, code_blocks, inline_code, prose
 from python_case import SAMPLES, PythonCase
 
 PAGE = ROOT / "docs/python.md"
+QUERIES = ROOT / "samples/code/queries.sql"
+MEMBER_PAGES = [ROOT / f"docs/{name}.md" for name in ("output-formats", "json-messages", "json-reports")]
 
 
 class Manual(PythonCase):
@@ -18,22 +20,17 @@ class Manual(PythonCase):
         (self.folder / "samples").symlink_to(SAMPLES.parent)
         self.enterContext(contextlib.chdir(self.folder))
         names = {"duckdb": duckdb}
-        queries = 0
         for language, code in code_blocks(PAGE):
             if language == "python":
                 exec(code, names)
-            elif language == "sql":
-                queries += 1
-                with self.subTest(code):
-                    self.assertTrue(eval(f"duckdb.sql({code!r}).fetchall()", names))
-        self.assertEqual(queries, 10)
+        queries = QUERIES.read_text(encoding="utf-8").split(";\n")[:-1]
+        for query in queries:
+            with self.subTest(query):
+                self.assertTrue(eval(f"duckdb.sql({query!r}).fetchall()", names))
+        self.assertEqual(len(queries), 10)
 
     def test_columns_are_documented(self):
-        known = {
-            word.replace("_", "").lower()
-            for page in (PAGE, ROOT / "docs/output-formats.md")
-            for word in inline_code(prose(page))
-        }
+        known = {word.replace("_", "").lower() for page in (PAGE, *MEMBER_PAGES) for word in inline_code(prose(page))}
         for table in (kparse.records, kparse.frames, kparse.findings, kparse.timeline):
             self.assertEqual([name for name in table("unread").columns if name.replace("_", "") not in known], [])
 

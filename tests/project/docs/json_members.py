@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""json_members.py KPARSE [CAPTURE...]: checks that docs/output-formats.md names every JSON member that is printed.
+"""json_members.py KPARSE [CAPTURE...]: checks that the manual names every JSON member that is printed.
 
 A member must be in its command's section, or under "Conventions". Without captures, the samples are used.
 """
@@ -12,6 +12,7 @@ import sys
 from kit.pages import ROOT, inline_code, prose
 from kit.tally import conclude_with_problems
 
+PAGES = ("output-formats.md", "json-messages.md", "json-reports.md")
 # Command lines that read a capture, and the sections that describe their output.
 READERS = {
     "report --lint --details --format json": ["report", "lint"],
@@ -92,8 +93,9 @@ def main():
     kparse, *captures = sys.argv[1:]
     captures = captures or sorted(map(str, (ROOT / "samples").rglob("*.pcap*")))
     sections = {}
-    for section in re.split(r"^## ", prose(ROOT / "docs/output-formats.md"), flags=re.MULTILINE)[1:]:
-        sections[section.partition("\n")[0]] = set(inline_code(section))
+    for page in PAGES:
+        for section in re.split(r"^## ", prose(ROOT / "docs" / page), flags=re.MULTILINE)[1:]:
+            sections[section.partition("\n")[0]] = set(inline_code(section))
 
     inputs = dict.fromkeys(READERS, [["--keylog", "samples/tls/tls13.keylog.txt", capture] for capture in captures])
     checked, problems = 0, []
