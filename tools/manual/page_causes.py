@@ -1,0 +1,210 @@
+# SPDX-License-Identifier: MIT
+"""The causes of incidents, the detectors' thresholds and what can explain what, from the detectors' sources."""
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from product import ROOT, Product, table
+
+SOURCES = ROOT / "libkparse/src"
+INCIDENTS = SOURCES / "analysis/incidents"
+# These have thresholds that the detectors share with each other, or with lint.
+SHARED = (INCIDENTS / "thresholds.h", INCIDENTS / "signals.h", SOURCES / "model/network/referrals.cpp")
+
+# A statement that gives an incident its cause.
+NAMES_CAUSE = re.compile(r"(?:= candidate\(|= about_clients\(|= begin\(facts,|\bcause = )[^;]*;")
+CONSTANT = re.compile(
+    r"^(?P<before>(?:/// .*\n)*)(?:inline )?constexpr (?:std::u?int\d+_t|std::size_t|int|double) "
+    r"(?P<values>[^;]+);(?: +///< (?P<after>.*))?",
+    re.MULTILINE,
+)
+# Such constants only bound memory or prevent an overflow.
+NO_THRESHOLD = re.compile(r"max_|largest_|most_sampled|most_pending")
+
+
+@dataclass(frozen=True)
+class Quantity:
+    """A time is in seconds."""
+
+    number: float
+    is_time: bool = False
+
+    def __str__(self) -> str:
+        if not self.is_time:
+            return f"{self.number:,g}"
+        return f"{self.number * 1000:g} ms" if self.number < 1 else f"{self.number:,g} s"
+
+
+@dataclass
+class Threshold:
+    """Several constants are one threshold if they share a sentence."""
+
+    values: list[str] = field(default_factory=list)
+    reason: str = ""
+
+
+def evaluate(expression: str, known: dict[str, Quantity]) -> Quantity:
+    """The value of a C++ expression of numbers, known names, *, / and -."""
+    for sign in (" - ", " * ", " / "):
+        left, found, right = expression.rpartition(sign)
+        if found:
+            a, b = evaluate(left, known), evaluate(right, known)
+            if sign == " - ":
+                return Quantity(a.number - b.number, a.is_time)
+            return Quantity(a.number * b.number if sign == " * " else a.number / b.number, a.is_time or b.is_time)
+    if expression.startswith("model::"):
+        name = expression.rpartition("::")[2]
+        headers = "".join(path.read_text("utf-8") for path in sorted(SOURCES.glob("model/*/*.h")))
+        (definition,) = re.findall(rf"\b{name} = ([^;,]+)", headers)
+        return with_unit(name, evaluate(definition, known))
+    return known[expression] if expression in known else Quantity(float(expression.replace("'", "")))
+
+
+def with_unit(name: str, value: Quantity) -> Quantity:
+    if value.is_time or not name.endswith(("_s", "_ns")):
+        return value
+    return Quantity(value.number / (1e9 if name.endswith("_ns") else 1), is_time=True)
+
+
+def thresholds_in(source: str, known: dict[str, Quantity]) -> Iterator[Threshold]:
+    """The constants whose comment gives a reason. Adds them to `known`."""
+    threshold = Threshold()
+    for constant in CONSTANT.finditer(source):
+        reason = constant["after"] or constant["before"].replace("///", "")
+        if not reason or NO_THRESHOLD.match(constant["values"]):
+            continue
+        for assignment in constant["values"].split(","):
+            name, expression = (" ".join(part.split()) for part in assignment.split("="))
+            known[name] = with_unit(name, evaluate(expression, known))
+            threshold.values.append(f"`{name}` = {known[name]}")
+        threshold.reason = " ".join([*threshold.reason.split(), *reason.split()])
+        if threshold.reason.endswith("."):
+            yield threshold
+            threshold = Threshold()
+    if threshold.values:
+        raise ValueError(f"the reason for {threshold.values} does not end")
+
+
+@dataclass
+class Detector:
+    """A source file, together with the header of the same name."""
+
+    name: str
+    description: str
+    causes: set[str]
+    faults: set[str]
+    thresholds: list[Threshold]
+
+    def link(self) -> str:
+        return f"[{self.name}](#{self.name.replace('/', '')})"
+
+
+def read_detectors(known: dict[str, Quantity]) -> Iterator[Detector]:
+    for stem in sorted({path.with_suffix("") for path in INCIDENTS.glob("*/*")}, key=Path.as_posix):
+        files = [
+            path.read_text("utf-8") for path in (stem.with_suffix(".h"), stem.with_suffix(".cpp")) if path.exists()
+        ]
+        source = "".join(files)
+        heads = [head for text in files for head in re.findall(r"\A// SPDX.*\n((?:// .*\n)+)", text)]
+        statements = "".join(NAMES_CAUSE.findall(source))
+        assignments = "".join(re.findall(r"(?:\bincident\.fault = |\bconst Detector )[^;]*;", source))
+        detector = Detector(
+            name=stem.relative_to(INCIDENTS).as_posix(),
+            description=" ".join(heads[-1].replace("//", "").split()) if heads else "",
+            causes=set(re.findall(r'"([a-z-]+)"', statements)),
+            faults=set(re.findall(r"Fault::(\w+)", assignments)),
+            # The constants of a header are visible to the files that follow, and those of a source file are not.
+            thresholds=list(thresholds_in(source, known if len(files) > 1 else dict(known))),
+        )
+        if detector.causes or detector.thresholds:
+            yield detector
+
+
+def code_list(names: Iterable[str]) -> str:
+    return ", ".join(f"`{name}`" for name in names)
+
+
+def threshold_table(thresholds: Iterable[Threshold]) -> str:
+    return table(("threshold", "reason"), (("; ".join(t.values), t.reason) for t in thresholds))
+
+
+def detector_section(detector: Detector) -> str:
+    parts = [f"### {detector.name}\n"]
+    if detector.description:
+        parts.append(f"{detector.description}\n")
+    if detector.thresholds:
+        parts.append(threshold_table(detector.thresholds))
+    return "\n".join(parts)
+
+
+def fault_sections(detectors: list[Detector]) -> list[str]:
+    header, source = ((INCIDENTS / name).read_text("utf-8") for name in ("fault.h", "causes.cpp"))
+    faults = dict(re.findall(r"^  (\w+),(?: +///< (.*))?$", header, re.MULTILINE))
+    sets = dict(re.findall(r"^(?:inline )?constexpr Faults (\w+) =([^;]+);", header + source, re.MULTILINE))
+
+    def expand(expression: str) -> set[str]:
+        names = (name.strip().rpartition("::")[2] for name in expression.split("|"))
+        return {fault for name in names for fault in ({name} if name in faults else expand(sets[name]))}
+
+    def listed(names: set[str]) -> str:
+        return code_list(fault for fault in faults if fault in names)
+
+    links = re.findall(r"^    \{([\w| ]+), ([\w| ]+), &Pair::\w+, &Pair::\w+(, true)?\},$", source, re.MULTILINE)
+    echoes = re.findall(r'^    \{"(KP-[A-Z-]+)", ([^}]+)\},$', source, re.MULTILINE)
+    if 2 * len(links) != source.count("&Pair::") or not echoes:
+        raise ValueError("cannot read the tables of causes.cpp")
+
+    def effects_of(fault: str, *, stays_listed: bool) -> str:
+        rows = (effects for causes, effects, flag in links if fault in expand(causes) and bool(flag) == stays_listed)
+        return listed({effect for effects in rows for effect in expand(effects)})
+
+    def found_by(fault: str) -> str:
+        return ", ".join(detector.link() for detector in detectors if fault in detector.faults)
+
+    def rules_of(fault: str) -> str:
+        return ", ".join(f"[{rule}](../rules.md#{rule.lower()})" for rule, of in echoes if fault in expand(of))
+
+    return [
+        "## Faults\n",
+        "Each incident has an internal *fault*, which is more specific than its cause, and is not printed.\n",
+        table(
+            ("fault", "detectors", "lint rules that report single occurrences", "note"),
+            ((f"`{fault}`", found_by(fault), rules_of(fault), note) for fault, note in faults.items()),
+        ),
+        "## What can explain what\n",
+        "One incident [explains another](../incidents.md#symptoms) only if their times and the brokers, clients"
+        " or topics involved also match.\n",
+        table(
+            ("fault", "can absorb these faults as symptoms", "can be the `causedBy` of these faults"),
+            (
+                (f"`{fault}`", effects_of(fault, stays_listed=False), effects_of(fault, stays_listed=True))
+                for fault in faults
+                if any(fault in expand(causes) for causes, _, _ in links)
+            ),
+        ),
+    ]
+
+
+def render(_product: Product) -> str:
+    known = {"second": Quantity(1, is_time=True), "millisecond": Quantity(0.001, is_time=True)}
+    shared = [threshold for path in SHARED for threshold in thresholds_in(path.read_text("utf-8"), known)]
+    detectors = list(read_detectors(known))
+    causes = sorted({cause for detector in detectors for cause in detector.causes})
+    return "\n".join(
+        [
+            "# Incident causes and thresholds\n",
+            "[Incidents](../incidents.md#causes) says what each cause means. This page quotes the detectors in"
+            " `libkparse/src/analysis/incidents`.\n",
+            table(
+                ("cause", "detectors"),
+                ((f"`{cause}`", ", ".join(d.link() for d in detectors if cause in d.causes)) for cause in causes),
+            ),
+            "## Shared thresholds\n",
+            threshold_table(shared),
+            "## Detectors\n",
+            *map(detector_section, detectors),
+            *fault_sections(detectors),
+        ]
+    )
