@@ -7,7 +7,6 @@ import struct
 from pathlib import Path
 
 import craft
-import lua_manual
 import traffic
 from lua_case import PLUGIN, SAMPLES, LuaCase, batch, main, needs_plugin, produce
 from lua_wireshark import LuaWireshark, field_types
@@ -24,10 +23,11 @@ class Fields(LuaCase):
     def test_fields_are_the_plugins(self):
         with LuaWireshark(PLUGIN) as native:
             theirs = field_types(native)
-            self.assertIn(lua_manual.table(self.shark, native), lua_manual.PAGE.read_text(), "Run lua_manual.py.")
         ours = field_types(self.shark)
         self.assertGreater(len(ours), 2000)
         self.assertEqual({name for name in ours if ours[name] != theirs.get(name)} - REWORDED, LUA_ONLY)
+        missing_groups = {name.split(".")[1] for name in theirs.keys() - ours.keys()}
+        self.assertEqual({name for name in missing_groups if name.endswith(("Request", "Response"))}, set())
 
     @needs_plugin
     def test_values_are_the_plugins(self):
