@@ -238,11 +238,20 @@ class Windows(KparseCase):
         self.assertIn(r"it''s\b.pcap'", html.unescape(self.run_kparse("report", "--format", "html", capture)))
 
     def test_habits_of_shells(self):
-        self.assertEqual(self.run_kparse("frames", "/?"), self.linux("frames", "--help"))
+        self.assertEqual(self.run_kparse("frames", "/?"), self.run_kparse("frames", "--help"))
         self.run_kparse("records", "--topic", "'orders*'", "a.pcap")
         self.assertIn("which cmd.exe does not remove", self.said)
         self.run_kparse("records", "-f", r"k\n", "a.pcap", status=2)  # What a batch file leaves of "%t %k\n".
         self.assertIn("write each % as %%", self.said)
+
+    def test_a_missing_feature_is_not_offered(self):
+        missing = r"(?<![\w-])(-i|--interface|--duration|--ring|--filter|--registry[a-z-]*)(?![\w-])"
+        for call in ("top -h", "lint -h", "records -h", "records --help", "completions bash"):
+            with self.subTest(call):
+                self.assertRegex(self.linux(*call.split()), missing)
+                self.assertNotRegex(self.run_kparse(*call.split()), missing)
+        self.run_kparse("report", status=2)
+        self.assertIn("missing capture file (use - for standard input)", self.said)
 
     def test_a_missing_feature_names_an_alternative(self):
         with zipfile.ZipFile(self.folder / "a.zip", "w") as archive:

@@ -28,7 +28,8 @@ class AuditCommand final : public Command {
                 "  kparse audit --format csv --output clients.csv *.pcap\n"
                 "  kparse audit --format json *.pcap | jq '.clients[] | select(.verdict == \"refused\") | [.clientId, .fix]'\n",
             .formats = {Format::text, Format::json, Format::csv},
-            .takes = Takes::captures};
+            .takes = Takes::captures,
+            .short_help = "--target --fail-on --format --output --client --keylog"};
   }
 
   void declare(OptionTable& table) override {

@@ -52,7 +52,9 @@ list(TRANSFORM libraries REPLACE "(.*)=(.*)" [[{"\1", "\2"}]] OUTPUT_VARIABLE li
 list(JOIN feature_rows ", " feature_rows)
 list(JOIN library_rows ", " library_rows)
 configure_file(command/built_with.h.in commands/built_with.h @ONLY)
-target_include_directories(kparse_tool_commands PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/commands)
+foreach(target kparse_tool_shared kparse_tool_commands)
+  target_include_directories(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/commands)
+endforeach()
 
 add_library(kparse_main OBJECT command/main.cpp)
 target_link_libraries(kparse_main PUBLIC kparse_tool_commands)

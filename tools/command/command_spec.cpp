@@ -2,6 +2,7 @@
 #include "command/command_spec.h"
 
 #include <algorithm>
+#include <stdexcept>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -35,6 +36,25 @@ std::vector<ExampleLine> parse_examples(std::string_view text) {
     }
   }
   return lines;
+}
+
+std::string_view take_word(std::string_view& text) {
+  const std::string_view word = take_while(text, [](char c) { return c != ' '; });
+  take_prefix(text, " ");
+  return word;
+}
+
+/// Options before "kparse" belong to another program in the pipe.
+bool uses(const ExampleLine& line, const Option& option) {
+  if (line.kind != ExampleLine::Kind::command) return false;
+  const std::vector<std::string> names = option.spellings();
+  for (std::string_view rest = std::string_view(line.text).substr(line.text.find("kparse ")); !rest.empty();)
+    if (std::ranges::count(names, take_word(rest)) > 0) return true;
+  return false;
+}
+
+OptionSpec option_spec(const Option& option) {
+  return {option.spellings(), option.is_argument() && option.type.empty() ? option.names : option.type, option.help};
 }
 
 std::vector<OptionSpec>& section_for(std::vector<OptionSection>& sections, const std::string& title) {
@@ -73,28 +93,31 @@ CommandSpec spec_of(const CommandRow& row) {
   CommonOptions options;
   OptionTable table;
   declare_options(table, *command, options);
-  OptionTable own;
-  command->declare(own);
-  table.rows.push_back(
-      {{"--help,-h", "", "Show this help; -h shows only the command's own options", option_group::output},
-       Option::Kind::flag});
+  table.rows.push_back({{"--help,-h", "", "Show this help; -h shows only the most used options", option_group::output},
+                        Option::Kind::flag});
   CommandSpec spec{std::string(row.name),
                    std::string(info.summary),
                    "[OPTION]...",
                    {{"Arguments", {}}},
                    parse_examples(info.examples)};
   for (const Option& option : table.rows) {
-    OptionSpec entry{option.spellings(), option.is_argument() && option.type.empty() ? option.names : option.type,
-                     option.help};
-    // The formats differ from one command to the next, and the options for record values are many.
-    entry.in_short_help = std::ranges::count(own.rows, option.names, &Option::names) > 0
-                              ? std::string_view(option.group) != option_group::values && entry.value != "CAPTURE"
-                              : option.name() == "--format";
+    if (!option.listed) {
+      std::erase_if(spec.examples, [&option](const ExampleLine& line) { return uses(line, option); });
+      continue;
+    }
+    OptionSpec entry = option_spec(option);
+    if (option.is_argument() && entry.value != "CAPTURE") spec.most_used.push_back(entry);
     if (entry.names.empty())
       spec.usage += entry.value == "CAPTURE"
                         ? " CAPTURE..."
                         : fmt::format(" [{}]{}", entry.value, option.kind == Option::Kind::repeated ? "..." : "");
     section_for(spec.sections, entry.names.empty() ? "Arguments" : option.group).push_back(std::move(entry));
+  }
+  for (std::string_view rest = info.short_help; !rest.empty();) {
+    const auto option = std::ranges::find(table.rows, take_word(rest), &Option::name);
+    if (option == table.rows.end())
+      throw std::logic_error(fmt::format("the short help of {} names an option that it does not have", row.name));
+    if (option->listed) spec.most_used.push_back(option_spec(*option));
   }
   if (!info.arguments.empty()) spec.usage = fmt::format("[OPTION]... {}", info.arguments);
   std::erase_if(spec.sections, [](const OptionSection& section) { return section.options.empty(); });
@@ -107,7 +130,7 @@ CommandSpec spec_of_kparse() {
     section_for(sections, std::string(row.use))
         .push_back({{}, std::string(row.name), std::string(row.make()->info().summary)});
   section_for(sections, "Options") = {
-      {{"-h", "--help"}, "", "Show this help, or a command's: -h is the short form"},
+      {{"-h", "--help"}, "", "Show this help. After a command, -h shows its most used options, and --help shows all"},
       {{"-V", "--version"}, "", "Show version and features; --format json for scripts"}};
   return {"", "Analyse Kafka traffic in packet captures", "COMMAND [OPTION]... [CAPTURE]...", std::move(sections),
           parse_examples(general_examples)};

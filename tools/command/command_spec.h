@@ -14,7 +14,6 @@ struct OptionSpec {
   std::vector<std::string> names;  ///< "-o", "--output". Empty for an argument.
   std::string value;               ///< "FILE" or "text|json". Empty for a flag.
   std::string help;
-  bool in_short_help = false;
 
   /// "-o, --output FILE"
   [[nodiscard]] std::string label() const;
@@ -40,6 +39,7 @@ struct CommandSpec {
   std::string usage;                    ///< "[OPTION]... CAPTURE..."
   std::vector<OptionSection> sections;  ///< The arguments come first.
   std::vector<ExampleLine> examples;
+  std::vector<OptionSpec> most_used = {};  ///< What -h lists: the command's own arguments, and CommandInfo::short_help.
 };
 
 [[nodiscard]] CommandSpec spec_of(const CommandRow& row);
@@ -47,7 +47,7 @@ struct CommandSpec {
 [[nodiscard]] CommandSpec spec_of_kparse();
 
 inline constexpr std::string_view exit_status_help =
-    "0 success, 1 a problem or difference was found, 2 wrong usage, 3 an input could not be read or the output could "
-    "not be written.";
+    "0 success, 1 a problem or difference was found, 2 wrong usage, 3 an input could not be read, the output could "
+    "not be written, or a check was inconclusive.";
 
 }  // namespace kparse::cli

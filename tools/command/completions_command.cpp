@@ -131,7 +131,8 @@ class CompletionsCommand final : public Command {
                 "kparse completions zsh -o \"${fpath[1]}/_kparse\"\n"
                 "kparse completions fish -o ~/.config/fish/completions/kparse.fish\n",
             .formats = {},
-            .arguments = "bash|zsh|fish"};
+            .arguments = "bash|zsh|fish",
+            .short_help = "--output"};
   }
 
   void declare(OptionTable& table) override {

@@ -20,15 +20,18 @@ namespace {
 class ConformCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Test a producer against faults, on a test broker",
-            .examples =
-                "kparse conform localhost:9092 -- python3 producer.py\n"
-                "kparse conform localhost --ordered --junit results.xml -- ./producer\n"
-                "COMMAND gets three more arguments: ADDRESS TOPIC COUNT. It sends the numbers from 0 as text values, "
-                "50 ms apart and without waiting, but the last one only when all others have their results. For each "
-                "it prints a line 'ok N' or 'error N WHY'. kparse creates a topic for each scenario, and deletes it.\n",
-            .formats = {Format::text, Format::json},
-            .arguments = "BROKER[,...] -- COMMAND..."};
+    return {
+        .summary = "Test a producer against faults, on a test broker",
+        .examples =
+            "kparse conform localhost:9092 -- python3 producer.py\n"
+            "kparse conform localhost --ordered --junit results.xml -- ./producer\n"
+            "COMMAND gets three more arguments: ADDRESS TOPIC COUNT. It sends the numbers from 0 as text values, "
+            "50 ms apart and without waiting, except that it sends the last number only when all others have succeeded "
+            "or failed. For each number "
+            "it prints a line 'ok N' or 'error N WHY'. kparse creates a topic for each scenario, and deletes it.\n",
+        .formats = {Format::text, Format::json},
+        .arguments = "BROKER[,...] -- COMMAND...",
+        .short_help = "--scenario --ordered --junit --timeout --recordings --map --tls --properties --format --output"};
   }
 
   void take_arguments(std::vector<std::string>& arguments) override { brokers_.take_command(arguments); }
@@ -39,7 +42,8 @@ class ConformCommand final : public Command {
     names.reserve(conform::scenarios.size());
     for (const conform::Scenario& scenario : conform::scenarios) names.push_back(scenario.name);
     const std::string choices = fmt::format("one of {}", fmt::join(names, ", "));
-    add_comma_list(table, {"--scenario", "NAME", "Run only these, each " + choices, option_group::own, choices},
+    add_comma_list(table,
+                   {"--scenario", "NAME", "Run only these scenarios; NAME is " + choices, option_group::own, choices},
                    [this](const std::string& name) {
                      const auto* const found = std::ranges::find_if(
                          conform::scenarios, [&](const auto& one) { return equal_ignoring_case(one.name, name); });
@@ -47,17 +51,19 @@ class ConformCommand final : public Command {
                    });
     add_integer(table, {"--count", "N", "Records for each scenario, from 5 to 10000 (default: 40)"}, options_.count);
     add_value(table,
-              {"--timeout", "TIME", "How long the client may go without a result (default: 45s)", option_group::own,
+              {"--timeout", "TIME", "How long to wait for the producer's next result (default: 45s)", option_group::own,
                "a number and a unit from 1s to 24h, such as 30s"},
               [this](const std::string& text) {
                 options_.timeout = std::chrono::nanoseconds(parse_duration(text).value_or(0));
                 return options_.timeout >= std::chrono::seconds(1) && options_.timeout <= std::chrono::hours(24);
               });
     add_text(table, {"--junit", "FILE", "Also write the result as JUnit XML"}, junit_).output();
-    add_text(table, {"--recordings", "DIR", "Where to keep what did not pass (default: kparse-conform)"},
-             options_.folder)
+    add_text(
+        table,
+        {"--recordings", "DIR", "Save the recordings of scenarios that did not pass in DIR (default: kparse-conform)"},
+        options_.folder)
         .output(Content::capture, [] { return Paths(); });  // Each run creates a new folder in it.
-    add_text(table, {"--topic-prefix", "TEXT", "How the topics' names begin (default: kparse-conform-)"},
+    add_text(table, {"--topic-prefix", "TEXT", "Prefix for the names of the test topics (default: kparse-conform-)"},
              options_.topic_prefix);
     brokers_.declare(table);
   }

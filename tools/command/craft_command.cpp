@@ -52,13 +52,14 @@ class CraftCommand final : public Command {
                 "docs/commands/craft.md describes the rest: several connections, old record formats, loss, SASL, raw bytes.\n",
             .formats = {},
             .takes = Takes::nothing,
-            .writes = Content::capture};
+            .writes = Content::capture,
+            .short_help = "--output"};
   }
 
   void declare(OptionTable& table) override {
     add_text(table, {"script", "SCRIPT|-", "The script, or - for standard input"}, script_).input();
     add_text(table, {"out", "OUT",
-                     "The capture to write (pcapng). Unlike --output, it replaces only an earlier result"}, to_).output(Content::capture);
+                     "The capture to write (pcapng). Unlike --output, it replaces an existing file only if kparse generated that file"}, to_).output(Content::capture);
   }
 
   std::string check_arguments(CommonOptions& options) override {

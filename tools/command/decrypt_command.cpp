@@ -98,11 +98,13 @@ class DecryptCommand final : public Command {
                 "  kparse decrypt --keylog keys.txt in.pcap out.pcapng\n"
                 "  kparse decrypt --keylog keys.txt --streams streams in.pcap    # streams/0-client.bin, ...\n"
                 "  kparse decrypt --keylog keys.txt --embed-secrets in.pcap out.pcapng\n"
-                "  Without --output or --streams, the last name is that of the result.\n",
+                "  Without --output or --streams, the last argument is the file to write.\n",
             .formats = {Format::text},
             .takes = Takes::captures,
             .arguments = "CAPTURE... [RESULT]",
-            .writes = Content::capture};
+            .writes = Content::capture,
+            .short_help = "--keylog --output --streams --embed-secrets --conversation --port",
+            .refuses = "--api --topic --group --client --host --from --to --names --topic-id --topic-ids"};
   }
 
   void declare(OptionTable& table) override {

@@ -22,7 +22,11 @@ class DiffCommand final : public Command {
                 "  kparse diff java-client.pcap my-client.pcap --significance medium\n"
                 "  kparse diff monday.json tuesday.json --format json | jq '.diff[] | select(.what == \"error\")'\n",
             .formats = {Format::text, Format::json},
-            .takes = Takes::captures | Takes::limits};
+            .takes = Takes::captures | Takes::limits,
+            .arguments = "OLD NEW",
+            .short_help = "--significance --topic --client --api --format --output --keylog",
+            .capture_help =
+                "One capture, or one file from kparse report --format json. The first is OLD, and the second is NEW"};
   }
 
   void declare(OptionTable& table) override {

@@ -19,7 +19,10 @@ class DumpCommand final : public Command {
                 "kparse dump --format ndjson --records batches *.pcap | jq 'select(.error)'\n"
                 "kparse dump --api JoinGroup --client checkout node1.pcap",
             .formats = {Format::text, Format::ndjson},
-            .takes = Takes::captures | Takes::split | Takes::values | Takes::secrets | Takes::records | Takes::headers | Takes::schemas};
+            .takes = Takes::captures | Takes::split | Takes::values | Takes::secrets | Takes::records | Takes::headers | Takes::schemas,
+            .short_help =
+                "--packet --api --topic --client --conversation --count --from --to --records --format --output "
+                "--keylog"};
   }
 
   void declare(OptionTable& table) override {

@@ -39,19 +39,21 @@ class ExtractCommand final : public Command {
                 "kparse extract --packet 1234-1240 --redact big.pcap -o bug.pcapng\n"
                 "kparse extract --conversation 3 big.pcap connection.pcapng\n"
                 "kparse extract --api Fetch --topic orders --redact big.pcap bug.pcapng\n"
-                "Without --output, the last name is that of the result. Redaction corrects the checksums and keeps all "
+                "Without --output, the last argument is the file to write. Redaction corrects the checksums and keeps all "
                 "lengths, except those of compressed batches in a selection.\n",
             .formats = {},
             .takes = Takes::captures | Takes::limits | Takes::headers,
             .arguments = "CAPTURE... [RESULT]",
-            .writes = Content::capture};
+            .writes = Content::capture,
+            .short_help =
+                "--redact --redact-names --output --packet --conversation --api --topic --client --from --to --keylog"};
   }
 
   void declare(OptionTable& table) override {
     packets_.add_to(table);
     add_flag(table, "--redact", redact_,
              "Replace keys, values, header values, secrets, configuration values, error messages and all other text "
-             "and bytes. Names, protocol words, ids and numbers stay");
+             "and bytes. Names, protocol constants, ids and numbers are kept");
     add_flag(table, "--redact-names", redact_names_,
              "Also replace topics, groups, client ids, users, hosts, addresses and header names");
   }

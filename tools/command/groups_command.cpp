@@ -52,7 +52,8 @@ std::unique_ptr<Command> make_groups_command() {
            "  kparse groups --table offsets -o lag.csv capture.pcap\n"
            "  kparse groups --format json *.pcap | jq '.groups[] | [.group, .standstillMs]'\n",
        .formats = {Format::text, Format::json, Format::csv},
-       .takes = Takes::captures});
+       .takes = Takes::captures,
+       .short_help = "--group --topic --all --from --to --format --table --output --keylog"});
 }
 
 std::unique_ptr<Command> make_txns_command() {
@@ -64,7 +65,8 @@ std::unique_ptr<Command> make_txns_command() {
            "  kparse txns --table transactions -o transactions.csv capture.pcap\n"
            "  kparse txns --format json *.pcap | jq '.txns[].transactions[] | select(.outcome == \"open\")'\n",
        .formats = {Format::text, Format::json, Format::csv},
-       .takes = Takes::captures});
+       .takes = Takes::captures,
+       .short_help = "--all --client --topic --from --to --format --table --output --keylog"});
 }
 
 }  // namespace kparse::cli

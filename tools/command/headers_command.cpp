@@ -51,7 +51,9 @@ class HeadersCommand final : public Command {
                 "> header  x-acme-*  acme         set by our gateway\n",
             .formats = {Format::text, Format::json, Format::csv},
             .takes = Takes::captures | Takes::split | Takes::headers,
-            .arguments = "[CAPTURE]..."};
+            .arguments = "[CAPTURE]...",
+            .short_help =
+                "--topic --client --require --all --format --output --from --to --keylog --register --header-register"};
   }
 
   void declare(OptionTable& table) override {
@@ -60,7 +62,7 @@ class HeadersCommand final : public Command {
                  {"--require", "NAME[=VALUE]", "Exit with status 1 if an application's record lacks this header, and say who sent it; * and ? are wildcards. May be repeated"},
                  append_to(required_))
         .takes_urls();
-    add_flag(table, "--all", all_, "Show every topic, client and header name, and the followers");
+    add_flag(table, "--all", all_, "Show every topic, client and header name, and include follower brokers");
     table_ = &table;
   }
 

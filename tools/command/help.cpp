@@ -83,16 +83,13 @@ std::string short_help_text(const CommandSpec& spec, std::size_t columns) {
   for (const ExampleLine& line : spec.examples)
     if (line.kind == ExampleLine::Kind::command) text += example_lines(line, width);
 
-  std::string options;
-  for (const OptionSection& section : spec.sections)
-    for (const OptionSpec& option : section.options)
-      if (option.in_short_help) options += option_lines(option, option_column(width), width);
-  if (!options.empty()) text += "\nOptions:\n" + options;
-  const bool has_filters = std::ranges::count(spec.sections, option_group::filters, &OptionSection::title) > 0;
+  text += "\nMost used options:\n";
+  for (const OptionSpec& option : spec.most_used) text += option_lines(option, option_column(width), width);
+  const bool has_notes = std::ranges::count(spec.examples, ExampleLine::Kind::prose, &ExampleLine::kind) > 0;
   return text + '\n' +
          hanging("",
-                 fmt::format("For all options{}: kparse {} --help", has_filters ? ", such as filters" : "", spec.name),
-                 0, width);
+                 fmt::format("For all options{}: kparse {} --help", has_notes ? " and more details" : "", spec.name), 0,
+                 width);
 }
 
 }  // namespace kparse::cli

@@ -12,19 +12,18 @@
 namespace kparse::cli {
 
 void IncidentGate::declare(OptionTable& table) {
-  Option& gate =
-      add_choice(table,
-                 {"--fail-on-incident", "",
-                  "Exit with status 1 if there is an incident (=high: of high confidence; default: =low), or 3 if that "
-                  "cannot be told",
-                  option_group::output},
-                 {"low", "high"}, [this](std::size_t index) { least_ = index == 0 ? "low" : "high"; });
+  Option& gate = add_choice(table,
+                            {"--fail-on-incident", "",
+                             "Exit with status 1 if there is an incident, or 3 if the capture is inconclusive. With "
+                             "--fail-on-incident=high, only incidents of high confidence count",
+                             option_group::output},
+                            {"low", "high"}, [this](std::size_t index) { least_ = index == 0 ? "low" : "high"; });
   gate.kind = Option::Kind::attached_value;
   gate.type = "";
   gate.implied = "low";
   gate.excludes = "--brief";
   add_flag(table, "--allow-injected", allow_injected_,
-           "Leave the faults that kparse proxy injected out of --fail-on-incident", option_group::output);
+           "With --fail-on-incident, do not count the faults that kparse proxy injected", option_group::output);
 }
 
 void IncidentGate::explain_missing_files(Context& context, const std::vector<std::string>& inputs) const {

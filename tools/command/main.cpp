@@ -90,7 +90,7 @@ std::string with_other_commands(const std::string& error) {
     CommonOptions options;
     OptionTable table;
     declare_options(table, *command, options);
-    if (std::ranges::any_of(table.rows, [typed](const Option& option) { return std::ranges::count(option.spellings(), typed) > 0; }))
+    if (std::ranges::any_of(table.rows, [typed](const Option& option) { return option.listed && std::ranges::count(option.spellings(), typed) > 0; }))
       owners.push_back(row.name);
   }
   return owners.empty() ? error : fmt::format("unknown option '{}'; commands that have it: {}", typed, fmt::join(owners, ", "));

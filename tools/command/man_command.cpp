@@ -72,11 +72,13 @@ class ManCommand final : public Command {
   [[nodiscard]] CommandInfo info() const override {
     return {.summary = "Print a manual page in roff",
             .examples = "kparse man | man -l -\nkparse man records -o kparse-records.1\n",
-            .formats = {}};
+            .formats = {},
+            .short_help = "--output"};
   }
 
   void declare(OptionTable& table) override {
-    add_text(table, {"command", "COMMAND", "Without it, the page of kparse itself"}, name_);
+    add_text(table, {"command", "COMMAND", "The command whose page to print (default: the page of kparse itself)"},
+             name_);
   }
 
   int run(Context& context) override {

@@ -29,7 +29,8 @@ class MergeCommand final : public Command {
                 "kparse merge --format html -o report.html summaries/\n",
             .formats = {Format::text, Format::json, Format::html, Format::csv},
             .takes = Takes::topic_ids | Takes::budget,
-            .arguments = "FILE..."};
+            .arguments = "FILE...",
+            .short_help = "--output --format --all --details --table --fail-on-incident"};
   }
 
   void declare(OptionTable& table) override {
@@ -39,7 +40,9 @@ class MergeCommand final : public Command {
         .input([this] { return with_files_inside(files_); });
     add_flag(table, "--brief", brief_, "Print only the counts, without incidents, findings or the timeline", "Output");
     add_flag(table, "--details", details_,
-             "Require the sections of report --details (default: shown if they were saved)", "Output");
+             "Fail unless the summaries were saved with report --details. Without it, these sections are shown if they "
+             "were saved",
+             "Output");
     add_flag(table, "--all", all_, "List every table row and header name, not only the first few", "Output");
     add_flag(table, "--lint,!--no-lint", lint_,
              "Include lint findings (default: if they were saved, except with --brief)", "Output");

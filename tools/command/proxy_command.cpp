@@ -39,7 +39,8 @@ class ProxyCommand final : public Command {
             "kparse proxy broker:9092  then point the client at 127.0.0.1:19092\n"
             "kparse proxy broker:9093 --tls --ca ca.pem -w session.pcapng\n"
             "kparse proxy broker --listen 0 --fail-on warning -- ./client-tests\n"
-            "kparse proxy broker --fault api=Produce,nth=2,cut -- kcat -b {} -P -t t\n"
+            "kparse proxy broker --fault api=Produce,nth=2,cut -- kcat -b {} -P -t t  {} stands for the proxy's "
+            "address\n"
             "COMMAND gets the proxy's address in KPARSE_PROXY, in KAFKA_BOOTSTRAP_SERVERS and in place of {}. "
             "A fault rule has these parts, with commas between them:\n"
             "> which  api=NAME  topic=NAME  partition=N  client=ID\n"
@@ -48,7 +49,9 @@ class ProxyCommand final : public Command {
             ">        delay=2s  throttle=500ms  max-version=N\n",
         .formats = {Format::text, Format::ndjson, Format::json, Format::sarif},
         .takes = Takes::recording | Takes::secrets | Takes::values | Takes::records | Takes::headers | Takes::schemas,
-        .arguments = "BROKER[,...] [-- COMMAND...]"};
+        .arguments = "BROKER[,...] [-- COMMAND...]",
+        .short_help =
+            "--listen --show --write --fail-on --fault --deadline --map --tls --ca --properties --format --output"};
   }
 
   void take_arguments(std::vector<std::string>& arguments) override { brokers_.take_command(arguments); }
@@ -66,15 +69,17 @@ class ProxyCommand final : public Command {
         });
     add_repeated(table, {"--fault", "RULE", "Inject a fault, such as api=Produce,nth=2,cut; may be repeated"},
                  append_to(rules_));
-    add_value(table, {"--seed", "N", "Seed for rules with a chance (default: random)", option_group::own, "a number"},
+    add_value(table,
+              {"--seed", "N", "Random seed for fault rules that have chance= (default: random)", option_group::own,
+               "a number"},
               [this](const std::string& text) {
                 const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), seed_.emplace(0));
                 return error == std::errc() && end == text.data() + text.size();
               });
 
     add_value(table,
-              {"--deadline", "TIME", "End COMMAND after this time, and then exit with status 1", option_group::own,
-               "a number and a unit, such as 30s"},
+              {"--deadline", "TIME", "If COMMAND still runs after this time, stop it and exit with status 1",
+               option_group::own, "a number and a unit, such as 30s"},
               [this](const std::string& text) { return (deadline_ns_ = parse_duration(text)).value_or(0) > 0; });
     add_flag(table, "--require-faults", requires_faults_, "Exit with status 1 if a --fault rule never had an effect");
     brokers_.declare(table);

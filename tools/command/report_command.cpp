@@ -26,12 +26,16 @@ class ReportCommand final : public Command {
     return {.summary = "Summarise a capture: incidents, latency, errors and clients",
             .examples = "  kparse report capture.pcapng\n"
                         "  kparse report --format html -o report.html capture.pcapng\n"
-                        "  kparse report --format json rotated-*.pcap | jq '.apis[] | [.api, .latencyMs.p99]'\n"
+                        "  kparse report --format json *.pcap | jq '.apis[] | [.api, .latencyMs.p99]'\n"
                         "  kparse report --topic orders --client checkout capture.pcap.gz\n"
                         "  kparse report --separate --table summary -o nightly.csv captures/\n"
-                        "  kparse report --shard 0/4 --save part0.kps big.pcap    # for kparse merge\n",
+                        "  kparse report --from 08:02:00 --to 08:05:00 --all capture.pcap\n"
+                        "To divide a large capture among several runs, use --shard and --save, and then kparse merge.\n",
             .formats = {Format::text, Format::json, Format::html, Format::csv},
-            .takes = report_takes};
+            .takes = report_takes,
+            .short_help =
+                "--output --format --from --to --topic --client --api --all --details --keylog --separate --table "
+                "--fail-on-incident"};
   }
 
   void declare(OptionTable& table) override {

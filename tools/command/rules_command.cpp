@@ -21,7 +21,8 @@ class RulesCommand final : public Command {
                 "  kparse rules\n"
                 "  kparse rules KP-CRC\n"
                 "  kparse rules --format json | jq -r '.rules[].id'\n",
-            .formats = {Format::text, Format::json, Format::markdown}};
+            .formats = {Format::text, Format::json, Format::markdown},
+            .short_help = "--format --output"};
   }
 
   void declare(OptionTable& table) override { add_text(table, {"RULE", "", "Explain this rule"}, rule_); }

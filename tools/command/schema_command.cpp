@@ -23,7 +23,8 @@ class SchemaCommand final : public Command {
                 "  kparse schema FetchResponse 12             one version, in the order of the bytes\n"
                 "  kparse schema OffsetCommitValue            records of internal topics, too\n"
                 "  kparse schema --format json | jq '.apis[] | select(.api == \"Fetch\").versions'\n",
-            .formats = {Format::text, Format::json}};
+            .formats = {Format::text, Format::json},
+            .short_help = "--format --output"};
   }
 
   void declare(OptionTable& table) override {

@@ -13,8 +13,9 @@ void TableOption::declare(OptionTable& options, View view) {
   const std::vector<std::string_view> names = sheets::table_names(view);
   options_ = &options;
   kind_ = sheets::find_table(view, names.front());
-  const std::string help = fmt::format("Write this table as CSV: {} or {}. --format csv alone writes the first",
-                                       fmt::join(names.begin(), names.end() - 1, ", "), names.back());
+  const std::string help =
+      fmt::format("Write this table as CSV: {} or {}. --format csv alone writes the first of these",
+                  fmt::join(names.begin(), names.end() - 1, ", "), names.back());
   add_choice(options, {"--table", "NAME", help, option_group::output}, names, [this, view, names](std::size_t index) {
     kind_ = sheets::find_table(view, names[index]);
   }).command_line_only();

@@ -30,7 +30,10 @@ class TopCommand final : public Command {
                 "  kparse top -i any --plain --interval 1m -o top.log\n"
                 "On the screen, press h for the keys and q to quit.\n",
             .formats = {Format::text, Format::ndjson, Format::csv},
-            .takes = Takes::captures};
+            .takes = Takes::captures,
+            .short_help =
+                "--interface --port --by --sort --interval --plain --speed --topic --client --duration --write "
+                "--format --output --keylog"};
   }
 
   void declare(OptionTable& table) override {

@@ -25,7 +25,10 @@ class TraceCommand final : public Command {
                 "  kparse trace --key order-17 capture.pcap\n"
                 "  kparse trace --by trace --format json capture.pcap | jq '.trace[] | [.mark, .topic]'\n",
             .formats = {Format::text, Format::json},
-            .takes = Takes::captures | Takes::limits | Takes::schemas};
+            .takes = Takes::captures | Takes::limits | Takes::schemas,
+            .short_help =
+                "--topic --key --trace-id --partition --offset --by --list --group --from --to --format --output "
+                "--keylog"};
   }
 
   void declare(OptionTable& table) override {

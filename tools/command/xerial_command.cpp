@@ -38,7 +38,8 @@ class XerialCommand final : public Command {
                 "  kparse xerial decode --hex <<< '82534e415050590000000001000000010000000705 10 68656c6c6f'\n",
             .formats = {},
             .takes = Takes::limits,
-            .writes = Content::bytes};
+            .writes = Content::bytes,
+            .short_help = "--output --hex --block-size --raw"};
   }
 
   void declare(OptionTable& table) override {

@@ -59,6 +59,11 @@ bool is_record_filter(std::string_view name, std::string_view value) {
   return (name == "key" || name == "header") && value != "-" && !platform::exists(std::string(value));
 }
 
+std::string hint_among_listed(const std::string& typed, std::vector<OptionName> options) {
+  std::erase_if(options, [](const OptionName& option) { return !option.listed; });
+  return hint_for_option(typed, options);
+}
+
 }  // namespace
 
 std::string nearest(std::string_view typed, const std::vector<std::string>& names) {
@@ -87,7 +92,7 @@ std::string expand_options(std::string_view command, const std::vector<OptionNam
     if (arg.size() < 2 || arg[0] != '-') continue;
     if (arg[1] != '-') {
       const auto known = find(arg.substr(0, 2));
-      if (known == options.end()) return fmt::format("unknown option '{}'{}", arg.substr(0, 2), hint_for_option(arg, options));
+      if (known == options.end()) return fmt::format("unknown option '{}'{}", arg.substr(0, 2), hint_among_listed(arg, options));
       if (known->takes_value && arg.size() == 2) ++i;
       continue;
     }
@@ -100,7 +105,7 @@ std::string expand_options(std::string_view command, const std::vector<OptionNam
       if (is_record_filter(name, value))
         return fmt::format("unknown option '--{0}'; to find records, use kparse records --{0}", name);
       if (meant.size() > 1) return fmt::format("'--{}' could be --{}", name, fmt::join(meant, " or --"));
-      if (meant.empty()) return fmt::format("unknown option '--{}'{}", name, hint_for_option("--" + name, options));
+      if (meant.empty()) return fmt::format("unknown option '--{}'{}", name, hint_among_listed("--" + name, options));
       arg.replace(2, name.size(), meant[0]);
       name = meant[0];
     }

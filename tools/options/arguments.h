@@ -15,6 +15,7 @@ struct OptionName {
   std::string name;  ///< With its dashes.
   bool takes_value;
   std::string values = {};  ///< As in the help: "N" or "text|json".
+  bool listed = true;  ///< See Option::listed.
 };
 
 /// Writes shortened long options in `args` (those of a command, without program and command name) in full.

@@ -4,9 +4,25 @@
 #include <new>
 #include <stdexcept>
 
+#include "built_with.h"
 #include "platform/process/terminal.h"
+#include "process/words.h"
 
 namespace kparse::cli {
+namespace {
+
+bool is_always_refused(const Option& option, const CommandInfo& info) {
+  const std::string_view name = option.name();
+  for (std::string_view rest = info.refuses; !rest.empty(); take_prefix(rest, " "))
+    if (take_while(rest, [](char c) { return c != ' '; }) == name) return true;
+  if (built_with::lacks("registry") && name.starts_with("--registry")) return true;
+  if (built_with::lacks("capture-filters") && name == "--filter") return true;
+  // The proxy takes no captures, and records its traffic without libpcap.
+  return built_with::lacks("live-capture") && (info.takes & Takes::captures) &&
+         std::string_view(option.group) == option_group::live;
+}
+
+}  // namespace
 
 int exit_status(const Status& status) {
   switch (status.failure) {
@@ -30,6 +46,10 @@ void declare_options(OptionTable& table, Command& command, CommonOptions& option
   const CommandInfo info = command.info();
   command.declare(table);
   add_common_options(table, options, info.takes, info.formats, info.writes);
+  for (Option& option : table.rows) {
+    option.listed = !is_always_refused(option, info);
+    if (!info.capture_help.empty() && option.names == "CAPTURE") option.help = info.capture_help;
+  }
 }
 
 std::size_t Context::width() const noexcept { return out.is_terminal() ? platform::terminal_size(1).columns : 0; }

@@ -29,6 +29,11 @@ struct CommandInfo {
   Takes takes = Takes::nothing;  ///< groups of common options
   std::string_view arguments = {};  ///< For the usage line, where the declared arguments do not say enough.
   Content writes = Content::result;  ///< To --output.
+  /// The options that -h lists, by their first names and with the most used first. It has all that the examples use.
+  std::string_view short_help;
+  /// Common options of `takes` that check_arguments() always refuses. See Option::listed.
+  std::string_view refuses = {};
+  std::string_view capture_help = {};  ///< Replaces the usual help for CAPTURE.
 };
 
 struct Context {

@@ -97,8 +97,8 @@ std::vector<OptionName> option_names(const OptionTable& table) {
   std::vector<OptionName> names;
   for (const Option& row : table.rows)
     for (std::string& name : row.spellings())
-      names.push_back(
-          {std::move(name), row.kind == Option::Kind::value || row.kind == Option::Kind::repeated, row.type});
+      names.push_back({std::move(name), row.kind == Option::Kind::value || row.kind == Option::Kind::repeated, row.type,
+                       row.listed});
   return names;
 }
 

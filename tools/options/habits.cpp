@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "built_with.h"
 #include "process/words.h"
 
 namespace kparse::cli {
@@ -96,7 +97,7 @@ constexpr std::pair<std::string_view, std::string_view> command_habits[] = {
     {"transactions", "txns"},
     {"check validate verify", "lint"},
     {"compare", "diff"},
-    {"watch monitor live capture sniff", "top -i any"},
+    {"watch monitor live capture sniff", built_with::lacks("live-capture") ? "top" : "top -i any"},
     {"filter redact anonymize anonymise", "extract"},
     {"parse hex", "decode"},
     {"snappy", "xerial"},

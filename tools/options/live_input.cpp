@@ -7,6 +7,7 @@
 
 #include "analysis/pipeline/connection_split.h"
 #include "analysis/pipeline/not_seen.h"
+#include "built_with.h"
 #include "options/option_kinds.h"
 #include "options/parse.h"
 #include "process/words.h"
@@ -28,8 +29,9 @@ bool parse_ring(std::string_view text, RecordingOptions& recording) {
 
 void add_interface_options(OptionTable& table, CommonOptions& o) {
   add_value(table,
-            {"--interface,-i", "INTERFACE", "Capture from this network interface, or any, until Ctrl-C",
-             option_group::live, "the name of an interface, such as eth0, lo or any"},
+            {"--interface,-i", "INTERFACE",
+             "Capture from this network interface until Ctrl-C; the name any means all interfaces", option_group::live,
+             "the name of an interface, such as eth0, lo or any"},
             [&o](const std::string& text) { return !(o.interface.name = text).empty(); })
       .command_line_only();
   add_value(table,
@@ -42,7 +44,8 @@ void add_interface_options(OptionTable& table, CommonOptions& o) {
       .command_line_only();
   add_text(
       table,
-      {"--user", "NAME", "Run as this user once the interface is open (default for root: the user of sudo, or nobody)",
+      {"--user", "NAME",
+       "Run as this user once the interface is open (default for root: the user who ran sudo, or else the user nobody)",
        option_group::live},
       o.interface.user)
       .command_line_only();
@@ -79,11 +82,13 @@ std::string check_input_arguments(const OptionTable& table, Command& command, Co
     if (time && time->kind != TypedTime::Kind::absolute && !o.split.captured_on.empty())
       return "with --captured-on, --from and --to need a date, since the hosts' captures begin at different times";
   if (o.interface.name.empty()) {
+    constexpr bool can_capture = !built_with::lacks("live-capture");
     for (const char* name : {"--duration", "--write", "--buffer", "--user"})
-      if (table.was_given(name)) return fmt::format("{} is for a live capture: add -i INTERFACE", name);
-    return o.captures.empty() && !command.runs_without_capture()
-               ? "missing capture file (use - for standard input, or -i INTERFACE)"
-               : command.check_arguments(o);
+      if (table.was_given(name))
+        return fmt::format("{} is for a live capture{}", name,
+                           can_capture ? ": add -i INTERFACE" : ", which this build of kparse lacks");
+    if (!o.captures.empty() || command.runs_without_capture()) return command.check_arguments(o);
+    return fmt::format("missing capture file (use - for standard input{})", can_capture ? ", or -i INTERFACE" : "");
   }
   for (const auto& time : {o.from, o.to})
     if (time && time->kind == TypedTime::Kind::before_end)

@@ -83,6 +83,9 @@ struct Option : OptionText {
   std::string implied = {};   ///< The value of an attached_value that has none.
   bool required = false;      ///< Only for arguments.
   bool for_bindings = true;
+  /// False if the command or this build always refuses the option. It is still parsed, so that the error can give the
+  /// reason, but help, manual pages, completions and hints leave it out.
+  bool listed = true;
   /// After parsing: the values as typed, but URLs without credentials and queries; or an entry for each use of a flag.
   std::vector<std::string> given = {};
 

@@ -75,7 +75,7 @@ void add_output_options(OptionTable& table, CommonOptions& o, const std::vector<
   }
   add_text(table,
            {"--output,-o", "FILE",
-            "Write to FILE. Unless traffic is live, it is replaced only when the output is complete", output},
+            "Write to FILE. An existing FILE is replaced when the result is ready, or at once for live traffic", output},
            o.output_file)
       .output(writes, [&o] { return Paths{o.output_file}; });
   add_enum(table, {"--color", "", "Use colours (default: auto, on a terminal unless NO_COLOR is set)", output}, o.color,
@@ -96,12 +96,12 @@ bool add_topic_id(const std::string& text, std::vector<NamedTopicId>& to) {
 
 void add_topic_id_options(OptionTable& table, CommonOptions& o, const char* group) {
   add_repeated(table,
-               {"--topic-id", "ID=NAME", "Name a topic id that the capture does not name", group,
+               {"--topic-id", "ID=NAME", "Give the name for a topic id, if the capture does not contain it", group,
                 "a topic id in base64 or hex, '=' and a name"},
                [&o](const std::string& text) { return add_topic_id(text, o.topic_ids); });
   add_repeated(table,
                {"--topic-ids", "FILE",
-                "Name topic ids from the output of kafka-topics --describe, ID=NAME lines, a broker's log directory, or another capture", group,
+                "Read the names for topic ids from the output of kafka-topics --describe, ID=NAME lines, a broker's log directory, or another capture", group,
                 "a file name"},
                [&o](const std::string& text) { return append_to(o.topic_id_files)(text) && !text.empty(); })
       .input([&o] {
@@ -132,7 +132,7 @@ void add_reading_options(OptionTable& table, CommonOptions& o) {
   add_flag(table, "--port-only", o.port_only, "Treat all traffic on --port as Kafka, without detection", reading)
       .needs = "--port";
   add_enum(table,
-           {"--names", "", "With all, read the captures twice, so that topic ids have names from the start", reading},
+           {"--names", "", "With all, read the captures twice, so that earlier messages show topic names instead of topic ids", reading},
            o.names_first, names_modes);
   add_topic_id_options(table, o, reading);
   add_repeated(table,
@@ -159,7 +159,7 @@ void add_reading_options(OptionTable& table, CommonOptions& o) {
 
 void add_message_filters(OptionTable& table, CommonOptions& o) {
   auto& f = o.filter;
-  add_comma_list(table, {"--api", "API", "Only these APIs, by name or key", filters, "an API's name or key; kparse schema lists them"},
+  add_comma_list(table, {"--api", "API", "Only these APIs, by name (such as Produce) or key", filters, "an API's name or key; kparse schema lists them"},
            [&f](const std::string& text) { return add_api(text, f.apis); });
   add_comma_list(table, {"--topic", "TOPIC", "Only these topics, by name, id or a pattern such as 'orders.*'", filters},
            append_to(f.topics))
@@ -174,7 +174,7 @@ void add_capture_filters(OptionTable& table, CommonOptions& o) {
   auto& f = o.filter;
   add_comma_list(table, {"--host", "HOST", "Only connections with this IP, IP:PORT or network (10.0.0.0/24) at either end", filters},
            append_to(f.hosts));
-  add_comma_list(table, {"--conversation", "N", "Only these connections, by the numbers that kparse frames shows", filters, "a number"},
+  add_comma_list(table, {"--conversation", "N", "Only these connections, by the numbers in the conn column of kparse frames", filters, "a number"},
            [&f](const std::string& text) {
              const auto n = parse_size(text);
              if (n) f.conversations.push_back(*n);
@@ -198,7 +198,7 @@ void add_capture_filters(OptionTable& table, CommonOptions& o) {
 
 void add_limit_options(OptionTable& table, CommonOptions& o) {
   add_value(table,
-            {"--max-batch", "SIZE", "Skip batches that expand beyond SIZE (default: 256M). If given, it also limits archives",
+            {"--max-batch", "SIZE", "Skip record batches that decompress to more than SIZE (default: 256M). If given, it also limits archives",
              limits, "a size such as 4096, 64K, 256M or 1G"},
             [&o](const std::string& text) {
               const auto size = parse_size(text);

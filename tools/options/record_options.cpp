@@ -37,7 +37,7 @@ void add_record_options(OptionTable& table, RecordFilter& filter, const char* gr
       .takes_urls();
   add_comma_list(table, {"--partition,-p", "N", "Only these partitions, such as 0,3-5", group, expected},
                  ranges(filter.partitions));
-  add_repeated(table, {"--offset", "N", "Only offset N, N-M, or N- and later", group, expected},
+  add_repeated(table, {"--offset", "N", "Only offset N, offsets N-M, or N- for N and later", group, expected},
                ranges(filter.offsets));
   add_flag(table, "--tombstones", filter.tombstones, "Only records whose value is null", group);
   add_flag(table, "--without-aborted", filter.without_aborted,

@@ -23,8 +23,8 @@ PipelineOptions report_reading(const Context& context) {
 
 void add_max_lag(OptionTable& table, std::int64_t& max_lag_ns) {
   add_value(table,
-            {"--max-lag", "TIME", "A reader that stays further behind than this is an incident (default: 1m)", "Output",
-             "a number and a unit, such as 30s or 5m"},
+            {"--max-lag", "TIME", "Report an incident if a consumer lags by more than this time (default: 1m)",
+             "Output", "a number and a unit, such as 30s or 5m"},
             [&max_lag_ns](const std::string& text) { return (max_lag_ns = parse_duration(text).value_or(0)) > 0; });
 }
 
@@ -41,8 +41,8 @@ void ReportSetup::add_options(OptionTable& table) {
   add_flag(table, "--lint,!--no-lint", lint_, "Include lint findings (default: on, except with --brief)", "Output");
   add_value(table,
             {"--max-events", "SIZE",
-             "How much of a saved summary the events for shards and --details may take (default: 64M). A larger value "
-             "also keeps that much of the offsets unsampled",
+             "With --save, the size limit for the individual events that are saved for --shard and --details (default: "
+             "64M). A value above the default also saves more samples of offsets, which makes lag more exact",
              option_group::split, "a size such as 64M or 1G"},
             [this](const std::string& text) {
               const auto size = parse_size(text);

@@ -23,16 +23,16 @@ bool parse_shard(std::string_view text, Split& split) {
 
 void add_split_options(OptionTable& table, Split& split) {
   add_value(table,
-            {"--shard", "I/N", "Only the I-th of N disjoint sets of connections, counted from 0", option_group::split,
-             "I/N with I from 0 to N-1, such as 0/4"},
+            {"--shard", "I/N", "Divide the connections into N parts, and read only part I, counted from 0",
+             option_group::split, "I/N with I from 0 to N-1, such as 0/4"},
             [&split](const std::string& text) { return parse_shard(text, split); });
   const auto add_hosts = [&table](const char* name, const char* help, std::vector<std::string>& to) {
     add_comma_list(table, {name, "IP", help, option_group::split}, append_to(to));
   };
   add_hosts("--captured-on", "The addresses of the host on which these files were captured", split.captured_on);
   add_hosts("--captured-hosts",
-            "The addresses of all hosts whose captures are read in runs of their own. A connection between two of them "
-            "is left to its server's run",
+            "The addresses of all hosts whose captures are read in separate runs. A connection between two of them "
+            "is counted only in the run for the server's host",
             split.captured_hosts);
 }
 

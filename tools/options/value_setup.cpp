@@ -131,7 +131,7 @@ void add_schema_options(OptionTable& table, SchemaOptions& options, bool reads_t
       table, options, RecordPart::value,
       "Decode a topic's values by an .avsc, .proto[:MESSAGE], .desc[:MESSAGE] or .json schema, or as int32, int64, "
       "double, uuid, string or protobuf. TOPIC may have * and ?");
-  add_format_option(table, options, RecordPart::key, "The same for keys");
+  add_format_option(table, options, RecordPart::key, "Like --value-schema, but for a topic's keys");
   add_registry_options(table, options.registry);
 }
 

@@ -3,10 +3,12 @@
 """The HTML report in headless Chromium."""
 
 import base64
+import json
 import shutil
 import sys
 
 from browser import Browser
+from cluster import Cluster
 from hostile_page import MARKUP, hostile_capture
 from kit.incident_run import SAMPLE, Run
 
@@ -24,11 +26,25 @@ SORT = """(() => {
   [...table.rows[0].cells].find(cell => cell.textContent == %r).querySelector('button').click();
   return [...table.tBodies[0].rows].map(row => row.cells[0].textContent);
 })()"""
+TOO_WIDE = """(() => {
+  for (const details of document.querySelectorAll('details')) details.open = true;
+  return [document.documentElement, ...document.querySelectorAll('nav, .scroll')]
+    .filter(box => box.scrollWidth > box.clientWidth)
+    .map(box => `${box.scrollWidth} > ${box.clientWidth}: ${box.innerText.slice(0, 60)}`);
+})()"""
 
 
-def page_of(capture, name):
-    run.run("report", "--format", "html", "--output", run.folder / name, capture)
+def page_of(capture, name, *options):
+    run.run("report", "--format", "html", "--output", run.folder / name, *options, capture)
     return run.folder / name
+
+
+def capture_with_long_names():
+    """Its topic has the longest name that Kafka allows. No name has a place where a line would usually break."""
+    text = json.dumps(Cluster(paused=(20, 40), hot=(20, 40), open_transaction=(15, 45)).script())
+    for name in ("events", "reader-b", "readers", "writer", "ledger-tx"):
+        text = text.replace(f'"{name}"', json.dumps(f"{name.replace('-', '_')}.".ljust(249, "W")))
+    return run.craft("long-names", json.loads(text))
 
 
 def check_loaded(what, page, width, **how):
@@ -63,6 +79,14 @@ check_loaded("narrow and dark", sample, 380, scheme="dark")
 run.expect("dark differs from light", browser.evaluate(BACKGROUND) != light)
 check_loaded("without scripts", sample, 1300, scripts=False)
 run.equal("and the script has not run", browser.evaluate("document.querySelectorAll('button').length"), 0)
+
+others = ("errors-unknown-topic.pcap", "otel-traceparent.pcap", "plaintext-to-tls-port.pcap")
+for capture in (SAMPLE, capture_with_long_names(), *(SAMPLE.parents[1] / "captures" / name for name in others)):
+    for options in ([], ["--all", "--details"]):
+        page = page_of(capture, f"{capture.name}{len(options)}.html", *options)
+        for width in (1280, 1366):
+            browser.open(page, width)
+            run.equal(f"{capture.name} {options} scrolls sideways at {width}", browser.evaluate(TOO_WIDE), [])
 
 check_loaded("hostile", hostile, 380)
 run.equal("no element comes from a name", browser.evaluate("document.querySelectorAll('img').length"), 0)

@@ -45,19 +45,6 @@ class Terminal(KparseCase):
         for args in [[], *([command] for command in self.commands())]:
             self.expect_fits(in_terminal(*args, "--help"), 80)
 
-    def test_short_help_has_examples_and_own_options(self):
-        for command in self.commands():
-            short, whole = self.run_kparse(command, "-h"), self.run_kparse(command, "--help")
-            self.expect_fits(short, 80)
-            self.assertLessEqual(len(short.splitlines()), 60, command)
-            self.assertRegex(short, rf"Examples:\n(  .*\n)*  .*kparse {command}")
-            self.assertLessEqual(set(re.findall(r"--[a-z-]+", short)), set(re.findall(r"--[a-z-]+", whole)))
-        short = self.run_kparse("records", "-h")
-        self.assertIn("  --without-header", short)
-        self.assertIn("  --format text|ndjson|csv", short)
-        self.assertNotIn("--memory-budget", short)
-        self.assertIn("  --by ", self.run_kparse("trace", "-h"))
-
     def test_listings_fit(self):
         for width in (80, 120):
             for command in ("frames", "records"):

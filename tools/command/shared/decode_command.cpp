@@ -51,7 +51,9 @@ class Decode final : public Command {
                 "kparse decode --batch < messages.ndjson\n",
             .formats = {Format::json, Format::text},
             .takes = Takes::values | Takes::secrets | Takes::headers | Takes::schemas,
-            .arguments = "[BYTES|FILE]..."};
+            .arguments = "[BYTES|FILE]...",
+            .short_help =
+                "--annotate --message --version --records --payload --raw-records --batch --format --output"};
   }
 
   void declare(OptionTable& table) override {

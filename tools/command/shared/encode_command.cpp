@@ -26,7 +26,8 @@ class Encode final : public Command {
                 "  kparse encode --batch < messages.ndjson\n",
             .formats = {Format::text},
             .takes = Takes::nothing,
-            .writes = Content::bytes};
+            .writes = Content::bytes,
+            .short_help = "--message --version --raw --header --frame --defaults --batch --output"};
   }
 
   void declare(OptionTable& table) override {
@@ -42,7 +43,7 @@ class Encode final : public Command {
     add_flag(table, "--batch", batch_, "Read and write ndjson. Each line has {\"message\",\"version\",\"json\"}")
         .command_line_only();
     add_flag(table, "--unknown-tags", unknown_tags_,
-             "Accepted as in kparse decode; members \"$tags\" are always written back");
+             "Has no effect: the tagged fields in \"$tags\" are always encoded");
     add_text(table,
              {"input", "JSON|FILE|-", "A file with JSON, - for standard input, or the JSON object itself"},
              input_)

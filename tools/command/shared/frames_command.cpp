@@ -21,7 +21,10 @@ class FramesCommand final : public Command {
                         "kparse frames --format ndjson *.pcap | jq 'select(.size > 1e6)'\n"
                         "A > marks a request and a < a response. The column conn has the number for --conversation.\n",
             .formats = {Format::text, Format::ndjson, Format::csv},
-            .takes = Takes::captures | Takes::split | Takes::secrets};
+            .takes = Takes::captures | Takes::split | Takes::secrets,
+            .short_help =
+                "--api --errors --slower-than --topic --client --from --to --conversation --count --ends --format "
+                "--output --keylog --interface"};
   }
 
   void declare(OptionTable& table) override {
@@ -32,7 +35,7 @@ class FramesCommand final : public Command {
                option_group::own, "a number and a unit, such as 250ms or 2s"},
               [&filter](const std::string& text) { return (filter.slower_than_ns = parse_duration(text)).has_value(); });
     add_flag(table, "--ends", listing_.ends,
-             "Also list the ends of connections in data formats, and the abnormal ones with --errors");
+             "Also list how connections end in ndjson and CSV, as text does. With --errors, list only abnormal ends");
     packets_.add_to(table);
     add_count_option(table, "messages", listing_.count);
   }

@@ -24,7 +24,10 @@ class LintCommand final : public Command {
                 "  kparse lint --format ndjson *.pcap | jq -r .message\n"
                 "  kparse rules KP-CRC    # explain a rule\n",
             .formats = {Format::text, Format::json, Format::ndjson, Format::sarif},
-            .takes = Takes::captures | Takes::limits | Takes::drafts | Takes::schemas};
+            .takes = Takes::captures | Takes::limits | Takes::drafts | Takes::schemas,
+            .short_help =
+                "--fail-on --select --ignore --all --client --format --output --set --baseline --write-baseline "
+                "--keylog --interface --port"};
   }
 
   void declare(OptionTable& table) override { lint_.add_options(table); }

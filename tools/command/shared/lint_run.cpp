@@ -30,8 +30,8 @@ void LintRun::add_options(OptionTable& table) {
        "Exit with status 1 on a finding of this severity or worse: error, warning, notice, info or never", "Findings"},
       fail_on_text_)
       .command_line_only();
-  add_flag(table, "--allow-injected", allow_injected_, "Leave the faults that kparse proxy injected out of --fail-on",
-           "Findings");
+  add_flag(table, "--allow-injected", allow_injected_,
+           "With --fail-on, do not count the faults that kparse proxy injected", "Findings");
   add_flag(table, "--all", all_, "List every finding in text output (default: 5 per rule, and only a count of infos)",
            "Output");
 }

@@ -34,23 +34,26 @@ class RecordsCommand final : public Command {
                 "> %o offset     %T record time in ms       %R value size in 4 bytes\n"
                 "> %c client id  %C capture time  %n packet  %v produce or fetch\n",
             .formats = {Format::text, Format::ndjson, Format::csv},
-            .takes = Takes::captures | Takes::split | Takes::values | Takes::secrets | Takes::headers | Takes::schemas};
+            .takes = Takes::captures | Takes::split | Takes::values | Takes::secrets | Takes::headers | Takes::schemas,
+            .short_help =
+                "--topic --api --key --header --without-header --value --template --count --partition --offset "
+                "--names --format --output --schemas --registry"};
   }
 
   void declare(OptionTable& table) override {
     RecordFilter& filter = listing_.record_filter;
     add_record_options(table, filter, option_group::own);
-    add_repeated(table, {"--value", "TEXT", "Only records whose value contains TEXT, or these bytes after 0x; null also finds tombstones"}, append_to(filter.values))
+    add_repeated(table, {"--value", "TEXT", "Only records whose value contains TEXT. Write bytes as 0x and hex digits; null also finds tombstones"}, append_to(filter.values))
         .takes_urls();
     add_repeated(table, {"--header", "NAME[=VALUE]", "Only records with this header; * and ? are wildcards"}, append_to(filter.headers))
         .takes_urls();
-    add_repeated(table, {"--without-header", "NAME[=VALUE]", "Only records without this header, and no transaction markers"}, append_to(filter.without_headers))
+    add_repeated(table, {"--without-header", "NAME[=VALUE]", "Only records that lack this header (transaction markers are left out)"}, append_to(filter.without_headers))
         .takes_urls();
-    add_flag(table, "--unverified", listing_.unverified, "Also list the whole records of batches that the capture has cut, with a mark");
+    add_flag(table, "--unverified", listing_.unverified, "Also list the complete records of batches that were only partly captured. They are marked, because their CRC cannot be checked");
     add_flag(table, "--unmatched", listing_.unmatched, "Also list the batches of responses without a request. Their topic and partition are unknown");
     add_count_option(table, "records", listing_.count);
     add_text(table,
-             {"--template,-f", "FORMAT", "Write each record in this layout, as with kcat -f"},
+             {"--template,-f", "FORMAT", "Print each record as with kcat -f: %t topic, %p partition, %o offset, %k key, %s value, %h headers"},
              listing_.record_template)
         .takes_urls()
         .command_line_only();

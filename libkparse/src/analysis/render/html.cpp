@@ -82,17 +82,22 @@ void HtmlRenderer::write(const ItemList& list) {
 }
 
 void HtmlRenderer::write(const TableBlock& table) {
-  const auto alignment = [&table](std::size_t i) {
-    return i < table.columns.size() && table.columns[i].align == Align::right ? " class=\"n\">" : ">";
+  constexpr std::size_t max_unwrapped_cell = 22;  // Bytes. Longer cells may wrap, so that the table fits the window.
+  const auto end_of_tag = [&table](std::size_t i, bool wraps) {
+    if (i < table.columns.size() && table.columns[i].align == Align::right)
+      return wraps ? " class=\"n long\">" : " class=\"n\">";
+    return wraps ? " class=\"long\">" : ">";
   };
   out_ += "<div class=\"scroll\"><table><thead><tr>";
   for (std::size_t i = 0; i < table.columns.size(); ++i)
-    out_.append("<th").append(alignment(i)).append(html_text(table.columns[i].title)).append("</th>");
+    out_.append("<th").append(end_of_tag(i, false)).append(html_text(table.columns[i].title)).append("</th>");
   out_ += "</tr></thead><tbody>\n";
   for (const std::vector<Spans>& row : table.rows) {
     out_ += "<tr>";
     for (std::size_t i = 0; i < row.size(); ++i) {
-      out_.append("<td").append(alignment(i));
+      std::size_t size = 0;
+      for (const Span& span : row[i]) size += span.text.size();
+      out_.append("<td").append(end_of_tag(i, size > max_unwrapped_cell));
       write(row[i]);
       out_ += "</td>";
     }

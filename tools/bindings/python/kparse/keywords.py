@@ -20,7 +20,7 @@ class _CaptureOptions(TypedDict, total=False):
     verbose: bool | None
     """Print more detail on standard error."""
     api: _Number | Iterable[_Number] | None
-    """Only these APIs, by name or key."""
+    """Only these APIs, by name (such as Produce) or key."""
     topic: str | Iterable[str] | None
     """Only these topics, by name, id or a pattern such as 'orders.*'."""
     group: str | Iterable[str] | None
@@ -32,7 +32,7 @@ class _CaptureOptions(TypedDict, total=False):
     host: str | Iterable[str] | None
     """Only connections with this IP, IP:PORT or network (10.0.0.0/24) at either end."""
     conversation: _Number | Iterable[_Number] | None
-    """Only these connections, by the numbers that kparse frames shows."""
+    """Only these connections, by the numbers in the conn column of kparse frames."""
     from_: _Time | None
     """Only messages from this time on: '2024-05-01 12:00:00' or 12:00:00 (UTC unless a zone follows), a Unix time, +30s
     after the first packet, or -5m before the last."""
@@ -45,18 +45,18 @@ class _CaptureOptions(TypedDict, total=False):
     port_only: bool | None
     """Treat all traffic on --port as Kafka, without detection."""
     names: Literal["first", "all"] | None
-    """With all, read the captures twice, so that topic ids have names from the start."""
+    """With all, read the captures twice, so that earlier messages show topic names instead of topic ids."""
     topic_id: _Pairs | None
-    """Name a topic id that the capture does not name."""
+    """Give the name for a topic id, if the capture does not contain it."""
     topic_ids: _Path | Iterable[_Path] | None
-    """Name topic ids from the output of kafka-topics --describe, ID=NAME lines, a broker's log directory, or another
-    capture."""
+    """Read the names for topic ids from the output of kafka-topics --describe, ID=NAME lines, a broker's log directory,
+    or another capture."""
     keylog: _Path | Iterable[_Path] | None
     """Decrypt TLS with this key log. SSLKEYLOGFILE and secrets in pcapng files are used too."""
     threads: _Number | None
     """Number of threads (default: 0, one for each processor)."""
     max_batch: _Number | None
-    """Skip batches that expand beyond SIZE (default: 256M). If given, it also limits archives."""
+    """Skip record batches that decompress to more than SIZE (default: 256M). If given, it also limits archives."""
     max_ratio: _Number | None
     """Skip batches, and stop reading archives, that expand more than N times (default: 2000)."""
     memory_budget: _Number | None
@@ -72,7 +72,7 @@ class _ValueOptions(TypedDict, total=False):
     """Decode a topic's values by an .avsc, .proto[:MESSAGE], .desc[:MESSAGE] or .json schema, or as int32, int64,
     double, uuid, string or protobuf. TOPIC may have * and ?"""
     key_schema: _Pairs | None
-    """The same for keys."""
+    """Like --value-schema, but for a topic's keys."""
     registry: str | None
     """Ask this schema registry for schemas."""
     registry_user: str | None
@@ -156,7 +156,7 @@ class DecodeOptions(_ValueOptions, total=False):
     secrets: Literal["show"] | None
     """Show passwords, tokens and keys instead of redacting them."""
     max_batch: _Number | None
-    """Skip batches that expand beyond SIZE (default: 256M). If given, it also limits archives."""
+    """Skip record batches that decompress to more than SIZE (default: 256M). If given, it also limits archives."""
     max_ratio: _Number | None
     """Skip batches, and stop reading archives, that expand more than N times (default: 2000)."""
 
@@ -175,7 +175,7 @@ class EncodeOptions(TypedDict, total=False):
     raw: bool | None
     """Write the bytes, not their hex digits."""
     unknown_tags: bool | None
-    """Accepted as in kparse decode; members "$tags" are always written back."""
+    """Has no effect: the tagged fields in "$tags" are always encoded."""
     quiet: bool | None
     """Print no warnings."""
     verbose: bool | None
@@ -186,7 +186,7 @@ class FindingsOptions(_CaptureOptions, _ValueOptions, _LintOptions, total=False)
     baseline: _Path | None
     """Hide the findings listed in FILE; --fail-on ignores them too."""
     allow_injected: bool | None
-    """Leave the faults that kparse proxy injected out of --fail-on."""
+    """With --fail-on, do not count the faults that kparse proxy injected."""
     all: bool | None
     """List every finding in text output (default: 5 per rule, and only a count of infos)."""
 
@@ -197,7 +197,7 @@ class FramesOptions(_CaptureOptions, total=False):
     slower_than: _Time | None
     """Only responses that took longer than this, such as 250ms or 2s."""
     ends: bool | None
-    """Also list the ends of connections in data formats, and the abnormal ones with --errors."""
+    """Also list how connections end in ndjson and CSV, as text does. With --errors, list only abnormal ends."""
     packet: _Number | Iterable[_Number] | None
     """Only messages with bytes in packet N or packets N-M; CAPTURE:N with several captures. May be repeated."""
     count: _Number | None
@@ -205,12 +205,12 @@ class FramesOptions(_CaptureOptions, total=False):
     secrets: Literal["show"] | None
     """Show passwords, tokens and keys instead of redacting them."""
     shard: str | tuple[int, int] | None
-    """Only the I-th of N disjoint sets of connections, counted from 0."""
+    """Divide the connections into N parts, and read only part I, counted from 0."""
     captured_on: str | Iterable[str] | None
     """The addresses of the host on which these files were captured."""
     captured_hosts: str | Iterable[str] | None
-    """The addresses of all hosts whose captures are read in runs of their own. A connection between two of them is left
-    to its server's run."""
+    """The addresses of all hosts whose captures are read in separate runs. A connection between two of them is counted
+    only in the run for the server's host."""
 
 
 class RecordsOptions(_CaptureOptions, _ValueOptions, total=False):
@@ -219,19 +219,20 @@ class RecordsOptions(_CaptureOptions, _ValueOptions, total=False):
     partition: _Number | Iterable[_Number] | None
     """Only these partitions, such as 0,3-5."""
     offset: _Number | Iterable[_Number] | None
-    """Only offset N, N-M, or N- and later."""
+    """Only offset N, offsets N-M, or N- for N and later."""
     tombstones: bool | None
     """Only records whose value is null."""
     without_aborted: bool | None
     """Leave out the records of aborted transactions; reads the input twice."""
     value: _Binary | Iterable[_Binary] | None
-    """Only records whose value contains TEXT, or these bytes after 0x; null also finds tombstones."""
+    """Only records whose value contains TEXT. Write bytes as 0x and hex digits; null also finds tombstones."""
     header: _Pairs | None
     """Only records with this header; * and ? are wildcards."""
     without_header: _Pairs | None
-    """Only records without this header, and no transaction markers."""
+    """Only records that lack this header (transaction markers are left out)."""
     unverified: bool | None
-    """Also list the whole records of batches that the capture has cut, with a mark."""
+    """Also list the complete records of batches that were only partly captured. They are marked, because their CRC
+    cannot be checked."""
     unmatched: bool | None
     """Also list the batches of responses without a request. Their topic and partition are unknown."""
     count: _Number | None
@@ -253,24 +254,24 @@ class RecordsOptions(_CaptureOptions, _ValueOptions, total=False):
     """Decode Avro, Protobuf and JSON Schema keys and values with the schemas in the captured HTTP traffic of a
     registry. The options below imply it."""
     shard: str | tuple[int, int] | None
-    """Only the I-th of N disjoint sets of connections, counted from 0."""
+    """Divide the connections into N parts, and read only part I, counted from 0."""
     captured_on: str | Iterable[str] | None
     """The addresses of the host on which these files were captured."""
     captured_hosts: str | Iterable[str] | None
-    """The addresses of all hosts whose captures are read in runs of their own. A connection between two of them is left
-    to its server's run."""
+    """The addresses of all hosts whose captures are read in separate runs. A connection between two of them is counted
+    only in the run for the server's host."""
 
 
 class ReportOptions(_CaptureOptions, _ValueOptions, _LintOptions, total=False):
     header_register: _Path | None
     """Read the names of your own headers and header keys from FILE."""
     shard: str | tuple[int, int] | None
-    """Only the I-th of N disjoint sets of connections, counted from 0."""
+    """Divide the connections into N parts, and read only part I, counted from 0."""
     captured_on: str | Iterable[str] | None
     """The addresses of the host on which these files were captured."""
     captured_hosts: str | Iterable[str] | None
-    """The addresses of all hosts whose captures are read in runs of their own. A connection between two of them is left
-    to its server's run."""
+    """The addresses of all hosts whose captures are read in separate runs. A connection between two of them is counted
+    only in the run for the server's host."""
     brief: bool | None
     """Print only the counts, without incidents, findings or the timeline (several times faster)."""
     details: bool | None
@@ -283,7 +284,7 @@ class ReportOptions(_CaptureOptions, _ValueOptions, _LintOptions, total=False):
     no_lint: bool | None
     """The opposite of lint."""
     max_events: _Number | None
-    """How much of a saved summary the events for shards and --details may take (default: 64M). A larger value also
-    keeps that much of the offsets unsampled."""
+    """With --save, the size limit for the individual events that are saved for --shard and --details (default: 64M). A
+    value above the default also saves more samples of offsets, which makes lag more exact."""
     max_lag: _Time | None
-    """A reader that stays further behind than this is an incident (default: 1m)."""
+    """Report an incident if a consumer lags by more than this time (default: 1m)."""
