@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: MIT
 """json_members.py KPARSE [CAPTURE...]: checks that the manual names every JSON member that is printed.
 
-A member must be in its command's section, or under "Conventions". Without captures, the samples are used.
+A member must be under "Conventions", or in its command's section of docs/json.md or of the generated reference,
+or in a shared object to which that section of the reference links. Without captures, the samples are used.
 """
 
+import collections
 import json
 import re
 import subprocess
@@ -12,19 +14,19 @@ import sys
 from kit.pages import ROOT, inline_code, prose
 from kit.tally import conclude_with_problems
 
-PAGES = ("output-formats.md", "json-messages.md", "json-reports.md")
+PAGES = ("output-formats.md", "json.md", "reference/json-members.md")
 # Command lines that read a capture, and the sections that describe their output.
 READERS = {
-    "report --lint --details --format json": ["report", "lint"],
-    "frames --format ndjson": ["frames and dump"],
-    "dump --format ndjson": ["frames and dump"],
+    "report --lint --details --format json": ["report"],
+    "frames --format ndjson": ["frames", "frames and dump"],
+    "dump --format ndjson": ["dump", "frames and dump"],
     "records --recognise --format ndjson": ["records"],
     "lint --format json": ["lint"],
     "lint --format ndjson": ["lint"],
     "audit --format json": ["audit"],
     "groups --format json": ["groups"],
     **{
-        f"top --interval 1m --by {by} --format ndjson": ["top", "report"]
+        f"top --interval 1m --by {by} --format ndjson": ["top", "application object"]
         for by in ("topic", "client", "broker", "group", "application")
     },
     "txns --format json": ["txns"],
@@ -34,19 +36,22 @@ READERS = {
 DRAFT = "--draft-headers kip82-varint samples/captures/drafts/kip82-varint.pcap"
 PAIR = "samples/captures/otel-traceparent.pcap samples/captures/lost-packets.pcap"
 OTHERS = {
-    "report --format json samples/incidents/broker-stall.pcap.zst": ["report", "lint"],
-    f"report --format json {DRAFT}": ["report", "lint"],
+    "report --format json samples/incidents/broker-stall.pcap.zst": ["report"],
+    f"report --format json {DRAFT}": ["report"],
     f"records --format ndjson {DRAFT}": ["records"],
     "records --format ndjson --decode-values samples/values/orders.pcapng": ["records"],
-    "report --format json --decode-values samples/values/orders.pcapng": ["report", "lint"],
-    f"report --separate --format json {PAIR}": ["report", "lint"],
+    "report --format json --decode-values samples/values/orders.pcapng": ["report"],
+    f"report --separate --format json {PAIR}": ["report"],
     f"diff --format json {PAIR}": ["diff"],
-    "decode --records samples/code/records.bin": ["decode and encode"],
-    f"headers --require tenant --format json {PAIR}": ["report"],
-    "--version --format json": [],
-} | {
-    f"{command} --format json": ["schema, rules and headers"]
-    for command in ("schema", "schema Fetch", "schema OffsetCommitValue 3", "rules", "headers", "headers --register")
+    "decode --records samples/code/records.bin": ["decode --records", "decode and encode"],
+    f"headers --require tenant --format json {PAIR}": ["headers", "Headers by client"],
+    "--version --format json": ["--version"],
+    "schema --format json": ["schema"],
+    "schema Fetch --format json": ["schema NAME"],
+    "schema OffsetCommitValue 3 --format json": ["schema NAME"],
+    "rules --format json": ["rules"],
+    "headers --format json": ["headers without a capture"],
+    "headers --register --format json": ["headers without a capture"],
 }
 # The keys inside these objects are data (names of topics, errors, releases) or Kafka's own field names.
 DATA = {
@@ -89,19 +94,31 @@ def printed_members(kparse, arguments):
     return set(members([json.loads(document) for document in documents], DATA.get(arguments[0], ())))
 
 
+def documented_members(sections, titles):
+    names, pending, read = set(), set(titles), set()
+    while pending:
+        title = pending.pop()
+        read.add(title)
+        assert sections[title], f"no section {title}"
+        text = "".join(sections[title])
+        names.update(inline_code(text))
+        pending |= {f"{name} object" for name in re.findall(r"\[([^]]+)\]\(#[\w-]+-object\)", text)} - read
+    return names
+
+
 def main():
     kparse, *captures = sys.argv[1:]
     captures = captures or sorted(map(str, (ROOT / "samples").rglob("*.pcap*")))
-    sections = {}
+    sections = collections.defaultdict(list)
     for page in PAGES:
         for section in re.split(r"^## ", prose(ROOT / "docs" / page), flags=re.MULTILINE)[1:]:
-            sections[section.partition("\n")[0]] = set(inline_code(section))
+            sections[section.partition("\n")[0]].append(section)
 
     inputs = dict.fromkeys(READERS, [["--keylog", "samples/tls/tls13.keylog.txt", capture] for capture in captures])
     checked, problems = 0, []
     for line, titles in (READERS | OTHERS).items():
         printed = set().union(*(printed_members(kparse, line.split() + more) for more in inputs.get(line, [[]])))
-        documented = sections["Conventions"].union(*(sections[title] for title in titles))
+        documented = documented_members(sections, ["Conventions", *titles])
         checked += len(printed)
         if not printed:
             problems.append(f"kparse {line}: printed nothing")
