@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The schema as JSON documents (docs/output-formats.md).
+// The schema as JSON documents (docs/json.md).
 #pragma once
 
 #include <optional>

@@ -94,7 +94,6 @@ class Detector:
     name: str
     description: str
     causes: set[str]
-    faults: set[str]
     thresholds: list[Threshold]
 
     def link(self) -> str:
@@ -109,21 +108,15 @@ def read_detectors(known: dict[str, Quantity]) -> Iterator[Detector]:
         source = "".join(files)
         heads = [head for text in files for head in re.findall(r"\A// SPDX.*\n((?:// .*\n)+)", text)]
         statements = "".join(NAMES_CAUSE.findall(source))
-        assignments = "".join(re.findall(r"(?:\bincident\.fault = |\bconst Detector )[^;]*;", source))
         detector = Detector(
             name=stem.relative_to(INCIDENTS).as_posix(),
             description=" ".join(heads[-1].replace("//", "").split()) if heads else "",
             causes=set(re.findall(r'"([a-z-]+)"', statements)),
-            faults=set(re.findall(r"Fault::(\w+)", assignments)),
             # The constants of a header are visible to the files that follow, and those of a source file are not.
             thresholds=list(thresholds_in(source, known if len(files) > 1 else dict(known))),
         )
         if detector.causes or detector.thresholds:
             yield detector
-
-
-def code_list(names: Iterable[str]) -> str:
-    return ", ".join(f"`{name}`" for name in names)
 
 
 def threshold_table(thresholds: Iterable[Threshold]) -> str:
@@ -137,54 +130,6 @@ def detector_section(detector: Detector) -> str:
     if detector.thresholds:
         parts.append(threshold_table(detector.thresholds))
     return "\n".join(parts)
-
-
-def fault_sections(detectors: list[Detector]) -> list[str]:
-    header, source = ((INCIDENTS / name).read_text("utf-8") for name in ("fault.h", "causes.cpp"))
-    faults = dict(re.findall(r"^  (\w+),(?: +///< (.*))?$", header, re.MULTILINE))
-    sets = dict(re.findall(r"^(?:inline )?constexpr Faults (\w+) =([^;]+);", header + source, re.MULTILINE))
-
-    def expand(expression: str) -> set[str]:
-        names = (name.strip().rpartition("::")[2] for name in expression.split("|"))
-        return {fault for name in names for fault in ({name} if name in faults else expand(sets[name]))}
-
-    def listed(names: set[str]) -> str:
-        return code_list(fault for fault in faults if fault in names)
-
-    links = re.findall(r"^    \{([\w| ]+), ([\w| ]+), &Pair::\w+, &Pair::\w+(, true)?\},$", source, re.MULTILINE)
-    echoes = re.findall(r'^    \{"(KP-[A-Z-]+)", ([^}]+)\},$', source, re.MULTILINE)
-    if 2 * len(links) != source.count("&Pair::") or not echoes:
-        raise ValueError("cannot read the tables of causes.cpp")
-
-    def effects_of(fault: str, *, stays_listed: bool) -> str:
-        rows = (effects for causes, effects, flag in links if fault in expand(causes) and bool(flag) == stays_listed)
-        return listed({effect for effects in rows for effect in expand(effects)})
-
-    def found_by(fault: str) -> str:
-        return ", ".join(detector.link() for detector in detectors if fault in detector.faults)
-
-    def rules_of(fault: str) -> str:
-        return ", ".join(f"[{rule}](../rules.md#{rule.lower()})" for rule, of in echoes if fault in expand(of))
-
-    return [
-        "## Faults\n",
-        "Each incident has an internal *fault*, which is more specific than its cause, and is not printed.\n",
-        table(
-            ("fault", "detectors", "lint rules that report single occurrences", "note"),
-            ((f"`{fault}`", found_by(fault), rules_of(fault), note) for fault, note in faults.items()),
-        ),
-        "## What can explain what\n",
-        "One incident [explains another](../incidents.md#symptoms) only if their times and the brokers, clients"
-        " or topics involved also match.\n",
-        table(
-            ("fault", "can absorb these faults as symptoms", "can be the `causedBy` of these faults"),
-            (
-                (f"`{fault}`", effects_of(fault, stays_listed=False), effects_of(fault, stays_listed=True))
-                for fault in faults
-                if any(fault in expand(causes) for causes, _, _ in links)
-            ),
-        ),
-    ]
 
 
 def render(_product: Product) -> str:
@@ -205,6 +150,5 @@ def render(_product: Product) -> str:
             threshold_table(shared),
             "## Detectors\n",
             *map(detector_section, detectors),
-            *fault_sections(detectors),
         ]
     )

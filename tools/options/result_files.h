@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The rule for the files that a run writes (docs/commands/README.md, "Output files"): a result takes the place of an
+// The rule for the files that a run writes (docs/commands/output-files.md): a result takes the place of an
 // earlier one only if the run read something and was not stopped, and a new file with secrets is private.
 #pragma once
 

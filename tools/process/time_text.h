@@ -25,7 +25,7 @@ struct TypedTime {
 /// Numbers below this many nanoseconds, a date in 1973, are TypedTime::Kind::small_number.
 inline constexpr std::int64_t small_time_ns = 100'000'000'000'000'000;
 
-/// The forms are listed in docs/commands/README.md.
+/// The forms are listed in docs/commands/filters.md.
 [[nodiscard]] std::optional<TypedTime> parse_typed_time(std::string_view text) noexcept;
 /// Nanoseconds from "250ms", "1.5 s", "1h30m" or "3 min 20 s". A unit is required, except after 0.
 [[nodiscard]] std::optional<std::int64_t> parse_duration(std::string_view text) noexcept;

@@ -12,7 +12,7 @@ from python_case import SAMPLES, PythonCase
 
 PAGE = ROOT / "docs/python.md"
 QUERIES = ROOT / "samples/code/queries.sql"
-MEMBER_PAGES = [ROOT / f"docs/{name}.md" for name in ("output-formats", "json-messages", "json-reports")]
+MEMBER_PAGES = [ROOT / f"docs/{name}.md" for name in ("output-formats", "json", "reference/json-members")]
 
 
 class Manual(PythonCase):

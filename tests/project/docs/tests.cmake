@@ -7,6 +7,13 @@ foreach(script examples references json_members)
   endif()
 endforeach()
 
+# The generated reference is current. Without the plugin or the C library, their pages are skipped.
+if(TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)
+  add_test(NAME docs_generated COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/tools/manual/generate.py --check
+    $<TARGET_FILE:kparse_command> $<$<TARGET_EXISTS:kparse_plugin>:--plugin=${PROJECT_BINARY_DIR}/plugins/kparse.so>
+    COMMAND_EXPAND_LISTS)
+endif()
+
 if(Python3_FOUND)
   add_test(NAME docs_first_programs COMMAND Python3::Interpreter ${CMAKE_CURRENT_LIST_DIR}/first_programs.py
     ${CMAKE_CXX_COMPILER} -I${PROJECT_SOURCE_DIR}/libkparse/include -I${PROJECT_BINARY_DIR}/libkparse/generated/include)

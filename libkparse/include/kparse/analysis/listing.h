@@ -74,7 +74,7 @@ struct ListingOptions {
   /// If set, `records` writes this in place of a line of text. See check_record_template().
   std::optional<std::string> record_template = {};
   bool full = false;  ///< The text of `records` cuts no key, value or header.
-  /// "NAME=TYPE": how `records` shows and searches these headers. The types are in docs/record-headers.md. In data
+  /// "NAME=TYPE": how `records` shows and searches these headers. The types are in docs/reference/header-types.md. In data
   /// formats they turn `recognise` on.
   std::vector<std::string> header_types = {};
   /// `records` also lists the whole records of batches that the capture has cut, marked because no CRC verifies them.
@@ -86,7 +86,7 @@ struct ListingOptions {
   bool unmatched = false;
 };
 
-/// What is wrong with a template such as "%t %p %o %k=%s\n", or "". The tokens are in docs/commands/frames.md.
+/// What is wrong with a template such as "%t %p %o %k=%s\n", or "". The tokens are in `kparse records --help`.
 /// Throws std::bad_alloc.
 [[nodiscard]] std::string check_record_template(std::string_view text);
 

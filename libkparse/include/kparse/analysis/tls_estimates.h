@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // What the sizes, directions and times of TLS records suggest about connections that stay encrypted. All of it is
-// estimated, and none of it counts in any other result. docs/tls.md has the method and its accuracy.
+// estimated, and none of it counts in any other result. See docs/tls.md.
 #pragma once
 
 #include <compare>

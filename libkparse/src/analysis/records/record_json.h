@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Records as JSON, one a line (docs/output-formats.md).
+// Records as JSON, one a line (docs/json.md).
 #pragma once
 
 #include <string>

@@ -16,20 +16,20 @@ using enum Confidence;
 
 constexpr CarrierInfo table[] = {
     {C::traceparent, "traceparent", "W3C trace context", false, certain, false,
-     "header traceparent with a value of its grammar"},
+     "the header traceparent, with a valid value"},
     {C::b3, "b3", "Zipkin B3", false, certain, false,
-     "header b3 of its grammar, or x-b3-traceid of 16 or 32 hex digits"},
-    {C::jaeger, "jaeger", "Jaeger", false, certain, false, "header uber-trace-id of four hex numbers"},
-    {C::skywalking, "skywalking", "SkyWalking", false, certain, false, "header sw8 of eight parts"},
+     "the header b3 with a valid value, or x-b3-traceid with 16 or 32 hex digits"},
+    {C::jaeger, "jaeger", "Jaeger", false, certain, false, "the header uber-trace-id, with four hex numbers"},
+    {C::skywalking, "skywalking", "SkyWalking", false, certain, false, "the header sw8, with eight parts"},
     {C::datadog, "datadog", "Datadog", false, certain, false, "header x-datadog-trace-id, a decimal number"},
     {C::elastic, "elastic", "Elastic APM", false, certain, false,
-     "header elasticapmtraceparent of 29 bytes with field ids 0, 1, 2, or elastic-apm-traceparent of the W3C grammar"},
+     "header elasticapmtraceparent of 29 bytes with field ids 0, 1, 2, or elastic-apm-traceparent in the W3C format"},
     {C::xray, "xray", "AWS X-Ray", false, certain, false,
      "header x-amzn-trace-id that begins with Root=, Self= or Parent="},
     {C::cloudevents, "cloudevents", "CloudEvents", false, certain, false,
      "headers ce_specversion, ce_id, ce_source and ce_type"},
     {C::spring, "spring", "Spring", false, certain, false,
-     "a header that only Spring names so: __TypeId__, spring_..., kafka_correlationId, kafka_replyTopic, scst_..."},
+     "a header name that only Spring uses: __TypeId__, spring_..., kafka_correlationId, kafka_replyTopic, scst_..."},
     {C::dead_letter, "dead-letter", "dead letter", false, certain, false,
      "a header kafka_dlt-..., kafka_original-..., kafka_exception-..., dead-letter-..., __streams.errors...., "
      "__dlq.errors.... or x-original-topic"},
@@ -40,29 +40,30 @@ constexpr CarrierInfo table[] = {
      "header __value_schema_id or __key_schema_id with an id (00 and 4 bytes, 01 and 16) and any Protobuf message "
      "indexes, or apicurio...."},
     {C::large_message, "large-message", "large message", false, certain, false,
-     "header _lm of LinkedIn's client: 25 or 29 bytes whose numbers hold"},
-    {C::content_type, "content-type", "", false, weak, false, "header content-type: told by name, never as a carrier"},
+     "header _lm of LinkedIn's client: 25 or 29 bytes with consistent numbers"},
+    {C::content_type, "content-type", "", false, weak, false, "the header content-type, which is listed by name and not as a convention"},
     {C::confluent, "confluent", "Confluent schema prefix", true, likely, true,
-     "00 and an id from 1 to 10,000,000; not of 8 bytes, not a length, not the record's own time, no key of a "
-     "coordinator"},
+     "00 and an id from 1 to 10,000,000, unless the bytes may be a 64-bit number, a length, the record's timestamp or "
+     "a coordinator's key"},
     {C::confluent_guid, "confluent-guid", "Confluent schema GUID", true, weak, true,
-     "01 and 16 bytes, and JSON after them; else only by agreement"},
+     "01, 16 bytes and then JSON; without JSON, only if nearly all records of the topic share a few ids"},
     {C::glue, "glue", "AWS Glue schema prefix", true, likely, true, "03, 00 or 05 (and then zlib), and a random UUID"},
     {C::apicurio, "apicurio", "Apicurio schema prefix", true, weak, true,
-     "00 and an id of 8 bytes from 1 to 10,000,000, and JSON after it; else only by agreement"},
+     "00, an 8-byte id from 1 to 10,000,000 and then JSON; without JSON, only if nearly all records of the topic "
+     "share a few ids"},
     {C::cloudevents_structured, "cloudevents-structured", "CloudEvents, structured", true, certain, false,
      "a JSON object with the strings specversion, id, source and type"},
     {C::connect_json, "connect-json", "Connect's JSON with schema", true, certain, false,
-     "a JSON object of schema and payload and nothing else"},
+     "a JSON object with only the members schema and payload"},
     {C::spring_embedded, "spring-embedded", "Spring's embedded headers", true, certain, false,
-     "ff, a count, and as many names with JSON"},
+     "ff, a count, and that many names, each with a JSON value"},
     {C::linkedin, "linkedin", "LinkedIn's headers in the value", true, certain, false,
-     "its 8 bytes, and headers that use up their length"},
+     "LinkedIn's 8-byte prefix, and headers that fill their stated length"},
     {C::linkedin_segment, "linkedin-segment", "LinkedIn's large message segment", true, certain, false,
-     "its checksum, and numbers that hold"},
+     "a valid checksum and consistent segment numbers"},
     {C::string_map, "string-map", "Map<String, String>", true, likely, false,
-     "an Avro map of two or more printable names; a=1&b=2 of two or more; {\"headers\": strings, and one more member}; "
-     "in a header also one flat JSON object of strings"},
+     "an Avro map or a=1&b=2 with at least two names; a JSON object with strings in \"headers\" and one more member; "
+     "or, in a header, a flat JSON object of strings"},
 };
 
 constexpr HeaderConvention header_names[] = {

@@ -232,7 +232,7 @@ struct ArrowArrayStream {
 #endif
 
 /* `table` is "records" or "frames" with the options of those commands, "findings" with those of `kparse lint`, or
- * "timeline" with those of `kparse report`. docs/python.md lists the columns. After an error, stream->release is NULL.
+ * "timeline" with those of `kparse report`. See docs/reference/columns.md. After an error, stream->release is NULL.
  *
  * The first get_next starts a thread, which reads at most two batches ahead; release stops it. get_next fails with
  * EINVAL, EIO, ENOMEM or ECANCELED for the statuses above. EIO comes after the rows of the readable files. */
