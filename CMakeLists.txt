@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 cmake_minimum_required(VERSION 3.25)
-project(kparse VERSION 0.5.0 LANGUAGES CXX DESCRIPTION "Kafka's wire protocol: library, Wireshark plugin, batch analyzer")
+project(kparse VERSION 0.6.0 LANGUAGES CXX DESCRIPTION "Kafka's wire protocol: library, Wireshark plugin, batch analyzer")
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

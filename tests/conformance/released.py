@@ -6,6 +6,7 @@
   python-names   the Python package's names and parameters
   python-tables  its table columns; run this through tests/bindings/python/environment.py
   wireshark      the plugin's fields and preferences; needs --plugin
+  lua            the Lua dissector's fields and preferences
   library        C and C++ names and programs, against a temporary installation; needs --build
 
 The JSON members are those that the release printed for the captures listed here. If a corrected result empties a list
@@ -24,6 +25,7 @@ from pathlib import Path
 
 from kit import conformance
 
+LUA = conformance.TESTS.parent / "dissector/kparse.lua"
 REAL = conformance.DATA / "captures/real"
 CAPTURES = [
     "kafka4/b-txn-tv2.pcap",
@@ -53,6 +55,7 @@ INCIDENT_OUTPUTS = ["report --format json", "top --interval 20s --format ndjson"
 # Programs that need more than the core library: the pkg-config names, and the program's arguments.
 PROGRAMS = {
     "list_requests": ("kparse", ["requests.bin"]),
+    "request_headers": ("kparse-protocol", ["produce.bin"]),
     "count_headers": ("kparse", ["records.bin"]),
     "analysis": ("kparse-analysis", [REAL / CAPTURES[0], "../stored/summary.json"]),
     "decode_values": ("kparse-analysis kparse-serde", ["orders.pcapng"]),
@@ -135,6 +138,10 @@ def wireshark_names(plugin, protocols=("kparse",)):
     }
 
 
+def lua_names():
+    return {f"lua {kind}": names for kind, names in wireshark_names(LUA).items()}
+
+
 def reported_rules(kparse, *options):
     findings = documents(output_of(kparse, "lint", "--no-config", *options, "--format", "ndjson", *CAPTURES))
     return {finding["rule"] for finding in findings}
@@ -170,6 +177,7 @@ def stored(kparse, folder):
     return {
         **merged(kparse, folder, "saved summaries"),
         **merged(kparse, folder / "whole", "saved summary without shards"),
+        **merged(kparse, folder / "selected", "saved summary of one client"),
         "script.yaml": [[r[k] for k in ("time", "topic", "key", "value", "headers")] for r in made],
         "config.toml": [lint.returncode, any(f["rule"] == "KP-SLOW" for f in documents(lint.stdout))],
         "register.txt": "acme.tenant"
@@ -264,6 +272,12 @@ def check_wireshark(args, release, facts):
         yield kind, removed(args, facts["names"][kind], names)
 
 
+def check_lua(args, release, facts):
+    for kind, names in lua_names().items():
+        if kind in facts["names"]:  # Releases before 0.6.0 have no Lua dissector on record.
+            yield kind, removed(args, facts["names"][kind], names)
+
+
 def check_library(args, release, facts):
     compiler = ["g++", "-std=c++20", "-fsyntax-only", f"-I{installation(args.build).name}/include"]
 
@@ -287,12 +301,15 @@ def record(args, release):
         output_of(kparse, "report", "--shard", f"{shard}/2", "--save", folder / f"{shard}.kps", INCIDENTS[0])
     (folder / "whole").mkdir(exist_ok=True)  # Shards save events, and a whole capture saves changes and series.
     output_of(kparse, "report", "--save", folder / "whole/0.kps", INCIDENTS[0])
+    (folder / "selected").mkdir(exist_ok=True)  # It also has the traffic of the other clients.
+    output_of(kparse, "report", "--client", "checkout-api", "--save", folder / "selected/0.kps", INCIDENTS[0])
     commands = re.findall(r"^  ([a-z]+)  ", output_of(kparse, "--help"), re.M)
     facts = {
         "options": {command: listed_options(kparse, command) for command in commands},
         "names": {
             **command_names(kparse),
             **wireshark_names(args.plugin),
+            **lua_names(),
             "python": python_facts() | python_facts(CAPTURES[0]),
         },
         "stored": stored(kparse, folder),
@@ -307,6 +324,7 @@ PARTS = {
     "python-names": check_python_names,
     "python-tables": check_python_tables,
     "wireshark": check_wireshark,
+    "lua": check_lua,
     "library": check_library,
 }
 

@@ -54,6 +54,7 @@ endif()
 
 if(TARGET kparse_plugin)
   set(plugin $<TARGET_FILE:kparse_plugin>)
+  conformance_test(released_lua released.py released --part lua)
   conformance_test(released_wireshark released.py released --part wireshark --plugin ${plugin})
   conformance_test(plugin_cases cases.py captures/field,captures/wireshark --plugin ${plugin})
 endif()

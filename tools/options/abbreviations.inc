@@ -18,9 +18,9 @@
  "registry-h|eader registry-k|ey registry-ti|meout registry-to|ken registry-u|ser sc|hemas s|ecrets u|nknown-tags "
  "va|lue-schema verb|ose vers|ion "},
 {"decrypt",
- "a|pi b|uffer cl|ient col|or con|versation d|uration e|mbed-secrets fi|lter fo|rmat fr|om g|roup he|lp ho|st "
- "i|nterface k|eylog max-b|atch max-r|atio me|mory-budget n|ames no|-pager o|utput port-|only pr|ogress q|uiet r|ing "
- "s|treams th|reads topic-|id u|ser v|erbose w|rite "},
+ "a|pi b|uffer cl|ient col|or con|versation d|uration e|mbed-secrets fi|lter fo|rmat fr|om g|roup h|elp ho|st "
+ "i|nterface k|eylog max-b|atch max-r|atio me|mory-budget n|ames n|o-pager o|utput port-|only pr|ogress q|uiet r|ing "
+ "s|treams t|hreads topic-|id u|ser v|erbose w|rite "},
 {"diff",
  "a|pi b|uffer cl|ient col|or con|versation d|uration fi|lter fo|rmat fr|om g|roup he|lp ho|st i|nterface k|eylog "
  "max-b|atch max-r|atio me|mory-budget n|ames no|-pager o|utput port-|only pr|ogress q|uiet r|ing s|ignificance "
@@ -72,8 +72,8 @@
  "du|ration fi|lter fo|rmat fr|om fu|ll g|roup hea|der-register header-t|ype hel|p ho|st i|nterface key-|schema "
  "k|eylog max-b|atch max-r|atio me|mory-budget n|ames no|-pager of|fset o|utput pa|rtition port-|only pr|ogress "
  "q|uiet r|ecognise recogniz|e registry-ce|rt registry-h|eader registry-k|ey registry-ti|meout registry-to|ken "
- "registry-u|ser ri|ng sc|hemas s|ecrets sh|ard te|mplate th|reads tom|bstones topic-|id un|verified u|ser "
- "value-|schema v|erbose without-a|borted wi|thout-header w|rite "},
+ "registry-u|ser ri|ng sc|hemas s|ecrets sh|ard te|mplate th|reads tom|bstones topic-|id unm|atched un|verified "
+ "u|ser value-|schema v|erbose without-a|borted wi|thout-header w|rite "},
 {"report",
  "al|l allo|w-injected a|pi br|ief bu|ffer captured-h|osts captured-o|n cl|ient col|or com|pacted conf|ig "
  "conv|ersation dec|ode-values de|tails dr|aft-headers du|ration fa|il-on-incident fi|lter fo|rmat fr|om g|roup "

@@ -1,0 +1,18 @@
+#include "kparse/analysis/selection.h"
+#include "probe.h"
+TYPE(::kparse::analysis::SelectedTraffic)
+USE(std::declval<::kparse::analysis::SelectedTraffic&>().filter)
+USE(std::declval<::kparse::analysis::SelectedTraffic&>().from_ns)
+USE(std::declval<::kparse::analysis::SelectedTraffic&>().to_ns)
+USE(std::declval<::kparse::analysis::SelectedTraffic&>().packet_filter)
+USE(std::declval<::kparse::analysis::SelectedTraffic&>().ports)
+TYPE(::kparse::analysis::ClientRelations)
+USE(::kparse::analysis::ClientRelations::max_entries)
+USE(std::declval<::kparse::analysis::ClientRelations&>().clients)
+USE(std::declval<::kparse::analysis::ClientRelations&>().incomplete)
+TYPE(::kparse::analysis::ClientRelations::Row)
+USE(std::declval<::kparse::analysis::ClientRelations::Row&>().servers)
+USE(std::declval<::kparse::analysis::ClientRelations::Row&>().topics)
+USE(std::declval<::kparse::analysis::ClientRelations::Row&>().groups)
+USE(std::declval<::kparse::analysis::ClientRelations::Row&>().apis)
+USE(std::declval<::kparse::analysis::ClientRelations::Row&>().fetches)
