@@ -6,14 +6,13 @@ import subprocess
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
-from product import ROOT, Product, UnavailableError, table
+from product import ROOT, Product, table
 
 DATA = "tests/data/captures"
 DRAFT = "--draft-headers kip82-varint samples/captures/drafts/kip82-varint.pcap"
 VALUES = "--decode-values samples/values/orders.pcapng"
 INCIDENT = "samples/incidents/broker-stall.pcap.zst"
 PAIR = "samples/captures/otel-traceparent.pcap samples/captures/lost-packets.pcap"
-NEEDED_FEATURES = {"tls", "avro", "json-schema", "protobuf", "registry-traffic"}
 
 # Together, these captures show nearly every member that the repository's small captures do.
 CAPTURES = (
@@ -192,9 +191,7 @@ def objects_table(objects: Objects) -> str:
 
 
 def render(product: Product) -> str:
-    features = json.loads(product.output_of("--version", "--format", "json"))["features"]
-    if missing := NEEDED_FEATURES.difference(features):
-        raise UnavailableError(f"this build lacks {', '.join(sorted(missing))}")
+    product.require("tls", "avro", "json-schema", "protobuf", "registry-traffic")
     parts = [
         "# JSON members\n",
         "These are the members that each command prints for a set of the repository's captures. Objects are named by"

@@ -127,6 +127,7 @@ def command_parts(name: str, command: Help, groups: dict[str, list[Option]]) -> 
 
 
 def render(product: Product) -> str:
+    product.require("live-capture", "registry")  # Help leaves out the options that a build lacks.
     names = re.findall(r"^  ([a-z]+)  ", product.output_of("--help"), re.MULTILINE)
     helps = {name: parse_help(product.output_of(name, "--help")) for name in names}
     groups = by_section(shared_options(helps.values()))

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """What the pages of the reference are made from, and the Markdown that they share."""
 
+import json
 import subprocess
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -21,6 +22,12 @@ class Product:
     def output_of(self, *arguments: str) -> str:
         """The command's standard output. It must succeed."""
         return subprocess.run([self.command, *arguments], capture_output=True, encoding="utf-8", check=True).stdout
+
+    def require(self, *features: str) -> None:
+        """Raises UnavailableError unless `kparse --version` lists them all."""
+        present = json.loads(self.output_of("--version", "--format", "json"))["features"]
+        if missing := [feature for feature in features if feature not in present]:
+            raise UnavailableError(f"this build lacks {', '.join(missing)}")
 
 
 def table(heading: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
