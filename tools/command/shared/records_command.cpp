@@ -37,7 +37,7 @@ class RecordsCommand final : public Command {
             .takes = Takes::captures | Takes::split | Takes::values | Takes::secrets | Takes::headers | Takes::schemas,
             .short_help =
                 "--topic --api --key --header --without-header --value --template --count --partition --offset "
-                "--names --format --output --schemas --registry"};
+                "--names --format --output --client --registry"};
   }
 
   void declare(OptionTable& table) override {
@@ -53,7 +53,7 @@ class RecordsCommand final : public Command {
     add_flag(table, "--unmatched", listing_.unmatched, "Also list the batches of responses without a request. Their topic and partition are unknown");
     add_count_option(table, "records", listing_.count);
     add_text(table,
-             {"--template,-f", "FORMAT", "Print each record as with kcat -f: %t topic, %p partition, %o offset, %k key, %s value, %h headers"},
+             {"--template,-f", "FORMAT", "Print each record as with kcat -f: %t topic, %p partition, %o offset, %k key, %s value, %H{NAME} a header"},
              listing_.record_template)
         .takes_urls()
         .command_line_only();

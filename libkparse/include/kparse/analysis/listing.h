@@ -74,8 +74,8 @@ struct ListingOptions {
   /// If set, `records` writes this in place of a line of text. See check_record_template().
   std::optional<std::string> record_template = {};
   bool full = false;  ///< The text of `records` cuts no key, value or header.
-  /// "NAME=TYPE": how `records` shows and searches these headers. The types are in docs/reference/header-types.md. In data
-  /// formats they turn `recognise` on.
+  /// "NAME=TYPE": how `records` shows and searches these headers. The types are in docs/reference/header-types.md. In
+  /// data formats they turn `recognise` on.
   std::vector<std::string> header_types = {};
   /// `records` also lists the whole records of batches that the capture has cut, marked because no CRC verifies them.
   bool unverified = false;
