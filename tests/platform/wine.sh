@@ -34,8 +34,8 @@ check tests/conformance/truth.py "$KPARSE" captures/tls --tls
 check tests/conformance/mangled.py "$KPARSE" captures/mangled
 check tests/conformance/serde.py "$KPARSE" captures/serde --skip={audit,clicks,prices,reviews,sessions}  # Protobuf's topics
 check tests/conformance/dump_log.py "$KPARSE" log_segments
-# The lines that are left out need libpcap or Protobuf, or list the commands and features.
+# The lines that are left out need libpcap or Protobuf, or list the commands, features and options of a build.
 # --redact compresses batches again, and zlib gives other bytes for gzip than ISA-L.
 check tests/project/compare_builds.py "$KPARSE_LINUX" "$KPARSE" tests/data/captures/real samples/{incidents,tls} --threads 2 \
-  --without '^(--help|--version|man$|completions [a-z])|--filter|--schemas|--redact'
+  --without '^(--help|--version|man$|completions [a-z])|^(?!encode|craft)[a-z]+ --help|^man (?!encode|craft)|--filter|--schemas|--redact'
 exit $status

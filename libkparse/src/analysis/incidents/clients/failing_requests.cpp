@@ -318,6 +318,11 @@ Candidate describe(Facts& facts, const RowList<Failures>& rows) {
   const lint::ErrorAdvice* const known = lint::error_advice(code);
   incident.next = known != nullptr ? known->advice_in(worst.apis.newest)
                                    : "Kafka does not define this error code. See the broker's log.";
+  const auto has_other_advice = [&](const std::string& api) { return known->advice_in(api) != incident.next; };
+  if (known != nullptr && known->name.ends_with("_AUTHORIZATION_FAILED") &&
+      std::ranges::any_of(distinct(rows, &Failures::apis), has_other_advice))
+    incident.summary +=
+        fmt::format(" They need different permissions, and the next step covers {}.", worst.apis.newest);
   if (code == error_code::leader_not_available && worst.partition >= 0) {
     incident.culprit = {.topic = facts.topic(*worst.subject).shown(),
                         .partition = static_cast<std::int32_t>(worst.partition)};
