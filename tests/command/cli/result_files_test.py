@@ -191,7 +191,8 @@ class Results(KparseCase):
             named |= {(command, option) for option in options if option not in ONLY_READ}
             if re.search(r"(?mi)^usage:.*\b(RESULT|OUT)\b", text):
                 named.add((command, "RESULT"))
-        tested = {(writer.call.split()[0], writer.option) for writer in FROM_FILES + PROXY + CONFORM + INTERFACE}
+        live = [] if UNDER_WINE else INTERFACE  # kparse.exe has no live capture, so its help lacks those options.
+        tested = {(writer.call.split()[0], writer.option) for writer in FROM_FILES + PROXY + CONFORM + live}
         self.assertEqual(named, tested)
 
     def test_a_good_run_replaces_the_file_and_keeps_its_mode(self):
