@@ -52,7 +52,9 @@ class AuditCommand final : public Command {
     std::size_t release = current_release();
     if (target_ || !target.empty()) {
       const auto found = find_release(target);
-      if (!found) return usage_error(context, "audit", fmt::format("--target: unknown Kafka release '{}'", target));
+      if (!found)
+        return usage_error(context, "audit",
+                           fmt::format("--target: unknown Kafka release '{}'; name one like 3.9 or 0.10.2", target));
       release = *found;
     }
     // lint's word for what makes it fail is a severity: the same here.

@@ -54,6 +54,10 @@ TEST(Releases, Find) {
   EXPECT_EQ(name("0.10.1.0"), "0.10.1.1");
   EXPECT_EQ(name("0.10.2.2"), "0.10.2.2");
   EXPECT_EQ(name("0.8.2-beta"), "0.8.2.2");
+  EXPECT_EQ(name("0.9"), "0.9.0.1");
+  EXPECT_EQ(name("0.11"), "0.11.0.2");
+  EXPECT_EQ(name("0.10"), "-");
+  EXPECT_EQ(name("0"), "-");
   EXPECT_EQ(name("2.0"), "2.0.1");
   EXPECT_EQ(name("trunk"), "trunk");
   EXPECT_EQ(name("9.9"), "-");

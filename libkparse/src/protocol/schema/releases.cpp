@@ -29,7 +29,15 @@ std::optional<std::size_t> find_release(std::string_view name) noexcept {
     if (all[i] == name) return i;
   for (std::size_t i = 0; i < all.size(); ++i)
     if (line_of(all[i]) == line_of(name)) return i;
-  return std::nullopt;
+  // "0.9" and "0.11" are the usual names of 0.9.0 and 0.11.0, but "0.10" has three lines.
+  std::optional<std::size_t> found;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const std::string_view line = line_of(all[i]);
+    if (!line.starts_with("0.") || line.substr(0, line.rfind('.')) != name) continue;
+    if (found) return std::nullopt;
+    found = i;
+  }
+  return found;
 }
 
 Support support(const Api& api, std::size_t release) noexcept {
