@@ -38,12 +38,6 @@ std::vector<ExampleLine> parse_examples(std::string_view text) {
   return lines;
 }
 
-std::string_view take_word(std::string_view& text) {
-  const std::string_view word = take_while(text, [](char c) { return c != ' '; });
-  take_prefix(text, " ");
-  return word;
-}
-
 /// Options before "kparse" belong to another program in the pipe.
 bool uses(const ExampleLine& line, const Option& option) {
   if (line.kind != ExampleLine::Kind::command) return false;

@@ -36,8 +36,8 @@ std::string released_meaning(std::string_view command, std::string_view typed) {
 #include "options/abbreviations.inc"
   };
   for (auto [name, options] : released) {
-    for (; name == command && !options.empty(); take_prefix(options, " ")) {
-      std::string option(take_while(options, [](char c) { return c != ' '; }));
+    while (name == command && !options.empty()) {
+      std::string option(take_word(options));
       const std::size_t shortest = option.find('|');
       if (option.erase(shortest, 1).starts_with(typed) && typed.size() >= shortest) return option;
     }

@@ -13,8 +13,8 @@ namespace {
 
 bool is_always_refused(const Option& option, const CommandInfo& info) {
   const std::string_view name = option.name();
-  for (std::string_view rest = info.refuses; !rest.empty(); take_prefix(rest, " "))
-    if (take_while(rest, [](char c) { return c != ' '; }) == name) return true;
+  for (std::string_view rest = info.refuses; !rest.empty();)
+    if (take_word(rest) == name) return true;
   if (built_with::lacks("registry") && name.starts_with("--registry")) return true;
   if (built_with::lacks("capture-filters") && name == "--filter") return true;
   // The proxy takes no captures, and records its traffic without libpcap.

@@ -30,6 +30,13 @@ constexpr std::string_view take_while(std::string_view& text, Test test) noexcep
   return run;
 }
 
+/// Removes a word and the space after it, and returns the word.
+constexpr std::string_view take_word(std::string_view& text) noexcept {
+  const std::string_view word = take_while(text, [](char c) { return c != ' '; });
+  take_prefix(text, " ");
+  return word;
+}
+
 /// Removes a line and returns it without its line feed.
 constexpr std::string_view take_line(std::string_view& text) noexcept {
   const std::string_view line = text.substr(0, text.find('\n'));
