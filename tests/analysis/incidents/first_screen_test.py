@@ -74,7 +74,7 @@ def check_sentences():
     run.expect("a known lag is checked", re.search(r"Checked: [^.]*\blag\b", text), text[:700])
     text = " ".join(" ".join(report(REFUSED)).split())
     run.equal("the next step is given once", text.count("Grant the principal"), 1)
-    run.expect("one API needs one permission", "different permissions" not in text, text)
+    run.expect("one API needs one permission", "other permissions" not in text, text)
     # Kafka asks for CREATE in CreateTopics, and for DELETE in DeleteTopics.
     denied = [{"name": "t", "errorCode": 29}]
     create = {
@@ -85,9 +85,7 @@ def check_sentences():
     }
     delete = {"request": "DeleteTopics", "version": 1, "body": {"topicNames": ["t"]}, "answer": {"responses": denied}}
     text = " ".join(" ".join(report(run.craft("denied", {"steps": [create, delete] * 2}))).split())
-    run.expect(
-        "advice for one of several APIs says so", "different permissions, and the next step covers" in text, text
-    )
+    run.expect("advice for one of several APIs says so", "and the others may need other permissions" in text, text)
     text = run.run("headers", "--require", "traceparent", "--topic", "clicks", SAMPLE).stdout
     run.expect("copies of records are not counted", "in all 2,406 produced records" in text, text[:400])
 

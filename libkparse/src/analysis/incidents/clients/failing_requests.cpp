@@ -18,7 +18,7 @@ namespace kparse::analysis::incidents::failing_requests {
 namespace {
 
 constexpr int least_retries = 4;                        ///< A change of leader makes fewer attempts fail.
-constexpr int least_topic_retries = 5 * least_retries;  ///< For a client that tries each partition rarely.
+constexpr int least_topic_retries = 5 * least_retries;  ///< Counted over a topic, if each partition is rarely tried.
 constexpr int least_recurrences = 6;     ///< An election or a restart makes a partition fail once or twice.
 constexpr int many_failures = 10;        ///< This many rejections are harm even within a moment.
 constexpr double rare_interval_s = 120;  ///< An application may expect and handle errors that are further apart.
@@ -322,7 +322,7 @@ Candidate describe(Facts& facts, const RowList<Failures>& rows) {
   if (known != nullptr && known->name.ends_with("_AUTHORIZATION_FAILED") &&
       std::ranges::any_of(distinct(rows, &Failures::apis), has_other_advice))
     incident.summary +=
-        fmt::format(" They need different permissions, and the next step covers {}.", worst.apis.newest);
+        fmt::format(" The next step is for {}, and the others may need other permissions.", worst.apis.newest);
   if (code == error_code::leader_not_available && worst.partition >= 0) {
     incident.culprit = {.topic = facts.topic(*worst.subject).shown(),
                         .partition = static_cast<std::int32_t>(worst.partition)};
