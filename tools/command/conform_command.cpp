@@ -28,7 +28,8 @@ class ConformCommand final : public Command {
             "COMMAND gets three more arguments: ADDRESS TOPIC COUNT. It sends the numbers from 0 as text values, "
             "50 ms apart and without waiting, except that it sends the last number only when all others have succeeded "
             "or failed. For each number "
-            "it prints a line 'ok N' or 'error N WHY'. kparse creates a topic for each scenario, and deletes it.\n",
+            "it prints a line 'ok N' or 'error N WHY'. kparse creates a topic for each scenario, and deletes it. "
+            "docs/commands/conform.md has the whole contract and the scenarios.\n",
         .formats = {Format::text, Format::json},
         .arguments = "BROKER[,...] -- COMMAND...",
         .short_help = "--scenario --ordered --junit --timeout --recordings --map --tls --properties --format --output"};

@@ -10,18 +10,30 @@ from product import ROOT, Product, table
 
 SOURCES = ROOT / "libkparse/src"
 INCIDENTS = SOURCES / "analysis/incidents"
-# These have thresholds that the detectors share with each other, or with lint.
-SHARED = (INCIDENTS / "thresholds.h", INCIDENTS / "signals.h", SOURCES / "model/network/referrals.cpp")
+# The thresholds outside the detectors' folders, by the title of their section. lint shares those of the model.
+SECTIONS = {
+    "Shared thresholds": (
+        *(INCIDENTS / name for name in ("thresholds.h", "signals.h", "gauge.h", "incidents_out.cpp")),
+        SOURCES / "model/network/referrals.cpp",
+    ),
+    "Stalled connections and MTU black holes": (
+        SOURCES / "model/network/flow.h",
+        SOURCES / "model/network/black_holes.h",
+    ),
+    "When one incident explains another": (INCIDENTS / "causes.cpp", INCIDENTS / "judge.cpp"),
+}
 
 # A statement that gives an incident its cause.
 NAMES_CAUSE = re.compile(r"(?:= candidate\(|= about_clients\(|= begin\(facts,|\bcause = )[^;]*;")
 CONSTANT = re.compile(
-    r"^(?P<before>(?:/// .*\n)*)(?:inline )?constexpr (?:std::u?int\d+_t|std::size_t|int|double) "
-    r"(?P<values>[^;]+);(?: +///< (?P<after>.*))?",
+    r"^(?P<before>(?: */// .*\n)*)(?P<indent> *)(?:inline |static )?"
+    r"constexpr (?:std::u?int\d+_t|std::size_t|int|double) (?P<values>[^;]+);(?: +///< (?P<after>.*))?",
     re.MULTILINE,
 )
-# Such constants only bound memory or prevent an overflow.
-NO_THRESHOLD = re.compile(r"max_|largest_|most_sampled|most_pending")
+# Such constants only bound memory or output, prevent an overflow, or are units or Kafka's codes.
+NO_THRESHOLD = re.compile(
+    r"max_(?!quiet)|largest_|most_(sampled|pending|with)|shown_|detailed_rows|millisecond |accept "
+)
 
 
 @dataclass(frozen=True)
@@ -73,8 +85,10 @@ def thresholds_in(source: str, known: dict[str, Quantity]) -> Iterator[Threshold
     threshold = Threshold()
     for constant in CONSTANT.finditer(source):
         reason = constant["after"] or constant["before"].replace("///", "")
-        if not reason or NO_THRESHOLD.match(constant["values"]):
+        if NO_THRESHOLD.match(constant["values"]) or (constant["indent"] and not reason):
             continue
+        if not reason:
+            raise ValueError(f"no comment gives the reason for {constant['values']}")
         for assignment in constant["values"].split(","):
             name, expression = (" ".join(part.split()) for part in assignment.split("="))
             known[name] = with_unit(name, evaluate(expression, known))
@@ -134,7 +148,10 @@ def detector_section(detector: Detector) -> str:
 
 def render(_product: Product) -> str:
     known = {"second": Quantity(1, is_time=True), "millisecond": Quantity(0.001, is_time=True)}
-    shared = [threshold for path in SHARED for threshold in thresholds_in(path.read_text("utf-8"), known)]
+    sections = [
+        f"## {title}\n\n" + threshold_table(t for path in paths for t in thresholds_in(path.read_text("utf-8"), known))
+        for title, paths in SECTIONS.items()
+    ]
     detectors = list(read_detectors(known))
     causes = sorted({cause for detector in detectors for cause in detector.causes})
     return "\n".join(
@@ -146,8 +163,7 @@ def render(_product: Product) -> str:
                 ("cause", "detectors"),
                 ((f"`{cause}`", ", ".join(d.link() for d in detectors if cause in d.causes)) for cause in causes),
             ),
-            "## Shared thresholds\n",
-            threshold_table(shared),
+            *sections,
             "## Detectors\n",
             *map(detector_section, detectors),
         ]

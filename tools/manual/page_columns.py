@@ -56,11 +56,11 @@ def csv_columns(product: Product, *arguments: str) -> list[str]:
 
 
 def paths_in(file: str, array: str) -> dict[str, str]:
-    """The paths of those columns in a C++ array of SheetColumn that have one."""
+    """The paths of the columns in a C++ array of SheetColumn. A column without one has its name as its path."""
     found = re.search(rf"SheetColumn {array}\[\] = (.*?);", (SHEETS / file).read_text(encoding="utf-8"), re.DOTALL)
     if not found:
         raise ValueError(f"{file} has no array {array}")
-    return dict(re.findall(r'\{"(\w+)",\s*"([\w.]+)"', found[1]))
+    return {name: path or name for name, path in re.findall(r'\{"(\w+)"(?:,\s*"([\w.]+)")?', found[1])}
 
 
 def json_members(array: str) -> dict[str, str]:

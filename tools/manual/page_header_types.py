@@ -42,8 +42,8 @@ def conventions(listing: dict[str, Any]) -> str:
     for convention in listing["carriers"]:
         kind = convention["kind"]
         names = ", ".join(f"`{header['name']}`" for header in listing["headers"] if header["kind"] == kind)
-        rule = re.sub(r"([*<_])", r"\\\1", convention["rule"])
-        rows.append((f"`{kind}`", convention["title"], convention["where"], names, convention["confidence"], rule))
+        title, rule = (re.sub(r"([*<_])", r"\\\1", convention[name]) for name in ("title", "rule"))
+        rows.append((f"`{kind}`", title, convention["where"], names, convention["confidence"], rule))
     return table(
         ("kind", "convention", "in", "header names, in lower case", "confidence from one record", "rule"), rows
     )

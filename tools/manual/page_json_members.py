@@ -134,6 +134,8 @@ class Collector:
             return set()
         if name in FREE_FORM or (name == "fields" and isinstance(value, dict)):
             return {"any JSON"}
+        if name == "headers" and isinstance(value, list) and value and isinstance(value[0], list):
+            return {"list of [name, value]"}
         if isinstance(value, list):
             return self.container("list", value, f"{path}[]")
         if not isinstance(value, dict):

@@ -120,7 +120,11 @@ def preference_section(native: Dissector, lua: Dissector) -> str:
         description = next((each.description for each in versions if each.description), "")
         where = place(name, plugin, lua.preferences)
         rows.append((f"`{PREFIX}{name}`", titles[name], default, where, plain(description)))
-    tables = [(f"`kparse_{name}`", title, "plugin", plain(text)) for name, title, text in preference_tables()]
+    where_table = {"header_fields": "plugin; Lua reads its file"}
+    tables = [
+        (f"`kparse_{name}`", title, where_table.get(name, "plugin"), plain(text))
+        for name, title, text in preference_tables()
+    ]
     return (
         "## Preferences\n\n"
         + table(("preference", "label", "default", "in", "description"), rows)

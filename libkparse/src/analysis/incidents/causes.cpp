@@ -24,9 +24,11 @@ constexpr std::int64_t dating_error = 10 * second;
 constexpr double recovery_share = 1.0 / 3, shortest_recovery_s = 5, longest_recovery_s = 60;
 /// A little more than the default request.timeout.ms, after which a client has tried again.
 constexpr std::int64_t retry_time = 35 * second;
-/// Slow responses run on into the backlog that follows a fault, whereas one bad moment of a lossy link explains no
-/// other.
+/// This much of an effect must fall within its cause and the recovery. Slow responses need less, since they last into
+/// the backlog that follows a fault. Packet loss needs more, since one bad moment of a lossy link explains no other.
 constexpr double least_share_of_waits = 0.25, least_share = 0.5, least_share_of_loss = 0.9;
+/// Waiting for a broker or the network explains a lag if it fills this share of the lag's time.
+constexpr double least_share_of_lag = 0.25;
 
 template <class T>
 bool intersect(const std::set<T>& a, const std::set<T>& b) {
@@ -267,7 +269,6 @@ bool is_reversed(const Pair& pair) {
 /// Sets Candidate::held_up. A client that is stuck must have had a long wait, and one that lags many. The clients of
 /// one application on one host count together, since a thread that waits for its producer does not poll.
 void measure_waits(Facts& facts, std::vector<Candidate>& candidates) {
-  constexpr double least_share_of_lag = 0.25;
   std::map<std::string, std::multimap<std::string, WaitSums>> by_application;
   const auto add = [&](const std::string& id, const std::string& host, Waiting reason, const WaitSums& sums) {
     if (reason == Waiting::broker || reason == Waiting::network || reason == Waiting::unanswered)

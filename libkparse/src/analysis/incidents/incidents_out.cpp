@@ -22,7 +22,7 @@ constexpr std::size_t shown_at_all = 20, shown_operations = 5, shown_clients = 6
 
 /// With this share of the bytes missing, so are the errors and offsets of many partitions.
 constexpr double most_missing = 1.0 / 3;
-/// Slow responses and a slow network must last for nearly so many seconds to be an incident.
+/// Slow responses and a slow network must last for nearly this long to be an incident.
 constexpr double least_length_for_delays_s = 10;
 
 std::string share_text(double share) { return fmt::format("about {:.0f} %", std::max(100 * share, 1.0)); }

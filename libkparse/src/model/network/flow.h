@@ -13,7 +13,7 @@ namespace kparse::model {
 
 /// Bytes that the receiver has not acknowledged, although they were retransmitted or later bytes have arrived.
 struct Stall {
-  static constexpr std::uint32_t least_retransmissions = 3;
+  static constexpr std::uint32_t least_retransmissions = 3;  ///< Ordinary loss causes fewer.
   /// By then a sender has retransmitted four times, which repairs ordinary loss.
   static constexpr std::int64_t lasting_ns = 5'000'000'000;
 
@@ -61,7 +61,7 @@ struct Flow {
   /// Smaller segments fit the MTU of any tunnel in practical use.
   static constexpr std::uint32_t large = 1'000;
   static constexpr std::uint32_t small = 500;           ///< No maximum segment size is lower.
-  static constexpr std::uint32_t full_segment = 1'400;  ///< The least on Ethernet.
+  static constexpr std::uint32_t full_segment = 1'400;  ///< A full segment on Ethernet has at least this size.
 
   std::uint64_t next = 0, acknowledged = 0;      ///< Offsets in the stream.
   std::uint64_t message_end = 0;                 ///< The offset after the newest Kafka message.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-// broker-stall: a server keeps its connections open, but sends nothing while requests wait that it could answer alone.
-// One long silence counts, or many short ones, if they stand out against the other servers.
+// broker-stall: a server keeps its connections open, but sends nothing while requests wait that need no other
+// broker. One long silence counts, or many short ones, if they stand out against the other servers.
 #include <list>
 
 #include "analysis/incidents/detector.h"
@@ -11,7 +11,7 @@
 namespace kparse::analysis::incidents::broker_stall {
 namespace {
 
-constexpr std::int64_t least_overdue = model::Tcp::least_silence_ns;  ///< The model reports no shorter silence.
+constexpr std::int64_t least_overdue = model::Tcp::least_silence_ns;  ///< Shorter silences are not recorded.
 constexpr double least_silence_s = 0.8;                               ///< Ordinary garbage collections are shorter.
 constexpr std::int64_t series_gap = 3 * second;  ///< Closer silences are one series, as when memory is short.
 constexpr double long_silence_s = 2;             ///< A single silence must last for several long polls,
@@ -19,7 +19,7 @@ constexpr double long_overdue_s = 1.5;           ///< with requests overdue for 
 constexpr int contrast = 3;               ///< and be this many times what other servers show, since load explains less.
 constexpr double series_overdue_s = 4.0;  ///< A series must add up to well over two such delays,
 constexpr int series_contrast = 8;        ///< to this many usual ones,
-constexpr int series_divisor = 3;         ///< and to this part of its own length, or the server mostly worked.
+constexpr int series_divisor = 3;         ///< and to a third of its own length, or the server mostly worked.
 constexpr double longest_usual_s = 1.0;   ///< A longer silence is never normal, however many servers have it.
 constexpr double severe_silence_s = 5;    ///< Neither overload nor one slow request explains this long a silence.
 constexpr double same_stall_share = 0.7;  ///< Two views of one stall agree on this much of its length.

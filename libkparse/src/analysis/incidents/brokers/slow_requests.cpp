@@ -17,7 +17,7 @@ constexpr int contrast = 20;           ///< and take this many times the mean, w
 constexpr int total_factor = 10;       ///< Shorter delays do as much harm if they add up to this many such responses,
 constexpr int recurring_requests = 5;  ///< or if they keep coming: this many requests,
 constexpr double recurring_s = 15;     ///< for longer than a leader election disturbs,
-constexpr int recurring_divisor = 5;   ///< with delays that fill this part of the time.
+constexpr int recurring_divisor = 5;   ///< with delays that fill a fifth of the time.
 
 /// In place of an API. Only writes are timed under TLS, and whether they wait for replication is not known.
 constexpr const char* estimated_write = "write";

@@ -19,7 +19,7 @@ constexpr double certain_slowdown = 10;    ///< High confidence needs a factor t
 constexpr double certain_length_s = 15;    ///< for longer than such a burst.
 constexpr double warm_up_mean_s = 1;       ///< After a planned restart, cold caches explain a mean of up to this,
 constexpr double warm_up_s = 30;           ///< for up to this long.
-constexpr std::int64_t writer_end_slack = 6 * second;  ///< A producer's last windows are not recorded.
+constexpr std::int64_t writer_end_slack = 6 * second;  ///< A slowdown this near the capture's end is ongoing.
 
 /// Subject: server, Server::route() as number, and the API as name.
 struct ResponseTimes : Durations {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // connections-rejected: connections keep ending without useful work. If nothing listens, the cause is unreachable.
-// Each way to end (signals::Ending) is judged apart, and must repeat on one host. Failed attempts add up over hosts.
+// Each kind of close is judged separately, and must repeat on one host. Failed attempts add up over hosts.
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/clients/failure_samples.h"
 #include "analysis/incidents/detector.h"
@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::int64_t longest_setup = 5 * second;       ///< TLS, SASL and the first request take less.
 constexpr std::int64_t least_idle_timeout = 5 * second;  ///< A close sooner after a request is no idle timeout.
-constexpr int handshake_flights = 3;  ///< With more turns, an encrypted connection may have done its work.
+constexpr int handshake_flights = 3;  ///< After more TLS flights, a connection may have carried requests.
 constexpr int many_failures = 10;     ///< This many failed attempts count even if no host repeats them.
 constexpr int certain_failures = 5;   ///< Fewer may be a scanner's, so the confidence is low.
 constexpr std::int64_t longest_pause = 130 * second;  ///< Failures add up also for a job that runs every two minutes.

@@ -11,7 +11,7 @@ namespace {
 
 constexpr double least_wait_s = 0.2;          ///< A short burst over the quota costs less in total.
 constexpr double noticeable_wait_s = 1;       ///< With less in total, the confidence is low: buffers absorb it.
-constexpr int negligible_divisor = 50;        ///< Likewise if the client waited for less than this part of the time.
+constexpr int negligible_divisor = 50;        ///< Likewise if the client waited for less than 2 % of the time.
 constexpr int most_requests_to_throttle = 3;  ///< After a pause, a broker throttles one of the next few requests.
 constexpr int throttle_variation = 2;  ///< Consecutive throttle times of one client differ by less than this factor.
 constexpr std::size_t max_user_length = 128;  ///< Bounds the memory of a subject.

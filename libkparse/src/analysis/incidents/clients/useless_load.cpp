@@ -12,7 +12,7 @@ namespace {
 constexpr std::int64_t window_ns = 2 * second;  ///< The next five thresholds count within such a window.
 constexpr int least_opened = 6;                 ///< A client that starts opens a few connections,
 constexpr int most_work_each = 3;               ///< and uses each of them for more requests than this.
-constexpr int least_encrypted = 4;              ///< Their work cannot be read, so only connections that end soon count.
+constexpr int least_encrypted = 4;              ///< Encrypted connections count only if they are short.
 constexpr int least_repeated = 30;              ///< Retries with the default backoff of 100 ms are fewer.
 constexpr int least_excess = 2;  ///< Repeats for each useful request. One commit for each fetch is normal.
 constexpr std::int64_t short_connection = 10 * second;     ///< Clients keep a connection for minutes.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // unreachable: TCP retransmits again and again, and nothing is acknowledged. Dead paths that share a host at the same
-// time are one incident. signals::outlasts_loss() has the least length.
+// time are one incident. They must last for least_timeouts_s.
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/links.h"
 #include "analysis/incidents/network/addresses.h"

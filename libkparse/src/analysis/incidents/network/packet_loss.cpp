@@ -12,7 +12,7 @@ constexpr int many_losses = 8;              ///< Fewer give no reliable rate, so
 constexpr double least_rate = 0.005;        ///< Of the segments. Less hardly slows TCP down.
 constexpr double least_rate_of_few = 0.05;  ///< Below many_losses, only a high rate is more than chance.
 constexpr double certain_rate = 0.02;       ///< Less may be normal for a wide area network.
-constexpr std::int64_t margin = second;     ///< A rate that began and ended with a loss would be too high.
+constexpr std::int64_t margin = second;     ///< Added at both ends of the period, or the rate would be too high.
 constexpr int burst_factor = 3;  ///< Rates that differ by more are a burst and its background, and stay apart.
 constexpr int clean_factor = 4;  ///< Links whose rate is lower by this factor do not share the fault.
 

@@ -10,7 +10,7 @@ using model::Bottleneck;
 constexpr double least_time_s = 2.5;   ///< The slowest must be noticeable (twice that if there are few),
 constexpr int recurring_requests = 5;  ///< or this many must keep coming,
 constexpr double recurring_s = 15;     ///< for longer than a reader needs to catch up after a restart,
-constexpr int recurring_divisor = 3;   ///< and fill this part of the time.
+constexpr int recurring_divisor = 3;   ///< and fill a third of the time.
 
 struct Explanation {
   Bottleneck bottleneck;

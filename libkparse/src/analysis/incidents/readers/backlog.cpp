@@ -10,10 +10,11 @@ namespace {
 constexpr std::int64_t largest_lag = std::int64_t{1} << 40, largest_sum = std::int64_t{1} << 60;
 /// A trend ends without a new extreme in this time, which is longer than Kafka Connect's commit interval.
 constexpr std::int64_t longest_plateau = 70 * second;
-constexpr std::int64_t remaining_divisor = 4;  ///< It also ends when only this part is left. Bursts can undo half.
-constexpr double slight_share = 0.05;  ///< A change below this share of the arrivals or of the lag may be noise,
-constexpr double slight_factor = 3;    ///< and must be worth this many times least_wait,
-constexpr double clear_share = 0.5;    ///< unless it is this share of the arrivals, however large the lag is.
+/// A trend also ends when it shrinks to a quarter of its peak. Bursts can undo half.
+constexpr std::int64_t remaining_divisor = 4;
+/// A change in lag may be noise if it is below slight_share of the arrivals, or below both clear_share of the arrivals
+/// and slight_share of the lag. The delay must then change by slight_factor times least_wait.
+constexpr double slight_share = 0.05, slight_factor = 3, clear_share = 0.5;
 constexpr int least_rises = 10;  ///< A partition whose end rises less often gets bursts, and has no rate of its own.
 
 void add_to(std::int64_t& sum, std::int64_t amount) noexcept {

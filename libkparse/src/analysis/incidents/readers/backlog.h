@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The one measure of a reader: the records that wait for it over all its partitions, and how their number changes.
+// Measures the lag of a consumer or follower over all its partitions, and its trend.
 #pragma once
 
 #include "analysis/incidents/readers/signals.h"
@@ -13,7 +13,7 @@ inline constexpr std::int64_t least_wait = 5 * second;       ///< Records are ov
 inline constexpr std::uint64_t least_steps = 3;              ///< Two rises of the lag may be two bursts.
 inline constexpr std::int64_t step_time = 2 * second;        ///< Closer samples are one round of fetches or commits.
 inline constexpr std::int64_t least_trend = 8 * second;      ///< A trend must outlast an ordinary rebalance.
-inline constexpr std::int64_t late_read = least_wait / 2;    ///< Less than overdue, so that the growth of waits shows.
+inline constexpr std::int64_t late_read = least_wait / 2;    ///< Half of least_wait, to notice a growing delay early.
 /// Three automatic commits, less their jitter. Applications pause a partition for shorter times.
 inline constexpr std::int64_t least_standstill = 3 * least_wait - second / 2;
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // consumer-stopped: a consumer that was reading stops fetching, or stops committing, without leaving its group. It must
-// have had records to read, and neither a rebalance nor a habit of resting may explain the stop.
+// have had records to read, and neither a rebalance nor its regular pauses may explain the stop.
 #include <numeric>
 #include <tuple>
 

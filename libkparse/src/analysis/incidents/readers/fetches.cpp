@@ -13,11 +13,11 @@ namespace kparse::analysis::incidents {
 namespace readers {
 namespace {
 
-/// Without a pause to confirm it, a greater age is more likely that of copied or replayed records.
+/// Unless the consumer paused, older timestamps more likely belong to copied or replayed records.
 constexpr std::int64_t oldest_unconfirmed = 60 * second;
 /// A broker may send nothing for a while as it loads a segment, or as a follower falls out of sync.
 constexpr std::int64_t least_starvation = 10 * second;
-constexpr std::uint64_t least_empty_responses = 5;
+constexpr std::uint64_t least_empty_responses = 5;  ///< Fewer may span that time only because of long polls.
 
 Subject subject_of(const model::Reader& reader) {
   return {.server = reader.server->address,

@@ -8,7 +8,7 @@
 namespace kparse::analysis::incidents::readers {
 namespace {
 
-constexpr double least_backlog = 100;        ///< A smaller gain is no backfill: it takes a poll or two.
+constexpr double least_backlog = 100;        ///< Catching up by fewer records takes only a poll or two.
 constexpr double longest_recovery_s = 3600;  ///< A reader that needs longer must read twice as fast as records arrive.
 constexpr double still_share = 0.75;  ///< If partitions that stand still have this much of the growth, others keep up.
 /// Growth may be a burst unless it lasts for a quarter of the capture, within these bounds. After a recovery, which
@@ -17,9 +17,9 @@ constexpr double burst_share = 0.25, shortest_burst_s = 25, longest_burst_s = 12
 constexpr double longest_retries_s = 30;             ///< An error handler commonly retries a record for this long.
 constexpr std::int64_t longest_break = 10 * second;  ///< Closer episodes of a reader, as across a restart, are one.
 constexpr std::size_t least_recoveries = 10;         ///< So many recoveries are a sample of the workload,
-constexpr double unusual_factor = 3;                 ///< and a setback must be this many times as long to stand out.
+constexpr double unusual_factor = 3;                 ///< and a lag must last this many times as long to be unusual.
 constexpr double explaining_share = 0.25;  ///< Zero windows explain a lag if they cover this share of its time.
-constexpr double blocking_share = 0.5;     ///< With this share, they are harm themselves.
+constexpr double blocking_share = 0.5;     ///< Zero windows for this share of the time are an incident.
 
 std::uint64_t records(double n) { return static_cast<std::uint64_t>(std::clamp(n, 0.0, 1e18)); }
 std::uint64_t records(std::int64_t n) { return records(static_cast<double>(n)); }

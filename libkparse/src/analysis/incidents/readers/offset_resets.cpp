@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // records-lost: a consumer's position is reset after OFFSET_OUT_OF_RANGE, or skips far ahead without an error, or
-// begins a partition that its topic has gained behind the first records. If its group commits a far lower offset
-// without an error, the cause is consumer-lag.
+// skips the first records of a new partition. If its group commits a far lower offset without an error, the cause is
+// consumer-lag.
 #include "analysis/incidents/detector.h"
 #include "checks/lint/errors/error_severity.h"
 #include "model/consumers/offsets.h"
@@ -12,7 +12,7 @@
 namespace kparse::analysis::incidents::offset_resets {
 namespace {
 
-constexpr std::int64_t least_jump = 1'000;  ///< Without an error, rebalances and error handlers explain less.
+constexpr std::int64_t least_jump = 1'000;  ///< A rebalance or an error handler can explain a smaller jump.
 
 /// Subject: client_id, host, topic, the partition as number, and one of these kinds as name.
 struct Jumps {

@@ -14,7 +14,7 @@ constexpr double rate_tolerance = 2;  ///< Rates vary by this factor. Timestamps
 constexpr double burst_factor =
     10;  ///< A reader that is this many times as fast as the writers fell behind in a burst.
 constexpr double least_wait_growth = 0.25;  ///< Waits that grow by a smaller share of the time are a job's jitter.
-constexpr std::int64_t drift_divisor = 10;  ///< One broker's share of a backlog changes by this part by chance.
+constexpr std::int64_t drift_divisor = 10;  ///< One broker's share of a backlog changes by a tenth by chance.
 constexpr std::int64_t starvation_ends = 2 * step_time;  ///< A consumer that gets nothing is checked every step_time.
 
 bool by_commit(const AnyRow* row) { return !row->subject->name.empty(); }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Everything that is known of one reader, from all servers and from both its fetches and its commits.
+// Combines the fetches and commits of one consumer or follower from all brokers.
 #pragma once
 
 #include "analysis/incidents/facts.h"

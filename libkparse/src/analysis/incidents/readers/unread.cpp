@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// What a reader owes: the partitions that it leaves unread, and how long its records have waited.
+// Finds the partitions that a consumer or follower leaves unread, and how long their records have waited.
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/readers/backlog.h"
 #include "analysis/incidents/readers/reader.h"

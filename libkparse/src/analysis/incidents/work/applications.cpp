@@ -10,7 +10,7 @@
 namespace kparse::analysis::incidents::work {
 namespace {
 
-constexpr std::uint64_t failing_divisor = 10;  ///< An election makes a smaller part of the attempts fail.
+constexpr std::uint64_t failing_divisor = 10;  ///< An election makes less than a tenth of the attempts fail.
 constexpr double least_trouble_s = 4;          ///< Clients often wait for less as they start: a new group takes 3 s.
 constexpr std::int64_t recovery_time = 60 * second;  ///< A client that still fails has tried again by then.
 

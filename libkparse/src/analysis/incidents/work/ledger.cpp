@@ -9,7 +9,8 @@ namespace {
 constexpr std::int64_t least_waste = 10 * second;      ///< An election or a rebalance is over sooner,
 constexpr std::int64_t least_wasted_responses = 5;     ///< and an error handler retries less often.
 constexpr std::int64_t longest_backoff = 35 * second;  ///< A request or an acquisition lock times out after 30 s.
-/// A share consumer works on past the records that fail, so its series of failures outlasts this part of successes.
+/// A share consumer goes on past the records that fail, so its series of failures ends only when its successes exceed a
+/// quarter of the failures.
 constexpr std::int64_t success_divisor = 4;
 
 std::int64_t scaled(double value) { return std::llround(std::min(value * SavedWaits::scale, 1e18)); }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The one measure of work: every attempt is completed, fails, or has an unknown outcome.
+// Counts each attempt of an application as completed, failed, or of unknown outcome.
 #pragma once
 
 #include "analysis/incidents/detector.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Attempts that go on without completed work are harm, whatever the protocol and however they fail.
+// Reports an application that keeps trying without success, whatever the protocol and the error.
 #include "analysis/incidents/clients/errors.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/work/signals.h"

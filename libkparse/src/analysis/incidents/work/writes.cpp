@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Enters writes in the ledger, and follows refused batches until a retry or a split stores them.
+// Counts writes, and follows rejected batches until a retry or a split stores them.
 #include "analysis/incidents/clients/errors.h"
 #include "analysis/incidents/work/ledger.h"
 #include "model/core/partition_map.h"
@@ -11,7 +11,8 @@ namespace {
 using work::Account;
 
 constexpr std::size_t most_pending = 64;  ///< More than are in flight, since each part of a split may be refused.
-constexpr std::int64_t longest_backoff = 3 * second;  ///< Then the client has given up, or has succeeded out of sight.
+/// After this time, the client has given up, or has retried outside the capture.
+constexpr std::int64_t longest_backoff = 3 * second;
 
 class Watcher final : public Tracker {
  public:
