@@ -205,6 +205,12 @@ TEST(EncodeCommand, RecordsComeBackIfTheyAreNotOpened) {
   const Result json = run({"decode", "--batch", "--raw-records"}, line);
   EXPECT_NE(json.out.find("\"records\":\"AAAA"), std::string::npos) << json.out;
   EXPECT_EQ(run({"encode", "--batch"}, json.out).out, line);
+
+  const Result opened = run({"encode", "--message", "ProduceRequest", "--version", "3"},
+                            R"({"transactionalId":null,"acks":1,"timeoutMs":1,"topicData":[{"name":"a",)"
+                            R"("partitionData":[{"index":0,"records":{"batches":[]}}]}]})");
+  EXPECT_EQ(opened.status, 1);
+  EXPECT_NE(opened.err.find("with --raw-records"), std::string::npos) << opened.err;
 }
 
 TEST(EncodeCommand, RefusesWhatWasRedacted) {
@@ -213,6 +219,7 @@ TEST(EncodeCommand, RefusesWhatWasRedacted) {
   const Result r = run({"encode", "--message", "SaslAuthenticateRequest", "--version", "0"}, json.out);
   EXPECT_EQ(r.status, 1);
   EXPECT_NE(r.err.find("authBytes: \"(redacted)\" stands for a secret"), std::string::npos) << r.err;
+  EXPECT_NE(r.err.find("with --secrets show"), std::string::npos) << r.err;
 }
 
 }  // namespace

@@ -15,6 +15,14 @@
 namespace kparse::cli {
 namespace {
 
+/// Names the option of decode whose output can be encoded.
+std::string_view hint_for(const EncodeError& error) {
+  if (error.code == EncodeError::Code::redacted) return "; decode the message with --secrets show";
+  const bool has_decoded_records = error.code == EncodeError::Code::wrongType && error.got == Value::Kind::object &&
+                                   error.place.node < fields().size() && field(error.place.node).type == Type::records;
+  return has_decoded_records ? "; decode the message with --raw-records" : "";
+}
+
 class Encode final : public Command {
  public:
   CommandInfo info() const override {
@@ -128,8 +136,8 @@ class Encode final : public Command {
     for (const auto& n : encoder.notes()) context.diagnostics.warning(source, place(n.field) + n.message);
     if (encoder.error()) {
       char path[512], message[512];
-      context.diagnostics.error(source, fmt::format("{}{}", place(path_of(encoder.error().place, path)),
-                                                    message_of(encoder.error(), message)));
+      context.diagnostics.error(source, fmt::format("{}{}{}", place(path_of(encoder.error().place, path)),
+                                                    message_of(encoder.error(), message), hint_for(encoder.error())));
       return status_findings;
     }
     return status_done;
