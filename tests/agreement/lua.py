@@ -101,7 +101,7 @@ def check_real(entry):
                 if line[member] is not None:
                     add(expected, "kparse." + name, line[member])
             add_body(expected, f"kparse.{line['api']}{line['kind'].title()}", line.get("body"))
-    for record in conformance.ndjson(conformance.run(args, "records", *options, capture), "records"):
+    for record in conformance.ndjson(conformance.run(args, "records", "--unmatched", *options, capture), "records"):
         add_record(expected, record)
     names = {name for name, _ in expected} | set(PARTS)
     settings = ["-o", f"tls.keylog_file:{shark.readable(keys)}"] if keys else []
