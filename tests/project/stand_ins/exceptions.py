@@ -18,6 +18,7 @@ EXCEPTIONS = {
     "cli_abbreviations": "It compares a source file with the recorded releases.",
     "conformance_plugin_cases": "It tests the Wireshark plugin.",
     "conformance_released_library": "It tests the C++ library.",
+    "conformance_released_lua": "It tests the Lua dissector.",
     "conformance_released_python_names": "It tests the Python package.",
     "conformance_released_python_tables": "It tests the Python package.",
     "conformance_released_wireshark": "It tests the Wireshark plugin.",
