@@ -127,7 +127,8 @@ void Transactions::on_requested(const TxnRequested& request) {
   // A producer adds a partition once in each transaction.
   const auto is_written = [&](const PartitionRef& added) {
     const Partition* const partition = state.open.empty() ? nullptr : partitions_.of(added.topic, added.partition);
-    const auto found = partition != nullptr ? state.open.lower_bound({key_of(*partition), 0}) : state.open.end();
+    if (partition == nullptr) return false;
+    const auto found = state.open.lower_bound({key_of(*partition), 0});
     return found != state.open.end() && found->first.first == key_of(*partition) && found->second.last_offset >= 0;
   };
   const bool continues = call.producer_epoch == state.epoch && state.witness &&
