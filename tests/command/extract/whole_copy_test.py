@@ -78,8 +78,8 @@ class WholeCopy(unittest.TestCase):
         self.assertEqual(done.returncode, status, done.stderr)
         return done
 
-    def rows(self, command, capture):
-        return [json.loads(line) for line in self.kparse(command, "--format", "ndjson", capture).stdout.splitlines()]
+    def rows(self, *words):
+        return [json.loads(line) for line in self.kparse(*words, "--format", "ndjson").stdout.splitlines()]
 
     def turns(self, *steps):
         (self.folder / "script").write_text(json.dumps({"clientId": "the-client", "steps": steps}))
@@ -136,6 +136,29 @@ class WholeCopy(unittest.TestCase):
             self.redact(timed(frames))
             self.assertEqual(kinds(self.copy), kinds(self.folder / "original"))
             self.assertEqual(kinds(self.copy)[0][0], kind)
+
+    def test_an_incomplete_first_response_is_found(self):
+        def sizes(capture):
+            return [r["size"] for r in self.rows("frames", capture) if r["kind"] == "response"]
+
+        def is_found(response, length):
+            original = timed(connection([(False, response[:length])])[2:])
+            if not sizes(packets.write(self.folder / "original", original)):
+                return False
+            self.redact(original)
+            self.assertEqual(sizes(self.copy), [len(response) - 4], length)
+            self.assertEqual(self.rows("records", "--unmatched", "--unverified", self.copy), [], length)
+            return True
+
+        partition = {"records": [{"records": [{"value": "PLANTED-value " * 400}]}]}
+        for version, topic in ((4, {"topic": "orders"}), (12, {"topic": "orders"}), (18, {})):
+            answer = {"responses": [{**topic, "partitions": [partition]}]}
+            turns = self.turns({"request": "Fetch", "version": version, "body": {}, "answer": answer})
+            response = b"".join(data for is_request, data in turns if not is_request)
+            # A reader finds it if it ends just before its records, or after the header of a batch.
+            records_at = next(length for length in range(40, 100) if is_found(response, length))
+            for length in (records_at + 61, *range(200, 5600, 600)):
+                self.assertTrue(is_found(response, length), (version, length))
 
     def test_a_stream_that_begins_with_a_gap(self):
         def requests(capture):

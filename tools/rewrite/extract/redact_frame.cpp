@@ -9,6 +9,7 @@
 #include "rewrite/extract/trusted_part.h"
 #include "checks/diagnose/diagnoser.h"
 #include "kparse/api_key.h"
+#include "protocol/decode/unmatched_response.h"
 #include "protocol/schema/field_class.h"
 
 namespace kparse::cli {
@@ -214,8 +215,16 @@ void FrameRedactor::body(std::uint64_t conversation, const Message* m, int versi
 
 void FrameRedactor::unmatched_body(std::uint64_t conversation, const Response& r) {
   constexpr std::size_t id_size = 4;
-  if (r.matched || !r.frame.whole() || copy_.size() < id_size) return;
+  if (r.matched || copy_.size() < id_size) return;
   const Bytes after_id = r.frame.data.subspan(id_size);
+  if (!r.frame.whole()) {
+    const std::size_t size = r.frame.size - id_size;
+    const ResponseLayout layout = find_response_layout(after_id, size);
+    if (layout.fields.empty()) return;
+    const Bytes records = layout.fields.front();
+    const std::size_t at = records.empty() ? after_id.size() : static_cast<std::size_t>(records.data() - after_id.data());
+    return shape_incomplete_fetch_response(size, at, std::span(copy_).subspan(id_size));
+  }
   const Message& versions = *find_api(api_key::api_versions)->response;
   for (const int version : {0, 1, 3}) {
     if (r.guess != api_key::api_versions || is_malformed(programs_, versions, version, after_id)) continue;
