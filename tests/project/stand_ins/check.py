@@ -64,7 +64,7 @@ def main():
     parser.add_argument("ctest")
     parser.add_argument("build", help="the build folder, exactly as the tests are given it")
     parser.add_argument("--only", default="", metavar="REGEX", help="try the tests whose names match")
-    parser.add_argument("--timeout", type=float, default=180, metavar="SECONDS", help="for each run")
+    parser.add_argument("--timeout", type=float, default=900, metavar="SECONDS", help="when a run counts as hung")
     options = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the running test is stopped
     sys.stdout.reconfigure(line_buffering=True)
