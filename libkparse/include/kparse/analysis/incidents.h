@@ -41,6 +41,12 @@ struct Evidence {
   std::string sentence;
 };
 
+/// A reason that incidents with one cause often have. It claims nothing about the capture.
+struct CommonReason {
+  std::string reason;
+  std::string check;  ///< What would confirm it.
+};
+
 /// All texts may contain names from the capture, with any bytes. Escape them for your medium.
 struct Incident {
   std::string cause;                      ///< Such as "broker-stall". Later releases may add causes.
@@ -56,6 +62,7 @@ struct Incident {
   std::string next = {};                   ///< What to check next.
   std::string doubt = {};                  ///< Why the confidence is low, and which capture would settle it.
   std::string cluster_id = {};             ///< Empty if it is not known.
+  std::vector<CommonReason> common_reasons = {};  ///< At most three. Empty if the capture proves the reason.
 
   [[nodiscard]] bool high_confidence() const noexcept { return doubt.empty(); }
 };

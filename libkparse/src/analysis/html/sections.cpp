@@ -85,7 +85,14 @@ std::string card(const Incident& incident, std::size_t number, const Summary& su
   captures.reserve(summary.run.inputs.size());
   for (const capture::FileInfo& file : summary.run.inputs) captures.push_back(file.name);
   if (!packets.empty()) html += wireshark_filter(packets, captures);
-  return html + "</dd></dl>" + findings + "</article>\n";
+  html += "</dd></dl>" + findings;
+  if (!incident.common_reasons.empty()) {
+    html += fmt::format("<p class=\"dim\">{}:</p><ul>", incidents::common_reasons_title);
+    for (const CommonReason& common : incident.common_reasons)
+      html += fmt::format("<li>{} {}</li>", html_text(common.reason), html_text(common.check));
+    html += "</ul>";
+  }
+  return html + "</article>\n";
 }
 
 /// A finding may need all captures, since a connection can span files.

@@ -123,6 +123,9 @@ void compose_details(Page& page, const Verdict& verdict, std::size_t index, cons
     if (!repeats) text += (count > 1 ? ", such as: " : ": ") + without_advice(finding->message, incident.next);
     entry(std::exchange(label, ""), text);
   }
+  if (!incident.common_reasons.empty()) page.line(2, Style::dim, std::string(common_reasons_title) + ':');
+  for (const CommonReason& common : incident.common_reasons)
+    page.paragraph(printable(common.reason + ' ' + common.check), 6, "    - ");
 }
 
 }  // namespace
@@ -334,6 +337,10 @@ static void describe_incident(Fields& f, const Incident& incident) {
   f.text("next", incident.next);
   f.text_or_null("doubt", incident.doubt);
   f.text_or_null("clusterId", incident.cluster_id);
+  f.rows("commonReasons", incident.common_reasons, [&](const CommonReason& common) {
+    f.text("reason", common.reason);
+    f.text("check", common.check);
+  });
 }
 
 void describe(Fields& f, const Incidents& found) {

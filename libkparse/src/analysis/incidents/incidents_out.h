@@ -15,6 +15,7 @@ namespace kparse::analysis::incidents {
 
 /// The text has the details of this many incidents, and so only these can stand for findings.
 inline constexpr std::size_t shown_in_full = 5;
+inline constexpr std::string_view common_reasons_title = "Common reasons, which this capture does not confirm";
 
 /// The member "incidents".
 void describe(Fields& f, const Incidents& found);

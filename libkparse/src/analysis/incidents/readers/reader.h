@@ -42,6 +42,8 @@ struct Reader {
 /// Whether the reader has gone back more often, and for longer, than after a rebalance.
 [[nodiscard]] bool is_loop(const Row<Rereading>& row);
 
+/// "orders-1 and 2 other partitions"
+[[nodiscard]] std::string unread_partitions(const Facts& facts, const Row<Unread>& row);
 /// Whether the owner, or else any member, got records in the later half of the time.
 [[nodiscard]] bool is_being_read(Facts& facts, const Reader& reader, const Row<Unread>& row);
 /// The incident, if any, of a group whose partitions stand still although it has no commits there that show it.
