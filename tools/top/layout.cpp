@@ -234,8 +234,8 @@ Lines Layout::applications(const Arrangement& how) const {
   const auto line = [&widths](const std::array<std::string, count>& row) {
     std::string text = cut_to(row.front(), widths[0]);
     text += padding_for(text, widths[0]);
-    for (std::size_t i = 1; i + 1 < count; ++i) text += padding_for(row[i], column_gap + widths[i]) + row[i];
-    return row.back().empty() ? text : text + blanks(column_gap) + row.back();
+    for (std::size_t i = 1; i < count; ++i) text += padding_for(row[i], column_gap + widths[i]) + row[i];
+    return text;
   };
   Lines lines = {paint_(Style::bold, line(cells.front()))};
   for (std::size_t i = 0; i < rows.size(); ++i) {

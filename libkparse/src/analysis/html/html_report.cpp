@@ -93,7 +93,7 @@ void write_report(const Content& content, Output& out) {
                                 ? incident_cards(*content.incidents, content.summary, content.report, content.options)
                                 : "<p class=\"card summary low\">Incidents were not looked for.</p>\n";
   std::string verdict = several ? incident_list(*content.incidents, content.summary.run) : cards;
-  verdict += "<div class=\"unseen\">" + text.take({"operations", "seen"}) + "</div>\n";
+  verdict += "<div class=\"unseen\">" + text.take({"troubled", "operations", "seen"}) + "</div>\n";
   std::vector<Part> parts = {
       {"verdict", "What happened", std::move(verdict)},
       {"timeline", "Timeline", content.timeline != nullptr ? charts(*content.timeline, content.incidents) : ""},

@@ -159,9 +159,14 @@ std::string incident_cards(const analysis::incidents::Verdict& incidents, const 
   if (incidents.list.empty()) {
     const incidents::NoIncident text = incidents::no_incident(incidents, summary);
     std::string sentences = text.verdict;
-    for (const std::string* more : {&text.worst_served, &text.coverage})
+    for (const std::string* more : {&text.troubled, &text.unjudged})
       if (!more->empty()) sentences += " " + *more;
-    return fmt::format("<p class=\"card summary {}\">{}</p>\n", text.calm ? "fine" : "low", html_text(sentences));
+    std::string html =
+        fmt::format("<p class=\"card summary {}\">{}</p>\n", text.calm ? "fine" : "low", html_text(sentences));
+    if (!text.scope.empty())
+      html += fmt::format("<details{}><summary>What was checked</summary><p>{}</p></details>\n",
+                          options.all ? " open" : "", html_text(text.scope));
+    return html;
   }
   std::string html;
   for (std::size_t i = 0; i < std::min(incidents.list.size(), max_cards); ++i) {

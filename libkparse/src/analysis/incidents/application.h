@@ -47,14 +47,12 @@ template <class Enum>
 }
 
 struct Application {
-  static constexpr std::int64_t noticeable_ns = 100'000'000;  ///< From this delay on, a row has details.
-
   enum class Kind : std::uint8_t { group, client, host, follower, broker };
   /// Rows are listed in this order, and then by their delay.
   enum class Rank : std::uint8_t {
     troubled,   ///< Its work fails, waits long for others, or falls further behind.
     recovered,  ///< It did, but not lately.
-    late,       ///< It has a noticeable delay, as a reader that is steadily late has.
+    late,       ///< It has a noticeable delay or a long wait, as a reader that is steadily late has.
     silent,     ///< A group of which nothing shows that its members work.
     other,
   };
@@ -76,14 +74,15 @@ struct Application {
   std::string failure_detail;  ///< Such as "Produce, TOPIC_AUTHORIZATION_FAILED".
   bool incomplete = false;     ///< The capture lacks some of its traffic.
 
-  std::optional<std::int64_t> owed;  ///< The records that wait at the end.
-  bool owed_partial = true;
-  bool backlog_unknown = false;  ///< It is a group, and nothing shows how long its records wait.
+  // These two are lower bounds: a capture shows neither a client's buffers, nor what was written since an end offset.
+  std::optional<std::int64_t> owed;      ///< The records that wait at the end.
+  std::optional<std::int64_t> delay_ns;  ///< The mean age of its oldest waiting work.
+  bool backlog_unknown = false;          ///< It is a group, and nothing shows whether its records wait.
 
-  std::optional<std::int64_t> delay_ns;
-  bool delay_partial = false;  ///< Some of its waits are not known.
-  Waiting waits_for = Waiting::broker;
+  std::optional<Waiting> waits_for;  ///< Only if a wait for this was measured.
   std::string wait_detail;
+
+  bool fails = false, waits_long = false;  ///< For either, the verdict names it.
 
   [[nodiscard]] bool is_internal() const noexcept { return kind == Kind::follower || kind == Kind::broker; }
 };

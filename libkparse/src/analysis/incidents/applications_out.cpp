@@ -11,17 +11,7 @@ namespace kparse::analysis::incidents {
 namespace {
 
 constexpr std::array<std::string_view, 5> application_kinds = {"group", "client", "host", "follower", "broker"};
-constexpr std::size_t detailed_rows = 3;
-/// The sentence for each Waiting.
-constexpr std::array<std::string_view, waiting_names.size()> waiting_phrases = {
-    "for a broker",        "for the network",     "for a connection",           "under a throttle",
-    "for a rebalance",     "for a transaction",   "to be fetched or committed", "without a response",
-    "after being refused", "after being aborted", "while it was repeated"};
-
-/// For the table.
-constexpr std::array<std::string_view, waiting_names.size()> waiting_labels = {
-    "broker",         "network",           "connection", "throttle", "rebalance", "transaction",
-    "own processing", "missing responses", "errors",     "aborts",   "repeats"};
+constexpr std::size_t most_named = 3, most_troubled = 8;
 
 bool fails_mostly(const Application& a, std::size_t activity) {
   const auto& work = a.work[activity];
@@ -72,9 +62,9 @@ std::string failed_text(const Application& a) {
              : fmt::format("{}{} {}", at_least ? "≥ " : "", human_count(*most), failing_names[how]);
 }
 
-std::string delay_text(const Application& a) {
-  if (!a.delay_ns) return "unknown";
-  return *a.delay_ns < millisecond ? "<1ms" : (a.delay_partial ? "≥ " : "") + report::brief_duration(*a.delay_ns);
+bool is_remarkable(const Application& a) {
+  const bool any_failure = std::ranges::any_of(a.failed, [](std::uint64_t count) { return count > 0; });
+  return a.fails || a.waits_long || (any_failure && !a.is_internal());
 }
 
 }  // namespace
@@ -102,79 +92,72 @@ void describe(Fields& f, const Application& a) {
   });
   f.text_or_null("failureDetail", a.failure_detail);
   f.integer_or_null("owed", a.owed.value_or(-1));
-  f.flag("owedPartial", a.owed_partial);
+  f.flag("owedPartial", true);
   f.duration_or_null("delayMs", a.delay_ns.value_or(-1));
-  f.flag("delayPartial", a.delay_partial);
-  f.text("waitsFor", waiting_names[index_of(a.waits_for)], a.delay_ns >= millisecond);
+  f.flag("delayPartial", true);
+  f.text_or_null("waitsFor", a.waits_for ? waiting_names[index_of(*a.waits_for)] : "");
   f.text_or_null("waitDetail", a.wait_detail);
   f.flag("incomplete", a.incomplete);
   f.text_or_null("clusterId", a.cluster_id);
 }
 
 std::array<std::string, application_columns.size()> cells_of(const Application& a) {
-  const std::string none(report::none);
-  return {report::shown(a.name),
-          completed_text(a),
-          failed_text(a),
-          a.owed ? (a.owed_partial ? "≥ " : "") + human_count(static_cast<std::uint64_t>(*a.owed)) : none,
-          delay_text(a),
-          a.delay_ns >= millisecond ? std::string(waiting_labels[index_of(a.waits_for)]) : none};
+  return {report::shown(a.name), completed_text(a), failed_text(a),
+          a.owed > 0 ? "≥ " + human_count(static_cast<std::uint64_t>(a.owed.value_or(0))) : std::string(report::none)};
 }
 
 std::string details_of(const Application& a) {
-  if (a.rank == Application::Rank::other) return {};
-  const bool by_error = a.wait_detail.empty() || (a.waits_for == Waiting::refused && !a.failure_detail.empty());
-  return report::shown(by_error ? a.failure_detail : a.wait_detail);
+  const bool both = !a.failure_detail.empty() && !a.wait_detail.empty() && a.failure_detail != a.wait_detail;
+  if (both) return printable(a.failure_detail + "; " + a.wait_detail);
+  return printable(a.wait_detail.empty() ? a.failure_detail : a.wait_detail);
 }
 
-void compose_applications(Page& page, const std::vector<Application>& all, std::size_t most_rows, bool internal) {
+void compose_applications(Page& page, const std::vector<Application>& all, const ApplicationRows& wanted) {
   std::vector<const Application*> rows;
-  for (const Application& a : all)
-    if (internal || !a.is_internal() || a.rank != Application::Rank::other) rows.push_back(&a);
+  std::size_t listed = 0;
+  for (const Application& a : all) {
+    if (!is_remarkable(a) && a.is_internal() && !wanted.internal) continue;
+    ++listed;
+    if (rows.size() < wanted.most && (wanted.unremarkable || is_remarkable(a))) rows.push_back(&a);
+  }
   if (rows.empty()) return;
   std::vector<Column> columns;
   columns.reserve(application_columns.size());
   for (const std::string_view title : application_columns)
     columns.push_back(key_column(std::string(title), Align::right));
-  columns.front().align = columns.back().align = Align::left;
+  columns.front().align = Align::left;
   Table table(std::move(columns));
-  for (std::size_t i = 0; i < std::min(most_rows, rows.size()); ++i) {
-    const auto cells = cells_of(*rows[i]);
+  for (const Application* a : rows) {
+    const auto cells = cells_of(*a);
     table.row({cells.begin(), cells.end()});
   }
   page.section("applications");
   page.blank();
   page.table(table, 0);
-  report::and_more(page, most_rows, rows.size(), "applications");
-  for (std::size_t i = 0; i < std::min(most_rows == SIZE_MAX ? most_rows : detailed_rows, rows.size()); ++i)
-    if (const std::string details = details_of(*rows[i]); !details.empty())
-      page.paragraph(fmt::format("{}: {}", report::shown(rows[i]->name), details), 4, "  ");
-  std::string legend =
-      "Backlog: not yet written, read or committed at the end. Mean backlog age: the oldest work's wait, averaged over "
-      "the capture.";
-  if (std::ranges::any_of(std::span(rows).first(std::min(most_rows, rows.size())), [](const Application* a) {
-        return a->waits_for == Waiting::itself && a->delay_ns >= millisecond;
-      }))
-    legend += " Own processing: records waited, and the capture shows no other reason.";
-  page.paragraph(styled(Style::dim, legend), 2, "  ");
+  report::and_more(page, rows.size(), listed, listed == rows.size() + 1 ? "application" : "applications");
+  for (const Application* a : rows)
+    if (const std::string details = details_of(*a); !details.empty())
+      page.paragraph(fmt::format("{}: {}", report::shown(a->name), details), 4, "  ");
+  if (wanted.legend)
+    page.paragraph(styled(Style::dim, "Backlog: records that were not yet written, read or committed at the end."), 2,
+                   "  ");
 }
 
-std::string worst_served_text(const std::vector<Application>& all) {
-  if (all.empty() || all.front().rank != Application::Rank::troubled) return {};
-  const Application& a = all.front();
-  const std::string start = "The worst served application is " + report::shown(a.name);
-  if (a.delay_ns >= Application::noticeable_ns)
-    return fmt::format("{}: on average, its oldest work had waited {} {}.", start,
-                       duration_text(seconds(a.delay_ns.value_or(0))), waiting_phrases[index_of(a.waits_for)]);
-  const std::string failures = failed_text(a);
-  return failures == report::none ? start + '.' : fmt::format("{} ({}).", start, failures);
+std::string troubled_text(const std::vector<Application>& all) {
+  std::vector<std::string> failing, waiting, sentences;
+  for (const Application& a : all)
+    if (a.fails || a.waits_long) (a.fails ? failing : waiting).push_back(report::shown(a.name));
+  if (!failing.empty())
+    sentences.push_back("Applications with failed or repeated work: " + report::listed(failing, most_troubled) + '.');
+  if (!waiting.empty())
+    sentences.push_back("Applications with long waits: " + report::listed(waiting, most_troubled) + '.');
+  return fmt::format("{}", fmt::join(sentences, " "));
 }
 
-std::vector<std::string> unjudged_work(const std::vector<Application>& all) {
-  constexpr std::size_t most_named = 3;
+std::vector<std::string> unjudged_work(const std::vector<Application>& all, bool with_groups) {
   std::vector<std::string> groups, writers, phrases;
   for (const Application& a : all) {
-    if (a.backlog_unknown) groups.push_back(report::shown(a.name));
+    if (with_groups && a.backlog_unknown) groups.push_back(report::shown(a.name));
     if (const auto& work = a.work[index_of(Activity::stored)]; work && work->unknown > work->attempts / 2)
       writers.push_back(report::shown(a.name));
   }
@@ -183,8 +166,7 @@ std::vector<std::string> unjudged_work(const std::vector<Application>& all) {
                                   plural(groups.size(), "group keeps", "groups keep"),
                                   report::listed(groups, most_named)));
   if (!writers.empty())
-    phrases.push_back(fmt::format("the outcome of most writes ({}), which needs responses and the ends of transactions",
-                                  report::listed(writers, most_named)));
+    phrases.push_back(fmt::format("the outcome of most writes of {}", report::listed(writers, most_named)));
   return phrases;
 }
 

@@ -10,18 +10,24 @@ namespace kparse::analysis::incidents {
 
 void describe(Fields& f, const Application& application);
 
-inline constexpr std::array<std::string_view, 6> application_columns = {
-    "Application", "completed", "failed", "backlog", "mean backlog age", "held up by"};
-/// These two are safe for a terminal. The details are empty if the application does not stand out.
+inline constexpr std::array<std::string_view, 4> application_columns = {"Application", "completed", "failed",
+                                                                        "backlog"};
+/// These two are safe for a terminal. The details say what failed and what waited, and may be empty.
 [[nodiscard]] std::array<std::string, application_columns.size()> cells_of(const Application& application);
 [[nodiscard]] std::string details_of(const Application& application);
 
-/// The section "applications". Without `internal`, it leaves out the brokers' own rows unless they stand out.
-void compose_applications(Page& page, const std::vector<Application>& all, std::size_t most_rows, bool internal);
+struct ApplicationRows {
+  std::size_t most;
+  bool unremarkable;  ///< Also the rows without failures and long waits.
+  bool internal;      ///< Also such rows of the brokers themselves.
+  bool legend;
+};
+/// The section "applications", unless it would have no row.
+void compose_applications(Page& page, const std::vector<Application>& all, const ApplicationRows& wanted);
 
-/// A sentence about the worst served application. Empty unless it is in trouble.
-[[nodiscard]] std::string worst_served_text(const std::vector<Application>& all);
-/// Phrases for a list of what could not be judged, such as "the backlog of groups a and b".
-[[nodiscard]] std::vector<std::string> unjudged_work(const std::vector<Application>& all);
+/// Printable sentences that name the applications with failures or long waits. Empty if there are none.
+[[nodiscard]] std::string troubled_text(const std::vector<Application>& all);
+/// Phrases for a list of what could not be judged, such as "whether 2 groups keep up (a, b)".
+[[nodiscard]] std::vector<std::string> unjudged_work(const std::vector<Application>& all, bool with_groups);
 
 }  // namespace kparse::analysis::incidents

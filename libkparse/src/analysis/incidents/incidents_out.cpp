@@ -44,17 +44,6 @@ void describe_culprit(Fields& f, const Culprit& c) {
   if (c.partition) f.integer("partition", *c.partition);
 }
 
-void compose_operations(Page& page, const std::vector<Operation>& operations, const RunStats& run) {
-  page.section("operations");
-  for (std::size_t i = 0; i < std::min(operations.size(), shown_operations); ++i) {
-    const Operation& o = operations[i];
-    page.paragraph(fmt::format("{}  {}: {}", time_of_day(o.first.time_ns, run), o.kind, printable(o.summary)), 12,
-                   fmt::format("{:12}", i == 0 ? "Operations:" : ""));
-  }
-  if (operations.size() > shown_operations)
-    page.line(12, "{} more (see --format json)", human_count(operations.size() - shown_operations));
-}
-
 /// The first finding of each rule, and how often the rule occurred.
 std::vector<std::pair<const Finding*, std::uint64_t>> by_rule(const std::vector<const Finding*>& findings) {
   std::vector<std::pair<const Finding*, std::uint64_t>> rules;
@@ -129,6 +118,17 @@ void compose_details(Page& page, const Verdict& verdict, std::size_t index, cons
 }
 
 }  // namespace
+
+void compose_operations(Page& page, const std::vector<Operation>& operations, const RunStats& run) {
+  page.section("operations");
+  for (std::size_t i = 0; i < std::min(operations.size(), shown_operations); ++i) {
+    const Operation& o = operations[i];
+    page.paragraph(fmt::format("{}  {}: {}", time_of_day(o.first.time_ns, run), o.kind, printable(o.summary)), 12,
+                   fmt::format("{:12}", i == 0 ? "Operations:" : ""));
+  }
+  if (operations.size() > shown_operations)
+    page.line(12, "{} more (see --format json)", human_count(operations.size() - shown_operations));
+}
 
 std::string period_text(const Incident& incident, const RunStats& run) {
   const std::string start = time_of_day(incident.start_ns, run), end = time_of_day(incident.end_ns, run);
@@ -228,61 +228,78 @@ static bool knows_consumer_lag(const Verdict& found) {
          });
 }
 
-static std::string unjudged_sentence(const std::vector<std::string>& unjudged) {
+static const std::optional<std::vector<Application>>& judged_applications(const Verdict& found) {
+  return found.judged_applications ? found.judged_applications : found.applications;
+}
+
+static std::string unjudged_text(const Verdict& found, const Summary& summary) {
+  const Summary& judged = judged_summary(summary);
+  // For a capture that is too short, shortcomings_text() speaks of lag.
+  const bool long_enough = length_of(judged) >= least_length_for_trends_s;
+  std::vector<std::string> unjudged;
+  if (const auto& applications = judged_applications(found)) unjudged = unjudged_work(*applications, long_enough);
+  const bool consumers_seen = knows_consumer_lag(found) || coverage_count(judged, "consumer positions") > 0;
+  if (long_enough && !consumers_seen && unjudged.empty()) unjudged.emplace_back("the lag of consumers");
+  if (!summary.run.connections.encrypted.empty()) unjudged.emplace_back("encrypted requests");
   return unjudged.empty() ? "" : printable(fmt::format("Could not be judged: {}.", fmt::join(unjudged, "; ")));
 }
 
-static std::string coverage_text(const Verdict& found, const Summary& summary, std::vector<std::string> unjudged) {
+static std::string scope_text(const Verdict& found, const Summary& summary) {
   const Summary& judged = judged_summary(summary);
-  std::vector<std::string> checked = {"errors", "response times", "connections", "load"};
-  const auto add = [&](const char* what, bool known) { (known ? checked : unjudged).emplace_back(what); };
+  std::vector<std::string_view> checked = {"errors", "response times", "connections", "load"}, outside;
   const auto has = [&judged](const auto& signal) { return signal_of(judged, signal.name) != nullptr; };
-  const bool lag = knows_consumer_lag(found);
-  add("network delay", has(signals::quick_acks) || has(signals::slow_acks));
-  // For a capture that is too short, shortcomings_text() says what cannot be judged.
-  if (!lag || length_of(judged) >= least_length_for_trends_s)
-    add(lag ? "lag" : "lag, which needs a consumer's fetches or commits, as on its host", lag);
-  const bool followers = has(signals::following);
-  add(followers ? "the progress of followers" : "the progress of followers, which needs a capture on a broker",
-      followers);
-  if (!summary.run.connections.encrypted.empty()) unjudged.emplace_back("encrypted requests");
-  if (lag) unjudged.emplace_back("consumers that stopped earlier or commit elsewhere");
-  unjudged.emplace_back("the traffic of other hosts");
-  return fmt::format("Checked: {}. {}", fmt::join(checked, ", "), unjudged_sentence(unjudged));
+  (has(signals::quick_acks) || has(signals::slow_acks) ? checked : outside).emplace_back("network delay");
+  if (knows_consumer_lag(found) && length_of(judged) >= least_length_for_trends_s) checked.emplace_back("lag");
+  (has(signals::following) ? checked : outside).emplace_back("the progress of followers");
+  outside.insert(outside.end(), {"consumers that stopped earlier or commit elsewhere", "traffic that was not captured"});
+  return fmt::format("Checked: {}. Not checked: {}.", fmt::join(checked, ", "), fmt::join(outside, "; "));
+}
+
+static std::string troubled_text(const Verdict& found) {
+  const auto& applications = judged_applications(found);
+  return applications ? troubled_text(*applications) : "";
 }
 
 NoIncident no_incident(const Verdict& found, const Summary& summary) {
   NoIncident text;
-  std::vector<std::string> unjudged;
-  if (const auto& applications = found.judged_applications ? found.judged_applications : found.applications) {
-    text.worst_served = printable(worst_served_text(*applications));
-    unjudged = unjudged_work(*applications);
-  }
-  const std::string none = found.unselected > 0 ? "No incident was found for the selection" : "No incident was found";
+  text.verdict = found.unselected > 0 ? "No incident was found for the selection" : "No incident was found";
+  text.troubled = troubled_text(found);
   if (const std::string doubt = check_of(summary, &found).doubt; !doubt.empty()) {
-    text.verdict = fmt::format("{}, but the result is inconclusive: {}.", none, doubt);
-    text.coverage = unjudged_sentence(unjudged);
+    text.verdict += fmt::format(", but the result is inconclusive: {}.", doubt);
     return text;
   }
   const bool findings = has_serious_findings(summary);
-  text.verdict = none + (findings ? ", but see the findings below." : ".");
-  text.coverage = coverage_text(found, summary, std::move(unjudged));
-  text.calm = !findings && text.worst_served.empty();
+  text.verdict += findings ? ", but see the findings below." : ".";
+  text.unjudged = unjudged_text(found, summary);
+  text.scope = scope_text(found, summary);
+  text.calm = !findings && text.troubled.empty();
   return text;
 }
 
-std::string shortcomings_text(const Summary& selected) {
+/// The faults that a capture of this length may miss, without those that it shows. Empty if there are none.
+static std::string missed_in(double length_s, const Verdict& found) {
+  const auto shows = [&](std::initializer_list<std::string_view> causes) {
+    return std::ranges::any_of(found.list, [&](const Incident& i) { return std::ranges::count(causes, i.cause) > 0; });
+  };
+  std::vector<std::string_view> faults;
+  if (length_s < least_length_for_trends_s && !shows({"consumer-lag", "consumer-stopped"})) faults.emplace_back("lag");
+  if (length_s < least_length_for_delays_s) {
+    if (!shows({"broker-stall", "slow-requests", "slow-replication"})) faults.emplace_back("slow brokers");
+    if (!shows({"open-transaction"})) faults.emplace_back("open transactions");
+  }
+  if (faults.size() < 2) return faults.empty() ? "" : std::string(faults.front());
+  return fmt::format("{} or {}", fmt::join(faults.begin(), faults.end() - 1, ", "), faults.back());
+}
+
+std::string shortcomings_text(const Verdict& found, const Summary& selected) {
   const Summary& summary = judged_summary(selected);
   std::vector<std::string> sentences;
-  if (const double length = length_of(summary);
-      length < least_length_for_trends_s && !selected.run.analysed_nothing()) {
+  const double length = length_of(summary);
+  if (const std::string missed = missed_in(length, found); !missed.empty() && !selected.run.analysed_nothing()) {
     const SelectedTraffic& given = summary.run.selected;
     const bool filtered = given.from_ns || given.to_ns || (summary.observations && summary.observations->filtered);
-    sentences.push_back(fmt::format("A {} of {} is too short to judge {}. Capture for at least a minute.",
-                                    filtered ? "selection" : "capture", duration_text(length),
-                                    length < least_length_for_delays_s
-                                        ? "lag, slow brokers or open transactions"
-                                        : "whether readers fall behind or have stopped"));
+    sentences.push_back(fmt::format("A {} of {} is too short to rule out {}. Capture for a minute.",
+                                    filtered ? "selection" : "capture", duration_text(length), missed));
   }
   const Losses losses = losses_of(summary);
   // The acknowledgements of one direction make all bytes of the other count as lost.
@@ -382,9 +399,10 @@ void compose(Page& page, const Verdict& found, const Summary& summary, const rep
   if (found.list.empty()) {
     const NoIncident text = no_incident(found, summary);
     page.line(0, text.calm ? Style::green : Style::yellow, text.verdict);
-    if (!text.worst_served.empty()) page.paragraph(text.worst_served, 0);
-    if (!text.coverage.empty()) page.paragraph(text.coverage, 0);
-    return compose_operations(page, found.operations, summary.run);
+    if (!text.troubled.empty()) page.paragraph(text.troubled, 0);
+    if (!text.unjudged.empty()) page.paragraph(text.unjudged, 0);
+    if (!text.scope.empty() && report.shows_all()) page.paragraph(text.scope, 0);
+    return;
   }
   const auto list = std::span(found.list).first(std::min(found.list.size(), shown_at_all));
   if (list.size() > 1) compose_overview(page, list, summary.run);
@@ -399,7 +417,8 @@ void compose(Page& page, const Verdict& found, const Summary& summary, const rep
   }
   if (found.list.size() > shown_at_all)
     page.line(0, "{} (see --format json)", plural(found.list.size() - shown_at_all, "more incident"));
-  compose_operations(page, found.operations, summary.run);
+  page.section("troubled");
+  if (const std::string text = troubled_text(found); !text.empty()) page.paragraph(text, 0);
 }
 
 }  // namespace kparse::analysis::incidents

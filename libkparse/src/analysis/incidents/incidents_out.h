@@ -23,6 +23,7 @@ void describe(Fields& f, const Incidents& found);
 void describe(Fields& f, const Verdict& verdict);
 /// Its first line has the time and cause of the first incident, or says that there is none.
 void compose(Page& page, const Verdict& found, const Summary& summary, const report::Report& report);
+void compose_operations(Page& page, const std::vector<Operation>& operations, const RunStats& run);
 
 /// "08:02:17.2–08:02:23.3", in UTC. It has dates if the capture spans more than a day.
 [[nodiscard]] std::string period_text(const Incident& incident, const RunStats& run);
@@ -36,9 +37,10 @@ void compose(Page& page, const Verdict& found, const Summary& summary, const rep
 /// What to say if the list is empty, as printable text.
 struct NoIncident {
   std::string verdict;
-  std::string worst_served;  ///< Empty unless an application is in trouble.
-  std::string coverage;      ///< What was checked, and what could not be judged. May be empty.
-  bool calm = false;         ///< Neither `verdict` nor `worst_served` calls for attention.
+  std::string troubled;  ///< Names the applications with failures or long waits. May be empty.
+  std::string unjudged;  ///< What could not be judged in this capture. May be empty.
+  std::string scope;     ///< What was checked, and what no capture of this kind shows. May be empty.
+  bool calm = false;     ///< Neither `verdict` nor `troubled` calls for attention.
 };
 [[nodiscard]] NoIncident no_incident(const Verdict& found, const Summary& summary);
 /// "group billing, orders-2". It is not printable yet.
@@ -46,7 +48,7 @@ struct NoIncident {
 /// The evidence, with successive sentences about one packet joined.
 [[nodiscard]] std::vector<Evidence> evidence_by_packet(const Incident& incident);
 /// What a capture of this length and loss cannot judge, and how to take a better one. Empty for a good one.
-[[nodiscard]] std::string shortcomings_text(const Summary& selected);
+[[nodiscard]] std::string shortcomings_text(const Verdict& found, const Summary& selected);
 /// "packet 18975", as Wireshark takes it, with the file if there are several.
 [[nodiscard]] std::string packet_text(const report::Report& report, const Stamp& packet);
 

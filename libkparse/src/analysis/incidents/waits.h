@@ -25,10 +25,6 @@ struct WaitSums {
     if (last > longest_s) std::tie(longest_s, longest_until_ns) = std::pair(last, wait.to);
     until_ns = wait.to;
   }
-  /// For work that has had the same age throughout.
-  [[nodiscard]] static WaitSums steady(double age_s, const Period& period) noexcept {
-    return {age_s * period.length(), period.length(), age_s, period.to};
-  }
   [[nodiscard]] static WaitSums of(const Period& wait) noexcept {
     WaitSums sums;
     sums.add(wait);
@@ -37,12 +33,12 @@ struct WaitSums {
   }
 };
 
-/// What a judge has found a client, a group or a follower to wait for, whether or not that is an incident.
+/// A wait of a client, a group or a follower that a judge has seen, whether or not that is an incident.
 struct KnownWait {
   Culprit who;
-  Waiting reason;
+  Waiting reason;  ///< Waiting::itself stands for a wait whose reason was not measured.
   WaitSums sums;
-  std::string detail;
+  std::string detail;  ///< What was seen.
   bool stuck = false;  ///< The work has stopped or fails, and is not merely late.
 };
 

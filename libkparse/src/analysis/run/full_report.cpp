@@ -37,9 +37,13 @@ FullReport::FullReport(const Summary& of) : summary(of), report(of, incidents::i
     merge_limits(report.full, {{"client hosts", details::Network::max_rows, summary.network->clients_left_out}});
 }
 
+bool FullReport::is_brief() const {
+  return !report.shows_all() && incidents && incidents->list.empty() && incidents::no_incident(*incidents, summary).calm;
+}
+
 void describe(Fields& f, const FullReport& all) {
   if (all.incidents) incidents::describe(f, *all.incidents);
-  if (all.incidents) f.text_or_null("notJudged", incidents::shortcomings_text(all.summary));
+  if (all.incidents) f.text_or_null("notJudged", incidents::shortcomings_text(*all.incidents, all.summary));
   describe(f, all.report);
   if (all.summary.network) details::describe_client_hosts(f, *all.summary.network);
   if (all.timeline) describe(f, *all.timeline);
@@ -70,12 +74,12 @@ void compose_verdict(Page& page, const FullReport& all, const std::vector<std::s
   if (inputs_first) page.line(0, Style::plain, inputs);
   if (has_verdict && rows == 1) page.blank();
   if (has_verdict) incidents::compose(page, *all.incidents, all.summary, all.report);
+  if (has_verdict && !all.is_brief()) incidents::compose_operations(page, all.incidents->operations, run);
   page.section("seen");
   if (has_verdict && all.incidents->unselected > 0) page.paragraph(incidents::unselected_text(*all.incidents), 0);
-  if (const std::string text = all.incidents ? incidents::shortcomings_text(all.summary) : ""; !text.empty())
+  if (const std::string text = all.incidents ? incidents::shortcomings_text(*all.incidents, all.summary) : ""; !text.empty())
     page.paragraph(text, 0);
   page.section("inputs");
-  if (has_verdict && all.incidents->list.empty()) page.blank();
   if (!inputs_first) page.line(0, Style::plain, inputs);
   report::text_totals(page, all.report);
   if (all.incidents && !has_verdict && !run.unmatched.empty())
@@ -86,15 +90,25 @@ void compose_verdict(Page& page, const FullReport& all, const std::vector<std::s
   report::text_inferred(page, all.summary.inferred_names);
 }
 
-void compose_tables(Page& page, const FullReport& all) {
+void compose_tables(Page& page, const FullReport& all, bool selected) {
   if (all.incidents && all.incidents->applications)
-    incidents::compose_applications(page, *all.incidents->applications, all.report.rows_shown(8),
-                                    all.report.shows_brokers_traffic());
+    incidents::compose_applications(page, *all.incidents->applications,
+                                    {.most = all.report.rows_shown(8),
+                                     .unremarkable = all.report.shows_all() || selected,
+                                     .internal = all.report.shows_brokers_traffic(),
+                                     .legend = all.report.shows_all()});
   if (all.timeline && all.report.shows_client_tables()) compose_readers(page, all, *all.timeline);
   if (all.timeline) compose(page, *all.timeline);
   report::compose(page, all.summary.tls_estimates, all.report.rows_shown(12));
   if (all.summary.network) details::compose_client_hosts(page, *all.summary.network, all.report.rows_shown(6));
   report::compose_tables(page, all.report);
+}
+
+void compose_footer(Page& page, const FullReport& all) {
+  if (all.incidents && !all.incidents->operations.empty() && all.is_brief()) {
+    page.blank();
+    incidents::compose_operations(page, all.incidents->operations, all.summary.run);
+  }
   if (all.report.shows_all() || (all.summary.run.analysed_nothing() && all.report.data.tls.by_key.empty())) return;
   page.blank();
   page.line(0, Style::dim,

@@ -21,12 +21,17 @@ struct FullReport {
   report::Report report;
   std::optional<analysis::incidents::Verdict> incidents;
   std::optional<timeline::View> timeline;
+
+  /// Whether nothing calls for attention. The default text then has the operations and notices after its tables.
+  [[nodiscard]] bool is_brief() const;
 };
 
 void describe(Fields& f, const FullReport& all);
 /// The inputs, the incidents, and what was not seen. For `width`, see RenderOptions::width.
 void compose_verdict(Page& page, const FullReport& all, const std::vector<std::string>& selection, std::size_t width);
 void compose_readers(Page& page, const FullReport& all, const timeline::View& timeline);
-void compose_tables(Page& page, const FullReport& all);
+/// With `selected`, the user has asked for particular traffic.
+void compose_tables(Page& page, const FullReport& all, bool selected);
+void compose_footer(Page& page, const FullReport& all);
 
 }  // namespace kparse::analysis

@@ -250,15 +250,19 @@ void compose_audit(Page& page, const Summary& summary, const audit::Audit& audit
 
 void compose_report(Page& page, const FullReport& all, const RenderOptions& options) {
   compose_verdict(page, all, options.selection, options.width);
+  const bool tables_first = all.is_brief();
+  if (tables_first) compose_tables(page, all, !options.selection.empty());
   const std::vector<Shard>& shards = all.summary.shards;
   if (shards.size() == 1 && shards.front().findings) {
     compose_top(page, Found{*shards.front().findings, shards.front().captures}, all.summary.run,
                 all.incidents ? all.incidents->explained : std::set<const Finding*>());
   } else if (shards.size() == 1 && !options.without_findings.empty()) {
     page.section("findings");
+    if (tables_first) page.blank();
     page.line(0, Style::plain, options.without_findings);
   }
-  compose_tables(page, all);
+  if (!tables_first) compose_tables(page, all, !options.selection.empty());
+  compose_footer(page, all);
 }
 
 /// What follows the traffic: the parts of the shards, and the metrics.

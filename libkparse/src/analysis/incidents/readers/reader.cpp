@@ -234,7 +234,10 @@ void add_state(const Facts& facts, Reader& reader) {
     state.partitions = static_cast<std::uint64_t>(std::max<std::int64_t>(lag.partitions, 0));
     // Without Metadata, members on other hosts may have partitions that the capture never mentions.
     const bool all_known = std::cmp_greater_equal(lag.listed, lag.measured) || reader.all_commits_seen;
-    state.lag_uncertain = lag.records > 0 && (facts.drops_packets() || facts.cuts_packets());
+    // After a lookup of its offsets, a group may go on to commit out of sight.
+    const bool commits_in_sight =
+        reader.all_commits_seen || reader.member_seen || lag.evidence == GroupLag::committing || !reader.unread.empty();
+    state.lag_uncertain = lag.records > 0 && (!commits_in_sight || facts.drops_packets() || facts.cuts_packets());
     state.partial = state.measured < state.partitions || !all_known || lag.evidence == GroupLag::stale ||
                     facts.drops_packets() || facts.cuts_packets();
     if (lag.measured > 0) state.lag = std::max<std::int64_t>(lag.records, 0);
@@ -254,7 +257,7 @@ void add_state(const Facts& facts, Reader& reader) {
     if (facts.end_ns() - row->last.time_ns - step_time <= row->wait_ns &&
         joined(AnyRows{reader.late_reads.front(), row}).length() >= seconds(least_wait) &&
         row->wait_ns.amount > state.behind_ns)
-      std::tie(state.behind_ns, reader.only_late) = std::pair(row->wait_ns.amount, true);
+      state.behind_ns = row->wait_ns.amount;
 
   const auto is_open = [](const auto* row) { return row->open; };
   if (!reader.longer_waits.empty() ||
@@ -352,6 +355,10 @@ std::vector<Reader> measure(Facts& facts) {
   add(facts.rows(signals::heartbeats, has_unread), &Reader::heartbeats, nowhere);
   add(facts.rows(signals::rebalancing, has_unread), &Reader::rebalances, nowhere);
 
+  NameSet with_members;
+  for (const auto& type : {signals::heartbeats, signals::committing})
+    for (const auto* row : facts.rows(type)) with_members.insert(row->subject->name);
+
   std::vector<Reader> all;
   all.reserve(by_name.size());
   for (auto& entry : by_name) {
@@ -377,6 +384,7 @@ std::vector<Reader> measure(Facts& facts) {
              is_being_read(facts, reader, *row);
     });
     reader.all_commits_seen = with_all_members.contains(reader.state.who.group);
+    reader.member_seen = with_members.contains(model::name_in_label(reader.state.who.group));
     add_state(facts, reader);
     all.push_back(std::move(reader));
   }

@@ -22,12 +22,12 @@ struct Reader {
   RowList<Occurrences> heartbeats;
   RowList<signals::Rebalance> rebalances;
   bool all_commits_seen = false;  ///< The capture was taken on its coordinator.
+  bool member_seen = false;       ///< The capture has heartbeats or commits of the group.
 
   std::vector<RowList<LagChange>> setbacks;  ///< The periods in which it lost ground or left a partition unread.
   RowList<LateRead> longer_waits;   ///< Late reads, each later than the one before, up to the end. Mostly empty.
   double arrivals = 0, change = 0;  ///< Of its overdue records, per second.
   bool overstated = false;          ///< A cut response seems to leave records behind, and the next one to gain them.
-  bool only_late = false;           ///< state.behind_ns is the wait of records that it has since read.
   bool dated = false;               ///< Timestamps confirm state.behind_ns.
 
   /// Under a sticky partitioner, one broker's partitions gain or lose a third of what arrives by chance.

@@ -1,72 +1,61 @@
 // SPDX-License-Identifier: MIT
-// Measures how long the records of a consumer or follower have waited.
+// The least times for which the records of a consumer or follower have waited. Estimates do not count.
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/readers/backlog.h"
 #include "analysis/incidents/readers/reader.h"
 
 namespace kparse::analysis::incidents::readers {
-namespace {
-
-std::string backlog_detail(const Facts& facts, const Reader& reader) {
-  if (!reader.unread.empty()) {
-    const auto& worst = largest(reader.unread, &Unread::lag);
-    const std::string owner = id_or_host(*worst.subject);
-    return fmt::format("nothing committed for {}{}", unread_partitions(facts, worst),
-                       owner.empty() ? "" : ", owned by " + owner);
-  }
-  const ReaderState& state = reader.state;
-  if (state.behind_ns.value_or(0) == 0 || reader.only_late) return {};
-  return fmt::format("{}{} behind at the end{}{}", state.behind_at_least ? "at least " : "",
-                     duration_text(seconds(state.behind_ns.value_or(0))), state.trend.empty() ? "" : ", ", state.trend);
-}
-
-}  // namespace
 
 void add_waits(Facts& facts, const Reader& reader) {
-  const ReaderState& state = reader.state;
-  const auto place_of = [&](const auto* row) {
-    return fmt::format("offset {} of {}-{}", row->offset, facts.topic(*row->subject).shown(), row->subject->number);
+  const auto add = [&](Waiting reason, const Period& wait, std::string detail) {
+    facts.waits.push_back({reader.state.who, reason, WaitSums::of(wait), std::move(detail)});
+  };
+  const auto partition_of = [&](const AnyRow* row) {
+    return fmt::format("{}-{}", facts.topic(*row->subject).shown(), row->subject->number);
   };
   for (const auto* row : reader.returns)
     if (is_loop(*row))
-      facts.waits.push_back({state.who, Waiting::repeated, WaitSums::of(row->period()),
-                             fmt::format("went back {} to {}", plural(row->times, "time"), place_of(row))});
+      add(Waiting::repeated, row->period(),
+          fmt::format("went back {} to offset {} of {}", plural(row->times, "time"), row->offset, partition_of(row)));
   for (const auto* row : reader.starved)
-    facts.waits.push_back({state.who, row->reason == Starvation::uncommitted ? Waiting::transaction : Waiting::broker,
-                           WaitSums::of(row->period()), "was sent nothing at " + place_of(row)});
-  for (const auto* row : reader.not_reading) {
-    const Period closed =
-        instant(row->last.time_ns).widened(std::min(row->closed_ns, row->last.time_ns - row->first.time_ns), 0);
-    facts.waits.push_back(
-        {state.who, Waiting::itself,
-         WaitSums::steady(seconds(row->closed_ns) / 2 / std::max(static_cast<double>(row->times), 1.0), closed),
-         "keeps its TCP window closed"});
-  }
+    add(row->reason == Starvation::uncommitted ? Waiting::transaction : Waiting::broker, row->period(),
+        fmt::format("was sent nothing at offset {} of {} for at least {}", row->offset, partition_of(row),
+                    duration_text(row->length())));
 
-  std::vector<Period> waits;
-  for (const auto* row : reader.still) waits.push_back(row->period());
+  for (const auto* row : reader.still)
+    add(Waiting::itself, row->period(),
+        fmt::format("was not seen to advance on {} for {}, while records waited", partition_of(row),
+                    duration_text(row->length())));
+  for (const auto* row : reader.unread)
+    add(Waiting::itself, row->period(),
+        fmt::format("was not seen to advance on {} for {}, while records waited", unread_partitions(facts, *row),
+                    duration_text(row->length())));
+
+  const auto add_backlog = [&](const AnyRow* row, std::int64_t wait_ns) {
+    // Only the signals of commits have no server.
+    const bool commits = row->subject->server.empty();
+    if (wait_ns <= 0 || (commits && reader.state.lag_uncertain)) return;
+    add(Waiting::itself, instant(row->last.time_ns).widened(wait_ns, 0),
+        fmt::format("records waited at least {} to be {}", duration_text(seconds(wait_ns)),
+                    commits ? "committed" : "fetched"));
+  };
+  // The commits of a partition that has moved to another host are out of sight.
+  const bool stale = !reader.lags.empty() && reader.lags.back()->evidence == GroupLag::stale;
+  for (const auto* row : reader.backlogs)
+    if (!stale || !row->subject->server.empty()) add_backlog(row, row->longest_wait_ns);
+  // Such a trend is recorded only if records were overdue during it.
+  for (const auto* row : reader.behind) add_backlog(row, least_wait);
+
   // A merge has a round's longest wait from each summary, and a single run only the longest of all.
   std::map<std::int64_t, Peak> rounds;
   for (const auto* row : reader.late_reads)
     rounds[row->wait_ns.at.time_ns / step_time].raise(row->wait_ns, row->wait_ns.at);
-  for (const auto& [round, wait] : rounds) waits.push_back(instant(wait.at.time_ns).widened(wait, 0));
-  const std::int64_t behind_ns = state.behind_ns.value_or(0);
-  if (behind_ns > 0) waits.push_back(instant(facts.end_ns()).widened(behind_ns, 0));
-  if (waits.empty()) return;
-  sort_rows(waits, {}, [](const Period& wait) { return std::pair(wait.to, wait.from); });
+  if (rounds.empty()) return;
   WaitSums sums;
-  for (const Period& wait : waits) sums.add(wait, facts.captured_around(wait.to).from);
-  if (!reader.backlogs.empty() && reader.unread.empty()) {
-    // Only the last age of a backlog is known. Its mean is taken to be lower by half of its growth.
-    const auto all = joined(reader.backlogs);
-    const double grown =
-        std::clamp(reader.change * all.length() / std::max(static_cast<double>(all.overdue), 1.0), 0.0, 1.0);
-    const WaitSums backlog = WaitSums::steady(seconds(behind_ns) * (1 - grown / 2), all.period());
-    if (backlog.age_s2 > sums.age_s2) sums = backlog;
-  }
-  std::string detail = backlog_detail(facts, reader);
-  if (detail.empty()) detail = "records waited up to " + duration_text(sums.longest_s);
-  facts.waits.push_back({state.who, Waiting::itself, sums, std::move(detail)});
+  for (const auto& [round, wait] : rounds)
+    sums.add(instant(wait.at.time_ns).widened(wait, 0), facts.captured_around(wait.at.time_ns).from);
+  facts.waits.push_back({reader.state.who, Waiting::itself, sums,
+                         "fetched records that were at least " + duration_text(sums.longest_s) + " old"});
 }
 
 }  // namespace kparse::analysis::incidents::readers

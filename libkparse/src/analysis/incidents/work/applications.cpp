@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Adds up the work and the waits of each application.
 #include "analysis/incidents/detector.h"
-#include "analysis/incidents/network/slow_transfers.h"
 #include "analysis/incidents/network/stuck_streams.h"
+#include "analysis/incidents/readers/signals.h"
 #include "analysis/incidents/work/directory.h"
 #include "analysis/incidents/work/signals.h"
 #include "analysis/incidents/work/work.h"
@@ -12,7 +12,28 @@ namespace {
 
 constexpr std::uint64_t failing_divisor = 10;  ///< An election makes less than a tenth of the attempts fail.
 constexpr double least_trouble_s = 4;          ///< Clients often wait for less as they start: a new group takes 3 s.
+constexpr double least_stall_s = 2;            ///< Outside a rebalance, a healthy request never takes this long.
+constexpr double noticeable_s = 0.1;           ///< A lower mean age would look like an all-clear, but is only a bound.
 constexpr std::int64_t recovery_time = 60 * second;  ///< A client that still fails has tried again by then.
+
+/// What the longest wait of a request shows. The arguments are the API, the time and the server.
+std::string_view request_wait_format(Waiting reason) {
+  switch (reason) {
+    case Waiting::network:
+      return "{0} spent at least {1} mostly on the way to or from {2}";
+    case Waiting::throttle:
+      return "{0} was held for at least {1} under a throttle of {2}";
+    case Waiting::itself:
+      return "{0} at {2} took at least {1}, while the client had a full TCP window or paused in its request";
+    case Waiting::unanswered:
+      return "{0} had no response from {2} for at least {1}";
+    case Waiting::transaction:
+    case Waiting::refused:
+      return "{0} was retried for at least {1} after errors from {2}";
+    default:
+      return "{0} waited at least {1} for {2}";
+  }
+}
 
 class Accounting {
  public:
@@ -21,9 +42,8 @@ class Accounting {
   std::vector<Application> run() {
     add_outcomes();
     add_failures();
-    find_slowest_exchanges();
     add_request_waits();
-    for (KnownWait& wait : facts_.waits) add(std::move(wait));
+    add_known_waits();
     add_owed();
     add_connection_waits();
     add_shared_waits();
@@ -37,16 +57,17 @@ class Accounting {
 
  private:
   struct Queue {
-    Waiting reason;
+    std::optional<Waiting> reason;  ///< Only if it was measured.
     WaitSums sums;
     std::string detail;
   };
   struct Entry : Application {
-    std::vector<Queue> queues;               ///< The worst one for each reason.
+    Queue worst, worst_measured;
+    double age_s2 = 0;                       ///< The highest of all queues.
     std::set<std::string> labels;            ///< Of its clients.
     std::optional<std::int64_t> trouble_ns;  ///< When it was last stuck or held up.
     std::int64_t failed_ns = INT64_MIN;
-    bool measured = false, reaches_end = false, has_members = false, waits_unmeasured = false;
+    bool measured = false, has_members = false;
 
     void note_trouble(std::int64_t at_ns) { trouble_ns = std::max(trouble_ns.value_or(at_ns), at_ns); }
   };
@@ -109,39 +130,32 @@ class Accounting {
     }
   }
 
-  static void add(Entry& e, Queue queue) {
-    const auto known = std::ranges::find(e.queues, queue.reason, &Queue::reason);
-    if (known == e.queues.end()) return e.queues.push_back(std::move(queue));
-    if (queue.sums.age_s2 >= known->sums.age_s2) *known = std::move(queue);
+  [[nodiscard]] double mean_s(double age_s2) const { return age_s2 / std::max(length_s_, 1e-6); }
+  [[nodiscard]] bool is_long(const Queue& q) const {
+    // What a record waited before the capture does not count, since a consumer that starts finds old records.
+    if (!q.reason) return std::min(q.sums.longest_s, q.sums.busy_s) >= least_trouble_s;
+    const bool constant =
+        q.sums.busy_s >= std::max(length_s_ / 2, least_trouble_s) && mean_s(q.sums.age_s2) >= noticeable_s;
+    return constant || q.sums.longest_s >= (q.reason == Waiting::rebalance ? least_trouble_s : least_stall_s);
   }
-  void add(KnownWait wait) {
-    Entry& e = entry(wait.who);
-    if (wait.stuck) e.note_trouble(wait.sums.until_ns);
-    add(e, {wait.reason, wait.sums, std::move(wait.detail)});
+  [[nodiscard]] bool is_noticeable(const Queue& q) const { return is_long(q) || mean_s(q.sums.age_s2) >= noticeable_s; }
+
+  void add(Entry& e, const Queue& queue) const {
+    if (queue.sums.longest_s <= 0) return;
+    e.age_s2 = std::max(e.age_s2, queue.sums.age_s2);
+    const auto rank = [&](const Queue& q) {
+      return std::tuple(is_long(q), q.sums.age_s2, q.reason, std::string_view(q.detail));
+    };
+    if (rank(queue) > rank(e.worst)) e.worst = queue;
+    if (queue.reason && rank(queue) > rank(e.worst_measured)) e.worst_measured = queue;
+    if (!is_long(queue)) return;
+    const bool retries = queue.reason == Waiting::refused || queue.reason == Waiting::aborted ||  //
+                         queue.reason == Waiting::repeated;
+    (retries ? e.fails : e.waits_long) = true;
+    if (queue.reason && queue.reason != Waiting::itself) e.note_trouble(queue.sums.until_ns);
   }
   [[nodiscard]] std::string server_of(const AnyRow* row) const {
     return facts_.name_of(facts_.server(row->subject->server), false);
-  }
-
-  void find_slowest_exchanges() {
-    for (const auto* row : facts_.rows(slow_transfers::exchanges)) {
-      const Subject& s = *row->subject;
-      const Waiting reason = slow_transfers::waiting_for(static_cast<model::Bottleneck>(s.number));
-      if (reason == Waiting::broker) continue;
-      const auto*& known = slowest_[{s.client_id, s.host, s.server, reason}];
-      if (known == nullptr || row->longest_ns > known->longest_ns) known = row;
-    }
-  }
-
-  [[nodiscard]] std::string detail_of(const Row<SavedWaits>& row, Waiting reason, double longest_s) const {
-    if (longest_s == 0) return {};
-    if (reason == Waiting::itself && row.api.empty())
-      return "held acquired records for up to " + duration_text(longest_s);
-    const Subject& s = *row.subject;
-    if (const auto slow = slowest_.find({s.client_id, s.host, s.server, reason}); slow != slowest_.end())
-      return fmt::format("with {}, the slowest {}", server_of(&row), slow->second->split);
-    return fmt::format("{} waited up to {} {} {}", row.api.empty() ? "data" : row.api, duration_text(longest_s),
-                       reason == Waiting::network ? "on the way to or from" : "at", server_of(&row));
   }
 
   void add_request_waits() {
@@ -153,7 +167,33 @@ class Accounting {
       const auto unscaled = [](auto value) { return std::max(static_cast<double>(value), 0.0) / SavedWaits::scale; };
       const WaitSums sums{unscaled(row->age_ms2), unscaled(row->busy_us), unscaled(row->longest_us.amount),
                           row->last.time_ns};
-      add(e, {reason, sums, detail_of(*row, reason, sums.longest_s)});
+      if (sums.longest_s == 0) continue;
+      const std::string time = duration_text(sums.longest_s);
+      if (reason == Waiting::itself && row->api.empty()) {
+        add(e, {std::nullopt, sums, "acquired records stayed unacknowledged for at least " + time});
+      } else {
+        add(e, {reason, sums,
+                fmt::format(fmt::runtime(request_wait_format(reason)), row->api.empty() ? "data" : row->api, time,
+                            server_of(row))});
+      }
+    }
+  }
+
+  void add_known_waits() {
+    for (KnownWait& wait : facts_.waits) {
+      Entry& e = entry(wait.who);
+      const bool measured = wait.reason != Waiting::itself;
+      if (wait.stuck) e.note_trouble(wait.sums.until_ns);
+      if (wait.stuck) (measured ? e.fails : e.waits_long) = true;
+      add(e, {measured ? std::optional(wait.reason) : std::nullopt, wait.sums, std::move(wait.detail)});
+    }
+    for (const auto* row : facts_.rows(readers::not_reading)) {
+      // Closures of equal length give the lowest age.
+      const double closed_s = std::min(seconds(row->closed_ns), row->length());
+      const double each_s = closed_s / std::max(static_cast<double>(row->times), 1.0);
+      add(entry(row), {Waiting::itself,
+                       {closed_s * each_s / 2, closed_s, each_s, row->last.time_ns},
+                       "its TCP window was closed for at least " + duration_text(closed_s) + " in all"});
     }
   }
 
@@ -163,15 +203,12 @@ class Accounting {
       if (!reader.lag && !entries_.contains(directory_.of(reader.who))) continue;
       Entry& e = entry(reader.who);
       if (reader.trend == "losing") e.note_trouble(facts_.end_ns());
-      e.waits_unmeasured = e.waits_unmeasured || reader.behind_at_least || (!reader.behind_ns && reader.has_backlog);
-      e.reaches_end = e.reaches_end || reader.reaches_end;
-      e.measured = e.measured || reader.behind_ns;
+      e.measured = e.measured || reader.behind_ns || !reader.trend.empty();
       if (auto& commits = e.work[index_of(Activity::committed)]; commits && reader.partial) commits->partial = true;
       if (!reader.lag || reader.lag_uncertain) continue;
       // The fetches of a client that is only named like the group may show the same records.
       const bool overlaps = e.kind == Application::Kind::group;
       if (overlaps && e.owed >= reader.lag) continue;
-      e.owed_partial = reader.partial;
       e.owed = saturated_sum(overlaps ? 0 : e.owed.value_or(0), *reader.lag);
     }
     for (const auto* row : facts_.rows(unwritten)) {
@@ -179,31 +216,32 @@ class Accounting {
       Entry& e = entry(row);
       e.owed =
           saturated_sum(e.owed.value_or(0), static_cast<std::int64_t>(std::min<std::uint64_t>(row->times, INT64_MAX)));
-      e.owed_partial = true;  // More may wait in the producer's buffer.
     }
   }
 
   void add_connection_waits() {
     for (const auto* row : facts_.rows(signals::failed_connections)) {
-      const std::int32_t ending = row->subject->number;
-      if (ending == signals::refused && !facts_.is_kafka(row->subject->server)) continue;
-      entry(row).failed[index_of(Failing::closed)] += row->connections;
+      if (row->subject->number == signals::refused && !facts_.is_kafka(row->subject->server)) continue;
+      Entry& e = entry(row);
+      e.failed[index_of(Failing::closed)] += row->connections;
       if (row->connections < least_repeats || row->length() < seconds(one_poll)) continue;
-      const bool worked = ending == signals::dropped || ending == signals::cut_off;
-      add({client_of(*row->subject), Waiting::connection,
-           worked ? WaitSums::steady(0, row->period()) : WaitSums::of(row->period()),
-           fmt::format("{} to {} failed", plural(row->connections, "connection"), server_of(row)), true});
+      e.fails = true;
+      e.note_trouble(row->last.time_ns);
+      if (e.failure_detail.empty())
+        e.failure_detail = fmt::format("{} to {} failed", plural(row->connections, "connection"), server_of(row));
     }
     for (const auto* row : facts_.rows(signals::unreachable, signals::outlasts_loss)) {
       if (row->subject->host.empty() || !facts_.counts_as_kafka(row->subject->server)) continue;
-      add({client_of(*row->subject), row->only_syns ? Waiting::connection : Waiting::network,
-           WaitSums::of(row->period()), fmt::format("unacknowledged packets to or from {}", server_of(row))});
+      add(entry(client_of(*row->subject)),
+          {row->only_syns ? Waiting::connection : Waiting::network, WaitSums::of(row->period()),
+           fmt::format("packets to or from {} stayed unacknowledged for at least {}", server_of(row),
+                       duration_text(row->length()))});
     }
   }
 
   /// These signals name several clients, or only a host.
   void add_shared_waits() {
-    std::map<std::string, std::map<Waiting, Queue>> worst;
+    std::map<std::string, std::map<std::optional<Waiting>, Queue>> worst;
     const auto offer = [&](const std::string& party, Queue queue) {
       Queue& known = worst[party].try_emplace(queue.reason, queue).first->second;
       if (queue.sums.age_s2 > known.sums.age_s2) known = std::move(queue);
@@ -212,7 +250,7 @@ class Accounting {
     for (const auto* row : facts_.rows(signals::held)) {
       const std::string topic = facts_.topic(*row->subject).shown();
       const Queue hold{Waiting::transaction, WaitSums::of(row->period()),
-                       fmt::format("an open transaction on {}-{} for {}", topic, row->subject->number,
+                       fmt::format("an open transaction held back {}-{} for at least {}", topic, row->subject->number,
                                    duration_text(row->length()))};
       for (const std::string& consumer : row->consumers.items()) offer(consumer, hold);
       Queue& longest = longest_holds.try_emplace(topic, hold).first->second;
@@ -231,11 +269,7 @@ class Accounting {
       for (const auto* row : facts_.rows(type))
         for (const std::string& client : row->clients.items())
           offer(client, {Waiting::network, WaitSums::of(row->period()),
-                         fmt::format("{} to or from {} are lost", what, server_of(row))});
-    for (const auto* row : facts_.rows(signals::slow_acks))
-      offer(row->subject->host,
-            {Waiting::network, WaitSums::steady(row->mean_s() / 2, row->period()),
-             fmt::format("round trips to {} take {}", row->subject->host, duration_text(row->mean_s()))});
+                         fmt::format("{} to or from {} were not delivered", what, server_of(row))});
     for (auto& [key, e] : entries_)
       for (const auto* parties : {&e.labels, &e.hosts})
         for (const std::string& party : *parties)
@@ -265,25 +299,16 @@ class Accounting {
   }
 
   void choose_wait(Entry& e) const {
-    if (e.queues.empty()) return;
-    const auto age = [](const Queue& q) { return std::pair(q.sums.age_s2, q.reason); };
-    const Queue* main = &*std::ranges::max_element(e.queues, {}, age);
-    e.delay_ns = std::llround(std::min(1e6 * main->sums.age_s2 / std::max(length_s_, 1 / 1e6), 1e18 / microsecond)) *
-                 microsecond;
-    // Records also wait unread while their reader waits for somebody else.
-    const auto busy = [](const Queue& q) {
-      return std::pair(q.reason != Waiting::itself ? q.sums.busy_s : -1, q.reason);
-    };
-    const Queue& other = *std::ranges::max_element(e.queues, {}, busy);
-    if (main->reason == Waiting::itself && other.sums.busy_s >= main->sums.busy_s / 2) main = &other;
-    e.waits_for = main->reason;
-    if (e.delay_ns < Application::noticeable_ns) return;
-    e.wait_detail = main->detail;
-    const bool held_up =
-        main->reason != Waiting::itself &&
-        (main->sums.longest_s >= least_trouble_s || main->sums.busy_s >= std::max(length_s_ / 2, least_trouble_s));
+    if (mean_s(e.age_s2) >= noticeable_s || is_long(e.worst))
+      e.delay_ns = static_cast<std::int64_t>(std::min(1e6 * mean_s(e.age_s2), 1e15) + 0.5) * microsecond;
+    if (!e.delay_ns) return;
     e.rank = Application::Rank::late;
-    if (held_up) e.note_trouble(main->sums.until_ns);
+    e.wait_detail = e.worst.detail;
+    const Queue& measured = e.worst_measured;
+    if (!measured.reason || !is_noticeable(measured)) return;
+    // A much shorter wait is not what the application mainly waited for.
+    if (measured.sums.busy_s >= e.worst.sums.busy_s / 2) e.waits_for = measured.reason;
+    if (!e.worst.reason && (e.waits_for || is_long(measured))) e.wait_detail += "; " + measured.detail;
   }
 
   /// Fetches do not count, since some readers go back on purpose.
@@ -296,7 +321,10 @@ class Accounting {
 
   void choose_rank(Entry& e) const {
     using Rank = Application::Rank;
-    if (fails_often(e)) e.note_trouble(e.failed_ns);
+    if (fails_often(e)) {
+      e.fails = true;
+      e.note_trouble(e.failed_ns);
+    }
     if (e.trouble_ns) {
       e.rank = e.trouble_ns >= facts_.end_ns() - recovery_time ? Rank::troubled : Rank::recovered;
       return;
@@ -305,6 +333,7 @@ class Accounting {
     if (e.rank == Rank::late && e.hosts.empty()) {
       // Monitoring tools also ask for groups that were abandoned long ago.
       e.rank = Rank::silent;
+      e.waits_long = false;
       e.wait_detail += "; no member was seen";
     } else if (e.rank == Rank::other && e.has_members && !e.measured && !e.incomplete) {
       e.rank = Rank::silent;
@@ -315,15 +344,10 @@ class Accounting {
   Application finish(Entry& e) const {
     choose_wait(e);
     choose_rank(e);
-    const bool reading_unseen =
-        e.kind == Application::Kind::group && !e.measured && !e.reaches_end && !e.work[index_of(Activity::fetched)];
-    e.delay_partial = e.incomplete || e.waits_unmeasured || reading_unseen;
-    // A small part of the waits would look like an all-clear.
-    if (e.delay_partial && e.delay_ns < Application::noticeable_ns) e.delay_ns.reset();
     for (auto& work : e.work)
       if (work && e.incomplete) work->partial = true;
     if (e.kind == Application::Kind::group) {
-      e.backlog_unknown = !e.measured;
+      e.backlog_unknown = !e.measured && !e.waits_long && !e.fails;
       e.name = facts_.label_of_group(e.name);
     }
     return std::move(static_cast<Application&>(e));
@@ -335,10 +359,6 @@ class Accounting {
   Directory directory_;
   double length_s_ = facts_.captured_length();
   std::map<Directory::Key, Entry> entries_;
-  /// By client id, host, server and reason, unless that is the broker.
-  std::map<std::tuple<std::string_view, std::string_view, std::string_view, Waiting>,
-           const slow_transfers::SlowExchanges*>
-      slowest_;
 };
 
 }  // namespace

@@ -65,9 +65,7 @@ void Account::wait(Waiting reason, const Period& period, std::int16_t api_key) {
 
 std::vector<Account::Queue> Account::all_queues() const {
   std::vector<Queue> all = queues_;
-  if (!timed_) return all;
-  const auto known = std::ranges::find(all, Waiting::broker, &Queue::reason);
-  (known != all.end() ? *known : all.emplace_back(Queue{Waiting::broker})).sums.age_s2 += brief_squares_ / 1e18 / 2;
+  if (timed_ && std::ranges::count(all, Waiting::broker, &Queue::reason) == 0) all.push_back({Waiting::broker});
   return all;
 }
 

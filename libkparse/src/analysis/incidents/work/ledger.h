@@ -28,15 +28,8 @@ class Account {
   void fail_request(const Stamp& at, std::int16_t api_key, std::int16_t error);
 
   void wait(Waiting reason, const Period& period, std::int16_t api_key = -1);
-  /// A quicker way for short waits. It keeps them apart, so that they do not overtake long ones on other connections.
-  void wait_briefly(std::int64_t from_ns, std::int64_t to_ns) noexcept {
-    timed_ = true;
-    if (to_ns <= from_ns) return;
-    const auto last = static_cast<double>(to_ns - from_ns);
-    const auto counted = static_cast<double>(std::clamp(brief_until_ns_, from_ns, to_ns) - from_ns);
-    brief_squares_ += last * last - counted * counted;
-    brief_until_ns_ = to_ns;
-  }
+  /// A brief wait says nothing about its reason, but shows that the client uses this server.
+  void wait_briefly() noexcept { timed_ = true; }
 
  private:
   friend class Ledger;
@@ -75,8 +68,6 @@ class Account {
   std::array<Tally, activity_names.size()> tallies_;
   std::vector<Failures> failures_;
   std::vector<Queue> queues_;
-  double brief_squares_ = 0;
-  std::int64_t brief_until_ns_ = INT64_MIN;
   bool timed_ = false;
 };
 
