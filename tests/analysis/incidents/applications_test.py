@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """The table of applications, and groups that are judged by what they owe."""
 
+import re
 import struct
 
 from kit.incident_run import TESTS, Run
@@ -86,7 +87,9 @@ run.equal("instances add up", rows(result)["shop"]["work"]["stored"]["completed"
 result = report(*map(late_reader, "abcdefghij"), writer(error=29))
 first, second = result["applications"][:2]
 run.equal("failing work comes before steady lateness", (first["name"], first["waitsFor"]), ("writer", "refused"))
-run.expect("although the readers are 40 s late", first["delayMs"] < 35000 < second["delayMs"] <= 41000, second)
+# The readers are 40 s late, but the capture shows a record wait only from their first fetch to their last, for 29 s.
+run.equal("whose age is a lower bound", (round(second["delayMs"], -3), second["delayPartial"]), (14000, True))
+run.equal("and has no reason", second["waitsFor"], None)
 run.equal("the table raises no incident", causes(report(late_reader("a"))), [])
 
 
@@ -132,9 +135,7 @@ result = report(writer(), monitored_group(False, False), late_reader("a"))
 run.equal("an abandoned group follows live ones", (causes(result), list(rows(result))[:2]), ([], ["a", "sinks"]))
 result = report(writer(), monitored_group(False, False, on_broker=False))
 run.equal("commits may be out of sight", (causes(result), reader(result, "sinks")["behindMs"]), ([], None))
-
-
-run.equal("so its delay is unknown", rows(result)["sinks"]["delayMs"], None)
+run.equal("so its delay and backlog are unknown", [rows(result)["sinks"][k] for k in ("delayMs", "owed")], [None] * 2)
 
 
 def commits(traffic):
@@ -184,7 +185,7 @@ result = real("static-member-gone")
 state, incident = reader(result, "indexer"), result["incidents"][0]
 run.equal("the owner is named", (incident["cause"], incident["culprit"]["clientId"]), ("consumer-stopped", "indexer-2"))
 run.expect("half of the partitions stand still", state["behindMs"] > 25000 and state["trend"] == "losing", state)
-run.equal("its row", [result["applications"][0][k] for k in ("name", "owed", "owedPartial")], ["indexer", 3135, False])
+run.equal("its row", [result["applications"][0][k] for k in ("name", "owed", "owedPartial")], ["indexer", 3135, True])
 run.equal("others keep up", [reader(result, "ledger")[k] for k in ("behindMs", "trend")], [0, "steady"])
 
 result = real("share-release")
@@ -213,4 +214,19 @@ run.expect(
 )
 run.expect("a growing lag is not steady", reader(real("crash-loop"), "totals")["trend"] in ("losing", None))
 run.expect("a few records in each partition", reader(real("keeps-up"), "billing")["behindMs"] > 60000)
+
+# The process is frozen for 9 s at a time, which no packet says. By its log, records waited for up to 8.9 s.
+for row in (rows(real("frozen-client"))[name] for name in ("stock", "auction")):
+    bound = re.search(r"at least ([\d.]+) s", row["waitDetail"])
+    run.expect("a wait without a reason", row["waitsFor"] is None and bound and 8 < float(bound[1]) <= 9, row)
+# By the logs, the group is 555 records behind, and its oldest record waited for 22 s on average.
+row = rows(real("unknown-codec"))["welcome"]
+run.expect("a backlog behind a stale end offset", row["owedPartial"] and 0 < row["owed"] <= 555, row)
+run.expect("and its age", row["delayPartial"] and 0 < row["delayMs"] <= 22000, row)
+# Another machine has taken a broker's address. A third of the writes wait in the producers' buffers.
+found = rows(real("leak-and-address"))
+run.expect("victims are not blamed", all(row["waitsFor"] != "itself" for row in found.values()), found)
+run.equal("a hidden queue has no age", found["label-api"]["delayMs"], None)
+# Every record is read within 0.1 s.
+run.equal("brief waits have no reason", {row["waitsFor"] for row in rows(real("cron-jobs")).values()}, {None})
 run.finish()

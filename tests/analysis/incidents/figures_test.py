@@ -112,7 +112,7 @@ run.equal("two freezes under TLS", frozen_under_tls(10, 50), [("broker-stall", 1
 steps = [fetch(at, 10 * n, 10, 10 * n + 10) for n, at in enumerate(every(1, 1, 21))]
 steps += [fetch(26.5, 0, 200, 200, written=1), *(fetch(at, 200, 0, 200) for at in every(0.6, 26.6, 32))]
 row = application(report(connection("reader", steps)), "reader")
-run.expect("a replay is no wait", row["delayMs"] < 100, row)
+run.expect("a replay is no wait", row["delayMs"] is None, row)
 
 
 def withheld(end):
@@ -124,7 +124,7 @@ def withheld(end):
 
 row = withheld(6)
 run.equal("a record withheld for 20 s", (row["waitsFor"], round(row["delayMs"], -4)), ("broker", 10000))
-run.expect("an idle partition", withheld(5)["delayMs"] < 100, withheld(5))
+run.expect("an idle partition", withheld(5)["delayMs"] is None, withheld(5))
 
 
 def behind_a_transaction():
@@ -148,7 +148,7 @@ def behind_a_transaction():
 result = behind_a_transaction()
 row = application(result, "ledger")
 run.expect("read_committed waits for it", row["waitsFor"] == "transaction" and 13000 < row["delayMs"] < 16000, row)
-run.expect("read_uncommitted does not", application(result, "monitor")["delayMs"] < 1000, result["applications"])
+run.expect("read_uncommitted does not", application(result, "monitor")["delayMs"] is None, result["applications"])
 
 
 def refused(error):
@@ -158,7 +158,7 @@ def refused(error):
 
 
 row = refused(10)
-run.equal("batches that are dropped as too large", (row["failed"]["refused"], round(row["delayMs"], -3)), (30, 0))
+run.equal("batches that are dropped as too large", (row["failed"]["refused"], row["delayMs"]), (30, None))
 run.equal("writes that NOT_ENOUGH_REPLICAS holds up for 29 s", round(refused(19)["delayMs"], -4), 10000)
 
 
@@ -214,17 +214,18 @@ run.equal("a partition that moved to a member elsewhere", handed_over([0]), 0)
 run.equal("one that it kept, and does not read", handed_over([0, 1]), 5000)
 
 
-def names_worst_served(steps):
-    """The sentence stands only in a report without incidents."""
+def is_named(steps):
     text = run.run("report", "--no-lint", run.craft("worst", {"start": START, **connection("app", steps)})).stdout
     run.expect("there is no incident", "No incident was found" in text, text)
-    return "The worst served application" in text
+    return "Applications with long waits: " in text
 
 
 start = [fetch(1, 0, 200, 200, written=-4), *(fetch(at, 200, 0, 200) for at in every(0.6, 1.1, 10))]
-run.expect("a consumer that starts with records 5 s old is in no trouble", not names_worst_served(start))
+run.expect("a consumer that starts with records 5 s old is in no trouble", not is_named(start))
 brief = [produce(at, "t", took="800ms") for at in range(1, 3)]
-run.expect("nor is a producer that waits for most of a short capture", not names_worst_served(brief))
+run.expect("nor is a producer that waits for most of a short capture", not is_named(brief))
 joining = [{"request": "JoinGroup", "version": 5, "body": {"groupId": "g"}, "answer": {}, "took": "5s"}]
-run.expect("a member that waits 5 s for a rebalance is", names_worst_served(joining))
+run.expect("a member that waits 5 s for a rebalance is", is_named(joining))
+late = [fetch(1, 0, 20, 20), fetch(9, 20, 20, 40, written=2), fetch(9.1, 40, 0, 40)]
+run.expect("and so is a consumer that leaves records unread for 7 s", is_named(late))
 run.finish()

@@ -14,6 +14,7 @@ from kit.terminal import in_terminal
 run = Run()
 HEALTHY = TESTS.parent / "samples/captures/java-4.3-headers-lz4.pcap"
 REFUSED = TESTS / "data/captures/outages/acl-revoked-a-client.pcap.zst"
+APPLICATIONS = TESTS / "data/captures/applications"
 MOVED = ["Group or reader", "Client", "Slowest", "Produce latency by topic"]
 
 
@@ -70,7 +71,7 @@ def check_overview(capture):
 
 
 def check_sentences():
-    text = " ".join(report("--no-lint", run.craft("healthy", Cluster().script())))
+    text = " ".join(report("--all", "--no-lint", run.craft("healthy", Cluster().script())))
     run.expect("a known lag is checked", re.search(r"Checked: [^.]*\blag\b", text), text[:700])
     text = " ".join(" ".join(report(REFUSED)).split())
     run.equal("the next step is given once", text.count("Grant the principal"), 1)
@@ -88,6 +89,34 @@ def check_sentences():
     run.expect("advice for one of several APIs says so", "and the others may need other permissions" in text, text)
     text = run.run("headers", "--require", "traceparent", "--topic", "clicks", SAMPLE).stdout
     run.expect("copies of records are not counted", "in all 2,406 produced records" in text, text[:400])
+
+
+def check_healthy(capture):
+    """Nothing fails in these captures, and every record is read at once."""
+    lines = report(capture)
+    run.equal("the first table begins within ten lines", tables(lines[:10], ["Latency by broker"]), [1])
+    text, full = " ".join(lines), " ".join(report("--all", capture))
+    for standing in "Checked:", "the progress of followers", "Application  ", "Backlog:":
+        run.equal(f"only --all has '{standing}'", (standing in text, standing in full), (False, True))
+
+
+def check_waits_without_incident():
+    """One process with stock and auction is frozen for 9 s at a time."""
+    capture = APPLICATIONS / "frozen-client.jobs.15-45.pcap.zst"
+    named = "Applications with long waits: stock, auction."
+    lines = report(capture)
+    run.equal("the verdict names them", lines[2:4], ["No incident was found.", named])
+    run.equal("the table has only them", [row[0] for row in text_cells(lines)], ["stock", "auction"])
+    verdict = "".join(report("--format", "html", capture)).partition('<section id="timeline"')[0]
+    run.expect("HTML names them too", named in verdict and "summary fine" not in verdict)
+    run.expect("a filter shows its row", text_cells(report("--client", "bid-api", capture)))
+
+
+def check_short_capture():
+    """A member of the group reads nothing throughout."""
+    result = run.json("report", "--to", "+22s", APPLICATIONS / "static-member-gone.broker-2.30-60.pcap.zst")
+    found = [incident["cause"] for incident in result["incidents"]]
+    run.equal("what was found is not called unjudged", (found, result["notJudged"]), (["consumer-stopped"], None))
 
 
 def text_cells(lines):
@@ -114,7 +143,7 @@ def check_same_figures(capture):
     page = "".join(report("--format", "html", capture))
     section = page.partition('<section id="applications"')[2].partition("</section>")[0]
     in_html = [
-        [html.unescape(re.sub("<.*?>", "", cell)) for cell in re.findall("<td.*?</td>", row)[:6]]
+        [html.unescape(re.sub("<.*?>", "", cell)) for cell in re.findall("<td.*?</td>", row)]
         for row in re.findall("<tr><td.*?</tr>", section)
     ]
     run.equal("HTML", in_html, cells)
@@ -124,6 +153,10 @@ check_first_rows()
 check_length()
 check_overview(hostile_capture(run))
 check_sentences()
+for path in HEALTHY, APPLICATIONS / "cron-jobs.jobs.1-31.pcap.zst":
+    check_healthy(path)
+check_waits_without_incident()
+check_short_capture()
 for path in SAMPLE, HEALTHY, REFUSED:
     check_same_figures(path)
 run.finish()

@@ -345,8 +345,7 @@ for options, wanted in (
 run.equal("an unknown level", status("report", "--fail-on-incident=some", captures["healthy"]), 2)
 
 lines = run.run("report", "--no-lint", captures["healthy"]).stdout.splitlines()
-checked, _, unjudged = " ".join(lines[2 : lines.index("", 2)]).partition("Could not be judged")
-run.expect("the verdict says that no consumer was seen", "lag" not in checked and "lag, " in unjudged, lines[:7])
+run.equal("the verdict says that no consumer was seen", lines[3], "Could not be judged: the lag of consumers.")
 verdict, _, rest = run.run("report", captures["full disk"]).stdout.partition("\nFindings\n")
 run.expect("an explained finding is listed once", "KP-ERR-REFUSED" in verdict and "KP-ERR-REFUSED" not in rest, verdict)
 run.expect("another finding stays apart", "KP-CRC" in rest and "KP-CRC" not in verdict, rest[:500])

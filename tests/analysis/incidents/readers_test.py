@@ -216,7 +216,7 @@ result = run.json("report", "--topic-ids", logs, short)
 run.equal("names from a log directory", result, run.json("report", "--topic-ids", BUSY / "topic-ids.txt", short))
 for form in "text", "html", "json":
     run.expect(
-        f"{form} says what is too short", "too short to judge" in run.run("report", "--format", form, short).stdout
+        f"{form} says what is too short", "too short to rule" in run.run("report", "--format", form, short).stdout
     )
 
 run.expect("--all adds replication", "Replication API" in run.run("report", "--all", SAMPLE).stdout)

@@ -118,7 +118,7 @@ class Screen(KparseCase):
 
     def test_applications(self):
         terminal = self.replay(columns=80)
-        terminal.expect(r"worst served first:\nApplication +completed .* held up by\n(.*\n)*shop +.*\d+ stored", "a")
+        terminal.expect(r"worst served first:\nApplication +completed .* backlog\n(.*\n)*shop +.*\d+ stored", "a")
         terminal.expect(r"by name:\nApplication .*\nbill", "s")
         terminal.expect("worst served last", "jsr")
         terminal.expect(r"^topic +req/s↑", "\t")

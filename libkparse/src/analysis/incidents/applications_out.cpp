@@ -162,9 +162,8 @@ std::vector<std::string> unjudged_work(const std::vector<Application>& all, bool
       writers.push_back(report::shown(a.name));
   }
   if (!groups.empty())
-    phrases.push_back(fmt::format("whether {} up ({}), since the capture shows too few of the offsets",
-                                  plural(groups.size(), "group keeps", "groups keep"),
-                                  report::listed(groups, most_named)));
+    phrases.push_back(fmt::format("whether {} {} up (too few offsets were seen)", report::listed(groups, most_named),
+                                  groups.size() == 1 ? "keeps" : "keep"));
   if (!writers.empty())
     phrases.push_back(fmt::format("the outcome of most writes of {}", report::listed(writers, most_named)));
   return phrases;

@@ -27,7 +27,7 @@ void compose_applications(Page& page, const std::vector<Application>& all, const
 
 /// Printable sentences that name the applications with failures or long waits. Empty if there are none.
 [[nodiscard]] std::string troubled_text(const std::vector<Application>& all);
-/// Phrases for a list of what could not be judged, such as "whether 2 groups keep up (a, b)".
+/// Phrases for a list of what could not be judged, such as "the outcome of most writes of a, b".
 [[nodiscard]] std::vector<std::string> unjudged_work(const std::vector<Application>& all, bool with_groups);
 
 }  // namespace kparse::analysis::incidents

@@ -213,7 +213,7 @@ std::string unselected_text(const Verdict& found) {
                      plural(found.unselected, found.list.empty() ? "incident" : "more incident"));
 }
 
-static bool has_serious_findings(const Summary& summary) {
+bool has_serious_findings(const Summary& summary) {
   return std::ranges::any_of(summary.shards, [](const Shard& shard) {
     return shard.findings && std::ranges::any_of(shard.findings->findings,
                                                  [](const Finding& f) { return f.severity() >= Severity::warning; });
@@ -240,7 +240,6 @@ static std::string unjudged_text(const Verdict& found, const Summary& summary) {
   if (const auto& applications = judged_applications(found)) unjudged = unjudged_work(*applications, long_enough);
   const bool consumers_seen = knows_consumer_lag(found) || coverage_count(judged, "consumer positions") > 0;
   if (long_enough && !consumers_seen && unjudged.empty()) unjudged.emplace_back("the lag of consumers");
-  if (!summary.run.connections.encrypted.empty()) unjudged.emplace_back("encrypted requests");
   return unjudged.empty() ? "" : printable(fmt::format("Could not be judged: {}.", fmt::join(unjudged, "; ")));
 }
 
@@ -251,7 +250,8 @@ static std::string scope_text(const Verdict& found, const Summary& summary) {
   (has(signals::quick_acks) || has(signals::slow_acks) ? checked : outside).emplace_back("network delay");
   if (knows_consumer_lag(found) && length_of(judged) >= least_length_for_trends_s) checked.emplace_back("lag");
   (has(signals::following) ? checked : outside).emplace_back("the progress of followers");
-  outside.insert(outside.end(), {"consumers that stopped earlier or commit elsewhere", "traffic that was not captured"});
+  outside.insert(outside.end(),
+                 {"consumers that stopped earlier or commit elsewhere", "traffic that was not captured"});
   return fmt::format("Checked: {}. Not checked: {}.", fmt::join(checked, ", "), fmt::join(outside, "; "));
 }
 

@@ -33,6 +33,8 @@ void compose_operations(Page& page, const std::vector<Operation>& operations, co
 [[nodiscard]] CheckResult check_of(const Summary& summary, const Verdict* found, bool limited = false);
 /// Says how many incidents the selection has left out, or returns "".
 [[nodiscard]] std::string unselected_text(const Verdict& found);
+/// Whether lint found an error or a warning.
+[[nodiscard]] bool has_serious_findings(const Summary& summary);
 
 /// What to say if the list is empty, as printable text.
 struct NoIncident {

@@ -37,8 +37,8 @@ FullReport::FullReport(const Summary& of) : summary(of), report(of, incidents::i
     merge_limits(report.full, {{"client hosts", details::Network::max_rows, summary.network->clients_left_out}});
 }
 
-bool FullReport::is_brief() const {
-  return !report.shows_all() && incidents && incidents->list.empty() && incidents::no_incident(*incidents, summary).calm;
+bool FullReport::has_tables_first() const {
+  return !report.shows_all() && incidents && incidents->list.empty() && !incidents::has_serious_findings(summary);
 }
 
 void describe(Fields& f, const FullReport& all) {
@@ -74,10 +74,11 @@ void compose_verdict(Page& page, const FullReport& all, const std::vector<std::s
   if (inputs_first) page.line(0, Style::plain, inputs);
   if (has_verdict && rows == 1) page.blank();
   if (has_verdict) incidents::compose(page, *all.incidents, all.summary, all.report);
-  if (has_verdict && !all.is_brief()) incidents::compose_operations(page, all.incidents->operations, run);
+  if (has_verdict && !all.has_tables_first()) incidents::compose_operations(page, all.incidents->operations, run);
   page.section("seen");
   if (has_verdict && all.incidents->unselected > 0) page.paragraph(incidents::unselected_text(*all.incidents), 0);
-  if (const std::string text = all.incidents ? incidents::shortcomings_text(*all.incidents, all.summary) : ""; !text.empty())
+  if (const std::string text = all.incidents ? incidents::shortcomings_text(*all.incidents, all.summary) : "";
+      !text.empty())
     page.paragraph(text, 0);
   page.section("inputs");
   if (!inputs_first) page.line(0, Style::plain, inputs);
@@ -87,7 +88,7 @@ void compose_verdict(Page& page, const FullReport& all, const std::vector<std::s
   if (!selection.empty()) page.line(0, "Only the traffic selected by{}", printable(shell_words(selection)));
   page.section("seen");
   report::text_seen(page, all.report);
-  report::text_inferred(page, all.summary.inferred_names);
+  if (!all.has_tables_first()) report::text_inferred(page, all.summary.inferred_names);
 }
 
 void compose_tables(Page& page, const FullReport& all, bool selected) {
@@ -105,8 +106,10 @@ void compose_tables(Page& page, const FullReport& all, bool selected) {
 }
 
 void compose_footer(Page& page, const FullReport& all) {
-  if (all.incidents && !all.incidents->operations.empty() && all.is_brief()) {
-    page.blank();
+  if (all.has_tables_first() && all.incidents) {
+    page.section("seen");
+    if (!all.incidents->operations.empty() || !all.summary.inferred_names.empty()) page.blank();
+    report::text_inferred(page, all.summary.inferred_names);
     incidents::compose_operations(page, all.incidents->operations, all.summary.run);
   }
   if (all.report.shows_all() || (all.summary.run.analysed_nothing() && all.report.data.tls.by_key.empty())) return;

@@ -22,8 +22,8 @@ struct FullReport {
   std::optional<analysis::incidents::Verdict> incidents;
   std::optional<timeline::View> timeline;
 
-  /// Whether nothing calls for attention. The default text then has the operations and notices after its tables.
-  [[nodiscard]] bool is_brief() const;
+  /// True for the default text without an incident, error or warning. Its operations and notices follow the tables.
+  [[nodiscard]] bool has_tables_first() const;
 };
 
 void describe(Fields& f, const FullReport& all);

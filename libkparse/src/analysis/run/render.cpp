@@ -250,7 +250,7 @@ void compose_audit(Page& page, const Summary& summary, const audit::Audit& audit
 
 void compose_report(Page& page, const FullReport& all, const RenderOptions& options) {
   compose_verdict(page, all, options.selection, options.width);
-  const bool tables_first = all.is_brief();
+  const bool tables_first = all.has_tables_first();
   if (tables_first) compose_tables(page, all, !options.selection.empty());
   const std::vector<Shard>& shards = all.summary.shards;
   if (shards.size() == 1 && shards.front().findings) {

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::uint64_t failing_divisor = 10;  ///< An election makes less than a tenth of the attempts fail.
 constexpr double least_trouble_s = 4;          ///< Clients often wait for less as they start: a new group takes 3 s.
-constexpr double least_stall_s = 2;            ///< Outside a rebalance, a healthy request never takes this long.
+constexpr double least_stall_s = 2;            ///< Only rebalances and transactions take this long by design.
 constexpr double noticeable_s = 0.1;           ///< A lower mean age would look like an all-clear, but is only a bound.
 constexpr std::int64_t recovery_time = 60 * second;  ///< A client that still fails has tried again by then.
 
@@ -20,11 +20,11 @@ constexpr std::int64_t recovery_time = 60 * second;  ///< A client that still fa
 std::string_view request_wait_format(Waiting reason) {
   switch (reason) {
     case Waiting::network:
-      return "{0} spent at least {1} mostly on the way to or from {2}";
+      return "{0} took at least {1}, mostly on the way to or from {2}";
     case Waiting::throttle:
       return "{0} was held for at least {1} under a throttle of {2}";
     case Waiting::itself:
-      return "{0} at {2} took at least {1}, while the client had a full TCP window or paused in its request";
+      return "{0} took at least {1}, while the client had a full TCP window or paused in its request to {2}";
     case Waiting::unanswered:
       return "{0} had no response from {2} for at least {1}";
     case Waiting::transaction:
@@ -67,7 +67,7 @@ class Accounting {
     std::set<std::string> labels;            ///< Of its clients.
     std::optional<std::int64_t> trouble_ns;  ///< When it was last stuck or held up.
     std::int64_t failed_ns = INT64_MIN;
-    bool measured = false, has_members = false;
+    bool measured = false, has_backlog = false, has_members = false;
 
     void note_trouble(std::int64_t at_ns) { trouble_ns = std::max(trouble_ns.value_or(at_ns), at_ns); }
   };
@@ -136,7 +136,8 @@ class Accounting {
     if (!q.reason) return std::min(q.sums.longest_s, q.sums.busy_s) >= least_trouble_s;
     const bool constant =
         q.sums.busy_s >= std::max(length_s_ / 2, least_trouble_s) && mean_s(q.sums.age_s2) >= noticeable_s;
-    return constant || q.sums.longest_s >= (q.reason == Waiting::rebalance ? least_trouble_s : least_stall_s);
+    const bool by_design = q.reason == Waiting::rebalance || q.reason == Waiting::transaction;
+    return constant || q.sums.longest_s >= (by_design ? least_trouble_s : least_stall_s);
   }
   [[nodiscard]] bool is_noticeable(const Queue& q) const { return is_long(q) || mean_s(q.sums.age_s2) >= noticeable_s; }
 
@@ -203,7 +204,8 @@ class Accounting {
       if (!reader.lag && !entries_.contains(directory_.of(reader.who))) continue;
       Entry& e = entry(reader.who);
       if (reader.trend == "losing") e.note_trouble(facts_.end_ns());
-      e.measured = e.measured || reader.behind_ns || !reader.trend.empty();
+      e.measured = e.measured || reader.behind_ns || reader.reaches_end || !reader.trend.empty();
+      e.has_backlog = e.has_backlog || reader.has_backlog;
       if (auto& commits = e.work[index_of(Activity::committed)]; commits && reader.partial) commits->partial = true;
       if (!reader.lag || reader.lag_uncertain) continue;
       // The fetches of a client that is only named like the group may show the same records.
@@ -232,10 +234,10 @@ class Accounting {
     }
     for (const auto* row : facts_.rows(signals::unreachable, signals::outlasts_loss)) {
       if (row->subject->host.empty() || !facts_.counts_as_kafka(row->subject->server)) continue;
-      add(entry(client_of(*row->subject)),
-          {row->only_syns ? Waiting::connection : Waiting::network, WaitSums::of(row->period()),
-           fmt::format("packets to or from {} stayed unacknowledged for at least {}", server_of(row),
-                       duration_text(row->length()))});
+      const Period wait = instant(row->longest_ns.at.time_ns).widened(row->longest_ns, 0);
+      add(entry(client_of(*row->subject)), {row->only_syns ? Waiting::connection : Waiting::network, WaitSums::of(wait),
+                                            fmt::format("a packet to or from {} stayed unacknowledged for at least {}",
+                                                        server_of(row), duration_text(wait.length()))});
     }
   }
 
@@ -244,7 +246,7 @@ class Accounting {
     std::map<std::string, std::map<std::optional<Waiting>, Queue>> worst;
     const auto offer = [&](const std::string& party, Queue queue) {
       Queue& known = worst[party].try_emplace(queue.reason, queue).first->second;
-      if (queue.sums.age_s2 > known.sums.age_s2) known = std::move(queue);
+      if (queue.sums.longest_s > known.sums.longest_s) known = std::move(queue);
     };
     std::map<std::string, Queue> longest_holds;
     for (const auto* row : facts_.rows(signals::held)) {
@@ -268,7 +270,9 @@ class Accounting {
          {std::pair(signals::black_hole, "large packets"), {stuck_streams::stuck, "packets"}})
       for (const auto* row : facts_.rows(type))
         for (const std::string& client : row->clients.items())
-          offer(client, {Waiting::network, WaitSums::of(row->period()),
+          // The period may span several attempts, so it gives no age.
+          offer(client, {Waiting::network,
+                         {0, row->length(), row->length(), row->last.time_ns},
                          fmt::format("{} to or from {} were not delivered", what, server_of(row))});
     for (auto& [key, e] : entries_)
       for (const auto* parties : {&e.labels, &e.hosts})
@@ -299,9 +303,8 @@ class Accounting {
   }
 
   void choose_wait(Entry& e) const {
-    if (mean_s(e.age_s2) >= noticeable_s || is_long(e.worst))
-      e.delay_ns = static_cast<std::int64_t>(std::min(1e6 * mean_s(e.age_s2), 1e15) + 0.5) * microsecond;
-    if (!e.delay_ns) return;
+    if (!is_noticeable(e.worst)) return;
+    if (e.age_s2 > 0) e.delay_ns = std::llround(std::min(1e6 * mean_s(e.age_s2), 1e15)) * microsecond;
     e.rank = Application::Rank::late;
     e.wait_detail = e.worst.detail;
     const Queue& measured = e.worst_measured;
@@ -347,7 +350,9 @@ class Accounting {
     for (auto& work : e.work)
       if (work && e.incomplete) work->partial = true;
     if (e.kind == Application::Kind::group) {
-      e.backlog_unknown = !e.measured && !e.waits_long && !e.fails;
+      const bool fetches_keep_up = e.work[index_of(Activity::fetched)] && !e.has_backlog;
+      const bool judged = e.measured || fetches_keep_up || e.waits_long || e.fails;
+      e.backlog_unknown = !judged;
       e.name = facts_.label_of_group(e.name);
     }
     return std::move(static_cast<Application&>(e));
