@@ -63,10 +63,10 @@ for options, wanted in (
     (["--from", "+30s", "--to", "+34.5s"], "A selection of 4.0 s"),
     (["--from", "+20s", "--client", "app"], "A selection of 20.2 s"),
 ):
-    result = run.json("report", "--no-lint", *options, capture)
+    result = run.json("report", "--no-lint", "--max-lag", "10m", *options, capture)
     run.equal(f"the length with {options}", (result["notJudged"] or "").partition(" is too short")[0], wanted)
     run.equal("a steady trend needs the same length", [r["trend"] for r in result["readers"]] == ["steady"], not wanted)
-    run.run("report", "--no-lint", *options, "--save", saved, capture)
+    run.run("report", "--no-lint", "--max-lag", "10m", *options, "--save", saved, capture)
     run.equal("a merge keeps the time range", run.json("merge", saved)["notJudged"], result["notJudged"])
 
 result = report(consumer(lambda at: 300 * at, lambda at: 30100 + 100 * at))

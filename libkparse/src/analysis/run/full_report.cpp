@@ -94,7 +94,7 @@ void compose_verdict(Page& page, const FullReport& all, const std::vector<std::s
 void compose_tables(Page& page, const FullReport& all, bool selected) {
   if (all.incidents && all.incidents->applications)
     incidents::compose_applications(page, *all.incidents->applications,
-                                    {.most = all.report.rows_shown(8),
+                                    {.most = all.report.rows_shown(5),
                                      .unremarkable = all.report.shows_all() || selected,
                                      .internal = all.report.shows_brokers_traffic(),
                                      .legend = all.report.shows_all()});

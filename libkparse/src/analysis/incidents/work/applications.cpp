@@ -130,7 +130,7 @@ class Accounting {
     }
   }
 
-  [[nodiscard]] double mean_s(double age_s2) const { return age_s2 / std::max(length_s_, 1e-6); }
+  [[nodiscard]] double mean_s(double age_s2) const { return age_s2 / std::max(length_s_, 1 / 1e6); }
   [[nodiscard]] bool is_long(const Queue& q) const {
     // What a record waited before the capture does not count, since a consumer that starts finds old records.
     if (!q.reason) return std::min(q.sums.longest_s, q.sums.busy_s) >= least_trouble_s;
@@ -304,7 +304,7 @@ class Accounting {
 
   void choose_wait(Entry& e) const {
     if (!is_noticeable(e.worst)) return;
-    if (e.age_s2 > 0) e.delay_ns = std::llround(std::min(1e6 * mean_s(e.age_s2), 1e15)) * microsecond;
+    if (e.age_s2 > 0) e.delay_ns = std::llround(std::min(1e6 * mean_s(e.age_s2), 1e18 / microsecond)) * microsecond;
     e.rank = Application::Rank::late;
     e.wait_detail = e.worst.detail;
     const Queue& measured = e.worst_measured;
