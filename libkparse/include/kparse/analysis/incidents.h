@@ -49,18 +49,18 @@ struct CommonReason {
 
 /// All texts may contain names from the capture, with any bytes. Escape them for your medium.
 struct Incident {
-  std::string cause;                      ///< Such as "broker-stall". Later releases may add causes.
-  std::int64_t start_ns = 0, end_ns = 0;  ///< Since 1970.
-  bool ongoing = false;                   ///< The capture does not show its end. It lasted at least until `end_ns`.
-  Culprit culprit = {};
-  std::string summary = {};
+  std::string cause;                       ///< Such as "broker-stall". Later releases may add causes.
+  std::int64_t start_ns = 0, end_ns = 0;   ///< Since 1970.
+  bool ongoing = false;                    ///< The capture does not show its end. It lasted at least until `end_ns`.
+  Culprit culprit = {};                    ///< Empty if the capture singles out nobody.
+  std::string summary = {};                ///< What the packets show.
   std::vector<std::string> affected = {};  ///< Sorted client ids, and then the hosts of other clients.
   bool more_affected = false;              ///< `affected` is incomplete.
   std::vector<Evidence> evidence = {};     ///< In time order.
   std::vector<std::string> symptoms = {};  ///< Summaries of what it explains, and is therefore not listed separately.
   std::string caused_by = {};              ///< The cause of another incident in the list that led to this one.
   std::string next = {};                   ///< What to check next.
-  std::string doubt = {};                  ///< Why the confidence is low, and which capture would settle it.
+  std::string doubt = {};                  ///< What the capture leaves open. Empty if it proves the incident.
   std::string cluster_id = {};             ///< Empty if it is not known.
   std::vector<CommonReason> common_reasons = {};  ///< At most three. Empty if the capture proves the reason.
 

@@ -42,11 +42,11 @@ Concerns look_up(const std::map<std::string, Concerns, std::less<>>& used, std::
 }  // namespace
 
 Parties parties_of(const Finding& finding) {
-  Parties parties{.group = finding.group,
-                  .only_these_topics = true,
+  Parties parties{.only_these_topics = true,
                   .shared = finding.folding.any_client || !finding.in_conversation ||
                             (finding.rule->scope == RuleScope::group && !finding.group.empty()),
                   .of_selected_api = true};
+  if (!finding.group.empty()) parties.groups = {finding.group};
   if (!finding.topic.empty()) parties.topics = {finding.topic};
   if (!finding.in_conversation) return parties;
   const std::string host(host_of(finding.proxied.empty() ? finding.client : finding.proxied));
@@ -162,17 +162,20 @@ Concerns Concern::of_unlisted(const Option& option, const Parties& parties) cons
 
 Concerns Concern::of_parties(const Option& option, const Parties& parties) const {
   if (option.kind == Option::Kind::api && parties.of_selected_api) return Concerns::yes;
-  if (option.kind == Option::Kind::group && !parties.group.empty()) return when(selects_group(parties.group));
   Concerns concerns = Concerns::no;
+  if (option.kind == Option::Kind::group) {
+    for (const std::string& group : parties.groups) raise_to(concerns, when(selects_group(group)));
+    if (parties.only_these_groups && !parties.groups.empty()) return concerns;
+  }
   if (option.kind == Option::Kind::topic) {
     for (const std::string& topic : parties.topics) raise_to(concerns, of_topic(topic));
     if (parties.only_these_topics && !parties.topics.empty()) return concerns;
   }
   for (const std::string& id : parties.client_ids) raise_to(concerns, of_id(option, id, parties.hosts_of_ids));
   for (const std::string& host : parties.hosts) raise_to(concerns, of_host(option, host, parties.whole_hosts));
-  if (!parties.group.empty() && (parties.shared || option.kind == Option::Kind::topic))
-    raise_to(concerns, look_up(option.groups, parties.group));
-  if (parties.shared && parties.group.empty()) raise_to(concerns, of_unlisted(option, parties));
+  if (parties.shared || option.kind == Option::Kind::topic)
+    for (const std::string& group : parties.groups) raise_to(concerns, look_up(option.groups, group));
+  if (parties.shared && parties.groups.empty()) raise_to(concerns, of_unlisted(option, parties));
   return concerns;
 }
 

@@ -20,7 +20,8 @@ struct Parties {
   std::set<std::string> hosts_of_ids = {};  ///< If an id is in use on one of these hosts, only that client is meant.
   std::vector<std::string> hosts = {};      ///< Of clients whose id is not known.
   bool whole_hosts = false;                 ///< It is about every client on `hosts`, and not about one of them.
-  std::string group = {};
+  std::set<std::string> groups = {};
+  bool only_these_groups = true;      ///< If there are any, the other groups of its clients are not concerned.
   std::set<std::string> topics = {};  ///< By name, or else by id.
   bool only_these_topics = false;     ///< The other topics of its clients are not concerned.
   /// It is also about clients that it does not list: those of its topics, or else of its servers, or else all.

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/incidents/common_reasons.h"
 #include "checks/lint/engine/audience.h"
 #include "checks/lint/errors/error_severity.h"
 #include "kparse/api_key.h"
@@ -48,6 +49,17 @@ void quote_broker(Candidate& incident, const std::vector<const Finding*>& findin
   }
 }
 
+/// Where to look, whatever the reason is.
+const char* first_step(Fault fault) {
+  if ((faults::network | Fault::wrong_address).has(fault))
+    return "Capture on both ends at once, to see where the packets are lost or delayed.";
+  if ((faults::of_brokers | Fault::held_watermark).has(fault))
+    return "See the brokers' logs and metrics for this time.";
+  if ((Fault::failed_connections | Fault::failed_logins | Fault::long_waits).has(fault))
+    return "See the logs of the clients and the brokers for this time.";
+  return "See the application's log for this time.";
+}
+
 }  // namespace
 
 bool may_belong_to_incident(const Finding& finding) {
@@ -68,10 +80,12 @@ void adopt_finding(Candidate& incident, const std::vector<const Finding*>& findi
     incident.summary.erase(clue, incident.shared_facts.size());
   incident.summary += fmt::format(" {} found: {}", best->rule->id, best->message);
   // An alert is often encrypted, so the usual reasons for one remain.
-  incident.next = (best->rule->id.starts_with("KP-TLS-") ? incident.next + ' ' : "").append(best->rule->fix);
+  const bool of_tls = best->rule->id.starts_with("KP-TLS-");
+  incident.next = (of_tls && !incident.next.empty() ? incident.next + ' ' : "").append(best->rule->fix);
+  if (!of_tls && incident.reason == Proof::none) incident.reason = Proof::contradiction;
 }
 
-void fit_next_steps(std::vector<Candidate>& all, const Summary& summary) {
+void complete_advice(std::vector<Candidate>& all, const Summary& summary) {
   using Libraries = std::set<lint::Library>;
   std::map<std::string_view, Libraries> by_client;
   if (summary.traffic && !all.empty()) {
@@ -89,10 +103,16 @@ void fit_next_steps(std::vector<Candidate>& all, const Summary& summary) {
       const auto known = by_client.find(std::string(model::id_in_label(id)));
       used.merge(known != by_client.end() ? Libraries(known->second) : Libraries{lint::Library::unknown});
     }
-    lint::Text text;
-    text << c.next;
-    c.next =
-        lint::fitted(std::move(text), {used.size() == 1 ? *used.begin() : lint::Library::unknown, produce_version});
+    const auto fit = [&](std::string& advice) {
+      lint::Text text;
+      text << advice;
+      advice =
+          lint::fitted(std::move(text), {used.size() == 1 ? *used.begin() : lint::Library::unknown, produce_version});
+    };
+    if (c.next.empty()) c.next = first_step(c.fault);
+    if (c.reason == Proof::none) c.common_reasons = common_reasons_for(c.cause);
+    fit(c.next);
+    for (CommonReason& common : c.common_reasons) fit(common.check);
   }
 }
 

@@ -2,7 +2,7 @@
 // Fits an incident's next step to its findings and to its clients.
 #pragma once
 
-#include "analysis/incidents/facts.h"
+#include "analysis/incidents/candidate.h"
 #include "kparse/lint.h"
 
 namespace kparse::analysis::incidents {
@@ -14,8 +14,8 @@ namespace kparse::analysis::incidents {
 /// replaces general advice.
 void adopt_finding(Candidate& incident, const std::vector<const Finding*>& findings);
 
-/// Names the settings in each next step as the library of its culprit does, or else that of the affected clients.
-/// Drops the advice for releases that are older than the brokers.
-void fit_next_steps(std::vector<Candidate>& all, const Summary& summary);
+/// Adds the common reasons where the reason is not proved, and a next step where there is none. Both name settings as
+/// the library of the culprit does, or else that of the affected clients, and drop advice for older brokers.
+void complete_advice(std::vector<Candidate>& all, const Summary& summary);
 
 }  // namespace kparse::analysis::incidents

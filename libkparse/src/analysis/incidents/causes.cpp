@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "analysis/common/phrases.h"
-#include "analysis/incidents/selected_incidents.h"
 #include "analysis/incidents/work/directory.h"
 #include "analysis/incidents/work/signals.h"
 #include "checks/lint/errors/error_severity.h"
@@ -75,7 +74,7 @@ struct Pair {
   }
   /// Everybody who suffers the effect is a client that the cause is about.
   [[nodiscard]] bool clients() const {
-    if (!cause.culprit.group.empty() && cause.culprit.group == effect.culprit.group) return true;
+    if (!effect.groups.empty() && std::ranges::includes(cause.groups, effect.groups)) return true;
     // Those who wait for a transaction do not keep it open.
     if (effect.fault == Fault::open_transaction && effect.culprit.client_id.empty()) return false;
     if (effect.fault == Fault::open_transaction && !hosts()) return false;
@@ -88,11 +87,7 @@ struct Pair {
   [[nodiscard]] std::string culprit() const {
     return model::client_label(effect.culprit.client_id, effect.culprit.address);
   }
-  [[nodiscard]] bool topic() const {
-    const std::string& name = cause.culprit.topic;
-    return intersect(cause.topics, effect.topics) || cause.topics.contains(effect.culprit.topic) ||
-           effect.topics.contains(name) || (!name.empty() && name == effect.culprit.topic);
-  }
+  [[nodiscard]] bool topic() const { return intersect(cause.topics, effect.topics); }
   /// Through replication, a broker's fault reaches everybody. But a doubtful one must not hide others' certain harm.
   [[nodiscard]] bool anybody() const {
     return cluster() && (cause.high_confidence() || !effect.high_confidence() || cause.fault == Fault::broker_down ||
@@ -327,20 +322,11 @@ void absorb(Candidate& root, Candidate& symptom, const RunStats& run) {
       faults::waits | faults::outage | faults::network | Fault::failed_connections | Fault::hot_partition;
   const bool restates = same_error || covered.has(symptom.fault) ||
                         (symptom.fault == Fault::lag && (Fault::stopped_consumer | Fault::repeats).has(root.fault));
-  if (!restates && (!symptom.culprit.broker || !symptom.errors.empty()))
-    root.symptoms.push_back(time_of_day(symptom.start_ns, run) + ": " + first_sentence(symptom.summary));
-}
-
-/// A cause that may be no broker at all explains nothing, but it is the first thing to check.
-void mention_doubtful_causes(const Facts& facts, const std::vector<Candidate>& candidates, Candidate& effect) {
-  for (const Candidate& cause : candidates) {
-    if (cause.causes_others) continue;
-    const auto explains = [&](const Link& link) { return link.listed && fits(link, {facts, cause, effect}); };
-    if (std::ranges::none_of(table::links, explains)) continue;
-    effect.next = fmt::format("If {} is a broker of this cluster, its {} incident is the likely cause. {}",
-                              facts.name_of(cause.culprit, false), cause.cause, effect.next);
-    return;
-  }
+  if (restates || (symptom.culprit.broker && symptom.errors.empty())) return;
+  root.symptoms.push_back(time_of_day(symptom.start_ns, run) + ": " + first_sentence(symptom.summary));
+  // A client's trouble begins with its first symptom. The packets date a broker's or the network's fault better.
+  if (!(faults::of_brokers | faults::network).has(root.fault))
+    root.start_ns = std::min(root.start_ns, symptom.start_ns);
 }
 
 /// The rules that report a single occurrence of what an incident sums up.
@@ -394,7 +380,7 @@ void absorb_symptoms(Facts& facts, std::vector<Candidate>& candidates, const Run
       constexpr Faults strong = faults::outage | Fault::dead_path | Fault::slow_path;
       if (!cause->high_confidence() && effect->high_confidence() && !strong.has(cause->fault) &&
           (faults::stuck_clients | Fault::broker_stall | Fault::slow_follower).has(effect->fault)) {
-        effect->doubt = "It may be an effect of the " + cause->cause + " at the same time. " + cause->doubt;
+        effect->leave_open("The capture does not show whether the " + cause->cause + " at that time explains it.");
         break;
       }
       absorb(*cause, *effect, run);
@@ -409,8 +395,8 @@ void absorb_symptoms(Facts& facts, std::vector<Candidate>& candidates, const Run
         return link.listed && holds(link, {facts, c, effect});
       });
     });
-    if (cause == candidates.end() && effect.causes_others) mention_doubtful_causes(facts, candidates, effect);
-    if (cause == candidates.end() || (effect.fault == Fault::too_few_replicas && !cause->high_confidence())) continue;
+    if (cause == candidates.end() || (effect.fault != Fault::controller_failover && !cause->high_confidence()))
+      continue;
     effect.caused_by = cause->cause;
     cause->tolerable = cause->tolerable && effect.fault == Fault::controller_failover;
   }
@@ -445,7 +431,8 @@ bool explains(const Facts& facts, const Candidate& root, const Finding& finding)
     return true;
   Candidate effect;
   effect.fault = Fault::retries;
-  effect.culprit = {.group = finding.group, .topic = finding.topic};
+  if (!finding.group.empty()) effect.groups = {finding.group};
+  if (!finding.topic.empty()) effect.topics = {finding.topic};
   effect.servers = {finding.server};
   effect.hosts = {host};
   const Pair pair{facts, root, effect};

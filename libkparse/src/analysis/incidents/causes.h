@@ -2,7 +2,7 @@
 // Decides which incidents and findings are only symptoms of an incident.
 #pragma once
 
-#include "analysis/incidents/facts.h"
+#include "analysis/incidents/candidate.h"
 
 namespace kparse::analysis::incidents {
 

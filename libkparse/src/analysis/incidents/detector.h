@@ -9,7 +9,7 @@
 
 #include "analysis/common/merge_limits.h"
 #include "analysis/common/model.h"
-#include "analysis/incidents/facts.h"
+#include "analysis/incidents/candidate.h"
 #include "analysis/incidents/signals.h"
 #include "analysis/render/human.h"
 #include "kparse/saturate.h"

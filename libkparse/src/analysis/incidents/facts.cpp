@@ -317,35 +317,6 @@ std::vector<TableLimit> Facts::limits() const {
   return reached;
 }
 
-Candidate candidate(std::string_view cause, const AnyRow& row) {
-  Candidate made;
-  made.cause = cause;
-  made.start_ns = row.first.time_ns;
-  made.end_ns = std::max(row.first.time_ns, row.last.time_ns);
-  made.ongoing = row.open;
-  return made;
-}
-
-Candidate about_clients(std::string_view cause, const AnyRows& rows) {
-  Candidate made = candidate(cause, joined(rows));
-  made.hosts = distinct(rows, &Subject::host);
-  made.servers = distinct(rows, &Subject::server);
-  made.culprit = {.address = only(made.hosts), .client_id = only(distinct(rows, &Subject::client_id))};
-  Names names;
-  for (const AnyRow* row : rows)
-    if (const std::string name = id_or_host(*row->subject); !name.empty()) names.add(name);
-  add_affected(made, names);
-  return made;
-}
-
-std::string clients_text(const Candidate& about) {
-  const Culprit& who = about.culprit;
-  if (about.hosts.size() == 1 && about.affected.size() == 1) return client_name(who.client_id, only(about.hosts));
-  const std::string hosts = about.hosts.size() == 1 ? only(about.hosts) : plural(about.hosts.size(), "host");
-  if (about.affected.size() == 1) return fmt::format("{} on {}", about.affected.front(), hosts);
-  return fmt::format("{}{} on {}", about.more_affected ? "over " : "", plural(about.affected.size(), "client"), hosts);
-}
-
 std::string servers_text(const Facts& facts, const std::set<std::string>& servers) {
   constexpr std::size_t most_named = 3;
   if (servers.size() == 1) return facts.name_of(facts.server(only(servers)), false);
@@ -379,11 +350,6 @@ AnyRows signs_of_life(Facts& facts, std::string_view host) {
   return signs;
 }
 
-void add_affected(Candidate& to, const SmallSet<std::string>& clients) {
-  to.affected.insert(to.affected.end(), clients.items().begin(), clients.items().end());
-  to.more_affected = to.more_affected || clients.cut();
-}
-
 bool lacks_traffic(Facts& facts, const Subject& client, const Period& period) {
   const auto& gaps = facts.rows_of_client(signals::missing.name, client.client_id, client.host);
   return !gaps.empty() && cover_half_of(gaps, period);
@@ -393,13 +359,6 @@ std::string id_or_host(const Subject& client) { return model::client_label(clien
 
 bool is_host(const std::string& name) {
   return model::is_numeric(name) && name.find_first_not_of("0123456789abcdef.:") == std::string::npos;
-}
-
-void add_waiting_clients(Facts& facts, Candidate& to) {
-  for (const auto& type : {signals::late, signals::late_replicated})
-    for (const auto* row : facts.rows(type))
-      if (row->period().overlap(to.period()) > 0 && facts.same_cluster(row->subject->server, to.culprit.address))
-        add_affected(to, row->clients);
 }
 
 std::string client_name(const std::string& client_id, const std::string& host) {

@@ -17,28 +17,6 @@ namespace kparse::analysis::incidents {
 
 using report::is_loopback;
 
-/// An incident before it is known whether another one explains it.
-struct Candidate : Incident {
-  std::set<std::string> servers = {};  ///< Those that it is about, or that the culprit was using.
-  std::set<std::string> hosts = {};    ///< Of the clients that it is about.
-
-  std::set<std::string> coordinators = {};  ///< Of a consumer.
-  std::set<std::string> refusing = {};      ///< Of a broker that is down: the addresses that refused connections.
-  Fault fault = Fault::none;                ///< If the judge sets none, that of its Detector.
-  std::set<std::int16_t> errors = {};       ///< The codes that it is about.
-  std::set<std::string> topics = {};        ///< Likewise, by name or id.
-  Faults absorbed = {};                     ///< Those of its symptoms.
-  std::vector<Parties> of_symptoms = {};    ///< Who and what these are about.
-  std::string detail = {};                  ///< A sentence for the summary of the incident that absorbs it.
-  std::string shared_facts = {};            ///< The part of the summary that says what its failures have in common.
-  bool tolerable = false;                   ///< It is no more than a planned restart causes.
-  bool waited = false;                      ///< Its own requests were late for much of the time.
-  bool held_up = false;       ///< Its clients waited for brokers or the network long enough to explain it.
-  bool causes_others = true;  ///< False if it may be no broker, or no Kafka client.
-
-  [[nodiscard]] Period period() const noexcept { return {start_ns, end_ns}; }
-};
-
 /// Something normal that happened to the cluster.
 struct Operation {
   std::string_view kind;
@@ -93,7 +71,11 @@ class Facts {
     std::any& cached = loaded_[type.name].typed;
     if (cached.has_value()) return std::any_cast<Typed&>(cached).second;
     auto& [all, list] = cached.emplace<Typed>();
-    for (const AnyRow& row : episodes(type.name)) all.push_back({row, load<T>(*row.saved)});
+    for (AnyRow& row : episodes(type.name)) {
+      row.names_group = requires { T::named_by_group; };
+      row.lists_clients = requires { &T::clients; };
+      all.push_back({row, load<T>(*row.saved)});
+    }
     for (const Row<T>& row : all) list.push_back(&row);
     return list;
   }
@@ -235,27 +217,18 @@ class Facts {
 /// The ranges of ports that `--port` named.
 [[nodiscard]] std::vector<std::pair<std::uint16_t, std::uint16_t>> given_ports(const Observations& observations);
 
-/// A candidate with the times of this episode.
-[[nodiscard]] Candidate candidate(std::string_view cause, const AnyRow& row);
-/// A candidate about the clients in the subjects of these episodes. Its culprit is the host and the id that they share.
-[[nodiscard]] Candidate about_clients(std::string_view cause, const AnyRows& rows);
-/// For such a candidate: "checkout (10.0.0.7)", "checkout on 3 hosts" or "4 clients on 3 hosts".
-[[nodiscard]] std::string clients_text(const Candidate& about);
 /// The name of the only server, "brokers 1 and 3" or "3 servers".
 [[nodiscard]] std::string servers_text(const Facts& facts, const std::set<std::string>& servers);
 /// "a", "a and b" or "a and 2 other topics".
 [[nodiscard]] std::string names_text(const std::set<std::string>& names, std::string_view noun);
 /// The episodes in which this host responded, fetched as a follower or acknowledged data.
 [[nodiscard]] AnyRows signs_of_life(Facts& facts, std::string_view host);
-void add_affected(Candidate& to, const SmallSet<std::string>& clients);
 /// Whether the capture may lack what this client sent and received during most of `period`.
 [[nodiscard]] bool lacks_traffic(Facts& facts, const Subject& client, const Period& period);
 /// The name by which a client is listed as affected. See model::client_label().
 [[nodiscard]] std::string id_or_host(const Subject& client);
 /// Whether such a name is a host.
 [[nodiscard]] bool is_host(const std::string& name);
-/// Adds the clients whose requests to any server were late during the incident.
-void add_waiting_clients(Facts& facts, Candidate& to);
 /// "checkout (10.0.0.7)", or "the client at 10.0.0.7" without a client id.
 [[nodiscard]] std::string client_name(const std::string& client_id, const std::string& host);
 /// "6.1 s"

@@ -70,6 +70,8 @@ constexpr Faults operator|(Fault a, Fault b) noexcept { return Faults(a) | b; }
 namespace faults {
 inline constexpr Faults outage = Fault::broker_down | Fault::broker_stall;
 inline constexpr Faults slow_servers = Fault::slow_broker | Fault::late_responses | Fault::late_replication;
+inline constexpr Faults of_brokers = outage | slow_servers | Fault::broker_errors | Fault::slow_follower |
+                                     Fault::controller_failover | Fault::too_few_replicas | Fault::truncated_log;
 inline constexpr Faults waits = slow_servers | Fault::long_waits;
 inline constexpr Faults network = Fault::black_hole | Fault::packet_loss | Fault::dead_path | Fault::slow_path;
 inline constexpr Faults rebalances = Fault::rebalance_storm | Fault::slow_polls;

@@ -4,6 +4,7 @@
 #include "analysis/incidents/advice.h"
 #include "analysis/incidents/causes.h"
 #include "analysis/incidents/context/injected_faults.h"
+#include "analysis/incidents/culprits.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/incidents/network/addresses.h"
@@ -44,14 +45,14 @@ void excuse_restarts(Facts& facts, std::vector<Candidate>& all) {
       if (!follows(c) || c.fault != Fault::broker_down) continue;
       harmless = harmless && c.tolerable;
       c.summary += " It had asked for a controlled shutdown.";
-      c.next = fmt::format("{}Before the next shutdown, check that its partitions have enough other in-sync replicas.",
-                           c.ongoing ? "If the broker is still down, start it. " : "");
-      if (!c.doubt.empty()) c.doubt = "This may be no more than a planned restart.";
+      c.reason = Proof::exclusion;
+      c.next = "Check whether that shutdown was planned, and whether the broker is back.";
       c.evidence.push_back({request->first, "It asks for a controlled shutdown."});
       if (c.end_ns <= restart.end_ns) continue;
       restart.end_ns = c.end_ns;
-      restart.summary = fmt::format("{} shut down in a controlled way, and was {} {}.", facts.name_of(c.culprit, true),
-                                    c.ongoing ? "not back after" : "back after", duration_text(c.period().length()));
+      restart.summary =
+          fmt::format("{} asked for a controlled shutdown, and was {} {}.", facts.name_of(c.culprit, true),
+                      c.ongoing ? "not seen again for" : "back after", duration_text(c.period().length()));
     }
     if (!harmless) continue;
     std::erase_if(all, follows);
@@ -101,7 +102,7 @@ void keep_what_responses_prove(Facts& facts, std::vector<Candidate>& all) {
   constexpr Faults proven = Fault::throttled | Fault::failed_logins | Fault::too_few_replicas;
   std::erase_if(all, [&](const Candidate& c) { return !proven.has(c.fault); });
   for (Candidate& c : all)
-    c.doubt = "The capture is a selection by kparse extract, which may hide a deeper cause or the recovery.";
+    c.leave_open("The capture is a selection by kparse extract, which may hide a deeper cause or the recovery.");
   facts.operations.clear();
   facts.readers.clear();
 }
@@ -166,26 +167,25 @@ std::vector<Candidate> judge_cluster(Facts& facts, const Summary& summary, const
   work::add_wasted_work(facts, all);
   for (Candidate& c : all) {
     mark_if_estimated(facts, summary, c);
-    // The other causes follow from error codes, and not from the absence of something.
-    const bool stated = c.fault == Fault::throttled || c.fault == Fault::failed_logins || !c.errors.empty();
+    // A selection hides nothing that could disprove an error code or a throttle time.
+    const bool stated = c.reason == Proof::error_code || c.reason == Proof::throttle_time;
     if (summary.observations.value().filtered && !stated)
-      c.doubt = summary.run.merged.parts > 0
-                    ? "The saved summaries have only a selection of the messages, or lack shards or events. Complete "
-                      "ones would settle it."
-                    : "Only the selected messages were analysed. A report without that selection would settle it.";
+      c.leave_open(summary.run.merged.parts > 0
+                       ? "The saved summaries have only a selection of the messages, or lack shards or events."
+                       : "Only the selected messages were analysed.");
   }
   if (extract_mark::of_inputs(summary.run).selected) keep_what_responses_prove(facts, all);
   absorb_symptoms(facts, all, summary.run);
+  for (Candidate& c : all) add_lag(facts, c);
+  clear_victims(facts, all);
   excuse_restarts(facts, all);
   injected_faults::attribute(facts, all);
-  for (Candidate& c : all) add_lag(facts, c);
   std::erase_if(facts.operations, [&](const Operation& o) {
     if (o.group.empty() && o.kind != "leader-election") return false;
     return std::ranges::any_of(all, [&](const Candidate& c) {
       const bool stale = o.kind == "leader-election" && faults::errors.has(c.fault) &&
                          c.errors.contains(error_code::not_leader_or_follower);
-      return (stale || (!o.group.empty() && c.culprit.group == o.group)) &&
-             c.period().touches({o.first.time_ns, o.end_ns});
+      return (stale || c.groups.contains(o.group)) && c.period().touches({o.first.time_ns, o.end_ns});
     });
   });
   return all;
@@ -245,11 +245,11 @@ Verdict judge_all(const Summary& summary, std::int64_t max_lag_ns, const Detecto
   if (summary.shards.size() == 1)
     if (const auto& found = summary.shards.front().findings) explain_findings(facts, all, *found, incidents);
   for (std::size_t i = 0; i < all.size(); ++i) adopt_finding(all[i], incidents.findings[i]);
-  fit_next_steps(all, summary);
+  complete_advice(all, summary);
   if (parties != nullptr)
     for (Candidate& c : all) parties->emplace_back(std::move(c.of_symptoms)).push_back(parties_of(c));
   const ClientsByHost clients = all.empty() ? ClientsByHost() : clients_by_host(summary);
-  for (Candidate& c : all) tidy(incidents.list.emplace_back(std::move(static_cast<Incident&>(c))), clients);
+  for (Candidate& c : all) tidy(incidents.list.emplace_back(std::move(c).publish()), clients);
   incidents.limits = facts.limits();
   return incidents;
 }

@@ -2,7 +2,7 @@
 // Names failing connections by their purpose.
 #pragma once
 
-#include "analysis/incidents/facts.h"
+#include "analysis/incidents/candidate.h"
 
 namespace kparse::analysis::incidents {
 

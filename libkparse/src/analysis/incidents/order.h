@@ -2,7 +2,7 @@
 // The order in which incidents are listed.
 #pragma once
 
-#include "analysis/incidents/facts.h"
+#include "analysis/incidents/candidate.h"
 
 namespace kparse::analysis::incidents {
 

@@ -25,7 +25,8 @@ std::int64_t PeriodSet::reach(std::int64_t time_ns) const {
 AnyRow joined(const AnyRows& rows) {
   const auto all = std::make_shared<Episode>(*rows.front()->saved);
   for (std::size_t i = 1; i < rows.size(); ++i) join(*all, *rows[i]->saved);
-  return {all->first, all->last, all->open, rows.front()->subject, all};
+  const AnyRow& first = *rows.front();
+  return {all->first, all->last, all->open, first.subject, all, first.names_group, first.lists_clients};
 }
 
 std::set<std::string> distinct(const AnyRows& rows, std::string Subject::*member) {

@@ -33,7 +33,10 @@ struct AnyRow {
   Stamp first, last;
   bool open = false;  ///< The capture does not show its end.
   const Subject* subject = nullptr;
-  std::shared_ptr<const Episode> saved;  ///< Only for joined(). Null unless the row comes from there or from Facts.
+  std::shared_ptr<const Episode> saved;  ///< Null unless the row comes from joined() or from Facts.
+  // Where candidate() finds its parties. Facts::rows() sets both from the signal's type.
+  bool names_group = false;    ///< The type has a member `named_by_group`: the subject's name is a group, or empty.
+  bool lists_clients = false;  ///< The type has a member `clients`, with those that were affected.
 
   [[nodiscard]] Period period() const noexcept { return {first.time_ns, last.time_ns}; }
   [[nodiscard]] double length() const noexcept { return period().length(); }

@@ -29,18 +29,23 @@ bool is_cause(const Incident& cause, const Incident& effect) {
          reach.widened(longest_recovery, longest_recovery).touches({effect.start_ns, effect.end_ns});
 }
 
+std::set<std::string> groups_of(std::string_view label) {
+  if (label.empty()) return {};
+  return {std::string(model::name_in_label(label))};
+}
+
 Parties of_application(const Application& application) {
   const bool is_group = application.kind == Application::Kind::group;
   return {.client_ids = {application.client_ids.begin(), application.client_ids.end()},
           .hosts_of_ids = application.hosts,
-          .group = std::string(is_group ? model::name_in_label(application.name) : ""),
+          .groups = groups_of(is_group ? application.name : ""),
           .shared = is_group};
 }
 
 Parties of_reader(const ReaderState& reader) {
   return {.client_ids = {reader.who.client_id},
           .hosts_of_ids = {reader.who.address},
-          .group = std::string(model::name_in_label(reader.who.group)),
+          .groups = groups_of(reader.who.group),
           .shared = !reader.who.group.empty()};
 }
 
@@ -64,24 +69,6 @@ std::map<std::size_t, const Finding*> selected_findings(const Summary& summary) 
 }
 
 }  // namespace
-
-Parties parties_of(const Candidate& incident) {
-  const Culprit& culprit = incident.culprit;
-  Parties parties{.hosts_of_ids = incident.hosts,
-                  .whole_hosts = (faults::network | Fault::wrong_address).has(incident.fault),
-                  .group = std::string(model::name_in_label(culprit.group)),
-                  .topics = incident.topics,
-                  .only_these_topics = !incident.topics.empty() || incident.fault == Fault::hot_partition,
-                  .servers = incident.servers};
-  for (const std::string& name : incident.affected)
-    (is_host(name) ? parties.hosts : parties.client_ids).emplace_back(model::id_in_label(name));
-  if (!culprit.client_id.empty()) parties.client_ids.push_back(culprit.client_id);
-  if (!culprit.topic.empty()) parties.topics.insert(culprit.topic);
-  parties.shared = incident.more_affected || !culprit.group.empty() ||
-                   (parties.client_ids.empty() && parties.hosts.empty()) ||
-                   (Fault::hot_partition | Fault::truncated_log).has(incident.fault);
-  return parties;
-}
 
 void select_incidents(const Summary& summary, Verdict all, const std::vector<std::vector<Parties>>& parties,
                       Verdict& verdict) {
@@ -110,7 +97,7 @@ void select_incidents(const Summary& summary, Verdict all, const std::vector<std
   }
   verdict.operations = std::move(all.operations);
   std::erase_if(verdict.operations, [&](const Operation& operation) {
-    const Parties of_group{.group = std::string(model::name_in_label(operation.group)), .shared = true};
+    const Parties of_group{.groups = groups_of(operation.group), .shared = true};
     return concern.of(of_group) != Concerns::yes;
   });
   if (all.applications)

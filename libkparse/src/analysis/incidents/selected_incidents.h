@@ -9,9 +9,6 @@
 
 namespace kparse::analysis::incidents {
 
-/// Apart from those of its symptoms.
-[[nodiscard]] Parties parties_of(const Candidate& incident);
-
 /// Gives `verdict`, which is that of the selected messages, the incidents and operations of `all` that concern the
 /// selection. `all` is the verdict of Summary::unselected, and `parties` has an entry for each of its incidents.
 void select_incidents(const Summary& summary, Verdict all, const std::vector<std::vector<Parties>>& parties,

@@ -156,11 +156,14 @@ inline constexpr SignalType<Presence> members{"members", INT64_MAX};
 
 /// Members of a group join, leave or get partitions. Subject: the group as name.
 struct Rebalance {
+  static constexpr bool named_by_group = true;
   std::uint64_t joins = 0;
-  Names members;
-  void map(auto as) { as.counter(joins).names(members); }
+  Names clients;
+  void map(auto as) { as.counter(joins).names(clients); }
 };
 inline constexpr SignalType<Rebalance> rebalancing{"rebalancing", second};
+/// A consumer without a member id asks to join. Subject: the group as name.
+inline constexpr SignalType<Presence> newcomers{"newcomers", second};
 
 /// A consumer gets records. Subject: client_id, host, topic.
 struct Receipt {
@@ -178,10 +181,10 @@ struct HeldOffset {
   std::int64_t held_ns = 0, offset = -1, waiting_records = 0;
   Stamp last_shown;
   std::string topic_name;  ///< As the producer gave it.
-  Names consumers;         ///< Those with read_committed that were shown the offset.
+  Names clients;           ///< The consumers with read_committed that were shown the offset.
   void map(auto as) {
     as.counter(starts_seen).sum(held_ns).newest(offset).maximum(waiting_records).packet(last_shown);
-    as.label(topic_name).names(consumers);
+    as.label(topic_name).names(clients);
   }
 };
 inline constexpr SignalType<HeldOffset> held{"held", 0, 8 * second};

@@ -23,8 +23,10 @@ struct Refusals {
   std::int64_t tried_ns = 0;  ///< From the first refusal to the last.
   std::int64_t closed = 0;    ///< The connections that it closed before.
   Names clients;              ///< Of those connections.
+  bool still_sends = false;   ///< Data came from that address meanwhile, on an older connection.
   void map(auto as) {
     as.ranked_counter(attempts).packet(first_refusal).maximum(tried_ns).newest(closed).names(clients);
+    as.label(still_sends, {"", "still-sends"});
   }
 };
 constexpr SignalType<Refusals> refusing{"refusing", 0, 2};
@@ -77,7 +79,11 @@ class Watcher final : public Tracker {
   void on_reached(const model::ServerReached& r) {
     Entry* const entry = state_of(r.connection.server(), false);
     if (entry == nullptr) return;
-    if (r.data) end_refusals(*entry);
+    // An older connection does not show that new ones are accepted. A broker that shuts down finishes its responses.
+    Row<Refusals>& refusals = entry->second.refusals;
+    const bool older = refusals.attempts > 0 && r.connection.opened.time_ns < refusals.first_refusal.time_ns;
+    if (r.data && !older) end_refusals(*entry);
+    if (r.data && older && r.at.time_ns - refusals.first_refusal.time_ns > one_poll) refusals.still_sends = true;
     if (entry->second.closes.connections + entry->second.refusals.attempts == 0)
       states_.erase(states_.find(entry->first));
   }
@@ -144,13 +150,14 @@ AnyRows fetches_of(Facts& facts, const Culprit& server) {
 }
 
 /// Ends the incident at the first sign that the process is back. Nobody may connect to a broker that leads nothing.
-void find_end(Facts& facts, const AnyRows& outages, Candidate& incident) {
+void find_end(Facts& facts, const AnyRows& outages, const Period& refused, Candidate& incident) {
   const AnyRow* back = nullptr;
   for (const auto* row : outages)
     if (!row->open && (back == nullptr || row->last.time_ns > back->last.time_ns)) back = row;
   std::optional<Evidence> end;
-  if (back != nullptr) end = {back->last, "It is reachable again."};
-  const Period outage{incident.period().widened(-same_moment, 0).from, end ? end->packet.time_ns : incident.end_ns};
+  if (back != nullptr) end = {back->last, "It accepts a connection, or sends data again."};
+  const Period outage{std::max(incident.period().widened(-same_moment, 0).from, refused.to),
+                      end ? end->packet.time_ns : incident.end_ns};
   for (const auto* row : fetches_of(facts, incident.culprit))
     if (outage.contains(row->first.time_ns) && (!end || row->first.time_ns < end->packet.time_ns))
       end = {row->first, "It fetches as a follower again."};
@@ -162,7 +169,7 @@ void find_end(Facts& facts, const AnyRows& outages, Candidate& incident) {
 
 /// Begins an incident about the listener at `address`, which refused connections during `refused`, if at all.
 Candidate begin(Facts& facts, const AnyRows& outages, const std::string& address, const Period& refused = {}) {
-  Candidate incident = candidate("broker-down", joined(outages));
+  Candidate incident = candidate(facts, "broker-down", outages);
   incident.culprit = facts.server(address);
   for (const auto* row : outages) incident.servers.insert(row->subject->server);
   const std::string host(host_of(address));
@@ -170,23 +177,15 @@ Candidate begin(Facts& facts, const AnyRows& outages, const std::string& address
   // If another listener on that host works meanwhile, clients may just have the wrong port.
   const auto working =
       facts.rows(signals::responding, [&](const auto& row) { return row.subject->server == neighbour.address; });
-  if (!neighbour.address.empty() && covered(working, refused.widened(0, one_poll)) == 0) {
+  if (!neighbour.address.empty() && covered(working, instant(refused.from).widened(0, one_poll)) == 0) {
     incident.culprit = neighbour;
     incident.servers.insert(neighbour.address);
-  } else if (!facts.is_kafka(address)) {
-    incident.causes_others = false;
-    const bool has_metadata =
-        std::ranges::any_of(facts.nodes().all, [](const auto& node) { return !node.advertised.empty(); });
-    incident.doubt = fmt::format("Nothing in the capture shows that this address was ever a broker. {}",
-                                 has_metadata ? "Check whether a name that the brokers advertise resolves to it."
-                                              : "A capture with a Metadata response would settle it.");
+  } else {
+    incident.causes_others = facts.is_kafka(address);
   }
-  find_end(facts, outages, incident);
+  find_end(facts, outages, refused, incident);
   return incident;
 }
-
-constexpr std::string_view why_it_ended =
-    "Find out why its process ended: its log, the kernel's OOM killer, a restart or a deployment.";
 
 Candidate describe_refusals(Facts& facts, const RowList<Refusals>& outages) {
   const auto all = joined(outages);
@@ -194,38 +193,41 @@ Candidate describe_refusals(Facts& facts, const RowList<Refusals>& outages) {
   const auto& main = largest(outages, [&](const auto* row) {
     return std::tuple(facts.is_kafka(row->subject->server), row->clients.items().size(), row->attempts);
   });
-  Candidate incident =
-      begin(facts, outages, main.subject->server, {outages.front()->first_refusal.time_ns, all.first_refusal.time_ns});
+  Period refused = instant(outages.front()->first_refusal.time_ns);
+  for (const auto* row : outages) {
+    refused.from = std::min(refused.from, row->first_refusal.time_ns);
+    refused.to = std::max(refused.to, instant(row->first_refusal.time_ns).widened(0, row->tried_ns).to);
+  }
+  Candidate incident = begin(facts, outages, main.subject->server, refused);
   std::uint64_t closed = 0;
   for (const auto* row : outages) closed += static_cast<std::uint64_t>(std::max<std::int64_t>(row->closed, 0));
-  // Without its beginning or its end, only the attempts to connect show how long it was down.
-  const double tried = Period{incident.start_ns, all.first_refusal.time_ns}.length() + seconds(all.tried_ns);
   const std::set<std::string>& listeners = incident.refusing = distinct(outages, &Subject::server);
-  const std::string elsewhere =
-      listeners.contains(incident.culprit.address) ? "" : " at " + names_text(listeners, "listener");
-  incident.summary =
-      fmt::format("{} was down for {}{}: it {}refused {} to connect{}.", facts.name_of(incident.culprit, true),
-                  incident.ongoing || closed == 0 ? "at least " : "",
-                  duration_text(incident.ongoing ? tried : incident.period().length()),
-                  closed > 0 ? fmt::format("closed at least {} and then ", plural(closed, "connection")) : "",
-                  plural(all.attempts, "attempt"), elsewhere);
-  if (incident.ongoing)
-    incident.summary += facts.near_end(all.first_refusal.time_ns + all.tried_ns, longest_backoff)
-                            ? " It was not seen again."
-                            : " Nobody tried to connect after that, so it may have come back.";
-  if (closed > 0) incident.evidence.push_back({all.first, "It closes the first connection."});
-  incident.evidence.push_back({outages.front()->first_refusal, "It refuses a connection (RST in reply to SYN)."});
-  add_affected(incident, all.clients);
+  const bool still_sends = std::ranges::any_of(outages, &Refusals::still_sends);
+  incident.summary = fmt::format(
+      "{} to {}{} {} refused{}.", plural(all.attempts, "connection"), facts.name_of(incident.culprit, false),
+      listeners.contains(incident.culprit.address) ? "" : " at " + names_text(listeners, "listener"),
+      all.attempts == 1 ? "was" : "were", all.attempts == 1 ? "" : " in " + duration_text(refused.length()));
+  if (closed > 0)
+    incident.summary += fmt::format(" At least {} been closed from that address.",
+                                    plural(closed, "open connection had", "open connections had"));
+  if (still_sends) incident.summary += " Data still came from that address on older connections.";
+  if (incident.ongoing && !facts.near_end(refused.to, longest_backoff)) {
+    incident.summary += " No later attempt was captured.";
+    incident.ongoing = !still_sends;
+    if (still_sends) incident.end_ns = refused.to;
+  }
+  if (closed > 0) incident.evidence.push_back({all.first, "The first connection is closed."});
+  incident.evidence.push_back({outages.front()->first_refusal, "The first refusal (RST in reply to SYN)."});
   add_waiting_clients(facts, incident);
   const bool was_up =
       closed > 0 || std::ranges::any_of(facts.rows(signals::responding), [&](const auto* row) {
         return incident.servers.contains(row->subject->server) && row->first.time_ns < incident.start_ns;
       });
-  incident.next = was_up || incident.culprit.broker
-                      ? why_it_ended
-                      : "Check that a broker should listen there, and the clients' bootstrap.servers.";
-  if (!was_up && incident.period().length() < longest_start_s && incident.doubt.empty())
-    incident.doubt = "It may just have been starting. A capture that begins earlier would settle it.";
+  incident.next = "Check whether a broker was listening at that address at this time.";
+  incident.prove_if(incident.causes_others && !still_sends && (was_up || incident.period().length() >= longest_start_s),
+                    Proof::count,
+                    incident.causes_others ? "The capture does not show that the broker itself stopped."
+                                           : "Nothing in the capture shows that this address was ever a broker.");
   return incident;
 }
 
@@ -244,15 +246,13 @@ void judge_absence(Facts& facts, const Row<Absence>& absence, std::vector<Candid
   if (known || !stopped_following || period.length() < seconds(least_absence) ||
       covered(others, period) < least_others_share * period.length())
     return;
-  incident.summary = fmt::format("{} was down for {}: it closed {}, and stopped fetching as a follower.",
-                                 facts.name_of(incident.culprit, true), duration_text(period.length()),
-                                 plural(absence.connections, "connection"));
-  incident.evidence.push_back({absence.first, "It closes the first connection."});
-  add_affected(incident, absence.clients);
+  incident.summary = fmt::format("{} {} closed from the address of {}, which then did not fetch as a follower for {}.",
+                                 plural(absence.connections, "connection"), absence.connections == 1 ? "was" : "were",
+                                 facts.name_of(incident.culprit, false), duration_text(period.length()));
+  incident.evidence.push_back({absence.first, "The first connection is closed."});
   add_waiting_clients(facts, incident);
-  incident.next = why_it_ended;
-  if (absence.connections < least_witnesses)
-    incident.doubt = "No client tried to connect to it meanwhile. A capture on that broker would settle it.";
+  incident.prove_if(absence.connections >= least_witnesses, Proof::exclusion,
+                    "Only one connection shows it, and no attempt to connect was captured.");
   found.push_back(std::move(incident));
 }
 
@@ -291,7 +291,7 @@ void judge_timeouts(Facts& facts, const RowList<Timeouts>& timeouts, const RowLi
   const std::string host(silent_host(all));
   const std::set<std::string> senders = senders_of(timeouts);
   const auto life = signs_of_life(facts, host);
-  Candidate incident = candidate("broker-down", all);
+  Candidate incident = candidate(facts, "broker-down", timeouts);
   incident.culprit =
       all.subject->name == signals::from_server ? facts.on_host(host) : facts.server(all.subject->server);
   const bool was_up =
@@ -312,18 +312,16 @@ void judge_timeouts(Facts& facts, const RowList<Timeouts>& timeouts, const RowLi
   incident.ongoing = back == nullptr;
   if (back != nullptr) {
     incident.end_ns = std::max(back->first.time_ns, incident.end_ns);
-    incident.evidence.push_back({back->first, "It is reachable again."});
+    incident.evidence.push_back({back->first, "Packets come from that host again."});
   }
-  incident.summary = fmt::format("{} was unreachable for {}{}: its host acknowledged none of {} from {}.",
-                                 facts.name_of(incident.culprit, true), incident.ongoing ? "at least " : "",
-                                 duration_text(incident.period().length()),
-                                 plural(all.retransmissions, "retransmission"), plural(senders.size(), "host"));
+  incident.summary = fmt::format("For {}, {} from {} to the host of {} got no acknowledgement.",
+                                 duration_text(all.length()), plural(all.retransmissions, "retransmission"),
+                                 names_text(senders, "host"), facts.name_of(incident.culprit, false));
   add_waiting_clients(facts, incident);
   if (incident.affected.empty()) incident.affected.assign(senders.begin(), senders.end());
-  incident.next = "Check whether its machine was running, and the links and firewalls on the way to it.";
-  if (senders.size() < least_witnesses)
-    incident.doubt =
-        "The broker, or the network on the way to it, may be at fault. A capture on the broker would settle it.";
+  incident.next = "Check whether that host was running and reachable at this time.";
+  incident.prove_if(senders.size() >= least_witnesses, Proof::exclusion,
+                    "Only one host shows it, so the broker or the path from that host may be at fault.");
   found.push_back(std::move(incident));
 }
 
@@ -340,17 +338,15 @@ void judge_proxied(Facts& facts, const RowList<signals::FailedConnections>& clos
       any_touches(responses, all.period().widened(-one_poll, -one_poll)) ||
       !any_touches(responses, all.period().widened(longest_backoff, 0)))
     return;
-  Candidate incident = about_clients("broker-down", closes);
+  Candidate incident = about_clients(facts, "broker-down", closes);
   incident.culprit = server;
   incident.ongoing = facts.near_end(all.last.time_ns, usual_retry);
-  incident.summary = fmt::format(
-      "{} was down for at least {}: its address accepted {} and closed each without a response, as a proxy does "
-      "without its broker.",
-      facts.name_of(server, true), duration_text(all.length()), plural(all.connections, "connection"));
+  incident.summary =
+      fmt::format("For {}, {} to {} were accepted, and closed from that address without a response.",
+                  duration_text(all.length()), plural(all.connections, "connection"), facts.name_of(server, false));
   incident.evidence = {{all.first, "The first of them is closed."}, {all.last, "The last one."}};
-  incident.next = why_it_ended;
-  if (incident.hosts.size() < least_witnesses)
-    incident.doubt = "The broker may be rejecting only this host. A capture on the broker would settle it.";
+  incident.prove_if(incident.hosts.size() >= least_witnesses, Proof::exclusion,
+                    "Only one host shows it, so the broker may be serving others.");
   found.push_back(std::move(incident));
 }
 

@@ -127,9 +127,12 @@ class Watcher final : public Tracker {
     listed->server = nullptr;
   }
 
-  /// The server's FIN or RST has ended the silence that the request waited in.
+  /// The server's FIN or RST has ended the silence that the request waited in. A response that has begun may be all
+  /// there, with a size field that promises more.
   [[nodiscard]] bool is_waiting(const model::Connection& link, const Exchange& request) const {
-    return link.how_ended(Side::server) == model::End::open && seen_.is_sure(link, request);
+    const bool responding =
+        !request.estimated && link.flow(Side::server).sent.time_ns > std::max(link.free_ns, request.sent_ns);
+    return link.how_ended(Side::server) == model::End::open && seen_.is_sure(link, request) && !responding;
   }
 
   void add_request(Waiting& waiting, const model::Connection& link, const Exchange& request) const {
@@ -249,8 +252,8 @@ void add_replication_effects(Facts& facts, const Row<Silence>& stall, Candidate&
   });
   if (waits.empty()) return;
   const auto all = joined(waits);
-  incident.summary += " Requests that need replication (acks=all, commits) waited on other brokers too.";
-  incident.evidence.push_back({all.longest_ns.at, fmt::format("A request to another broker waited {} for replication.",
+  incident.summary += " Requests that need replication (acks=all, commits) were late on other brokers too.";
+  incident.evidence.push_back({all.longest_ns.at, fmt::format("Such a request to another broker, {} overdue.",
                                                               duration_text(seconds(all.longest_ns)))});
 }
 
@@ -283,16 +286,14 @@ std::set<std::string> add_other_listeners(const Facts& facts, const RowList<Sile
 Candidate describe(Facts& facts, const RowList<Silence>& silences, const RowList<Silence>& suspects) {
   auto all = joined(silences);
   const Others others = compare_with_others(facts, all);
-  Candidate incident = candidate("broker-stall", all);
+  Candidate incident = candidate(facts, "broker-stall", silences);
   incident.culprit = facts.server(*all.subject);
   incident.servers = add_other_listeners(facts, suspects, all);
-  const std::string name = facts.name_of(incident.culprit, true), longest = duration_text(seconds(all.longest_ns));
-  const std::string waited = plural(all.requests, "request");
-  incident.summary = silences.size() == 1
-                         ? fmt::format("{} sent no response for {}; {} waited, and its connections stayed open.", name,
-                                       longest, waited)
-                         : fmt::format("{} stopped responding {} times, for up to {}; {} waited.", name,
-                                       silences.size(), longest, waited);
+  const std::string name = facts.name_of(incident.culprit, false), longest = duration_text(seconds(all.longest_ns));
+  const std::string length =
+      silences.size() == 1 ? longest : fmt::format("{} periods of up to {}", silences.size(), longest);
+  incident.summary =
+      fmt::format("No response came from {} for {}, while {} waited.", name, length, plural(all.requests, "request"));
   auto worst = largest(silences, &Silence::longest_ns);
   add_other_listeners(facts, suspects, worst);
   incident.evidence.push_back({worst.oldest_request, "The oldest request that waited."});
@@ -302,17 +303,10 @@ Candidate describe(Facts& facts, const RowList<Silence>& silences, const RowList
   add_replication_effects(facts, all, incident);
   add_affected(incident, all.clients);
   add_waiting_clients(facts, incident);
-  incident.next =
-      "Look at that server at this time: garbage collection pauses, disk latency, CPU throttling, swapping.";
-  if (others.silent > 0 && others.responding == 0) {
-    incident.doubt =
-        "The other servers were silent too, so the cause may be something that they share, or the network at the "
-        "capture point. A capture on the broker itself would settle it.";
-  } else if (!is_whole_server(facts, worst, others)) {
-    incident.doubt =
-        "Few requests show it, so only their connections may have been stuck. A capture on the broker would show "
-        "whether it served other clients.";
-  }
+  const bool all_silent = others.silent > 0 && others.responding == 0;
+  incident.prove_if(!all_silent && is_whole_server(facts, worst, others), Proof::exclusion,
+                    all_silent ? "The other servers were silent too, so the fault need not be this one's."
+                               : "Few requests show it, so the server may have been serving other connections.");
   return incident;
 }
 

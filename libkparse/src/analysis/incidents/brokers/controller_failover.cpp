@@ -42,7 +42,7 @@ bool same_cluster(const Row<Term>& a, const Row<Term>& b) {
 }
 
 Candidate describe(Facts& facts, const Row<Term>& before, const Row<Term>& after) {
-  Candidate incident = candidate("controller-failover", before);
+  Candidate incident = candidate(facts, "controller-failover", {&before});
   incident.start_ns = std::min(before.last.time_ns, after.first.time_ns);
   incident.end_ns = after.first.time_ns;
   incident.culprit = facts.server(before.subject->server);
@@ -53,7 +53,8 @@ Candidate describe(Facts& facts, const Row<Term>& before, const Row<Term>& after
   incident.evidence = {{before.last, "The old controller's last successful response."},
                        {after.first, "The new controller's first successful response."}};
   add_affected(incident, after.hosts);
-  incident.next = "Unless it was planned, see the old controller's log for why it lost its role.";
+  incident.next = "See the old controller's log for this time.";
+  incident.proof = Proof::exclusion;
   return incident;
 }
 

@@ -48,15 +48,12 @@ class Watcher final : public Tracker {
 void judge(Facts& facts, std::vector<Candidate>& found) {
   for (const auto& rows : bursts(facts.suspects(rejecting), short_lull)) {
     const auto all = joined(rows);
-    Candidate incident = candidate("not-enough-replicas", all);
+    Candidate incident = candidate(facts, "not-enough-replicas", rows);
     incident.ongoing = facts.near_end(all.last.time_ns, one_poll);
     incident.errors = {error_code::not_enough_replicas, error_code::not_enough_replicas_after_append};
-    std::set<std::string>& topics = incident.topics;
+    const std::set<std::string>& topics = incident.topics;
     std::set<std::string> errors;
-    for (const auto* row : rows) {
-      topics.insert(facts.topic(*row->subject).shown());
-      errors.insert(row->error);
-    }
+    for (const auto* row : rows) errors.insert(row->error);
     incident.culprit.topic = facts.topic(*largest(rows, &FailedWrites::writes).subject).shown();
     incident.summary = fmt::format("{} to {}{} failed with {}.", plural(all.writes, "write"),
                                    incident.culprit.topic.empty() ? "a topic" : incident.culprit.topic,
@@ -64,21 +61,18 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
                                    names_text(errors, "error"));
     incident.evidence.push_back({all.first, "The first response with this error."});
     if (all.writes > 1) incident.evidence.push_back({all.last, "The last one."});
-    add_affected(incident, all.clients);
-    incident.next =
-        "Find the missing replicas (kafka-topics.sh --describe --under-min-isr-partitions), and compare "
-        "min.insync.replicas with the replication factor.";
     // With this error, a leader also makes a producer retry when it cannot verify a transaction (KIP-890).
     if (std::ranges::all_of(rows, [](const auto* row) { return row->subject->number == transactional; })) {
       incident.fault = Fault::retries;
-      incident.next =
-          "Check the transaction coordinator, and the in-sync replicas (kafka-topics.sh --describe "
-          "--under-min-isr-partitions).";
-      incident.doubt =
-          "All were in transactions, which also get this error while their coordinator is unavailable. The error "
-          "message in the response (kparse dump) would settle it.";
+      incident.next = "Read the error message in the response (kparse dump).";
+      incident.leave_open(
+          "All were in transactions, which also get this error while their coordinator is unavailable.");
     } else {
+      incident.proof = incident.reason = Proof::error_code;
       incident.summary += " Fewer replicas were in sync than min.insync.replicas.";
+      incident.next =
+          "Find the missing replicas (kafka-topics.sh --describe --under-min-isr-partitions), and compare "
+          "min.insync.replicas with the replication factor.";
     }
     found.push_back(std::move(incident));
   }

@@ -155,16 +155,15 @@ class Followers {
 
 Candidate describe(Facts& facts, const RowList<Pauses>& pauses, const Row<Pauses>& worst, bool compared) {
   const auto all = joined(pauses);
-  Candidate incident = candidate("slow-replication", all);
+  Candidate incident = candidate(facts, "slow-replication", pauses);
   incident.culprit = facts.broker(all.subject->number, all.subject->host);
   incident.hosts = {all.subject->host};
   for (const auto* row : pauses) incident.servers.insert(row->subject->server);
   double paused = 0;
   for (const auto* row : pauses) paused += row->subject == worst.subject ? seconds(row->paused_ns) : 0;
-  incident.summary = fmt::format(
-      "{} replicated slowly: as a follower it paused for up to {} between a response and its next Fetch, {} in total. "
-      "Writes with acks=all and consumers wait for it while it is in sync.",
-      facts.name_of(incident.culprit, true), duration_text(seconds(all.longest_ns)), duration_text(paused));
+  incident.summary =
+      fmt::format("{}, as a follower, took up to {} between a response and its next Fetch, {} in total.",
+                  facts.name_of(incident.culprit, true), duration_text(seconds(all.longest_ns)), duration_text(paused));
   incident.evidence.push_back({all.first, "The response before its first long pause."});
   if (all.longest_ns.at != all.first)
     incident.evidence.push_back({all.longest_ns.at, all.open && all.last != all.longest_ns.at
@@ -174,20 +173,16 @@ Candidate describe(Facts& facts, const RowList<Pauses>& pauses, const Row<Pauses
       facts.rows(signals::late_replicated, [&](const auto& row) { return row.period().overlap(all.period()) > 0; });
   if (!waits.empty()) {
     const auto wait = joined(waits);
-    incident.evidence.push_back({wait.longest_ns.at, fmt::format("A request waited {} for replication.",
+    incident.evidence.push_back({wait.longest_ns.at, fmt::format("A request that needs replication, {} overdue.",
                                                                  duration_text(seconds(wait.longest_ns)))});
   }
   add_waiting_clients(facts, incident);
-  incident.next = "Look at that broker's disk writes and replica fetcher threads, and at replication quotas.";
   const auto serving =
       facts.rows(signals::responding, [&](const auto& row) { return row.subject->server == incident.culprit.address; });
-  if (worst.pauses < least_repeats && !cover_half_of(serving, all.period())) {
-    incident.doubt = "The whole broker may have been frozen or cut off. A capture on that broker would settle it.";
-  } else if (!compared && waits.empty()) {
-    incident.doubt =
-        "The capture has no other follower to compare it with, and no write that waited. A capture on the leader would "
-        "settle it.";
-  }
+  const bool running = worst.pauses >= least_repeats || cover_half_of(serving, all.period());
+  incident.prove_if(running && (compared || !waits.empty()), Proof::exclusion,
+                    running ? "The capture has no other follower to compare it with, and no write that waited."
+                            : "The capture does not show that this broker was running and reachable meanwhile.");
   return incident;
 }
 

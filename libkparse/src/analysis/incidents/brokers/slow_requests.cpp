@@ -38,6 +38,7 @@ class Watcher final : public Tracker {
     if (!track) track = log_.track(signals::responding, {.server = r.server->address, .number = r.server->route()});
     auto activity = log_.extend(track, r.at, r.at);
     if (r.exchange == nullptr || r.exchange->needs == Needs::other) return;
+    if (!seen_.whole && r.connection.closer >= 0) add_never_completed(r.connection, *r.exchange);
     if (r.at.time_ns - r.exchange->first.time_ns >= least_on_the_way || r.overdue_ns >= least_overdue) {
       add_slow(r);
       if (r.overdue_ns >= least_overdue) return;
@@ -64,6 +65,14 @@ class Watcher final : public Tracker {
     const auto split = model::split_time(r.connection, request, {r.first.time_ns, seen_.at.time_ns, r.overdue_ns});
     add_split(log_, r.connection, request, split, r.at);
     add_late(log_, r.connection, request, without_transfer(r.overdue_ns, split), r.at, false);
+  }
+
+  /// The client waits for the rest of a response until the connection ends.
+  void add_never_completed(const model::Connection& link, const Exchange& request) {
+    if (link.lost[link.direction_of(Side::server)] || request.estimated) return;
+    const Stamp& end = link.ended[link.closer];
+    add_late(log_, link, request, end.time_ns - std::max(request.sent_ns, link.was_free_ns) - request.wait_ns, end,
+             false);
   }
 
   void add_waiting(Log& log, const model::Connection& link, const Exchange& request, std::int64_t overdue) const {
@@ -136,13 +145,11 @@ void add_time_split(Facts& facts, Candidate& incident) {
   incident.fault = Fault::late_responses;
   incident.culprit = {};
   incident.summary += " Most of that time went on the way, in round trips and retransmissions.";
-  incident.next = "Check the network path for delay and packet loss.";
-  incident.doubt = "A frozen host also acknowledges late. A capture on the broker would settle it.";
 }
 
 Candidate describe(Facts& facts, const RowList<LateRequests>& waits, bool only_replicated) {
   const auto all = joined(waits);
-  Candidate incident = candidate(only_replicated ? "slow-replication" : "slow-requests", all);
+  Candidate incident = candidate(facts, only_replicated ? "slow-replication" : "slow-requests", waits);
   if (only_replicated) incident.fault = Fault::late_replication;
   incident.ongoing = all.open && facts.near_end(all.last.time_ns, one_poll);
   for (const auto* row : waits) incident.servers.insert(row->subject->server);
@@ -164,25 +171,8 @@ Candidate describe(Facts& facts, const RowList<LateRequests>& waits, bool only_r
   const auto& worst = largest(waits, &LateRequests::longest_ns);
   incident.evidence.push_back(
       {worst.longest_ns.at, fmt::format("The {} request that was most overdue.", worst.slowest_api)});
-  add_affected(incident, all.clients);
   incident.tolerable = all.longest_ns < usual_retry || incident.affected.empty();
-  if (only_replicated) {
-    incident.next = "Compare the followers' lag, and look at the in-sync replicas of the partitions.";
-    incident.doubt =
-        "No single follower stands out here. A capture on the leader, with its followers' fetches, would settle it.";
-  } else if (one && only_writes) {
-    incident.next = "Look at that broker, at the followers of its partitions, and at the network on the way to it.";
-    incident.doubt = "Writes may also wait for followers. A key log, or a capture on the broker, would settle it.";
-  } else if (one) {
-    incident.next = "Look at that broker's request queue, disk and CPU at this time.";
-    incident.doubt =
-        "The broker, or the network on the way to it, may be slow. A capture on the broker would settle it.";
-  } else {
-    incident.next = "Look at what the brokers share: machines, storage, the network, or a surge in load.";
-    incident.doubt =
-        "No single broker or client stands out. Captures on the brokers would show whether they or the network were "
-        "slow.";
-  }
+  incident.leave_open("The capture does not show whether a broker, its followers or the network held them up.");
   add_time_split(facts, incident);
   return incident;
 }

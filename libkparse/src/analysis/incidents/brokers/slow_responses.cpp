@@ -142,7 +142,7 @@ Candidate describe(Facts& facts, const RowList<ResponseTimes>& rows) {
       rows, [&](const auto* row) { return facts.same_broker(server, facts.server(*row->subject)); });
   const bool replicated =
       std::ranges::all_of(rows, [](const auto* row) { return row->replicated == ResponseTimes::all; });
-  Candidate incident = candidate(!one && replicated ? "slow-replication" : "slow-requests", all);
+  Candidate incident = candidate(facts, !one && replicated ? "slow-replication" : "slow-requests", rows);
   incident.ongoing = facts.near_end(all.last.time_ns, 2 * gauge_window);
   incident.servers = distinct(rows, &Subject::server);
   incident.tolerable = worst.mean_s() < warm_up_mean_s && !incident.ongoing && all.length() < warm_up_s;
@@ -159,36 +159,26 @@ Candidate describe(Facts& facts, const RowList<ResponseTimes>& rows) {
   incident.evidence = {
       {worst.first, "Responses become slow."},
       {worst.longest_ns.at, fmt::format("The slowest one: {}.", duration_text(seconds(worst.longest_ns)))}};
-  add_affected(incident, all.clients);
-  incident.next =
-      one ? "Look at that broker's disk latency, request queue and CPU."
-          : "Look for one slow follower, which delays acks=all on all its leaders, and at what the brokers share.";
-  if (!one) {
-    incident.doubt =
-        "A slow broker also delays the others, so it need not be this one. A capture on the leader, with its "
-        "followers' fetches, would settle it.";
-  } else if (may_be_followers) {
-    incident.next = "Look at the disk latency and CPU of that broker, and of the followers of its partitions.";
-    incident.doubt =
-        "These requests also wait for followers. A capture on that broker, and one on them, would settle it.";
-  } else if (!usual.past || worst.mean_s() < certain_slowdown * *usual.past || worst.length() < certain_length_s) {
-    incident.doubt = "This may be usual for that broker and its load. A capture of a healthy period would settle it.";
-  }
+  const bool alone = one && !may_be_followers;
+  const bool unusual =
+      usual.past && worst.mean_s() >= certain_slowdown * *usual.past && worst.length() >= certain_length_s;
+  incident.prove_if(alone && unusual, Proof::exclusion,
+                    alone ? "The capture does not show that this is unusual for that broker and its load."
+                          : "The capture does not show whether that broker or one of its followers was slow.");
   return incident;
 }
 
 Candidate describe_writers(Facts& facts, const RowList<ResponseTimes>& rows) {
   const auto all = joined(rows);
-  Candidate incident = about_clients("slow-requests", rows);
+  Candidate incident = about_clients(facts, "slow-requests", rows);
   incident.fault = Fault::long_waits;
+  incident.culprit = {};
   incident.ongoing = facts.near_end(all.last.time_ns, writer_end_slack);
-  incident.summary =
-      fmt::format("Produce took {} on average for {} on {}, and less for other clients.", duration_text(all.mean_s()),
-                  clients_text(incident), servers_text(facts, incident.servers));
+  incident.summary = fmt::format("Produce took {} on average for {} on {}.", duration_text(all.mean_s()),
+                                 clients_text(incident), servers_text(facts, incident.servers));
   incident.summary += without_queueing;
   incident.evidence = {{all.longest_ns.at, "The slowest response."}};
-  incident.next = "Look at the disks and the followers of their partitions, and at the size of their batches.";
-  incident.doubt = "This may be usual for their topics. A capture of a healthy period would settle it.";
+  incident.leave_open("The capture does not show that this is unusual for their topics.");
   return incident;
 }
 

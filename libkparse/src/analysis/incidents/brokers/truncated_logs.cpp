@@ -80,11 +80,9 @@ class Watcher final : public Tracker {
 };
 
 Candidate describe(Facts& facts, const RowList<Truncation>& rows) {
-  const auto all = joined(rows);
   const auto& worst = largest(rows, [](const auto* row) { return std::pair(row->acknowledged, row->lost_records); });
-  Candidate incident = candidate("records-lost", all);
+  Candidate incident = candidate(facts, "records-lost", rows);
   incident.culprit = {.topic = facts.topic(*worst.subject).shown(), .partition = worst.subject->number};
-  for (const auto* row : rows) incident.topics.insert(facts.topic(*row->subject).shown());
   const bool may_be_new = worst.new_offset == 0 || worst.caveat == Truncation::cluster_unknown ||
                           worst.caveat == Truncation::no_election || !facts.server(worst.subject->server).broker;
   const std::string loss = "lost " + plural(static_cast<std::uint64_t>(worst.lost_records),
@@ -97,15 +95,11 @@ Candidate describe(Facts& facts, const RowList<Truncation>& rows) {
     incident.summary += " Other partitions went back too.";
   incident.evidence = {{worst.old_end.at, "The response with the old end."},
                        {worst.first, "The first one with a lower offset."}};
-  add_affected(incident, all.clients);
-  incident.next =
-      "Look for an unclean leader election, a change of leader with acks=1, or a topic that was deleted and created "
-      "again.";
-  if (worst.caveat == Truncation::leader_acks_only)
-    incident.doubt = "The producer uses acks=1, so its application may accept such a loss. Its owner can settle that.";
-  if (may_be_new || !worst.acknowledged)
-    incident.doubt =
-        "The topic may have been recreated on purpose, or be in two clusters. The controller's log would settle it.";
+  incident.next = "See the controller's log for that partition at this time.";
+  const bool same_log = !may_be_new && worst.acknowledged;
+  incident.prove_if(same_log && worst.caveat != Truncation::leader_acks_only, Proof::contradiction,
+                    same_log ? "The producer uses acks=1, which allows such a loss."
+                             : "The capture does not rule out a recreated topic, or one in two clusters.");
   return incident;
 }
 

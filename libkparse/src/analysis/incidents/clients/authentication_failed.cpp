@@ -4,7 +4,6 @@
 #include "analysis/incidents/detector.h"
 #include "checks/lint/errors/error_severity.h"
 #include "kparse/enums.h"
-#include "model/error_code.h"
 
 namespace kparse::analysis::incidents::authentication_failed {
 namespace {
@@ -60,38 +59,36 @@ class Watcher final : public Tracker {
   }
 };
 
-/// Begins an incident of either kind. Its summary ends in "to authenticate".
+/// Begins an incident of either kind. Its summary names the attempts, and lacks a verb.
 template <class T>
-Candidate begin(const Facts& facts, const Row<T>& row, std::int16_t error) {
-  const Subject& who = *row.subject;
-  Candidate incident = candidate("authentication-failed", row);
+Candidate begin(const Facts& facts, const Row<T>& row) {
+  Candidate incident = about_clients(facts, "authentication-failed", {&row});
   incident.ongoing = facts.near_end(row.last.time_ns, same_moment);
-  incident.culprit = {.address = who.host, .client_id = who.client_id};
-  incident.affected = {id_or_host(who)};
   const std::size_t servers = distinct<T>({&row}, &T::servers).size();
-  incident.summary = servers == 1 ? facts.name_of(facts.server(row.servers.newest), true)
-                                  : (row.servers.all.cut() ? "Over " : "") + plural(servers, "server");
-  incident.summary += fmt::format(" rejected {} by {} to authenticate", plural(row.attempts, "attempt"),
-                                  client_name(who.client_id, who.host));
-  if (const lint::ErrorAdvice* const known = lint::error_advice(error)) incident.next = known->advice;
+  incident.summary =
+      fmt::format("{} by {} to authenticate at {}", plural(row.attempts, "attempt"), clients_text(incident),
+                  servers == 1 ? facts.name_of(facts.server(row.servers.newest), false)
+                               : (row.servers.all.cut() ? "over " : "") + plural(servers, "server"));
   return incident;
 }
 
 void judge(Facts& facts, std::vector<Candidate>& found) {
   for (const auto* row : facts.suspects(dropped)) {
-    Candidate& incident = found.emplace_back(begin(facts, *row, error_code::sasl_authentication_failed));
-    incident.summary += fmt::format(", by closing the connection after {}.",
+    Candidate& incident = found.emplace_back(begin(facts, *row));
+    incident.summary += fmt::format(" ended with a close from the server's side, after {}.",
                                     row->bare_token ? "a bare SASL token without SaslHandshake v0" : "the SASL token");
-    incident.evidence = {{row->first, "The first token that gets no reply."},
-                         {row->last, "The server closes the connection."}};
-    if (row->bare_token) incident.next = "Make the client send SaslHandshake, and then its tokens in SaslAuthenticate.";
-    if (row->attempts == 1 && !row->bare_token)
-      incident.doubt = "A broker that stops, or a proxy, also closes a connection. The broker's log would settle it.";
+    incident.evidence = {{row->first, "The first token that gets no reply."}, {row->last, "The connection is closed."}};
+    incident.prove_if(row->attempts > 1, Proof::count, "A single close need not be a rejection.");
+    if (!row->bare_token) continue;
+    incident.proof = incident.reason = Proof::contradiction;
+    incident.next = "Make the client send SaslHandshake, and then its tokens in SaslAuthenticate.";
   }
   for (const auto* row : facts.suspects(rejected)) {
-    Candidate& incident = found.emplace_back(begin(facts, *row, row->error));
+    Candidate& incident = found.emplace_back(begin(facts, *row));
     const std::string& user = row->subject->name;
-    incident.summary += fmt::format("{}: {}.", user.empty() ? "" : " as " + user, error_text(row->error));
+    incident.summary += fmt::format("{} failed with {}.", user.empty() ? "" : " as " + user, error_text(row->error));
+    incident.proof = incident.reason = Proof::error_code;
+    if (const lint::ErrorAdvice* const known = lint::error_advice(row->error)) incident.next = known->advice;
     incident.evidence.push_back({row->first, "The first rejection."});
     if (row->attempts > 1) incident.evidence.push_back({row->last, "The last one."});
     incident.errors = {row->error};

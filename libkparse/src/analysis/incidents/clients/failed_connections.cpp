@@ -102,108 +102,70 @@ class Watcher final : public Tracker {
   model::PerConnection<Unanswered> unanswered_{model_};
 };
 
-struct Explanation {
-  std::string_view what, next;
-};
+/// What happened to the connections, for each Ending.
+constexpr std::array<std::string_view, Ending::given_up + 1> ending_texts = {
+    "were refused",
+    "were closed from the server's side before any data came from there",
+    "failed in the TLS handshake",
+    "were closed from the server's side before any useful work",
+    "were closed from the server's side in the middle of their work",
+    "were closed from the client's side before any response came",
+    "were closed from the server's side between two requests",
+    "were closed from the client's side right after the server's certificate",
+    "were closed from the client's side while a request was waiting"};
 
-Explanation explanation_of(std::int32_t ending) {
-  switch (ending) {
-    case Ending::refused:
-      return {"were refused",
-              "Compare that address with the broker's listeners and advertised.listeners, and check firewalls."};
-    case Ending::closed_at_once:
-      return {"were closed by the server before it sent anything",
-              "Compare the client's security.protocol with the listener's, and check max.connections.per.ip and any "
-              "proxy."};
-    case Ending::handshake_failed:
-      return {"failed in the TLS handshake",
-              "Check the certificates' dates and names, both trust stores, and the listener's security protocol."};
-    case Ending::handshake_abandoned:
-      return {"were closed by the client when it had got the server's certificate",
-              "Check the certificate's dates and names, and the client's trust store."};
-    case Ending::closed_in_setup:
-      return {
-          "were closed by the server before any useful work",
-          "See the broker's log, and check security.protocol, the SASL settings, and the request's version and size."};
-    case Ending::dropped:
-      return {"were closed from the server's side in the middle of their work",
-              "See the broker's log, check the request's version and size, and look for a proxy or firewall that "
-              "resets connections."};
-    case Ending::cut_off:
-      return {"were closed from the server's side between two requests",
-              "See the broker's log: with acks=0, this is how it refuses a write. Also look for a proxy or firewall."};
-    case Ending::given_up:
-      return {"were closed from the client's side while a request was waiting",
-              "See the client's log, and look for a timeout in the client or a proxy."};
-    default:
-      return {"were given up by the client, because no response came",
-              "Check that this port is a Kafka listener with the client's security.protocol, and any proxy in front of "
-              "it."};
-  }
-}
-
-/// Adds what the closes have in common, and drops the advice that it rules out.
+/// Adds what the closes have in common. A pattern that fits them all rules out a scanner or a health check.
 void explain_closes(Facts& facts, const RowList<FailedConnections>& rows, Candidate& incident) {
   const std::int32_t ending = rows.front()->subject->number;
-  const std::uint64_t total = joined(rows).connections;
   // Correlation ids show a client's timeout only within the connections to one server.
   const auto sample =
       sample_of(facts, close_facts,
                 ending == Ending::given_up ? AnyRows{&largest(rows, &FailedConnections::connections)} : AnyRows(rows));
-  const auto all = [&sample](const auto& holds) { return !sample.empty() && std::ranges::all_of(sample, holds); };
-  const bool admitted = all([](const model::Failure& f) { return f.has(model::Fact::admitted); });
-  if (admitted && (ending == Ending::dropped || ending == Ending::closed_in_setup)) {
-    const bool usual_size =
-        all([](const model::Failure& f) { return f[model::Fact::bytes] <= f[model::Fact::accepted_bytes]; });
-    incident.next = fmt::format(
-        "See the broker's log, check the request's version{}, and look for a proxy or firewall that resets "
-        "connections.",
-        usual_size ? "" : " and size");
-  }
-  model::Explanation why = model::explain(sample, total);
-  if (ending == Ending::abandoned && !admitted) why.next = {};  // It may be no Kafka listener at all.
+  model::Explanation why = model::explain(sample, joined(rows).connections);
+  const bool admitted =
+      std::ranges::all_of(sample, [](const model::Failure& f) { return f.has(model::Fact::admitted); });
+  if (ending == Ending::abandoned && !admitted) why.cause = {};  // It may be no Kafka listener at all.
   add_explanation(incident, why);
-  if (!why.next.empty() && why.count == sample.size() && ending != Ending::cut_off) incident.doubt.clear();
-  if (why.cause.empty() && all([](const model::Failure& f) { return f.has(model::Fact::after_acks_0); }))
-    incident.doubt = "Only the broker's log shows whether it refused those writes. The producer is not told.";
+  if (!why.cause.empty() && why.count == sample.size() && ending != Ending::cut_off) incident.proof = Proof::exclusion;
 }
 
 Candidate describe(Facts& facts, const RowList<FailedConnections>& rows) {
   const auto all = joined(rows);
   const auto& main = largest(rows, &FailedConnections::connections);
   const std::int32_t ending = rows.front()->subject->number;
-  const Explanation text = explanation_of(ending);
-  Candidate incident = about_clients(ending == Ending::refused ? "unreachable" : "connections-rejected", rows);
+  Candidate incident = about_clients(facts, ending == Ending::refused ? "unreachable" : "connections-rejected", rows);
   incident.ongoing = facts.near_end(all.last.time_ns, usual_retry);
   incident.summary = fmt::format("{} from {} to {} {}", plural(all.connections, "connection"), clients_text(incident),
-                                 servers_text(facts, incident.servers), text.what);
+                                 servers_text(facts, incident.servers),
+                                 ending_texts[std::min(static_cast<std::size_t>(ending), ending_texts.size() - 1)]);
   std::set<std::string> details = distinct(rows, &FailedConnections::details);
   // Bytes that are no request have a number in place of an API.
   std::erase_if(details, [](const std::string& detail) { return detail.empty() || detail.front() < 'A'; });
   if (ending == Ending::handshake_failed) {
-    incident.summary += (details.size() > 1 ? ", for example because " : ": ") + main.details.newest;
+    incident.summary += (details.size() > 1 ? ", for example: " : ": ") + main.details.newest;
   } else if (!details.empty()) {
     incident.summary += fmt::format("; {} got no response", names_text(details, "API"));
   }
   incident.summary += '.';
   if (ending == Ending::refused) incident.summary.insert(0, broken_link_text(facts, incident));
   incident.evidence = {{all.first, "The first of them ends."}, {all.last, "The last one ends."}};
-  incident.next = text.next;
+  if (ending == Ending::handshake_failed || ending == Ending::handshake_abandoned)
+    incident.next = "Check the certificates' dates and names, both trust stores, and the listener's security protocol.";
   incident.tolerable = !incident.ongoing || all.length() < longest_restart_s;
   const std::string server = only(incident.servers);
   if (!server.empty() && (ending == Ending::refused || incident.hosts.size() > 1))
     incident.culprit = facts.server(server);
   if (ending == Ending::cut_off) {
-    incident.doubt = "No request was pending, so the clients may not have suffered. Check their logs.";
+    incident.leave_open("No request was waiting for a response, so the capture does not show that clients suffered.");
   } else if (ending != Ending::refused) {
-    if (all.connections < certain_failures ||
-        (ending != Ending::handshake_failed && distinct(rows, &Subject::client_id).empty()))
-      incident.doubt =
-          "They may be a scanner's or a health check's, or too few to matter. The client's log would settle it.";
-  } else if (wrong_addresses::is_wrong(facts, server, all.period())) {
-    incident.summary += " The broker was running at another address.";
+    const bool of_clients = ending == Ending::handshake_failed || !incident.client_ids.empty();
+    incident.prove_if(all.connections >= certain_failures && of_clients, Proof::count,
+                      "They are too few, or too short, to rule out a scanner or a health check.");
   } else {
-    incident.doubt = "The broker may be down, or the address may be wrong. A capture on that broker would settle it.";
+    incident.prove_if(wrong_addresses::is_wrong(facts, server, all.period()), Proof::exclusion,
+                      "The capture does not show whether the broker was running.");
+    if (incident.high_confidence()) incident.summary += " The broker responded at another address.";
+    incident.next = "Compare that address with the broker's listeners and advertised.listeners.";
   }
   // A client that gives up is usually the victim of a delay, and not its cause.
   incident.causes_others = incident.high_confidence() && ending != Ending::given_up;

@@ -30,6 +30,7 @@ constexpr std::uint64_t most_sampled = 1'000;  ///< By then the sample is full, 
 
 /// Subject: server, client_id, host, topic, the group as name, and the error code as number.
 struct Failures {
+  static constexpr bool named_by_group = true;
   std::uint64_t responses = 0;
   Peak failing_ns;              ///< Only for `retried`: the longest time without a success,
   std::int64_t partition = -1;  ///< and its partition.
@@ -258,18 +259,14 @@ bool persists(const Row<Failures>& all) {
   return all.failing_ns >= usual_retry || (all.responses >= least_repeats && all.length() >= seconds(same_moment));
 }
 
-/// Adds the topics, the group and the broker that the failures share to the culprit, and says what they were for.
+/// Adds the topic and the broker that the failures share to the culprit, and says what they were for.
 std::string find_target(const Facts& facts, const RowList<Failures>& rows, Candidate& incident) {
   std::set<std::string> named;
-  for (const auto* row : rows) {
-    const TopicLabel topic = facts.topic(*row->subject);
-    if (!topic.shown().empty()) incident.topics.insert(topic.shown());
-    if (!topic.name.empty()) named.insert(topic.name);
-  }
+  for (const auto* row : rows) named.insert(facts.topic(*row->subject).name);
+  named.erase("");
   // An id without a name is most likely that of a topic that other requests name.
   const std::set<std::string>& topics = named.empty() ? incident.topics : named;
   incident.culprit.topic = only(topics);
-  incident.culprit.group = only(distinct(rows, &Subject::name));
   if (incident.servers.size() == 1 && code_of(rows) == error_code::kafka_storage_error) {
     const Culprit server = facts.server(only(incident.servers));
     incident.culprit = {.broker = server.broker, .address = server.address, .topic = only(topics)};
@@ -301,12 +298,13 @@ Candidate describe(Facts& facts, const RowList<Failures>& rows) {
   const std::int16_t code = code_of(rows);
   const auto all = joined(rows);
   const auto& worst = largest(rows, [](const auto* row) { return std::pair(row->failing_ns.amount, row->responses); });
-  Candidate incident = about_clients("requests-refused", rows);
+  Candidate incident = about_clients(facts, "requests-refused", rows);
   incident.fault = code == error_code::kafka_storage_error ? Fault::broker_errors
                    : is_of_cluster(code)                   ? Fault::retries
                    : has_kind(code, {"fenced"})            ? Fault::fenced
                                                            : Fault::rejections;
   incident.errors = {code};
+  incident.reason = Proof::error_code;
   incident.ongoing = persists(all) && facts.near_end(all.last.time_ns, usual_retry);
   const std::string clients = clients_text(incident), target = find_target(facts, rows, incident);
   incident.summary =
@@ -336,17 +334,12 @@ Candidate describe(Facts& facts, const RowList<Failures>& rows) {
   const auto& samples = model::is_producer_error(code) ? producer_error_facts : error_facts;
   add_explanation(incident, model::explain(sample_of(facts, samples, rows), all.responses));
   if (code == error_code::invalid_producer_epoch || code == error_code::producer_fenced) add_rivals(facts, incident);
-  if (!persists(all)) {
-    incident.tolerable = true;
-    incident.doubt =
-        "The error was seen only briefly: the client may have recovered or given up. Check the client's log.";
-  } else if (all.failing_ns == 0 && all.length() >= rare_interval_s * static_cast<double>(all.responses - 1)) {
-    incident.doubt = "The error is rare, so the application may expect and handle it. Check the client's log.";
-  } else if (has_kind(code, {"conflict", "position"})) {
-    incident.doubt = "Tools that poll for something may expect this error. The client's log would settle it.";
-  } else if (is_of_cluster(code) && severity_of_error(code, worst.apis.newest) != Severity::error) {
-    incident.doubt = "The capture does not show why the error persists. The broker's log would settle it.";
-  }
+  incident.tolerable = !persists(all);
+  const bool rare = all.failing_ns == 0 && all.length() >= rare_interval_s * static_cast<double>(all.responses - 1);
+  const bool curable = is_of_cluster(code) && severity_of_error(code, worst.apis.newest) != Severity::error;
+  incident.prove_if(persists(all) && !rare && !curable && !has_kind(code, {"conflict", "position"}), Proof::error_code,
+                    curable && persists(all) ? "The capture does not show why the error persists."
+                                             : "The capture does not show whether the application handles this error.");
   return incident;
 }
 
@@ -357,14 +350,17 @@ Candidate describe_recurrence(Facts& facts, const std::vector<RowList<Failures>>
   const auto worst = joined(*std::ranges::max_element(series, {}, [](const auto& r) { return joined(r).responses; }));
   const std::string topic = facts.topic(*worst.subject).shown();
   Candidate incident = describe(facts, rows);
-  if (!topic.empty()) incident.culprit.group.clear();
+  if (!topic.empty()) {  // The names in these subjects are partitions.
+    incident.groups.clear();
+    incident.culprit.group.clear();
+  }
   const std::string target =
       topic.empty() || worst.subject->name.empty() ? topic + worst.subject->name : topic + '-' + worst.subject->name;
   incident.summary = fmt::format(
       "{} requests of {} kept failing with {}. Retries succeeded, but{} the error came back {} in {}.", apis_text(rows),
       clients_text(incident), error_text(code_of(rows)), target.empty() ? "" : " for " + target,
       plural(worst.responses - 1, "time"), duration_text(worst.length()));
-  incident.doubt = "The capture does not show why the error returns. The controller's log would settle it.";
+  incident.leave_open("The capture does not show why the error returns.");
   return incident;
 }
 
@@ -404,10 +400,11 @@ std::set<Subject> all_stored(Facts& facts) {
   return stored;
 }
 
+/// Only failed retries measure a wait. Between two other errors, the client may have recovered.
 void add_wait(Facts& facts, const Row<Failures>& row) {
-  const Period wait = row.failing_ns > 0 ? instant(row.failing_ns.at.time_ns).widened(0, row.failing_ns) : row.period();
-  facts.waits.push_back({client_of(*row.subject), Waiting::refused,
-                         WaitSums::of(persists(row) && !drops_batch(code_of({&row})) ? wait : instant(wait.to)),
+  const Period wait =
+      row.failing_ns > 0 ? instant(row.failing_ns.at.time_ns).widened(0, row.failing_ns) : instant(row.last.time_ns);
+  facts.waits.push_back({client_of(*row.subject), Waiting::refused, WaitSums::of(wait),
                          fmt::format("{}, {}", row.apis.newest, error_text(code_of({&row}))), true});
 }
 

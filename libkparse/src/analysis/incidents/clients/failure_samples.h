@@ -2,7 +2,7 @@
 // Keeps the facts of the first failures of each episode, and explains an incident with them.
 #pragma once
 
-#include "analysis/incidents/facts.h"
+#include "analysis/incidents/candidate.h"
 #include "model/core/explanation.h"
 
 namespace kparse::analysis::incidents {
@@ -46,7 +46,9 @@ inline constexpr SignalType<FailureSample> producer_error_facts{"producer-error-
 
 inline void add_explanation(Candidate& incident, const model::Explanation& explanation) {
   if (!explanation.facts.empty()) incident.summary += incident.shared_facts = ' ' + explanation.facts;
-  if (!explanation.next.empty()) incident.next = explanation.next;
+  // A pattern without a cause only states the facts, unless an error code gives the reason.
+  if (!explanation.cause.empty() && incident.reason == Proof::none) incident.reason = Proof::exclusion;
+  if (!explanation.next.empty() && incident.reason != Proof::none) incident.next = explanation.next;
 }
 
 }  // namespace kparse::analysis::incidents

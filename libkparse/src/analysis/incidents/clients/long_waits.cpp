@@ -70,23 +70,20 @@ class Watcher final : public Tracker {
 Candidate describe(Facts& facts, const RowList<Waits>& rows) {
   const auto all = joined(rows);
   const auto key = static_cast<std::int16_t>(all.subject->number);
-  Candidate incident = about_clients("slow-requests", rows);
+  const bool rebalance = waits_for_members(key);
+  Candidate incident =
+      rebalance ? about_consumers(facts, "slow-requests", rows) : about_clients(facts, "slow-requests", rows);
   incident.ongoing = facts.near_end(all.last.time_ns, one_poll);
   incident.summary = fmt::format("{} of {} to {} waited for up to {}.",
                                  plural(all.requests, name_or_key(key) + " request"), clients_text(incident),
                                  servers_text(facts, incident.servers), duration_text(seconds(all.longest_ns)));
-  incident.culprit = {};
+  incident.culprit = {.group = incident.culprit.group};
   incident.evidence = {{all.longest_ns.at, "The request that waited longest."}};
-  incident.next = "See what these requests wait for: the controller, remote storage or a quota.";
-  incident.doubt = "The protocol allows this wait, so the application may expect it. Check the client's log.";
-  if (waits_for_members(key)) {
-    incident.culprit.group = facts.group_of(*all.subject);
-    incident.summary += " They waited for a rebalance" +
-                        (incident.culprit.group.empty() ? "" : " of group " + incident.culprit.group) + '.';
-    incident.next =
-        "See whether a member was late to join (kparse groups). Otherwise check the coordinator and "
-        "group.initial.rebalance.delay.ms.";
-  }
+  incident.leave_open("The protocol allows this wait, so the application may expect it.");
+  if (!rebalance) return incident;
+  incident.summary += " They are part of a rebalance" +
+                      (incident.culprit.group.empty() ? "" : " of group " + incident.culprit.group) + '.';
+  incident.next = "See when each member joined (kparse groups).";
   return incident;
 }
 

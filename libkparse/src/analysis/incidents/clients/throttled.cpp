@@ -85,7 +85,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     const auto all = joined(rows);
     if (seconds(all.wait_ns) < least_wait_s) continue;
     const Subject& main = *largest(rows, [](const auto* row) { return std::pair(row->bytes, row->wait_ns); }).subject;
-    Candidate incident = about_clients("throttled", rows);
+    Candidate incident = about_clients(facts, "throttled", rows);
+    incident.only_these_topics = false;  // A throttle holds back the whole connection.
     incident.ongoing = facts.near_end(all.last.time_ns, one_poll);
     for (const auto* pause : facts.rows(signals::muted))
       if (pause->subject->client_id == main.client_id && incident.hosts.contains(pause->subject->host) &&
@@ -99,16 +100,16 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
                     plural(all.responses, "response"), names_text(distinct(rows, &Throttles::apis), "API"),
                     duration_text(seconds(all.longest_ns)));
     if (incident.affected.size() > 1)
-      incident.summary += fmt::format(" It moved the most bytes of {} of user {}, which may share one quota.",
+      incident.summary += fmt::format(" It moved the most bytes of {} of user {}.",
                                       plural(incident.affected.size(), "throttled client"), main.name);
     incident.evidence.push_back({all.first, "The first response with a throttle time."});
     if (all.responses > 1) incident.evidence.push_back({all.longest_ns.at, "The longest throttle time."});
     incident.next =
         "Compare the client's rate with its quota. kafka-configs.sh --describe --entity-type users --entity-type "
         "clients shows those for a user with a client id, and each type alone shows the others.";
-    if (seconds(all.wait_ns) < noticeable_wait_s || seconds(all.wait_ns) < all.length() / negligible_divisor)
-      incident.doubt =
-          "It waited so little that it may not have noticed. A longer capture would show whether it gets worse.";
+    incident.reason = Proof::throttle_time;
+    incident.prove_if(seconds(all.wait_ns) >= std::max(noticeable_wait_s, all.length() / negligible_divisor),
+                      Proof::throttle_time, "It was told to wait so little that it may not have noticed.");
     found.push_back(std::move(incident));
   }
 }

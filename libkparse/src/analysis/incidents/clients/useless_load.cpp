@@ -131,12 +131,11 @@ Candidate describe(Facts& facts, const Row<Storm>& row, bool connections) {
   const std::string& host = row.subject->host;
   const std::string id = only(row.clients.items());
   const bool fetches = row.main_api == "Fetch" || row.main_api == "ShareFetch";
-  Candidate incident = candidate("request-storm", row);
+  Candidate incident = candidate(facts, "request-storm", {&row});
   incident.ongoing = facts.near_end(row.last.time_ns, 2 * window_ns);
   incident.culprit = {.address = host, .client_id = id == host ? "" : id};
   incident.hosts = {host};
   incident.tolerable = true;
-  add_affected(incident, row.clients);
   incident.summary = fmt::format("{:.0f} {} a second came from {} for {}, with little useful work{}.", rate_of(row),
                                  connections ? "new connections" : "requests",
                                  client_name(id.empty() ? row.subject->name + '*' : incident.culprit.client_id, host),
@@ -145,17 +144,13 @@ Candidate describe(Facts& facts, const Row<Storm>& row, bool connections) {
                                  : fetches   ? ": most were fetches without records"
                                              : ": most were " + row.main_api);
   incident.evidence = {{row.first, "The storm begins."}};
-  incident.next = connections
-                      ? "Make the application keep its producer or consumer, instead of creating one for each use."
-                  : fetches ? "Raise that consumer's fetch.max.wait.ms, and set fetch.min.bytes to at least 1."
-                            : "Find the loop in that application, and make it send that request less often.";
+  if (fetches && !connections) incident.next = "Check that consumer's fetch.max.wait.ms and fetch.min.bytes.";
   // A window has two seconds, so about half of the connections must be short ones.
   const bool certain =
       connections
           ? rate_of(row) >= certain_connection_rate && static_cast<double>(row.short_connections) >= rate_of(row)
           : row.main_api == "Metadata" || (row.main_api == "Fetch" && rate_of(row) >= certain_fetch_rate);
-  if (!certain)
-    incident.doubt = "The application may be meant to work like this. A capture of a healthy period would settle it.";
+  incident.prove_if(certain, Proof::count, "The application may be meant to work like this.");
   return incident;
 }
 

@@ -102,7 +102,7 @@ void attribute(Facts& facts, std::vector<Candidate>& all) {
     c.culprit = {};
     c.evidence = {{first.last, fmt::format("The proxy injects {}.", first.comment)}};
     c.next = "Check how the client responded: kparse lint marks the findings that are only the faults.";
-    c.doubt.clear();
+    c.proof = c.reason = Proof::exclusion;
   }
 }
 

@@ -76,24 +76,26 @@ std::string requested_text(std::string_view what, const Row<Requests>& row) {
   return fmt::format("{} was requested{}.", what, refused ? ", but the request failed" : "");
 }
 
-/// In a rolling deploy, members leave in good order and others join.
-void add_rebalances(Facts& facts) {
-  std::map<std::string_view, RowList<Occurrences>> leaves;
-  for (const auto* row : facts.rows(signals::leaving)) leaves[row->subject->name].push_back(row);
-  for (const auto& rows :
-       bursts_by(facts.rows(signals::rebalancing), deploy_step, [](const auto& row) { return row.subject; })) {
-    const auto all = joined(rows);
-    std::int64_t last_join_ns = all.first.time_ns;
-    for (const auto* row : rows)
-      if (row->joins > 0) last_join_ns = std::max(last_join_ns, row->last.time_ns);
-    std::uint64_t replaced = 0;
-    for (const auto* row : leaves[all.subject->name])
-      if (row->first.time_ns >= all.first.time_ns && last_join_ns - row->first.time_ns > least_restart)
-        replaced += row->times;
-    if (replaced < least_replaced) continue;
+/// In a rolling deploy, several members leave in good order, and a new one joins after that.
+void add_deploys(Facts& facts) {
+  const auto group = [](const auto& row) { return row.subject->name; };
+  std::map<std::string_view, AnyRows> joins;
+  for (const auto* row : facts.rows(signals::newcomers)) joins[row->subject->name].push_back(row);
+  for (const auto& leaves : bursts_by(facts.rows(signals::leaving), deploy_step, group)) {
+    AnyRow all = joined(leaves);
+    const Period soon = all.period().widened(0, deploy_step);
+    Stamp last_join = all.first;
+    for (const AnyRow* row : joins[all.subject->name])
+      if (row->period().touches(soon)) last_join = row->last;
+    std::set<std::pair<std::string_view, std::string_view>> members;
+    for (const auto* row : leaves)
+      if (last_join.time_ns - row->first.time_ns > least_restart)
+        members.emplace(row->subject->client_id, row->subject->host);
+    if (members.size() < least_replaced) continue;
+    all.last = last_join;
     add(facts, "rolling-deploy", all,
-        fmt::format("{} left group {} in good order, and members joined again.", plural(replaced, "member"),
-                    all.subject->name));
+        fmt::format("{} left group {} in good order, and a new one joined after that.",
+                    plural(members.size(), "member"), all.subject->name));
     facts.operations.back().group = all.subject->name;
   }
 }
@@ -108,16 +110,17 @@ void judge(Facts& facts, std::vector<Candidate>& /*found*/) {
     std::set<std::string> topics;
     for (const auto* row : rows) topics.insert(facts.topic(*row->subject).name);
     topics.erase("");
-    const bool only_requested = rows.size() == 1 && rows.front()->subject->topic == TopicKept();
-    // A client may learn of a new leader long after the election.
-    const bool moved = std::ranges::any_of(rows, [&](const auto* row) { return moves.contains(row); });
-    const std::string partitions = "partitions" + (topics.empty() ? "" : " of " + names_text(topics, "topic"));
-    add(facts, "leader-election", joined(rows),
-        only_requested ? requested_text("A leader election", *rows.front())
-        : moved        ? "Responses named new leaders for " + partitions + '.'
-                       : "Brokers denied leading " + partitions + ", as after an election.");
+    const auto request = std::ranges::find_if(rows, [](const auto* row) { return row->requests > 0; });
+    // Errors alone show no election, and a client may learn of a new leader long after one.
+    if (std::ranges::any_of(rows, [&](const auto* row) { return moves.contains(row); })) {
+      add(facts, "leader-election", joined(rows),
+          fmt::format("Responses named new leaders for partitions{}.",
+                      topics.empty() ? "" : " of " + names_text(topics, "topic")));
+    } else if (request != rows.end()) {
+      add(facts, "leader-election", joined(rows), requested_text("A leader election", **request));
+    }
   }
-  add_rebalances(facts);
+  add_deploys(facts);
 }
 
 }  // namespace

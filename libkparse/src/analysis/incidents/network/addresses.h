@@ -2,7 +2,7 @@
 // These two explain the candidates of other detectors by an advertised address, or add candidates of their own.
 #pragma once
 
-#include "analysis/incidents/facts.h"
+#include "analysis/incidents/candidate.h"
 
 namespace kparse::analysis::incidents {
 

@@ -70,42 +70,16 @@ std::string common_host(const RowList<Timeouts>& rows) {
       ->first;
 }
 
-void explain(Facts& facts, const RowList<Timeouts>& rows, const std::string& host, Candidate& incident) {
-  const Period period = incident.period();
-  const std::string& server = rows.front()->subject->server;
-  const bool only_connects = std::ranges::all_of(rows, &Timeouts::only_syns);
-  const bool no_connects = std::ranges::none_of(rows, &Timeouts::only_syns);
-  const auto life = signs_of_life(facts, host_of(server));
-  incident.next = "Check the routes, firewalls and security groups between them, in both directions.";
-  if (std::ranges::any_of(rows, &Timeouts::receiver_sends)) {
-    incident.summary += " Packets still arrived in the other direction, so both hosts were running.";
-  } else if (only_connects && facts.server(server).broker && life.empty() &&
-             !wrong_addresses::is_wrong(facts, server, period)) {
-    incident.doubt = "Its host may also have failed just before the capture. A capture on that broker would settle it.";
-  } else if (only_connects && cover_half_of(life, period)) {
-    incident.summary += " Only new connections failed, while the host served others.";
-    incident.next = "Check firewalls, and the broker's max.connections, connection rate limits and listen backlog.";
-  } else if (no_connects && !incident.ongoing && incident.hosts.contains(host) &&
-             rows.front()->subject->name == signals::from_client) {
-    incident.next =
-        "Check the links of that host. If the connections had been idle, set connections.max.idle.ms below the idle "
-        "timeout of firewalls and load balancers.";
-  } else if (!cover_half_of(signs_of_life(facts, host), period)) {
-    incident.doubt = "The network may be at fault, or a host may have failed. A capture on both ends would settle it.";
-  }
-}
-
 Candidate describe(Facts& facts, const RowList<Timeouts>& rows, const std::string& host) {
   const auto all = joined(rows);
-  Candidate incident = about_clients("unreachable", rows);
+  Candidate incident = about_clients(facts, "unreachable", rows);
   if (incident.hosts.empty()) {
     incident.hosts = all.client_hosts.items();
     add_affected(incident, all.client_hosts);
   }
-  incident.summary = fmt::format(
-      "The network did not deliver packets between {} and {}: connections were stuck for at least {}, with {}.",
-      names_text(incident.hosts, "host"), servers_text(facts, incident.servers), duration_text(all.length()),
-      plural(all.retransmissions, "retransmission"));
+  incident.summary = fmt::format("Connections between {} and {} were stuck for at least {}: {} got no acknowledgement.",
+                                 names_text(incident.hosts, "host"), servers_text(facts, incident.servers),
+                                 duration_text(all.length()), plural(all.retransmissions, "retransmission"));
   const auto served = std::ranges::find(rows, host, [](const auto* row) { return server_host(*row); });
   if (served != rows.end()) incident.culprit = facts.server((*served)->subject->server);
   // Retransmissions come ever more rarely, so the fault may outlast the last one by as long again.
@@ -124,10 +98,15 @@ Candidate describe(Facts& facts, const RowList<Timeouts>& rows, const std::strin
     incident.evidence.push_back({*back, "Packets arrive again."});
   }
   incident.summary.insert(0, broken_link_text(facts, incident));
-  explain(facts, rows, host, incident);
-  if (incident.doubt.empty() && all.retransmissions < certain_retransmissions)
-    incident.doubt = "A lossy link can also drop a few packets in a row. A longer capture would settle it.";
   incident.tolerable = std::ranges::all_of(rows, &Timeouts::only_syns);
+  const bool receiver_sends = std::ranges::any_of(rows, &Timeouts::receiver_sends);
+  const bool serves_others = cover_half_of(life, incident.period());
+  if (receiver_sends) incident.summary += " Packets still came in the other direction.";
+  if (incident.tolerable && serves_others) incident.summary += " Only new connections failed, and others worked.";
+  const bool running = receiver_sends || serves_others;
+  incident.prove_if(running && all.retransmissions >= certain_retransmissions, Proof::exclusion,
+                    running ? "A lossy link can also drop this many packets in a row."
+                            : "The capture does not show whether the network or a host failed.");
   return incident;
 }
 

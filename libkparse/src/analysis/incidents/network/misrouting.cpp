@@ -83,6 +83,7 @@ void describe(const Facts& facts, const Row<Denials>& denials, bool stated, Cand
   const std::optional<std::int32_t> actual = facts.server(at.server).broker;
   incident.fault = Fault::misrouted;
   incident.tolerable = false;
+  incident.reason = Proof::error_code;
   if (denials.api == "Produce" || denials.api == "Fetch") {
     incident.summary += fmt::format(
         " The leader hint (currentLeader) of those responses names broker {} itself, so the client keeps returning to "
@@ -91,7 +92,7 @@ void describe(const Facts& facts, const Row<Denials>& denials, bool stated, Cand
     incident.next =
         "Correct the leader hints (KIP-951) of that broker or its proxy, and check that advertised.listeners leads to "
         "that broker.";
-    incident.doubt.clear();
+    incident.proof = Proof::contradiction;
     return;
   }
   const bool other = actual && *actual != at.number;
@@ -105,9 +106,8 @@ void describe(const Facts& facts, const Row<Denials>& denials, bool stated, Cand
       "Check that the advertised.listeners of broker {} are its own, and that no load balancer, port forward or DNS "
       "entry leads them to another broker.",
       at.number);
-  incident.doubt = stated ? ""
-                          : "The client may also be using an old connection, or the broker may not have taken over. "
-                            "Check the logs of both.";
+  incident.prove_if(stated, Proof::error_code,
+                    "The capture does not rule out an old connection, or a broker that has yet to take over.");
 }
 
 }  // namespace
@@ -132,7 +132,7 @@ void explain(Facts& facts, std::vector<Candidate>& all) {
       return c.errors.contains(main.error) && c.servers.contains(main.subject->server) &&
              c.period().touches(main.period());
     });
-    Candidate own = about_clients("requests-refused", rows);
+    Candidate own = about_clients(facts, "requests-refused", rows);
     if (known != all.end()) {
       known->affected.insert(known->affected.end(), own.affected.begin(), own.affected.end());
       if (known->fault != Fault::misrouted) describe(facts, main, stated, *known);

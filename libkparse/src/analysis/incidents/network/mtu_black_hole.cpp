@@ -73,27 +73,25 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
   const auto is_kafka = [&](const auto& row) { return facts.counts_as_kafka(row.subject->server); };
   for (const auto* row : facts.suspects(signals::black_hole, is_kafka)) {
     const Subject& path = *row->subject;
-    Candidate incident = candidate("mtu-black-hole", *row);
+    Candidate incident = candidate(facts, "mtu-black-hole", {row});
     incident.culprit.address = path.host;
     incident.servers = {path.server};
     incident.hosts = {path.host};
     const std::string server = facts.name_of(facts.server(path.server), false);
     const bool from_client = path.name == signals::from_client;
     incident.summary = fmt::format(
-        "The network from {} to {} dropped large segments and delivered small ones: {} stalled.",
+        "From {} to {}, small segments were acknowledged and large segments were not: {} stalled.",
         from_client ? path.host : server, from_client ? server : path.host, plural(row->connections, "connection"));
     incident.evidence.push_back(
         {row->stuck_bytes.at, fmt::format("{} bytes that get no acknowledgement.",
                                           human_count(static_cast<std::uint64_t>(row->stuck_bytes)))});
-    add_affected(incident, row->clients);
-    incident.next =
-        "Compare the MTU of both hosts with that of the tunnels and links between them, and check that firewalls let "
-        "ICMP through.";
-    if (row->certain == 0) {
-      incident.doubt =
-          "The receiver may have become unreachable just as the first large segment was sent. A capture with the "
-          "client's next connection would settle it.";
-    }
+    incident.prove_if(row->certain > 0, Proof::exclusion,
+                      "The receiver may have become unreachable just as the first large segment was sent.");
+    incident.reason = incident.proof;
+    if (incident.high_confidence())
+      incident.next =
+          "Compare the MTU of both hosts with that of the tunnels and links between them, and check that firewalls "
+          "let ICMP through.";
     found.push_back(std::move(incident));
   }
 }

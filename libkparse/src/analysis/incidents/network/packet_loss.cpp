@@ -152,7 +152,7 @@ Suspect examine(Facts& facts, const std::string& host, const Period& period, dou
 }
 
 Candidate describe(Facts& facts, const Suspect& suspect, const Row<LostSegments>& all, const Rate& rate) {
-  Candidate incident = candidate("packet-loss", all);
+  Candidate incident = candidate(facts, "packet-loss", suspect.losses);
   incident.ongoing = facts.near_end(all.last.time_ns, same_moment);
   incident.hosts = {suspect.host};
   incident.culprit = facts.on_host(suspect.host);
@@ -172,20 +172,14 @@ Candidate describe(Facts& facts, const Suspect& suspect, const Row<LostSegments>
   if (all.longest_ns.at != all.first)
     incident.evidence.push_back({all.longest_ns.at, fmt::format("The longest wait for a retransmission, {}.",
                                                                 duration_text(seconds(all.longest_ns)))});
-  add_affected(incident, all.clients);
-  incident.next = fmt::format(
-      "Check the link of {}: interface errors and drops, its switch port, firewall and traffic shaping.", suspect.host);
   // A capture on the lossy host has nothing else, but then all of its peers lose packets alike.
   const bool all_its_peers = suspect.peers.size() >= least_witnesses && suspect.elsewhere.segments == 0;
-  if (suspect.own.share() < rate.share() / clean_factor || !(suspect.peers_are_clean() || all_its_peers)) {
-    incident.doubt =
-        "Either end, or the path between them, may be at fault. A capture with both hosts' other connections would "
-        "settle it.";
-  } else if (rate.share() < certain_rate) {
-    incident.doubt = "So little loss may be normal for this network. A capture of a healthy period would settle it.";
-  } else if (all.lost < many_losses) {
-    incident.doubt = "So few segments may have been lost by chance. A longer capture would settle it.";
-  }
+  const bool located =
+      suspect.own.share() >= rate.share() / clean_factor && (suspect.peers_are_clean() || all_its_peers);
+  incident.prove_if(located && rate.share() >= certain_rate && all.lost >= many_losses, Proof::exclusion,
+                    located ? "So little loss may be chance, or normal for this network."
+                            : "Either end, or the path between them, may be at fault.");
+  if (located) incident.next = fmt::format("Check the link of {} for errors and drops.", suspect.host);
   return incident;
 }
 
@@ -199,6 +193,9 @@ void add(std::vector<Candidate>& found, Candidate incident) {
   same->start_ns = std::min(same->start_ns, incident.start_ns);
   same->end_ns = std::max(same->end_ns, incident.end_ns);
   same->ongoing = same->ongoing || incident.ongoing;
+  same->client_ids.merge(incident.client_ids);
+  same->affected.insert(same->affected.end(), incident.affected.begin(), incident.affected.end());
+  same->more_affected = same->more_affected || incident.more_affected;
 }
 
 void judge(Facts& facts, std::vector<Candidate>& found) {

@@ -58,10 +58,11 @@ RowList<AckTimes> quick_times(Facts& facts, const Row<AckTimes>& slow) {
   return facts.rows(signals::quick_acks, [&](const auto& row) { return row.subject->host == slow.subject->host; });
 }
 
-Candidate describe(Facts& facts, const RowList<AckTimes>& rows, const std::string& host) {
+/// `located`: other connections show that it is not the link of the host at the other end.
+Candidate describe(Facts& facts, const RowList<AckTimes>& rows, const std::string& host, bool located) {
   const auto all = joined(rows);
   const std::optional<double> usual = baseline_s(quick_times(facts, all));
-  Candidate incident = candidate("slow-network", all);
+  Candidate incident = candidate(facts, "slow-network", rows);
   incident.ongoing = facts.near_end(all.last.time_ns, 2 * gauge_window);
   incident.hosts = {host};
   incident.culprit = facts.on_host(host);
@@ -69,21 +70,18 @@ Candidate describe(Facts& facts, const RowList<AckTimes>& rows, const std::strin
   const std::string client = only(all.clients.items());
   if (is_client) incident.culprit = {.address = host, .client_id = client == host ? "" : client};
   incident.summary = fmt::format(
-      "The network path of {} was slow: TCP acknowledgements took {} on average{}.",
+      "On the connections of {}, TCP acknowledgements took {} on average{}.",
       is_client ? client_name(incident.culprit.client_id, host) : facts.name_of(incident.culprit, false),
       duration_text(all.mean_s()), usual ? fmt::format(", and {} at other times", duration_text(*usual)) : "");
   incident.evidence = {
       {all.first, "Acknowledgements become slow."},
       {all.longest_ns.at, fmt::format("The slowest one, after {}.", duration_text(seconds(all.longest_ns)))}};
-  add_affected(incident, all.clients);
-  incident.next = fmt::format("Look for a full link, traffic shaping or a longer route on the way to {}.", host);
-  if (!usual && all.mean_s() < longest_route_s) {
-    incident.doubt =
-        "It was never faster, so the host may just be far away. A capture of a healthy period would settle it.";
-  } else if (all.mean_s() < delayed_ack_s) {
-    incident.doubt =
-        "Some systems delay acknowledgements by up to 200 ms on purpose. A ping at such a time would settle it.";
-  }
+  incident.next = fmt::format("Measure the round trip to {} with ping, from several hosts.", host);
+  const bool unusual = all.mean_s() >= (usual ? delayed_ack_s : longest_route_s);
+  incident.prove_if(
+      unusual && located, Proof::exclusion,
+      unusual ? "The link of either end may be at fault."
+              : "The capture does not rule out a long distance, or acknowledgements that are delayed on purpose.");
   return incident;
 }
 
@@ -106,15 +104,12 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
       return row.subject->host != all.peer && row.period().overlap(all.period()) > all.length() / 2;
     });
     if (quick.empty() && all.peer != AckTimes::several && distinct(rows, &Subject::host).size() > 1) {
-      found.push_back(describe(facts, rows, all.peer));
+      found.push_back(describe(facts, rows, all.peer, true));
       continue;
     }
-    for (const auto& own : bursts_by(rows, short_lull, [](const auto& row) { return row.subject; })) {
-      Candidate& incident = found.emplace_back(describe(facts, own, own.front()->subject->host));
-      if (quick.empty() && all.peer != AckTimes::several && incident.doubt.empty())
-        incident.doubt =
-            "The link of either end may be at fault. A capture with their other connections would settle it.";
-    }
+    const bool located = !quick.empty() || all.peer == AckTimes::several;
+    for (const auto& own : bursts_by(rows, short_lull, [](const auto& row) { return row.subject; }))
+      found.push_back(describe(facts, own, own.front()->subject->host, located));
   }
 }
 

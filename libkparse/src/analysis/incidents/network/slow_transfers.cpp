@@ -14,31 +14,22 @@ constexpr int recurring_divisor = 3;   ///< and fill a third of the time.
 
 struct Explanation {
   Bottleneck bottleneck;
-  std::string_view reason, next, doubt;
+  std::string_view seen;
+  std::string_view next = {};  ///< Only if the packets prove the reason.
 };
 
 /// A client that does not read is missing, because the measures of lag judge it.
 constexpr Explanation explanations[] = {
     {Bottleneck::client_window, "the client's TCP window limited the responses",
      "Raise the client's receive.buffer.bytes, and check that its host allows large buffers and window scaling "
-     "(net.core.rmem_max and net.ipv4.tcp_window_scaling on Linux).",
-     ""},
+     "(net.core.rmem_max and net.ipv4.tcp_window_scaling on Linux)."},
     {Bottleneck::broker_window, "the broker's TCP window limited the requests",
      "Raise the broker's socket.receive.buffer.bytes, and check that its host allows large buffers and window scaling "
-     "(net.core.rmem_max and net.ipv4.tcp_window_scaling on Linux).",
-     ""},
-    {Bottleneck::client_paused, "the client paused in the middle of sending",
-     "Look at the client's CPU load and garbage collection, and at whatever blocks its network thread.",
-     "Away from the client, a lost packet can look like a pause. A capture on the client would settle it."},
-    {Bottleneck::loss, "TCP had to recover lost segments",
-     "Check the links between them for errors, drops and traffic shaping.",
-     "Either end, or the path between them, may be at fault. A capture on both ends would settle it."},
-    {Bottleneck::way, "of round trips and retransmissions", "Check the network path for delay and packet loss.",
-     "A frozen host also acknowledges late. A capture on the broker would settle it."},
-    {Bottleneck::transfer, "the messages were transferred slowly",
-     "Check the bandwidth between them, and the socket buffers of both ends.",
-     "The link, a TCP window or the sender may be the limit. A capture on the sender, from the start of the "
-     "connection, would settle it."},
+     "(net.core.rmem_max and net.ipv4.tcp_window_scaling on Linux)."},
+    {Bottleneck::client_paused, "the requests arrived with long pauses"},
+    {Bottleneck::loss, "TCP had to recover lost segments"},
+    {Bottleneck::way, "most of that time went in round trips and retransmissions"},
+    {Bottleneck::transfer, "most of that time went in the transfer of the messages"},
 };
 
 bool is_harmful(const Row<SlowExchanges>& all) {
@@ -50,16 +41,15 @@ bool is_harmful(const Row<SlowExchanges>& all) {
 Candidate describe(Facts& facts, const RowList<SlowExchanges>& rows, const Explanation& why) {
   const auto all = joined(rows);
   const auto& worst = largest(rows, &SlowExchanges::longest_ns);
-  Candidate incident = about_clients("slow-requests", rows);
+  Candidate incident = about_clients(facts, "slow-requests", rows);
   incident.fault = Fault::long_waits;
   incident.ongoing = facts.near_end(all.last.time_ns, one_poll);
   incident.tolerable = all.longest_ns < usual_retry;
   incident.summary =
-      fmt::format("{} of {} to {} took up to {}, because {}.", plural(all.requests, "request"), clients_text(incident),
-                  servers_text(facts, incident.servers), duration_text(seconds(all.longest_ns)), why.reason);
+      fmt::format("{} of {} to {} took up to {}: {}.", plural(all.requests, "request"), clients_text(incident),
+                  servers_text(facts, incident.servers), duration_text(seconds(all.longest_ns)), why.seen);
   if (why.bottleneck == Bottleneck::broker_window) incident.culprit = facts.server(worst.subject->server);
-  if (why.bottleneck == Bottleneck::loss || why.bottleneck == Bottleneck::way || why.bottleneck == Bottleneck::transfer)
-    incident.culprit = {};
+  if (why.next.empty()) incident.culprit = {};
   incident.evidence.push_back({worst.longest_ns.at, fmt::format("The slowest {}.", worst.split)});
   incident.next = why.next;
   // A follower takes its buffer size from the broker's configuration.
@@ -67,7 +57,9 @@ Candidate describe(Facts& facts, const RowList<SlowExchanges>& rows, const Expla
       facts.client_has(signals::following.name, *worst.subject, worst.period().widened(short_lull, short_lull)))
     incident.next =
         "Raise replica.socket.receive.buffer.bytes on the follower, and check its host's limit for buffers.";
-  incident.doubt = why.doubt;
+  incident.prove_if(!why.next.empty(), Proof::exclusion,
+                    "The capture does not show whether the sender, the path or the receiver was the limit.");
+  incident.reason = incident.proof;
   return incident;
 }
 

@@ -48,23 +48,19 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
       return other.subject->host == path.host && other.subject->server == path.server;
     };
     if (any_touches(facts.rows(signals::black_hole, same_path), row->period())) continue;
-    Candidate incident = candidate("packet-loss", *row);
+    Candidate incident = candidate(facts, "packet-loss", {row});
     incident.culprit.address = path.host;
     incident.servers = {path.server};
     incident.hosts = {path.host};
     const std::string server = facts.name_of(facts.server(path.server), false);
     const bool from_client = path.name == signals::from_client;
-    incident.summary = fmt::format("The network from {} to {} lost packets, and no retransmission arrived: {} stalled.",
+    incident.summary = fmt::format("From {} to {}, bytes were missing and no retransmission arrived: {} stalled.",
                                    from_client ? path.host : server, from_client ? server : path.host,
                                    plural(row->connections, "connection"));
     incident.evidence.push_back(
         {row->stuck_bytes.at, fmt::format("It follows {} missing bytes, and the acknowledgements stay before them.",
                                           human_count(static_cast<std::uint64_t>(row->stuck_bytes)))});
-    add_affected(incident, row->clients);
-    incident.next = row->stuck_bytes >= model::Flow::large
-                        ? "Check the MTU of the path between them, and its firewalls and links for drops."
-                        : "Check the firewalls and links between them for drops.";
-    incident.doubt = "The sender may also have failed just after a loss. A capture on the sender would settle it.";
+    incident.leave_open("The capture does not show whether the sender still retransmitted them.");
     found.push_back(std::move(incident));
   }
 }

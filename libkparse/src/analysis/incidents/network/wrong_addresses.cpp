@@ -141,14 +141,13 @@ Candidate describe(const Facts& facts, const Case& bad, std::size_t others, bool
   const Row<Given>& source = *bad.source;
   const auto all = joined(bad.tries);
   const bool untried = all.reach == Reach::untried;
-  Candidate incident = about_clients("unreachable", bad.tries);
+  Candidate incident = about_clients(facts, "unreachable", bad.tries);
   incident.fault = Fault::wrong_address;
   incident.ongoing = source.fault != AddressFault::other_listed &&
                      facts.near_end(all.last.time_ns, all.reach == Reach::unanswered ? connect_timeout : short_lull);
   incident.summary = fmt::format("{}, which {} did not reach: {}.{}", source_text(source), clients_text(incident),
                                  model::text_of(all.reach), fault_text(source));
-  if (certain && source.fault == AddressFault::unknown)
-    incident.summary += " The broker was running at another address.";
+  if (certain && source.fault == AddressFault::unknown) incident.summary += " The broker responded at another address.";
   if (untried) incident.summary += " The client kept asking for the address, and did no work.";
   if (others > 0) incident.summary += fmt::format(" The same holds for {}.", plural(others, "other broker"));
   incident.servers = all.addresses.items();
@@ -162,23 +161,17 @@ Candidate describe(const Facts& facts, const Case& bad, std::size_t others, bool
   incident.evidence = {
       {source.first, "The response with that address."},
       untried ? Evidence{all.last, "The client still asks."} : Evidence{all.first, "The first attempt to connect."}};
-  incident.next = fmt::format(
-      "Set the broker's advertised.listeners to a host and port that the client can {}reach. The client did reach {}.",
-      numeric || !untried ? "" : "resolve and ", source.subject->server);
+  incident.prove_if(certain && all.work != Tries::may_be_tool, Proof::contradiction,
+                    all.work == Tries::may_be_tool ? "A tool that watches the topic's metadata looks the same."
+                    : untried                      ? "A capture filter may hide the attempts to connect."
+                                                   : "The capture does not show whether the broker was running.");
+  incident.reason = incident.proof;
+  incident.next =
+      fmt::format("Check that the client can {}reach that address from advertised.listeners. It did reach {}.",
+                  numeric || !untried ? "" : "resolve and ", source.subject->server);
   if (source.fault == AddressFault::other_listed)
     incident.next =
-        "Make the proxy rewrite nodeEndpoints as it does Metadata (KIP-951), or put its address in "
-        "advertised.listeners.";
-  if (all.work == Tries::may_be_tool) {
-    incident.doubt = "A tool that watches the topic's metadata looks the same. The client's log would settle it.";
-  } else if (!certain) {
-    incident.doubt =
-        untried
-            ? fmt::format(
-                  "{} leaves no connection, but a capture filter may also hide one. The client's log would settle it.",
-                  numeric ? "A missing route" : "A missing route or a name that does not resolve")
-            : "The broker may also be down. A capture on that broker would settle it.";
-  }
+        "Make nodeEndpoints (KIP-951) agree with Metadata: a proxy must rewrite both, or be in advertised.listeners.";
   incident.causes_others = certain || all.work == Tries::stuck;
   return incident;
 }

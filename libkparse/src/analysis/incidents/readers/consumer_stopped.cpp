@@ -247,7 +247,7 @@ bool is_unexplained(Facts& facts, Stop& stop, const std::string& group) {
   for (const auto* row : facts.rows(signals::rebalancing)) {
     if (group.empty() || row->subject->name != group) continue;
     // A dead member takes no part in a rebalance, even if one begins at once.
-    const bool takes_part = row->members.may_contain(id_or_host(*gap.subject));
+    const bool takes_part = row->clients.may_contain(id_or_host(*gap.subject));
     if (row->period().touches(beginning) && (takes_part || alive)) return false;
     if (row->last.time_ns > beginning.to && row->last.time_ns < gap.last.time_ns && (!alive || takes_part)) {
       gap.last = row->last;
@@ -292,15 +292,15 @@ bool had_work(Facts& facts, const Stop& stop, bool member) {
 Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
   const Subject& who = *stop.gap.subject;
   const Period period = stop.gap.period();
-  Candidate incident = candidate("consumer-stopped", stop.gap);
-  incident.culprit = {.address = who.host, .client_id = who.client_id, .group = group};
-  incident.hosts = {who.host};
+  Candidate incident = about_clients(facts, "consumer-stopped", {&stop.gap});
+  incident.culprit.group = group;
+  if (!group.empty()) incident.groups = {group};
+  incident.servers.clear();
   for (const auto* row : stop.consumer->fetches)
     if (row->period().touches(instant(period.from).widened(longest_interval, 0)))
       incident.servers.insert(row->subject->server);
   for (const auto* row : stop.consumer->beats)
     if (row->period().touches(period.widened(member_time, 0))) incident.coordinators.insert(row->subject->server);
-  incident.affected = {id_or_host(who)};
   // While it is joining again, its heartbeats say nothing about why it stopped.
   const Period before_rejoin{period.from, stop.rejoin ? stop.rejoin->time_ns : period.to};
   const bool rejoins_soon = stop.rejoin && before_rejoin.length() < least_live_stop_s;
@@ -311,24 +311,18 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
   incident.waited = rejoins_soon || cover_half_of(waits, period);
   const bool member = any_touches(stop.consumer->beats, instant(period.from).widened(member_time, 0));
   incident.summary = fmt::format(
-      "{}{} {} for {}.",
-      who.client_id.empty() ? "A consumer at " + who.host : "Consumer " + client_name(who.client_id, who.host),
-      group.empty() ? "" : " of group " + group,
-      stop.fetches_go_on ? "kept fetching records, but its committed offsets did not advance" : "fetched nothing",
+      "{} {} for {}.", who.client_id.empty() ? "A consumer at " + who.host : "Consumer " + members_text(incident),
+      stop.fetches_go_on ? "kept fetching records, but its committed offsets did not advance"
+                         : "fetched nothing from " + servers_text(facts, incident.servers),
       duration_text(period.length()));
   if (rejoins_soon) {
     incident.summary += " For most of that time it was joining its group again.";
-    incident.next = "See why the group rebalanced, and which member it waited for (kparse groups).";
   } else if (facts.client_has(leaving.name, who, period)) {
-    incident.summary += " It left its group meanwhile, as a consumer does after a late poll.";
-    incident.next = "Look in that application's log for what kept it from polling within max.poll.interval.ms.";
+    incident.summary += " It left its group meanwhile.";
   } else if (alive) {
-    incident.summary += " Its heartbeats continued, so it is paused or its application is stuck.";
-    incident.next = "Take a thread dump of that application, and look for calls of pause().";
-  } else {
-    if (member)
-      incident.summary += " Its heartbeats stopped too, and it did not leave the group: it died, froze or was cut off.";
-    incident.next = "Check whether that process was running: a crash, the kernel's OOM killer, an eviction.";
+    incident.summary += " Its heartbeats continued.";
+  } else if (member) {
+    incident.summary += " Its heartbeats stopped too, and no LeaveGroup was seen.";
   }
   if (const timeline::PartitionLag* const lag = facts.worst_lag(period, [&](const timeline::PartitionLag& l) {
         return model::name_in_label(l.group) == group && l.client_id == who.client_id;
@@ -341,23 +335,12 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
   const char* const resumption = stop.fetches_go_on ? "Its committed offsets advance again." : "It fetches again.";
   if (!stop.gap.open)
     incident.evidence.push_back({stop.gap.last, stop.taken_over ? "Its group completes a rebalance." : resumption});
-  if (stop.consumer->is_estimated()) {
-    incident.summary += " Its connections stayed open.";
-    incident.next = "Take a thread dump of that application, and look for calls of pause().";
-  }
-  if (lacks_traffic(facts, who, period)) {
-    incident.doubt = "The capture lacks bytes of its connections in that time. Capture again without dropped packets.";
-  } else if (stop.consumer->is_estimated()) {
-    incident.doubt = "It may have been paused, or lost its partitions in a rebalance. A key log would settle it.";
-  } else if (rejoins_soon) {
-    incident.doubt = "It may have restarted, or lost its coordinator. Check the client's log.";
-  } else if (stop.repeats) {
-    incident.doubt = "It pauses for much of the capture, as a batch job would. A longer capture would settle it.";
-  } else if (!member || !facts.complete(fetching.name)) {
-    incident.doubt =
-        "The capture does not have its heartbeats from that time, so it may have left, or got other partitions in a "
-        "rebalance. A capture on the consumer's host would settle it.";
-  }
+  const bool complete = !lacks_traffic(facts, who, period) && facts.complete(fetching.name);
+  const bool kept_partitions = member && !rejoins_soon && !stop.consumer->is_estimated();
+  incident.prove_if(complete && kept_partitions && !stop.repeats, Proof::exclusion,
+                    !complete         ? "The capture lacks some of its traffic in that time."
+                    : kept_partitions ? "It pauses for much of the capture, which may be how it works."
+                                      : "The capture does not show that it kept its partitions.");
   return incident;
 }
 

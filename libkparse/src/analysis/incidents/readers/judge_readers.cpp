@@ -25,32 +25,25 @@ std::uint64_t records(double n) { return static_cast<std::uint64_t>(std::clamp(n
 std::uint64_t records(std::int64_t n) { return records(static_cast<double>(n)); }
 
 Candidate begin(Facts& facts, const AnyRows& rows, std::string_view cause, std::int32_t follower) {
-  Candidate incident = about_clients(cause, rows);
-  const auto& any = *rows.front();
-  incident.culprit.group = any.subject->name.empty() ? facts.group_of(*any.subject) : any.subject->name;
-  incident.summary = fmt::format("{} {}{}", incident.affected.size() == 1 ? "Consumer" : "The", clients_text(incident),
-                                 incident.culprit.group.empty() ? "" : " of group " + incident.culprit.group);
-  for (const auto* row : rows)
-    if (row->subject->topic != TopicKept()) incident.topics.insert(facts.topic(*row->subject).shown());
-  incident.next = "Find what the application spends its time on for each record, or add consumers.";
+  Candidate incident = about_consumers(facts, cause, rows);
+  incident.summary = (incident.affected.size() == 1 ? "Consumer " : "The ") + members_text(incident);
   if (follower < 0) return incident;
-  incident.next = "Look at that broker's disk and network, and at replication quotas.";
+  incident.next = "See that broker's log and metrics for this time.";
   incident.cause = "slow-replication";
-  incident.culprit = facts.broker(follower, any.subject->host);
+  incident.culprit = facts.broker(follower, rows.front()->subject->host);
   incident.summary = facts.name_of(incident.culprit, true) + ", as a follower,";
   return incident;
 }
 
 std::int32_t follower_of(const Reader& reader) { return reader.state.who.broker.value_or(-1); }
 
-void add_doubt_of_growth(const Facts& facts, const Reader& reader, Candidate& incident) {
+bool outlasts_burst(const Facts& facts, const Reader& reader, const Candidate& incident) {
   const Period period = incident.period();
   const bool recovered_before =
       std::ranges::any_of(reader.catching_up, [&](const auto* row) { return row->last.time_ns < period.from; });
   const double burst =
       std::clamp(burst_share * facts.captured_around(period.from).length(), shortest_burst_s, longest_burst_s);
-  if (period.length() < (incident.ongoing && !recovered_before ? burst : longest_burst_with_recovery_s))
-    incident.doubt = "It may be working off a burst of records. A longer capture would settle it.";
+  return period.length() >= (incident.ongoing && !recovered_before ? burst : longest_burst_with_recovery_s);
 }
 
 /// A slow consumer works through one partition after the other. It advances, and is behind there too.
@@ -86,30 +79,21 @@ Candidate describe_setback(Facts& facts, const Reader& reader, const RowList<Lag
   incident.evidence = {{worst.first, "The lag begins to grow."}, {worst.last, "The lag is highest."}};
   if (!still) {
     incident.summary += fmt::format(" fell behind: {}. It was highest on {}.", growth, partition);
-    add_doubt_of_growth(facts, reader, incident);
-    if (all_are(rows, LagChange::pausing))
-      incident.doubt = "Only its ever longer pauses between fetches show it. Capture its commits too.";
+    // A trend is that of all the reader's partitions, and its episode names only the worst.
+    incident.only_these_topics = false;
+    const bool measured = !all_are(rows, LagChange::pausing);
+    incident.prove_if(measured && outlasts_burst(facts, reader, incident), Proof::count,
+                      measured ? "It did not last long enough to rule out a burst of records."
+                               : "Only its ever longer pauses between fetches show it.");
   } else {
     incident.summary += fmt::format(
         " {} {}{}: {}.", all_are(stills, LagChange::left) ? "left, and nobody took over" : "did not advance on",
         partition, stills.size() > 1 ? " and " + plural(stills.size() - 1, "other partition") : "", growth);
-    if (follower_of(reader) >= 0) {
-      incident.summary += " It kept fetching and was sent nothing there, so it is out of sync.";
-      incident.doubt =
-          "A reassignment under a quota looks the same. kafka-reassign-partitions.sh --list would settle it.";
-    } else {
-      incident.next =
-          "Look in that application's log for a record that keeps failing, and in a thread dump for calls of pause().";
-      incident.doubt =
-          facts.client_has(signals::receiving.name, *worst.subject, period)
-              ? "It may have been stopped on purpose, be busy with other partitions, or wait for a transaction or for "
-                "replication. Check the client's log."
-              : "It was not seen to get any records, but it may have been stopped on purpose, or be held back by a "
-                "broker that the capture lacks. Check the client's log.";
-    }
+    if (follower_of(reader) >= 0) incident.summary += " It kept fetching, and was sent nothing there.";
+    incident.leave_open("The capture does not show whether it was paused, busy elsewhere or held back.");
   }
   if (covered(reader.not_reading, period) >= explaining_share * period.length())
-    incident.summary += " It advertised zero TCP windows, so it reads its sockets too slowly.";
+    incident.summary += " It advertised zero TCP windows.";
   return incident;
 }
 
@@ -126,9 +110,7 @@ Candidate describe_waits(Facts& facts, const RowList<LateRead>& waits) {
                   duration_text(seconds(waits.front()->wait_ns)), duration_text(seconds(waits.back()->wait_ns)));
   incident.evidence = {{waits.front()->wait_ns.at, "The first late records."},
                        {waits.back()->wait_ns.at, "The latest ones."}};
-  incident.doubt = waits.back()->subject->name.empty()
-                       ? "Each fetch still reaches the log's end. A longer capture, with its commits, would settle it."
-                       : "Only the timestamps show it. kafka-share-groups.sh --describe --group GROUP would settle it.";
+  incident.leave_open("Only the records' waits show it, and no offsets.");
   return incident;
 }
 
@@ -162,6 +144,7 @@ Candidate describe_distance(Facts& facts, const Reader& reader) {
   const auto& worst = largest(reader.backlogs, &FinalBacklog::overdue);
   Candidate incident = begin(facts, reader.backlogs, "consumer-lag", follower_of(reader));
   incident.fault = Fault::old_lag;
+  incident.only_these_topics = false;
   incident.ongoing = true;
   incident.culprit.topic = facts.topic(*worst.subject).shown();
   incident.summary +=
@@ -169,9 +152,10 @@ Candidate describe_distance(Facts& facts, const Reader& reader) {
                   reader.state.trend == "gaining" ? "catching up only slowly" : "not catching up");
   incident.evidence = {{worst.first, lag_sentence(saturated_difference(worst.overdue, worst.change))},
                        {worst.last, lag_sentence(worst.overdue)}};
-  incident.next += fmt::format(" If this delay is intended, raise --max-lag (now {}).", limit_text(facts.max_lag_ns()));
-  if (!reader.dated || incident.period().length() < least_length_for_trends_s)
-    incident.doubt = "Timestamps do not confirm this time, or only briefly. A longer capture would settle it.";
+  incident.next =
+      fmt::format("See its log. If this delay is intended, raise --max-lag (now {}).", limit_text(facts.max_lag_ns()));
+  incident.prove_if(reader.dated && incident.period().length() >= least_length_for_trends_s, Proof::count,
+                    "Timestamps do not confirm this time, or only briefly.");
   return incident;
 }
 
@@ -179,22 +163,21 @@ Candidate describe_windows(Facts& facts, const Row<ZeroWindows>& row) {
   Candidate incident = begin(facts, {&row}, "consumer-lag", -1);
   incident.ongoing = facts.near_end(row.last.time_ns, not_reading.join_ns);
   incident.summary +=
-      fmt::format(" read its sockets too slowly: its Fetch responses waited {} for a zero TCP window to open.",
+      fmt::format(" kept its TCP window closed: its Fetch responses waited {} for a zero window to open.",
                   plural(row.times, "time"));
   incident.evidence = {{row.first, "The first zero window ends."}};
-  incident.next = "Find what keeps that application from reading: slow processing, a lack of CPU, or pauses.";
-  incident.doubt = "Its lag was not seen to grow steadily. A longer capture, with its commits, would settle it.";
+  incident.leave_open("Its lag was not seen to grow steadily.");
   return incident;
 }
 
 Candidate describe_returns(Facts& facts, const RowList<Rereading>& rows) {
   const auto& worst = largest(rows, &Rereading::times);
-  Candidate incident = about_clients("consumer-stopped", rows);
+  Candidate incident = about_consumers(facts, "consumer-stopped", rows);
   incident.fault = Fault::repeats;
+  incident.only_these_topics = false;  // A consumer that is stuck on one record may process no others.
   const std::int64_t interval_ns = (worst.last.time_ns - worst.first.time_ns) /
                                    static_cast<std::int64_t>(std::min<std::uint64_t>(worst.times, INT32_MAX) / 2);
   incident.ongoing = facts.near_end(incident.end_ns, std::max(interval_ns, one_poll));
-  incident.culprit.group = facts.group_of(*worst.subject);
   incident.culprit.topic = facts.topic(*worst.subject).shown();
   std::set<std::string> places;
   for (const auto* row : rows)
@@ -202,79 +185,77 @@ Candidate describe_returns(Facts& facts, const RowList<Rereading>& rows) {
       places.insert(
           fmt::format("offset {} of {}-{}", row->offset, facts.topic(*row->subject).shown(), row->subject->number));
   if (places.size() == 1) incident.culprit.partition = worst.subject->number;
-  incident.detail = fmt::format("It went back {1} to {0}, although it had been sent the records there.",
-                                names_text(places, "partition"), plural(worst.times, "time"));
-  incident.summary =
-      fmt::format("Consumer {}{} made no progress. {}", clients_text(incident),
-                  incident.culprit.group.empty() ? "" : " of group " + incident.culprit.group, incident.detail);
-  incident.evidence = {{worst.first, "It gets those records again."}, {worst.last, "The last time."}};
-  incident.next = fmt::format(
-      "Look in its log for a record at or soon after that offset on which it fails "
-      "(kparse records --topic {} -p {} --offset {}- -c 10).",
-      incident.culprit.topic, worst.subject->number, worst.offset);
+  const std::string where = names_text(places, "partition"), times = plural(worst.times, "time");
+  const std::string seen =
+      worst.from_session
+          ? fmt::format("was sent the records at {} again {}, from the offset in its fetch session", where, times)
+          : fmt::format("went back {} to {}, although it had been sent the records there", times, where);
+  incident.detail = fmt::format("It {}.", seen);
+  incident.summary = fmt::format("Consumer {} {}.", members_text(incident), seen);
   if (facts.client_has(signals::leaving.name, *worst.subject, worst.period()))
-    incident.next =
-        "It left its group meanwhile, as after a late poll. Compare the time for which it processes records with "
-        "max.poll.interval.ms. " +
-        incident.next;
-  if (worst.from_session) {
-    incident.detail = fmt::format(
-        "It was sent the records at {} again {}. Its requests did not name that partition, so the broker used the "
-        "offset that is left over in the fetch session.",
-        names_text(places, "partition"), plural(worst.times, "time"));
-    incident.summary = fmt::format("{} made no progress. {}", begin(facts, rows, "", -1).summary, incident.detail);
-    incident.next = incident.next +
-                    " A client that seeks back looks like this, and so does one that no longer wants a partition but "
-                    "does not list it in forgottenTopicsData.";
-  }
-  if (!incident.ongoing && incident.period().length() < longest_retries_s)
-    incident.doubt = "It stopped going back, as after an error handler's retries. Check the client's log.";
-  if (incident.culprit.group.empty())
-    incident.doubt = "It was seen in no group, so it may read these records again on purpose. Check the client's log.";
+    incident.summary += " It left its group meanwhile.";
+  incident.evidence = {{worst.first, "It gets those records again."}, {worst.last, "The last time."}};
+  incident.next =
+      fmt::format("See its log, and the records there (kparse records --topic {} -p {} --offset {}- -c 10).",
+                  incident.culprit.topic, worst.subject->number, worst.offset);
+  if (worst.from_session)
+    incident.next += " If it no longer wants that partition, it must list it in forgottenTopicsData.";
+  const bool lasts = incident.ongoing || incident.period().length() >= longest_retries_s;
+  incident.prove_if(lasts && !incident.groups.empty(), Proof::count,
+                    lasts ? "It was seen in no group, so it may read these records again on purpose."
+                          : "It stopped going back, so these may be deliberate retries.");
   return incident;
 }
 
 Candidate describe_starvation(Facts& facts, const RowList<Starvation>& rows) {
   const auto& worst = largest(rows, &Starvation::waiting_records);
   const bool unreplicated = worst.reason == Starvation::unreplicated;
-  Candidate incident = about_clients(unreplicated ? "slow-replication" : "consumer-stopped", rows);
+  Candidate incident = about_consumers(facts, unreplicated ? "slow-replication" : "consumer-stopped", rows);
   incident.fault = unreplicated ? Fault::held_watermark : Fault::stopped_consumer;
-  incident.topics = {facts.topic(*worst.subject).shown()};
   incident.ongoing = facts.near_end(incident.end_ns, starving.join_ns);
-  incident.culprit.group = facts.group_of(*worst.subject);
-  incident.culprit.topic = facts.topic(*worst.subject).shown();
-  incident.culprit.partition = worst.subject->number;
+  incident.culprit = {.topic = facts.topic(*worst.subject).shown(), .partition = worst.subject->number};
   incident.summary = fmt::format(
       "For {}, {} fetched {}-{} at offset {} and got nothing, although {} waited{}.", duration_text(worst.length()),
       client_name(worst.subject->client_id, worst.subject->host), incident.culprit.topic, worst.subject->number,
       worst.offset, plural(static_cast<std::uint64_t>(std::max<std::int64_t>(worst.waiting_records, 0)), "record"),
       unreplicated ? ": the high watermark did not move" : "");
   incident.evidence = {{worst.first, "The first of the empty responses."}, {worst.last, "The last one."}};
-  incident.next = unreplicated ? "Find the in-sync follower that does not fetch, and check min.insync.replicas."
-                               : "Look in that broker's log for errors on this partition, and at remote storage.";
-  incident.doubt = "The capture does not show why the broker withholds them. Check the broker's log.";
+  if (incident.affected.size() > 1 || incident.topics.size() > 1)
+    incident.summary +=
+        fmt::format(" In all, {} got nothing from {}.", clients_text(incident), names_text(incident.topics, "topic"));
+  incident.next = "See that partition's in-sync replicas (kafka-topics.sh --describe), and its leader's log.";
+  incident.leave_open("The capture does not show why the broker withholds them.");
   if (worst.reason == Starvation::stale_replica) {
     incident.cause = "slow-replication";
     incident.fault = Fault::held_watermark;
     incident.summary += fmt::format(" It reads from the replica on {}, which is behind the leader.",
                                     facts.name_of(facts.server(worst.subject->server), false));
-    incident.next =
-        "Find why that follower does not replicate. Without client.rack, the consumer reads from the leader.";
+    incident.next = "See that follower's log. Without client.rack, the consumer reads from the leader.";
   }
   if (worst.reason != Starvation::uncommitted) return incident;
   incident.cause = "consumer-lag";
   incident.fault = Fault::lag;
   incident.summary += " They were behind an open transaction.";
+  incident.reason = Proof::exclusion;
   incident.next = "Let the producer commit more often. If this delay is intended, raise --max-lag.";
-  incident.doubt = "Transactions of this length may be usual here. The producer's settings would settle it.";
+  incident.leave_open("Transactions of this length may be usual here.");
   return incident;
+}
+
+/// A lag also shrinks if records are skipped or deleted.
+bool has_fetched(Facts& facts, const AnyRows& rows) {
+  const auto any_has = [&](std::string_view signal) {
+    return std::ranges::any_of(
+        rows, [&](const AnyRow* row) { return facts.client_has(signal, *row->subject, row->period()); });
+  };
+  return any_has(signals::receiving.name) && !any_has(offset_jumps);
 }
 
 void add_backfills(Facts& facts, const Reader& reader) {
   for (const auto& rows : bursts(reader.catching_up, longest_break)) {
     const auto all = joined(rows);
     const double gain = change_in(rows, all.period());
-    if (gain < least_backlog) continue;
+    if (gain < least_backlog || (follower_of(reader) < 0 && !has_fetched(facts, rows))) continue;
     const bool unfinished = all.open && reader.state.lag.value_or(0) > 0;
     facts.operations.push_back(
         {follower_of(reader) >= 0 ? "replica-catch-up" : "backfill", all.first, all.last.time_ns,

@@ -3,6 +3,7 @@
 // skips the first records of a new partition. If its group commits a far lower offset without an error, the cause is
 // consumer-lag.
 #include "analysis/incidents/detector.h"
+#include "analysis/incidents/readers/signals.h"
 #include "checks/lint/errors/error_severity.h"
 #include "model/consumers/offsets.h"
 #include "model/consumers/readers.h"
@@ -23,7 +24,7 @@ struct Jumps {
   std::string new_offset;
   void map(auto as) { as.counter(jumps).sum(distance).newest(old_offset).label(new_offset); }
 };
-constexpr SignalType<Jumps> resets{"offset-resets", 60 * second, 1};
+constexpr SignalType<Jumps> resets{readers::offset_jumps, 60 * second, 1};
 
 class Watcher final : public Tracker, public Observer {
  public:
@@ -123,35 +124,30 @@ Candidate describe(Facts& facts, const RowList<Jumps>& rows) {
   const bool forward = kind != Jumps::reset_back && kind != Jumps::rewind,
              forced = kind == Jumps::reset_forward || kind == Jumps::reset_back;
   const bool late = kind == Jumps::late_start;
-  Candidate incident = about_clients(kind == Jumps::rewind ? "consumer-lag" : "records-lost", rows);
+  Candidate incident = about_consumers(facts, kind == Jumps::rewind ? "consumer-lag" : "records-lost", rows);
   if (kind == Jumps::rewind) incident.fault = Fault::lag;
   if (forced) incident.errors = {error_code::offset_out_of_range};
-  incident.culprit.group = facts.group_of(*worst.subject);
   incident.culprit.topic = facts.topic(*worst.subject).shown();
-  incident.summary = fmt::format(
-      "{}, {}{} {} {} in {}{}: {}-{} {} at {} instead of {}.",
-      forced ? "After OFFSET_OUT_OF_RANGE"
-      : late ? "Without a committed offset"
-             : "Without an error",
-      clients_text(incident), incident.culprit.group.empty() ? "" : " of group " + incident.culprit.group,
-      forward ? "skipped" : "went back by", plural(static_cast<std::uint64_t>(joined(rows).distance), "offset"),
-      plural(rows.size(), "partition"), forward ? " without reading them" : "", incident.culprit.topic,
-      worst.subject->number, late ? "began" : "continued", worst.new_offset, worst.old_offset);
+  incident.summary =
+      fmt::format("{}, {} {} {} in {}{}: {}-{} {} at {} instead of {}.",
+                  forced ? "After OFFSET_OUT_OF_RANGE"
+                  : late ? "Without a committed offset"
+                         : "Without an error",
+                  members_text(incident), forward ? "skipped" : "went back by",
+                  plural(static_cast<std::uint64_t>(joined(rows).distance), "offset"), plural(rows.size(), "partition"),
+                  forward ? " without reading them" : "", incident.culprit.topic, worst.subject->number,
+                  late ? "began" : "continued", worst.new_offset, worst.old_offset);
   incident.evidence = {{worst.last, "The request with the new offset."}};
-  incident.next = lint::error_advice(error_code::offset_out_of_range)->advice;
-  if (!forward)
-    incident.doubt =
-        "The log was truncated or recreated, or the consumer's offset was wrong. The broker's log would settle it.";
-  if (forced) return incident;
-  incident.next = "Look for a call of seek() in that application, or a reset of its group's offsets.";
-  incident.doubt = "It may have been moved on purpose. Its owner can settle that.";
-  if (!late) return incident;
-  incident.next =
-      "A group learns of added partitions only with its next metadata refresh. Set auto.offset.reset=earliest, "
-      "and read the skipped records again.";
-  incident.doubt =
-      "The group has offsets for the topic's lower partitions, so these are probably new. But a member may have "
-      "read the records without committing. Check when the partitions were added.";
+  if (forced) {
+    incident.reason = Proof::error_code;
+    incident.next = lint::error_advice(error_code::offset_out_of_range)->advice;
+    incident.prove_if(forward, Proof::error_code, "The capture does not show whether the log or the offset was wrong.");
+  } else if (late) {
+    incident.next = "Check when the partitions were added, and the group's auto.offset.reset.";
+    incident.leave_open("A member may have read those records without committing.");
+  } else {
+    incident.leave_open("It may have been moved on purpose.");
+  }
   return incident;
 }
 

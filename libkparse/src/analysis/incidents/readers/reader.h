@@ -2,7 +2,7 @@
 // Combines the fetches and commits of one consumer or follower from all brokers.
 #pragma once
 
-#include "analysis/incidents/facts.h"
+#include "analysis/incidents/candidate.h"
 #include "analysis/incidents/readers/signals.h"
 
 namespace kparse::analysis::incidents::readers {

@@ -17,6 +17,7 @@ constexpr std::size_t max_reason_length = 200;       ///< Bounds the memory of a
 
 /// Subject: the group as name, host, and the consumer's first client_id.
 struct Flapping {
+  static constexpr bool named_by_group = true;
   static constexpr std::int64_t voluntary = -1, evicted = 0;
   std::uint64_t departures = 0;
   Peak in_a_row;                              ///< The most departures of one consumer.
@@ -41,6 +42,8 @@ class Watcher final : public Tracker {
     const GroupCall& call = r.call;
     const bool leaves = model::leaves(call), joins = model::joins(call);
     if (leaves || joins || call.kind == GroupCall::Kind::sync) mark_rebalance(call, r.at, false);
+    if (joins && (call.member.empty() || call.group_kind != GroupKind::classic))
+      log_.extend(signals::newcomers, {.name = std::string(call.group), .cluster = here()}, r.at, r.at);
     // A static member that leaves for a while (epoch -2) causes no rebalance.
     if (leaves && r.member != nullptr && call.generation != -2)
       depart(call, *r.member, call.members.empty() ? call.reason : call.members.front().reason, false);
@@ -73,7 +76,7 @@ class Watcher final : public Tracker {
   void mark_rebalance(const GroupCall& call, const Stamp& since, bool joins) {
     auto e = log_.extend(signals::rebalancing, {.name = std::string(call.group), .cluster = here()}, since, seen_.now);
     e.joins += joins ? 1 : 0;
-    e.members.add(client()->name());
+    e.clients.add(client()->name());
   }
 
   void depart(const GroupCall& call, const model::Member& member, std::string_view reason, bool evicted) {
@@ -187,28 +190,25 @@ Candidate describe(Facts& facts, const RowList<Flapping>& rows) {
   const auto& worst = largest(rows, &Flapping::departures);
   const auto all = joined(rows);
   const Subject& who = *worst.subject;
-  Candidate incident = candidate("rebalance-storm", all);
+  Candidate incident = candidate(facts, "rebalance-storm", rows);
   const double period = all.length() / static_cast<double>(std::max<std::uint64_t>(worst.departures, 2) - 1);
   incident.ongoing = facts.near_end(all.last.time_ns, static_cast<std::int64_t>(std::min(period, 1e6) * 1e9));
   incident.culprit = {.address = who.host, .client_id = who.client_id, .group = who.name};
   for (const auto* row : rows) incident.hosts.insert(row->subject->host);
   incident.summary =
-      fmt::format("Group {} kept rebalancing: {} left it {} times{}.", who.name, client_name(who.client_id, who.host),
-                  worst.departures,
+      fmt::format("Group {} kept rebalancing: {} left it or was removed {} times{}.", who.name,
+                  client_name(who.client_id, who.host), worst.departures,
                   rows.size() > 1 ? fmt::format(", and {} did the same", plural(rows.size() - 1, "other member")) : "");
   if (worst.client_ids.items().size() > 1) incident.summary += " It came back under other client ids on its host.";
-  incident.next =
-      "Find out why that consumer restarts or misses heartbeats: crashes, liveness probes, pauses longer than "
-      "session.timeout.ms.";
-  if (worst.exceeded_poll_ns > 0) {
-    incident.fault = Fault::slow_polls;
+  if (worst.exceeded_poll_ns > 0) incident.fault = Fault::slow_polls;
+  if (worst.exceeded_poll_ns > 0 && worst.reason.find("poll") != std::string::npos) {
     // The application had stopped polling that long before it first left.
     incident.start_ns =
         std::max(all.period().widened(worst.exceeded_poll_ns, 0).from, facts.captured_around(all.first.time_ns).from);
-    incident.summary += fmt::format(
-        " It leaves after its max.poll.interval.ms ({}), so its application probably takes too long between polls.",
-        duration_text(seconds(worst.exceeded_poll_ns)));
+    incident.summary += fmt::format(" It gave a poll timeout as the reason, and its max.poll.interval.ms is {}.",
+                                    duration_text(seconds(worst.exceeded_poll_ns)));
     incident.next = "Find what takes that consumer so long. Lower max.poll.records, or raise max.poll.interval.ms.";
+    incident.reason = Proof::exclusion;
   }
   incident.evidence = {{worst.first, "The first time that it left the group."},
                        {worst.in_a_row.at, worst.reason.empty() ? "Its last departure."
@@ -216,15 +216,13 @@ Candidate describe(Facts& facts, const RowList<Flapping>& rows) {
                                                                               worst.reason.ends_with('.') ? "" : ".")}};
   Names members;
   for (const auto* row : facts.rows(signals::rebalancing))
-    if (row->subject->name == who.name && row->period().touches(all.period())) members.merge(row->members);
+    if (row->subject->name == who.name && row->period().touches(all.period())) members.merge(row->clients);
   add_affected(incident, members);
-  if (worst.in_a_row < least_repeats) {
-    incident.doubt = "It left only twice, which two restarts would also explain. A longer capture would settle it.";
-  } else if (worst.exceeded_poll_ns < Flapping::evicted &&
-             std::ranges::includes(all.client_ids.items(), members.items())) {
-    incident.doubt =
-        "No other member had to rebalance, so this may be a job that restarts by design. Check the client's log.";
-  }
+  const bool harmless =
+      worst.exceeded_poll_ns < Flapping::evicted && std::ranges::includes(all.client_ids.items(), members.items());
+  incident.prove_if(worst.in_a_row >= least_repeats && !harmless, Proof::count,
+                    harmless ? "No other member was seen to rebalance, so this may be a job that restarts by design."
+                             : "It left only twice, which two restarts would also explain.");
   return incident;
 }
 
@@ -244,17 +242,14 @@ void judge_groups(Facts& facts, std::vector<Candidate>& found) {
           return c.culprit.group == all.subject->name && c.period().touches(all.period());
         }))
       continue;
-    Candidate incident = candidate("rebalance-storm", all);
+    Candidate incident = candidate(facts, "rebalance-storm", rows);
     incident.ongoing = facts.near_end(all.last.time_ns, rebalance_gap / 2);
     incident.culprit.group = all.subject->name;
     incident.summary =
         fmt::format("Group {} rebalanced {} times in {}.", all.subject->name, rows.size(), duration_text(all.length()));
     incident.evidence = {{all.first, "The first rebalance begins."}, {all.last, "The last one ends."}};
-    add_affected(incident, all.members);
     incident.next = "See who joins and leaves (kparse groups).";
-    incident.doubt =
-        "No member leaves repeatedly here, so it may be a deployment. A capture on the group's coordinator would "
-        "settle it.";
+    incident.leave_open("No member was seen to leave repeatedly, so this may be a deployment.");
     found.push_back(std::move(incident));
   }
 }
@@ -272,7 +267,10 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
 
 }  // namespace
 
-const Detector detector{
-    start<Watcher>, judge, Fault::rebalance_storm, Scope::cluster, {flapping.name, signals::rebalancing.name}};
+const Detector detector{start<Watcher>,
+                        judge,
+                        Fault::rebalance_storm,
+                        Scope::cluster,
+                        {flapping.name, signals::rebalancing.name, signals::newcomers.name}};
 
 }  // namespace kparse::analysis::incidents::rebalance_storm

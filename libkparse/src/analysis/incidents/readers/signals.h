@@ -9,6 +9,7 @@ namespace kparse::analysis::incidents::readers {
 
 /// The lag grows or shrinks, or one partition stands still. Subject: also topic and number, of the worst partition.
 struct LagChange {
+  static constexpr bool named_by_group = true;
   std::uint64_t steps = 0;
   std::int64_t records = 0, follower_id = -1;
   Peak final_lag;  ///< For a group that stands still until the end, its packet is the last commit.
@@ -22,6 +23,7 @@ struct LagChange {
 
 /// A reader's last state, from the time when it fell behind. Subject: also the broker id of a follower as number.
 struct FinalBacklog {
+  static constexpr bool named_by_group = true;
   std::uint64_t arrived = 0;
   std::int64_t overdue = 0, change = 0;  ///< All three count records.
   std::int64_t longest_wait_ns = 0;
@@ -50,6 +52,7 @@ inline constexpr LagSignals by_shares{{"shares-behind", 0, 1'000},
 
 /// Records wait at committed offsets that do not move, until the end. Subject: also topic. Its client is the owner.
 struct Unread {
+  static constexpr bool named_by_group = true;
   std::uint64_t partitions = 0;
   std::int64_t growth = 0;
   std::int64_t partition = -1;  ///< The one with the highest lag.
@@ -93,6 +96,7 @@ inline constexpr SignalType<Delivery> delivered{"delivered", 0, INT64_MAX};
 
 /// A response has all the remaining records of a partition, but they had to wait. Subject: without the server.
 struct LateRead {
+  static constexpr bool named_by_group = true;
   std::int64_t time_ns = 0;  ///< Ranks the episodes, so that the oldest are dropped.
   Peak wait_ns;
   void map(auto as) { as.sum(time_ns).maximum(wait_ns); }
@@ -127,6 +131,9 @@ struct Rereading {
   }
 };
 inline constexpr SignalType<Rereading> returning{"returning", 0, 3};
+
+/// The name of the signal of offset_resets.cpp: a consumer's position jumps. Subject: also topic and number.
+inline constexpr std::string_view offset_jumps = "offset-resets";
 
 /// A consumer advertises a zero TCP window. Subject: without the server.
 struct ZeroWindows {

@@ -36,25 +36,20 @@ std::optional<Candidate> judge_unread(Facts& facts, const Reader& reader) {
       worst.context == Unread::others_advance || (worst.context == Unread::leader_seen && !who.host.empty());
   if (!gone && (!alive || !known_partition || is_being_read(facts, reader, worst))) return std::nullopt;
 
-  Candidate incident = about_clients("consumer-stopped", {&worst});
+  Candidate incident = about_clients(facts, "consumer-stopped", reader.unread);
+  incident.culprit = {.address = who.host, .client_id = who.client_id, .group = who.name};
   incident.fault = Fault::lag;
   incident.ongoing = true;
-  incident.culprit.group = who.name;
   incident.culprit.topic = facts.topic(who).shown();
-  incident.topics = {incident.culprit.topic};
   incident.summary = fmt::format(
       "Group {} did not advance on {}: its lag there grew by {} in {}.", who.name, unread_partitions(facts, worst),
       plural(static_cast<std::uint64_t>(worst.growth), "offset"), duration_text(worst.length()));
   if (!who.host.empty())
     incident.summary += fmt::format(" The owner is {}{}.", client_name(who.client_id, who.host),
-                                    gone ? ", which sent no heartbeat" : "");
+                                    gone ? ", of which no heartbeat was seen" : "");
   incident.evidence = {{worst.first, "Records are waiting."}, {worst.lag.at, "The group's committed offset."}};
-  incident.next =
-      gone ? "Check whether that process is running. It keeps its partitions until its session times out."
-           : "Look in the owner's log for a record that keeps failing, and in a thread dump for calls of pause().";
-  if (!gone || facts.drops_packets())
-    incident.doubt =
-        "It may have been paused on purpose, or read from another broker and commit rarely. Check the client's log.";
+  incident.prove_if(gone && !facts.drops_packets(), Proof::exclusion,
+                    "The capture does not rule out a deliberate pause, or a consumer that commits rarely.");
   return incident;
 }
 

@@ -254,7 +254,7 @@ class Accounting {
       const Queue hold{Waiting::transaction, WaitSums::of(row->period()),
                        fmt::format("an open transaction held back {}-{} for at least {}", topic, row->subject->number,
                                    duration_text(row->length()))};
-      for (const std::string& consumer : row->consumers.items()) offer(consumer, hold);
+      for (const std::string& consumer : row->clients.items()) offer(consumer, hold);
       Queue& longest = longest_holds.try_emplace(topic, hold).first->second;
       if (hold.sums.age_s2 > longest.sums.age_s2) longest = hold;
     }

@@ -41,6 +41,7 @@ inline constexpr SignalType<FailedWork> failed{"work-failed", INT64_MAX};
 
 /// Attempts go on failing, and hardly anything is completed. Subject: also a Failing as number.
 struct WastedWork {
+  static constexpr bool named_by_group = true;
   std::uint64_t completed = 0;
   std::int64_t attempts = 0;
   void map(auto as) { as.counter(completed).sum(attempts); }

@@ -18,10 +18,10 @@ Candidate describe_waste(Facts& facts, RowList<WastedWork> rows) {
   std::erase_if(rows, [how](const AnyRow* row) { return failing_of(row) != how; });
   const auto all = joined(rows);
   const bool share = !all.subject->name.empty();
-  Candidate incident = about_clients(how == Failing::refused ? "requests-refused" : "consumer-stopped", rows);
+  Candidate incident = about_consumers(facts, how == Failing::refused ? "requests-refused" : "consumer-stopped", rows);
   incident.fault = how == Failing::refused && !share ? Fault::retries : Fault::repeats;
   incident.ongoing = facts.near_end(incident.end_ns, short_lull);
-  incident.culprit.group = share ? all.subject->name : facts.group_of(*all.subject);
+  if (how == Failing::refused) incident.reason = Proof::error_code;
   const std::string group =
       incident.culprit.group.empty() ? "" : (share ? " in share group " : " in group ") + incident.culprit.group;
   incident.summary = fmt::format(
@@ -34,16 +34,14 @@ Candidate describe_waste(Facts& facts, RowList<WastedWork> rows) {
     if (*row->subject == *all.subject && !row->detail.empty())
       incident.summary += fmt::format(" The last error: {}.", row->detail);
   incident.evidence = {{all.first, "The first of these attempts."}, {all.last, "The last one."}};
-  incident.next = "Look in that application's log for why these records fail.";
-  if (share && (how == Failing::repeated || how == Failing::refused))
-    incident.next = "Check that the group acknowledges its records within share.record.lock.duration.ms.";
   if (share && how != Failing::rejected)
-    incident.next += " The broker gives a record up when it reaches group.share.delivery.count.limit.";
-  if (!share || how == Failing::rejected || all.completed > 0 || all.attempts < certain_attempts)
-    incident.doubt = "The application may intend this. Check the client's log.";
-  if (facts.client_has(incomplete.name, *all.subject, {INT64_MIN + 1, INT64_MAX}))
-    incident.doubt =
-        "The capture lacks some of its traffic, which may have completed work. A complete one would settle it.";
+    incident.next =
+        "See the application's log. The broker gives a record up when it reaches group.share.delivery.count.limit.";
+  const bool complete = !facts.client_has(incomplete.name, *all.subject, {INT64_MIN + 1, INT64_MAX});
+  const bool stuck = share && how != Failing::rejected && all.completed == 0 && all.attempts >= certain_attempts;
+  incident.prove_if(complete && stuck, Proof::count,
+                    complete ? "The application may intend this."
+                             : "The capture lacks some of its traffic, which may have completed work.");
   return incident;
 }
 

@@ -2,7 +2,7 @@
 // What follows from the measure of work. Call these after all judges, in this order.
 #pragma once
 
-#include "analysis/incidents/facts.h"
+#include "analysis/incidents/candidate.h"
 
 namespace kparse::analysis::incidents::work {
 

@@ -109,7 +109,8 @@ Candidate describe(Facts& facts, const RowList<Aborts>& rows) {
   const auto& worst =
       largest(rows, [](const auto* row) { return std::pair(!row->subject->host.empty(), row->aborts); });
   const Subject& who = *worst.subject;
-  Candidate incident = about_clients("transactions-aborted", {&worst});
+  Candidate incident = about_clients(facts, "transactions-aborted", {&worst});
+  incident.only_these_topics = false;  // A marker shows only one of the transaction's topics.
   incident.ongoing =
       facts.near_end(worst.last.time_ns, one_poll + (worst.last.time_ns - worst.first.time_ns) / (worst.aborts / 2));
   std::string producer = fmt::format("{}, transactional id {},", client_name(who.client_id, who.host), who.name);
@@ -127,10 +128,9 @@ Candidate describe(Facts& facts, const RowList<Aborts>& rows) {
       "{} of {} transactions of {} were aborted in {}. Consumers with read_committed never get their records.",
       worst.aborts, worst.transactions, producer, duration_text(worst.length()));
   incident.evidence = {{worst.first, "The first abort."}, {worst.last, "The last one."}};
-  incident.next =
-      "Look in that application's log for the error before each abort, and at transaction.timeout.ms (kparse txns).";
-  if (static_cast<std::uint64_t>(worst.aborts) < worst.transactions)
-    incident.doubt = "Others were committed, so it may abort on purpose. Check the client's log.";
+  incident.next = "See the application's log, and compare their lengths with transaction.timeout.ms (kparse txns).";
+  incident.prove_if(static_cast<std::uint64_t>(worst.aborts) == worst.transactions, Proof::count,
+                    "Others were committed, so it may abort on purpose.");
   return incident;
 }
 

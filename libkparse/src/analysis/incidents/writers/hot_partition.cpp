@@ -221,7 +221,7 @@ void describe(Facts& facts, const RowList<Skew>& rows, std::vector<Candidate>& f
       (rise < least_rise && !shifted && !lagging && !dominant))
     return;
 
-  Candidate incident = candidate("hot-partition", hot);
+  Candidate incident = candidate(facts, "hot-partition", {&hot});
   incident.ongoing = facts.near_end(hot.last.time_ns, skewed.join_ns);
   incident.waited = rise < least_rise && !shifted;  // Its share may be large only because the others get little.
   incident.culprit = {.topic = topic.shown(), .partition = partition};
@@ -246,28 +246,17 @@ void describe(Facts& facts, const RowList<Skew>& rows, std::vector<Candidate>& f
     incident.evidence.push_back({lag->at, fmt::format("The peak of group {}'s lag.", lag->group)});
     incident.affected = {member};
   }
-  incident.next = fmt::format(
-      "Look for a dominant key in partition {0} (kparse records --topic {1} -p {0}), and check the producer's "
-      "partitioner.",
-      partition, topic.shown());
-  if (topic.name.empty()) {
-    // Skip an unnamed topic that no client writes or reads: it is likely one of Kafka's own.
-    const auto reads_it = [&](const auto* row) { return row->subject->topic == hot.subject->topic; };
-    if (incident.culprit.address.empty() && std::ranges::none_of(facts.rows(signals::receiving), reads_it)) return;
-    incident.doubt =
-        "The capture does not name the topic, and Kafka's own topics are skewed by design. --topic-ids FILE would "
-        "settle it.";
-  } else if (usual.times_hot >= least_repeats) {
-    incident.doubt = fmt::format(
-        "It was hot {} times, as with a periodic job. A capture of a healthy period would settle it.", usual.times_hot);
-  } else if (taking_turns) {
-    incident.doubt =
-        "Other partitions were hot at other times, as with a sticky partitioner. The records' keys would settle it.";
-  } else if (rise < least_rise && !shifted) {
-    incident.doubt =
-        "The capture has no period in which the topic was balanced, so the skew may be normal. A longer capture would "
-        "settle it.";
-  }
+  incident.next = fmt::format("List its records (kparse records --topic {} -p {}).", topic.shown(), partition);
+  // Skip an unnamed topic that no client writes or reads: it is likely one of Kafka's own.
+  const auto reads_it = [&](const auto* row) { return row->subject->topic == hot.subject->topic; };
+  if (topic.name.empty() && incident.culprit.address.empty() &&
+      std::ranges::none_of(facts.rows(signals::receiving), reads_it))
+    return;
+  const bool unusual = usual.times_hot < least_repeats && !taking_turns && (rise >= least_rise || shifted);
+  incident.prove_if(unusual && !topic.name.empty(), Proof::count,
+                    topic.name.empty()
+                        ? "The topic has no name here (see --topic-ids), and Kafka's own are skewed by design."
+                        : "The capture does not show that this skew is unusual for the topic.");
   if (share < least_lossy_share && (facts.drops_packets() || facts.cuts_packets())) return;
   const auto same = [&](const Candidate& other) {
     return other.cause == incident.cause && other.culprit == incident.culprit;

@@ -132,7 +132,7 @@ class HoldWatcher final : public Tracker {
     e.offset = hold.offset;
     e.waiting_records = hold.most;
     e.last_shown = hold.shown;
-    if (const Names* const waiting = waiting_.find(hold)) e.consumers = *waiting;
+    if (const Names* const waiting = waiting_.find(hold)) e.clients = *waiting;
     Subject subject;
     if (const Write holder = holder_of(hold); holder.id != nullptr) {
       subject = subject_of(*holder.id, *holder.client);
@@ -276,22 +276,23 @@ bool is_confirmed(Facts& facts, const Row<HeldOffset>& hold) {
   return std::ranges::any_of(facts.rows(idle), meanwhile) && !lacks_traffic(facts, *hold.subject, hold.period());
 }
 
-Candidate begin(Facts& facts, const AnyRow& all, const Subject& who) {
-  Candidate incident = candidate("open-transaction", all);
+Candidate begin(Facts& facts, const AnyRows& rows, const Subject& who) {
+  Candidate incident = candidate(facts, "open-transaction", rows);
+  incident.only_these_topics = false;  // The capture may lack the transaction's other partitions.
+  if (!who.client_id.empty()) incident.client_ids.insert(who.client_id);
   incident.culprit = {
       .address = who.host, .client_id = who.client_id, .transactional_id = who.name, .topic = facts.topic(who).shown()};
   if (!who.host.empty()) incident.hosts = {who.host};
   const auto is_own = [&](const auto& late) { return late.clients.may_contain(id_or_host(who)); };
-  incident.waited = cover_half_of(facts.rows(signals::late_replicated, is_own), all.period());
-  incident.next = all.open ? "Find what that producer is waiting for. If it is gone, the coordinator aborts the "
-                             "transaction after transaction.timeout.ms. Since Kafka 4.1, kafka-transactions.sh "
-                             "forceTerminateTransaction --transactionalId ID ends it at once."
-                           : "Find what that producer was waiting for. A lower transaction.timeout.ms limits how long "
-                             "it can hold up consumers.";
+  incident.waited = cover_half_of(facts.rows(signals::late_replicated, is_own), incident.period());
+  incident.next = "See that producer's log. transaction.timeout.ms limits how long it can hold up consumers.";
+  if (incident.ongoing)
+    incident.next +=
+        " Since Kafka 4.1, kafka-transactions.sh forceTerminateTransaction --transactionalId ID ends it at once.";
   std::set<std::string> affected;
   for (const auto* row : facts.rows(signals::receiving)) {
     if (row->isolation != signals::Receipt::read_committed ||
-        facts.topic(*row->subject).shown() != incident.culprit.topic)
+        !incident.topics.contains(facts.topic(*row->subject).shown()))
       continue;
     const std::string client = id_or_host(*row->subject);
     incident.more_affected = affected.size() == max_affected && !affected.contains(client);
@@ -322,10 +323,10 @@ Candidate describe_holds(Facts& facts, const RowList<HeldOffset>& rows, double u
   const auto& main =
       largest(rows, [](const auto* row) { return std::pair(!row->subject->name.empty(), row->held_ns); });
   const Subject who = with_producer(facts, main);
-  Candidate incident = begin(facts, all, who);
+  Candidate incident = begin(facts, rows, who);
   if (facts.topic(who).name.empty() && !main.topic_name.empty()) incident.culprit.topic = main.topic_name;
   incident.culprit.partition = who.number;
-  add_affected(incident, all.consumers);
+  incident.topics.insert(incident.culprit.topic);
   const bool began_earlier = main.starts_seen == 0;
   std::set<std::pair<TopicKept, std::int32_t>> partitions;
   for (const auto* row : rows) partitions.emplace(row->subject->topic, row->subject->number);
@@ -343,44 +344,30 @@ Candidate describe_holds(Facts& facts, const RowList<HeldOffset>& rows, double u
   incident.evidence.push_back(main.open ? Evidence{main.last_shown, "The last stable offset has still not advanced."}
                                         : Evidence{main.last, "The last stable offset advances again."});
 
-  if (who.name.empty() && began_earlier) {
-    incident.doubt =
-        "It began before the capture, which therefore shows neither its producer nor its whole length. "
-        "kafka-transactions.sh describe-producers --topic TOPIC --partition N would settle it.";
-  } else if (who.name.empty()) {
-    incident.doubt = fmt::format(
-        "The capture does not have the write at offset {}. To name the producer, capture on the partition's leader, or "
-        "run kafka-transactions.sh describe-producers --topic TOPIC --partition N.",
-        main.offset);
-  } else if (!is_confirmed(facts, main)) {
-    incident.doubt =
-        "No consumer fetched the partition meanwhile, so the transaction may have ended earlier. A capture on the "
-        "producer's host would settle it.";
-  } else if (usual < 0) {
-    incident.doubt =
-        "The capture does not show how long transactions usually hold up this topic, and some applications keep theirs "
-        "open this long. A "
-        "longer capture would settle it.";
+  if (who.name.empty()) {
+    incident.next = "Find its producer with kafka-transactions.sh describe-producers --topic TOPIC --partition N.";
+    incident.leave_open(fmt::format("The capture does not have the write at offset {}.", main.offset));
+  } else {
+    const bool confirmed = is_confirmed(facts, main);
+    incident.prove_if(confirmed && usual >= 0, Proof::exclusion,
+                      confirmed ? "The capture does not show how long this topic's transactions usually are."
+                                : "No Fetch shows the partition meanwhile, so the transaction may have ended earlier.");
   }
   return incident;
 }
 
 Candidate describe_idle(Facts& facts, const Row<Idle>& row) {
   const Subject& who = *row.subject;
-  Candidate incident = begin(facts, row, who);
+  Candidate incident = begin(facts, {&row}, who);
   incident.summary = fmt::format(
       "A transaction of {}, transactional id {}, stayed open for {} after its last write; usually it ends within {}. "
       "Consumers with read_committed cannot read past it in {}.",
       client_name(who.client_id, who.host), who.name, duration_text(row.length()),
       duration_text(usual_idle(facts, row)), incident.culprit.topic);
   incident.evidence.push_back({row.first, "The producer's last write."});
-  if (row.open) {
-    incident.doubt =
-        "It may have ended the transaction through a coordinator that the capture does not have. A capture on the "
-        "partition's leader would settle it.";
-  } else {
-    incident.evidence.push_back({row.last, "The producer ends the transaction, or restarts."});
-  }
+  if (!row.open) incident.evidence.push_back({row.last, "The producer ends the transaction, or restarts."});
+  incident.prove_if(!row.open, Proof::exclusion,
+                    "The capture may lack the coordinator at which it ended the transaction.");
   return incident;
 }
 
