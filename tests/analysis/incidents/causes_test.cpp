@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
-// One situation for each row of the table of causes.
+// One situation for each row of the table of causes, and what a proof changes.
 #include "analysis/incidents/causes.h"
 
 #include <gtest/gtest.h>
+
+#include "analysis/incidents/culprits.h"
 
 namespace kparse::analysis::incidents {
 namespace {
@@ -55,6 +57,7 @@ Candidate incident_of(Fault fault, std::int64_t start_s) {
   made.end_ns = made.start_ns + 20 * second;
   made.culprit = {.address = "10.0.0.1:9092", .topic = "orders"};
   made.servers = {"10.0.0.1:9092"};
+  made.topics = {"orders"};
   made.hosts = {"10.0.1.1"};
   made.affected = {"app"};
   if (fault == failed_logins || fault == rejections) made.errors = {58};
@@ -104,10 +107,48 @@ TEST(Causes, ALaterOneIsNot) {
 TEST(Causes, AClientsFaultLeavesOtherClientsAlone) {
   Candidate other = incident_of(lag, 101);
   other.culprit = {.topic = "clicks"};
+  other.topics = {"clicks"};
   other.hosts = {"10.0.1.2"};
   other.affected = {"other"};
   for (const Fault fault : {stopped_consumer, throttled, rejections, hot_partition, dead_path})
     EXPECT_EQ(roots_of({incident_of(fault, 100), other}).size(), 2U) << static_cast<int>(fault);
+}
+
+TEST(Proofs, ConfidenceIsLowUnlessAProofIsNamed) {
+  EXPECT_FALSE(incident_of(lag, 100).publish().high_confidence());
+  Candidate proved = incident_of(lag, 100);
+  proved.prove_if(true, Proof::count, "It may be a burst.");
+  EXPECT_EQ(Candidate(proved).publish().doubt, "");
+  proved.leave_open("The capture is a selection.");
+  EXPECT_EQ(std::move(proved).publish().doubt, "The capture is a selection.");
+}
+
+/// Whether a client is still the culprit of an incident beside a fault from second 100 to 120.
+bool is_blamed(Fault fault, std::int64_t start_s, Proof proof, Proof reason = Proof::none,
+               const char* host = "10.0.1.1") {
+  Summary summary;
+  summary.observations.emplace().last.time_ns = 1000 * second;
+  std::vector<Candidate> all{incident_of(fault, 100), incident_of(stopped_consumer, start_s)};
+  all.back().culprit = {.address = host, .client_id = "app"};
+  all.back().hosts = {host};
+  all.back().proof = proof;
+  all.back().reason = reason;
+  clear_victims(Facts(summary), all);
+  EXPECT_EQ(all.back().affected.front(), "app");
+  return all.back().culprit != Culprit();
+}
+
+TEST(Proofs, AClientIsNotBlamedNearAFaultOfItsBrokerOrNetwork) {
+  for (const Fault fault : {broker_down, broker_stall, broker_errors, slow_broker, dead_path, packet_loss, misrouted}) {
+    EXPECT_FALSE(is_blamed(fault, 110, Proof::none)) << static_cast<int>(fault);
+    EXPECT_FALSE(is_blamed(fault, 130, Proof::none)) << static_cast<int>(fault);
+    EXPECT_TRUE(is_blamed(fault, 131, Proof::none)) << static_cast<int>(fault);
+    EXPECT_TRUE(is_blamed(fault, 110, Proof::error_code, Proof::error_code)) << static_cast<int>(fault);
+  }
+  EXPECT_FALSE(is_blamed(broker_down, 110, Proof::exclusion));
+  EXPECT_TRUE(is_blamed(slow_broker, 110, Proof::exclusion));
+  EXPECT_TRUE(is_blamed(dead_path, 110, Proof::none, Proof::none, "10.0.1.2"));
+  EXPECT_TRUE(is_blamed(throttled, 110, Proof::none));
 }
 
 }  // namespace

@@ -124,10 +124,10 @@ def closed_after_writes(acks):
 
 
 incident = closed_after_writes(0)
-run.expect("a close after acks=0 is a refusal", "probably refused that write" in incident["next"], incident)
-run.expect("no firewall is suspected", "firewall" not in incident["next"], incident)
+run.expect("what the closes have in common", "followed a write with acks=0" in incident["summary"], incident)
+run.expect("no reason is claimed", "refused" not in incident["summary"] + incident["next"], incident)
 run.equal("only the broker knows", incident["confidence"], "low")
-run.expect("with acks=1 it could have answered", "refused that write" not in closed_after_writes(1)["next"])
+run.expect("with acks=1 it could have answered", "acks=0" not in closed_after_writes(1)["summary"])
 
 
 def election(attempts, interval, served=True):

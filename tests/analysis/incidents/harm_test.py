@@ -12,6 +12,7 @@ from traffic import ACK, SYN, Link, Traffic, every, text
 
 run = Run()
 APP = {"address": "172.16.1.1", "clientId": "app"}
+EVENTS = {"topic": "events"}
 BACKOFF = (0, 0.2, 0.6, 1.4, 3, 6.2, 12.6)
 captures = {}
 
@@ -219,7 +220,7 @@ case("full link", writer(rtt=lambda at: 0.4 if at > 20 else 0.001), "slow-networ
 case("long rebalance", join(40), "slow-requests", "low", {"group": "readers"})
 case("first rebalance", join(3))
 case("full disk", writer(error=lambda at: 56 * (at > 20)), "requests-refused", culprit={"broker": 1}, says="STORAGE")
-case("election", writer(error=lambda at: 6 * (20 < at < 23)), operations=["leader-election"])
+case("errors alone show no election", writer(error=lambda at: 6 * (20 < at < 23)))
 case(
     "flapping leader",
     writer(error=lambda at: 6 * (at % 8 < 1)),
@@ -227,7 +228,7 @@ case(
     "low",
     says="for events-0 the error came back 6 times",
 )
-case("two elections", writer(error=lambda at: 6 * (at in (20, 21, 28, 29))), operations=["leader-election"])
+case("errors that come back once", writer(error=lambda at: 6 * (at in (20, 21, 28, 29))))
 case("retries that succeed", writer(error=lambda at: 51 * (at % 2 > 0)))
 case("truncation", truncation(2, 1), "records-lost", says="30 acknowledged", operations=["leader-election"])
 case("without an election it may be a new topic", truncation(), "records-lost", "low", says="went back")
@@ -301,10 +302,10 @@ case(
     says="for readers the error came back",
 )
 case("frozen high watermark", frozen_watermark, "slow-replication", "low", says="events-0 at offset 20")
-case("empty responses", loop(1, lambda link, at: link.fetch(at, 1500, 9000, 0)), "consumer-stopped", "low", APP)
+case("empty responses", loop(1, lambda link, at: link.fetch(at, 1500, 9000, 0)), "consumer-stopped", "low", EVENTS)
 case("resets between requests", short_connections(3, Link.produce, 1), "connections-rejected", "low", APP)
 case("rare errors", loop(250, lambda link, at: link.produce(at, error=10), 760), "requests-refused", "low")
-case("one slow producer", both(writer(took=lambda at: 0.4), bystander(1, 0.05, 0.003)), "slow-requests", "low", APP)
+case("one slow producer", both(writer(took=lambda at: 0.4), bystander(1, 0.05, 0.003)), "slow-requests", "low")
 case(
     "regular pauses",
     loop(2, lambda link, at: link.produce(at, took=1.8 if at % 6 == 0 else 0.003), 60),
@@ -316,9 +317,9 @@ traffic = Traffic()
 both(writer(error=lambda at: 56), reader(lambda at: 40 * at), bystander(2, 0.5, 0.25))(traffic)
 found = brief(run.incidents(traffic.write(run.folder / "two.pcap")))
 run.equal(
-    "a doubtful cause hides no certain harm, and refused writes explain no lag",
+    "refused writes explain no lag, but a failed disk leaves open whose fault it is",
     [f[:2] for f in found],
-    [("requests-refused", "high"), ("consumer-lag", "high"), ("slow-requests", "low")],
+    [("requests-refused", "high"), ("slow-requests", "low"), ("consumer-lag", "low")],
 )
 
 

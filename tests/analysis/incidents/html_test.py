@@ -63,7 +63,7 @@ check_safe("sample", page)
 sections = [section["id"] for section in page.all("section")]
 run.equal("the order", sections[:4], ["verdict", "timeline", "findings", "applications"])
 run.expect("the other sections", {"latency", "topics", "groups", "headers", "clients"} <= set(sections), sections)
-run.expect("the verdict", "Broker 2 (10.20.0.12:9092) sent no response" in page.text)
+run.expect("the verdict", "No response came from broker 2 (10.20.0.12:9092)" in page.text)
 run.expect("charts, a heat map and the incident's band", len(page.all("path")) >= 10 and len(page.all("rect")) >= 100)
 findings = run.json("report", SAMPLE)["findings"]
 filters = [code for code in page.texts["code"] if code.startswith("frame.number in")]

@@ -125,12 +125,12 @@ def check_refusing_listener():
     for at in every(1, LENGTH + 1, LENGTH + 7):
         traffic.refused(at, "10.0.0.1")
     refusals = traffic.write(run.folder / "refusals.pcap")
-    for known, ending in ((refusing, "."), ("10.0.0.1:9093", f" at {refusing}.")):
+    for known, ending in ((refusing, ""), ("10.0.0.1:9093", f" at {refusing}")):
         connections = readers(known, [metadata("a", [known])], fetch(0), count=1)
         found = run.incidents(run.craft("listeners", {"start": START, "connections": connections}), refusals)
         named = [(i["cause"], i["culprit"]) for i in found]
         run.equal(f"known as {known}", named, [("broker-down", {"broker": 1, "address": known})])
-        run.expect(f"known as {known}: who refused", f"refused 6 attempts to connect{ending}" in str(found), found)
+        run.expect(f"known as {known}: who refused", f"6 connections to broker 1 ({known}){ending} were refused" in str(found), found)
 
 
 def check_group_names():
@@ -176,7 +176,7 @@ def check_ports():
         capture = run.folder / "refused.pcap"
         write_pcap(capture, ETHERNET, packets)
         for what, report in reports(f"refused on {port} with {len(options)} options", capture, *options).items():
-            found = [(i["cause"], i["culprit"]["address"], "30 attempts" in i["summary"]) for i in report["incidents"]]
+            found = [(i["cause"], i["culprit"]["address"], "30 connections" in i["summary"]) for i in report["incidents"]]
             run.equal(what, found, [("broker-down", f"10.0.0.1:{port}", True)] if is_kafka else [])
 
 

@@ -28,9 +28,9 @@ cause, effect = with_storage_error(21)
 run.equal(
     "the broker's report comes first", (cause["cause"], effect["cause"]), ("requests-refused", "consumer-stopped")
 )
-run.expect("the effect points to it", effect["next"].index("KAFKA_STORAGE_ERROR") < effect["next"].index("thread dump"))
+run.equal("the consumer is not blamed", (effect["culprit"], effect["confidence"]), ({}, "low"))
 first = with_storage_error(50)[0]
-run.equal("a later error explains nothing", (first["cause"], "STORAGE" in first["next"]), ("consumer-stopped", False))
+run.equal("a later error excuses nothing", (first["cause"], first["culprit"]["clientId"]), ("consumer-stopped", "app"))
 
 
 def incident(name, cause):

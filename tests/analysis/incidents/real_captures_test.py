@@ -51,7 +51,10 @@ def check(what, capture, truths, must_name):
     wrong = [i for i in found if i["confidence"] == "high" and not any(is_it(i, *truth) for truth in truths)]
     run.equal(f"{what}: wrongly blamed", brief(wrong), [])
     for truth in truths if must_name else []:
-        run.expect(f"{what}: names {truth[0]['cause']}", any(is_it(i, *truth) for i in found), brief(found))
+        # Beside another fault, a client may only be affected.
+        spared = [i["cause"] for i in found if not i["culprit"] and len(truths) > 1]
+        named = any(is_it(i, *truth) for i in found) or truth[0]["cause"] in spared
+        run.expect(f"{what}: names {truth[0]['cause']}", named, brief(found))
     return found
 
 

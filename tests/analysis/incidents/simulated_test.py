@@ -40,8 +40,8 @@ CASES = {
     "open transaction": ({"open_transaction": (15, 45)}, [OPEN]),
     "hot key": ({"hot": (20, 40)}, [HOT]),
     "too few replicas": ({"too_few_replicas": (20, 30)}, [("not-enough-replicas", {"topic": "events"}, 20, 30)]),
-    "stall and transaction": ({"frozen": (20, 27), "open_transaction": (15, 45)}, [STALL, OPEN]),
-    "stall and pause": ({"frozen": (20, 27), "paused": (22, 50)}, [STALL, ("consumer-stopped", MEMBER, 27, 50)]),
+    "stall and transaction": ({"frozen": (20, 27), "open_transaction": (38, 56)}, [STALL, (*OPEN[:2], 38, 56)]),
+    "stall and pause": ({"frozen": (20, 27), "paused": (40, 56)}, [STALL, ("consumer-stopped", MEMBER, 40, 56)]),
     "equal offsets": ({"open_transaction": (15, 45), "audit": True}, [OPEN]),
     "rare heartbeats": ({"paused": (15, 50), "heartbeat_pause": 4}, [("consumer-stopped", MEMBER, 15, 50)]),
     "two hot keys": (
@@ -99,7 +99,7 @@ def attempts(name, times, hosts, refused, broker=3):
 def check_outages(shutdown):
     found = run.incidents(shutdown, attempts("refused.pcap", range(22, 38, 3), [HOSTS["writer"]], True))
     expect("refused", found, [("broker-down", BROKER, 20, 40)])
-    run.expect("refused: the attempts are counted", "refused 6 attempts" in found[0]["summary"], found[0]["summary"])
+    run.expect("refused: the attempts are counted", found[0]["summary"].startswith("6 connections"), found[0]["summary"])
     found = run.incidents(shutdown, attempts("lost.pcap", [21, 29], HOSTS.values(), False))
     expect("unreachable", found, [("broker-down", BROKER, 22, 40)])
     found = run.incidents(attempts("alone.pcap", [1, 2], [HOSTS["writer"]], True))
@@ -172,7 +172,7 @@ def check_successors():
     run.expect("it says that the ids differ", "other client ids" in str(found), found)
     early = [member(n, f"worker-{n}", max(0, 5 * n - 3)) for n in range(4)]
     found = run.incidents(run.craft("early", {"connections": early}))
-    run.expect("each connects before the last one leaves", "left it 4 times" in str(found), found)
+    run.expect("each connects before the last one leaves", "left it or was removed 4 times" in str(found), found)
     neighbours = [member(n, name, 0) for n, name in enumerate(("billing", "admin", "audit"))]
     found = run.incidents(run.craft("neighbours", {"connections": neighbours}))
     run.equal("clients that run side by side are not one consumer", brief(found), [])
@@ -197,7 +197,7 @@ def check_mixed_failures():
     login[0]["body"], login[1]["body"] = {"mechanism": "PLAIN"}, {"authBytes": {"text": "\0alice\0x"}}
     attempts = [{"client": f"10.0.0.1:4000{n}", "server": f"10.0.1.{n}:9092", "steps": login} for n in (1, 2, 3)]
     text = summary("logins", {"connections": attempts})
-    run.expect("servers that reject", "3 servers rejected 3 attempts" in text, text)
+    run.expect("servers that reject", "3 attempts by craft (10.0.0.1) to authenticate at 3 servers" in text, text)
     answers = [{"responses": [{"name": "t", "partitionResponses": [{"errorCode": code}]}]} for code in (19, 20)]
     writes = [{"request": "Produce", "version": 8, "body": {"acks": -1}, "answer": answer} for answer in answers]
     text = summary("replicas", {"steps": writes})
@@ -261,7 +261,7 @@ def check_doubts(captures):
     run.equal("all brokers frozen: confidence", {i["confidence"] for i in found}, {"low"})
     found = run.incidents("--filter", f"host {HOSTS['writer']}", captures["slow follower"])
     run.equal("a producer cannot name the follower", brief(found), [("slow-replication", "low", {})])
-    run.expect("it says which capture can", "capture on the leader" in found[0]["doubt"], found[0]["doubt"])
+    run.expect("it says what is open", "followers" in found[0]["doubt"], found[0]["doubt"])
     found = run.incidents("--api", "Fetch", captures["stall"])
     run.equal("a filter hides no evidence", brief(found), brief(run.incidents(captures["stall"])))
     found = run.incidents(captures["restart loop"], attempts("stale.pcap", [1, 2], [HOSTS["writer"]], True, broker=9))

@@ -82,7 +82,7 @@ FULL = WINDOW - 100  # An IP packet must hold it.
 LIMIT = "TCP window allows 64 KiB for each round trip of 200 ms"
 check("client's window", transfer(1, FULL, 0.2), SLOW, ["5.8 s to transfer", f"client's {LIMIT}"], [BROKER])
 check("broker's window", transfer(0, FULL, 0.2), SLOW, ["5.8 s to send", f"broker's {LIMIT}"], [BROKER])
-check("slow link", transfer(1, 1400, 0.02, 300), SLOW, ["bandwidth"], [BROKER, "window allows", "paused"])
+check("slow link", transfer(1, 1400, 0.02, 300), SLOW, ["in the transfer"], [BROKER, "window allows", "paused"])
 check("pausing client", transfer(0, 500, 6, 2), SLOW, ["the client paused", "6.0 s to send"], [BROKER])
 check("quick transfer", transfer(1, 1400, 0.001), [])
 

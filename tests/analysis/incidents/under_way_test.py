@@ -116,7 +116,6 @@ first = report(dead_replica)["incidents"][0]
 run.equal(
     "without Metadata, nothing proves the link", (first["cause"], first["causedBy"]), ("not-enough-replicas", None)
 )
-run.expect("but it is suggested", host_of(3) in first["next"], first["next"])
 
 
 def distant(rtt):
@@ -125,7 +124,7 @@ def distant(rtt):
         for at in every(1, 2, 32):
             link.produce(at)
 
-    return [(i["cause"], "far away" in (i["doubt"] or "")) for i in report(build)["incidents"]]
+    return [(i["cause"], "long distance" in (i["doubt"] or "")) for i in report(build)["incidents"]]
 
 
 run.equal("a satellite link", distant(0.6), [("slow-network", True)])

@@ -21,11 +21,13 @@ Candidate candidate(const Facts& facts, std::string_view cause, const AnyRows& r
   made.start_ns = all.first.time_ns;
   made.end_ns = std::max(all.first.time_ns, all.last.time_ns);
   made.ongoing = all.open;
-  made.only_these_topics = true;
+  made.only_these_groups = made.only_these_topics = true;
   for (const AnyRow* row : rows) {
     const Subject& subject = *row->subject;
     if (!subject.client_id.empty()) made.client_ids.insert(subject.client_id);
-    if (row->names_group && !subject.name.empty()) made.groups.insert(subject.name);
+    const bool has_group = row->names_group && !subject.name.empty();
+    if (has_group) made.groups.insert(subject.name);
+    made.only_these_groups = made.only_these_groups && has_group;
     if (subject.topic != TopicKept()) made.topics.insert(facts.topic(subject).shown());
     made.only_these_topics = made.only_these_topics && subject.topic != TopicKept();
     if (!row->lists_clients) continue;
@@ -54,7 +56,7 @@ Candidate about_consumers(Facts& facts, std::string_view cause, const AnyRows& r
   Candidate made = about_clients(facts, cause, rows);
   for (const AnyRow* row : rows)
     if (!row->names_group || row->subject->name.empty()) made.groups.insert(facts.group_of(*row->subject));
-  made.groups.erase("");
+  made.only_these_groups = made.groups.erase("") == 0;
   made.culprit.group = only(made.groups);
   return made;
 }
@@ -75,14 +77,13 @@ Parties parties_of(const Candidate& incident) {
   Parties parties{.client_ids = {incident.client_ids.begin(), incident.client_ids.end()},
                   .hosts_of_ids = incident.hosts,
                   .whole_hosts = (faults::network | Fault::wrong_address).has(incident.fault),
+                  .only_these_groups = incident.only_these_groups,
                   .topics = incident.topics,
                   .only_these_topics = incident.only_these_topics,
                   .servers = incident.servers};
   for (const std::string& name : incident.affected)
     (is_host(name) ? parties.hosts : parties.client_ids).emplace_back(model::id_in_label(name));
   for (const std::string& group : incident.groups) parties.groups.emplace(model::name_in_label(group));
-  // Of several victims, some may be in a group that their episodes do not name.
-  parties.only_these_groups = incident.client_ids.size() <= 1 && incident.hosts.size() <= 1;
   parties.shared = incident.more_affected || !parties.groups.empty() ||
                    (parties.client_ids.empty() && parties.hosts.empty()) ||
                    (Fault::hot_partition | Fault::truncated_log).has(incident.fault);

@@ -30,7 +30,8 @@ struct Candidate : Incident {
   std::set<std::string> groups = {};
   std::set<std::string> topics = {};      ///< By name or id.
   std::set<std::string> servers = {};     ///< Those that it is about, or that its clients were using.
-  bool only_these_topics = false;         ///< The other topics of its clients are not concerned.
+  bool only_these_groups = false;         ///< The other groups of its clients are not concerned.
+  bool only_these_topics = false;         ///< Likewise.
   std::vector<Parties> of_symptoms = {};  ///< Who and what these are about.
 
   std::set<std::string> coordinators = {};  ///< Of a consumer.

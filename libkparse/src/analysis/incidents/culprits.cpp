@@ -11,7 +11,7 @@ namespace {
 /// Clients may need this long to recover from a fault, and a stop is dated up to this long before its cause.
 constexpr std::int64_t victim_margin = 10 * second;
 
-constexpr Faults blocked_clients = Fault::failed_connections | Fault::wrong_address | Fault::misrouted;
+constexpr Faults wrong_routes = Fault::wrong_address | Fault::misrouted;
 
 /// These only delay requests. So they cannot explain the trouble of a client that was not waiting for any.
 constexpr Faults delaying = faults::slow_servers | Fault::slow_follower | Fault::packet_loss | Fault::slow_path;
@@ -27,8 +27,9 @@ bool blames_client(const Candidate& c) {
 bool is_own_fault(const Candidate& c, const Candidate& fault) {
   if (c.fault == Fault::retries) return false;  // These errors come from the cluster.
   if (c.reason != Proof::none) return true;
+  const bool mild = delaying.has(fault.fault) || !fault.causes_others;
   const bool sent_too_much = (Fault::hot_partition | Fault::load).has(c.fault);
-  return c.high_confidence() && (sent_too_much || (delaying.has(fault.fault) && !c.waited && !c.held_up));
+  return c.high_confidence() && (sent_too_much || (mild && !c.waited && !c.held_up));
 }
 
 /// Whether `fault` is one of the brokers or of the network that the clients of `c` depend on.
@@ -37,15 +38,17 @@ bool reaches(const Facts& facts, const Candidate& fault, const Candidate& c) {
     return fault.servers.empty() || facts.same_cluster(*fault.servers.begin(), server);
   };
   if (!c.servers.empty() && std::ranges::none_of(c.servers, in_cluster)) return false;
+  if (fault.fault == Fault::truncated_log) return fault.high_confidence();  // Otherwise it may be a new topic.
   if (faults::of_brokers.has(fault.fault) || is_reported_by_broker(fault)) return true;
   const bool same_host = c.hosts.empty() || std::ranges::any_of(c.hosts, [&](const std::string& host) {
                            return fault.hosts.contains(host);
                          });
   if (faults::network.has(fault.fault)) return same_host || fault.culprit.broker || facts.any_has_server(fault.hosts);
+  if (!same_host || (wrong_routes | Fault::failed_connections).has(c.fault)) return false;
   // A connection that fails early has no client id.
-  return blocked_clients.has(fault.fault) && !blocked_clients.has(c.fault) && same_host &&
-         (std::ranges::any_of(fault.affected, is_host) ||
-          std::ranges::find_first_of(c.affected, fault.affected) != c.affected.end());
+  const bool same_client = std::ranges::any_of(fault.affected, is_host) ||
+                           std::ranges::find_first_of(c.affected, fault.affected) != c.affected.end();
+  return wrong_routes.has(fault.fault) || (fault.fault == Fault::failed_connections && same_client);
 }
 
 }  // namespace

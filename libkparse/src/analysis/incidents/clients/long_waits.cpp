@@ -81,7 +81,7 @@ Candidate describe(Facts& facts, const RowList<Waits>& rows) {
   incident.evidence = {{all.longest_ns.at, "The request that waited longest."}};
   incident.leave_open("The protocol allows this wait, so the application may expect it.");
   if (!rebalance) return incident;
-  incident.summary += " They are part of a rebalance" +
+  incident.summary += " This wait is part of a rebalance" +
                       (incident.culprit.group.empty() ? "" : " of group " + incident.culprit.group) + '.';
   incident.next = "See when each member joined (kparse groups).";
   return incident;

@@ -295,6 +295,7 @@ Candidate describe(Facts& facts, const Stop& stop, const std::string& group) {
   Candidate incident = about_clients(facts, "consumer-stopped", {&stop.gap});
   incident.culprit.group = group;
   if (!group.empty()) incident.groups = {group};
+  incident.only_these_groups = true;
   incident.servers.clear();
   for (const auto* row : stop.consumer->fetches)
     if (row->period().touches(instant(period.from).widened(longest_interval, 0)))
