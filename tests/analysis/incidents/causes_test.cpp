@@ -70,6 +70,7 @@ std::vector<Candidate> roots_of(std::vector<Candidate> all, std::vector<KnownWai
   summary.observations.emplace().last.time_ns = 1000 * second;
   Facts facts(summary);
   facts.waits = std::move(waits);
+  for (Candidate& c : all) c.proof = Proof::count;
   absorb_symptoms(facts, all, summary.run);
   return all;
 }

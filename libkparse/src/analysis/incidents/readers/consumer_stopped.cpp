@@ -383,8 +383,8 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     if (std::ranges::any_of(reported, same)) continue;
     reported.push_back(&stop);
     facts.waits.push_back({client_of(*stop.gap.subject), Waiting::itself, WaitSums::of(period),
-                           fmt::format("{} {} nothing for {}", id_or_host(*stop.gap.subject),
-                                       stop.fetches_go_on ? "committed" : "fetched", duration_text(period.length())),
+                           fmt::format("a consumer was not seen to {} for {}", stop.fetches_go_on ? "commit" : "fetch",
+                                       duration_text(period.length())),
                            !stop.repeats});
     found.push_back(describe(facts, stop, group));
   }
