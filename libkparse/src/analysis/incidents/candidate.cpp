@@ -84,8 +84,9 @@ Parties parties_of(const Candidate& incident) {
   for (const std::string& name : incident.affected)
     (is_host(name) ? parties.hosts : parties.client_ids).emplace_back(model::id_in_label(name));
   for (const std::string& group : incident.groups) parties.groups.emplace(model::name_in_label(group));
-  parties.shared = incident.more_affected || !parties.groups.empty() ||
-                   (parties.client_ids.empty() && parties.hosts.empty()) ||
+  const bool lists_nobody =
+      incident.affected.empty() && (incident.client_ids.empty() || faults::of_brokers.has(incident.fault));
+  parties.shared = incident.more_affected || !parties.groups.empty() || lists_nobody ||
                    (Fault::hot_partition | Fault::truncated_log).has(incident.fault);
   return parties;
 }

@@ -350,6 +350,7 @@ Candidate describe_recurrence(Facts& facts, const std::vector<RowList<Failures>>
   const auto worst = joined(*std::ranges::max_element(series, {}, [](const auto& r) { return joined(r).responses; }));
   const std::string topic = facts.topic(*worst.subject).shown();
   Candidate incident = describe(facts, rows);
+  incident.only_these_groups = incident.topics.empty();
   if (!topic.empty()) {  // The names in these subjects are partitions.
     incident.groups.clear();
     incident.culprit.group.clear();
