@@ -106,6 +106,19 @@ TEST(TcpOrder, DuplicatePacketsAndRetransmissions) {
   EXPECT_EQ(t.table.stats().duplicate_packets, 2u);
 }
 
+// Linux sends a reset for each segment that reaches a closed socket, and all have the IP identification 0.
+TEST(TcpOrder, EqualPacketsWithoutDataAreCopiesOnlyBesideOtherCopies) {
+  for (const bool twice : {false, true}) {
+    Talk t;
+    t.handshake().server(0, 0, "abc");
+    if (twice) t.again().server(0, 0, "abc");
+    t.id = 0;
+    t.client(0, 3).client(0, 3);
+    t.client(0, 3, "", Segment::rst).client(0, 3, "", Segment::rst);
+    EXPECT_EQ(t.table.stats().duplicate_packets, twice ? 3U : 0U);
+  }
+}
+
 TEST(TcpOrder, KeepAlivesAndZeroWindowProbes) {
   Talk t;
   t.handshake().client(0, 0, "abc").server(0, 3).client(2, 0).server(0, 3).client(2, 0, "?").server(0, 3);

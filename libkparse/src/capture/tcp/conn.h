@@ -198,6 +198,7 @@ class Conn {
   std::array<Endpoint, 2> ends_;
   bool closed_ = false, reset_ = false, troubled_ = false, holder_ = false, lingers_ = false;
   bool silent_ = true;    // no packet had data
+  bool duplicated_ = false;  // one of its packets was captured twice
   bool swapped_ = false;  // direction 0 comes from the higher endpoint of the key
   std::uint32_t view_ = 0;  // of all its packets, or several_views
   std::uint64_t arrivals_ = 0;

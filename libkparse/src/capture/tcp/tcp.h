@@ -143,7 +143,7 @@ class TcpTable final : Waits::Owner {
   void process_with_copies(Conn&, int d, const Segment&);
   void out_of_turn(Conn*, int d, const Segment&);
   void follow(Conn*, int d, const Segment&);
-  bool duplicate(Direction&, const Segment&);
+  bool duplicate(Conn&, Direction&, const Segment&);
   bool in_turn(const Conn&, const Direction& me, const Direction& peer, const Segment&) const;
   void pass_on(Conn&, int d, Direction& me, Direction& peer, const Segment&);
   Conn& open(const ConnKey&, const Segment&, bool swapped);

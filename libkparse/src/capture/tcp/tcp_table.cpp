@@ -32,7 +32,7 @@ namespace {
 
 TcpTable::~TcpTable() = default;
 
-[[gnu::always_inline]] inline bool TcpTable::duplicate(Direction& me, const Segment& s) {
+[[gnu::always_inline]] inline bool TcpTable::duplicate(Conn& c, Direction& me, const Segment& s) {
   Direction::Print p;
   p.time_ns = now_.time_ns;
   p.seq = s.seq;
@@ -44,11 +44,13 @@ TcpTable::~TcpTable() = default;
     if (me.whole_prints[i] != all) [[likely]]
       continue;
     // With the same IP identification it is the same packet. Without one two can look the same without being it:
-    // repeated ACKs do.
+    // repeated ACKs do, and so do the resets for several late segments. Those are copies only if other packets are.
     const bool plain = s.wire_payload == 0 && (s.flags & (Segment::syn | Segment::fin)) == 0;
+    if (plain && s.ip_id == 0 && !c.duplicated_) continue;
     const std::int64_t window = s.ip_id != 0 ? 10'000'000'000 : plain ? 5'000'000 : 100'000'000;
     const std::int64_t then = me.prints[i].time_ns;
     if (std::max(p.time_ns - then, then - p.time_ns) <= window) {
+      c.duplicated_ = true;
       ++stats_.duplicate_packets;
       stats_.retransmitted_bytes += s.wire_payload;
       if (elapsed_ns(p.time_ns, then) > late_copy_ns && timestamp_of(s)) ++stats_.late_copies;
@@ -117,7 +119,7 @@ inline void TcpTable::pass_on(Conn& c, int d, Direction& me, Direction& peer, co
   }
   Direction *me = &c.directions_[d], *peer = &c.directions_[1 - d];
   asm("" : "+r"(me), "+r"(peer));  // else gcc works out their places anew for each member
-  if (duplicate(*me, s)) [[unlikely]] {
+  if (duplicate(c, *me, s)) [[unlikely]] {
     if (tells_segments_ && !c.closed_) tell(c, d, s, true);
     return;
   }
