@@ -157,4 +157,11 @@ config = path('moved.toml', 'ignore = ["KP-REC-HDR"]\n')
 check('a configuration follows it', 'KP-ENCODING' not in run('lint', '--config', config, moved)[1])
 check('a selection follows it', run('lint', '--fail-on', 'error', '--select', 'KP-REC-HDR', moved)[0] == 1)
 
+# A Metadata request for 305 topics, of which the capture has 300: valid as far as it goes, and too long for the search.
+cut = '000003a2 0003 0004 00000007 ffff 00000131' + ' 000161' * 300
+script = path('cut.json', json.dumps({'close': 'open', 'steps': [{'request': 'Metadata', 'version': 4, 'answer': {}}, {'bytes': cut}]}))
+run('craft', script, '-o', path('cut.pcapng'))
+out = run('lint', path('cut.pcapng'))[1]
+check('the end of the capture makes no message malformed', 'KP-FRAME-TRUNC' in out and 'malformed' not in out, out)
+
 sys.exit(conclude(checked, wrong))

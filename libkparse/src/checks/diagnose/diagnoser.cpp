@@ -182,18 +182,20 @@ Diagnosis unexplained_message(Diagnosis result, const MessageBytes& input, Messa
 /// Lends the steps that are left, and takes back the rest.
 class Diagnoser::Steps {
  public:
-  explicit Steps(Diagnoser& of) noexcept : of_(of), lent_(std::min(of.run_steps_, of.message_steps_)), left(lent_) {}
+  explicit Steps(Diagnoser& of, bool is_malformed = true) noexcept
+      : of_(of), is_malformed_(is_malformed), lent_(std::min(of.run_steps_, of.message_steps_)), left(lent_) {}
   Steps(const Steps&) = delete;
   Steps& operator=(const Steps&) = delete;
   ~Steps() {
     of_.run_steps_ -= lent_ - left;
     of_.message_steps_ -= lent_ - left;
-    of_.cut_short_ += left == 0 ? 1 : 0;
+    of_.cut_short_ += left == 0 && is_malformed_ ? 1 : 0;
   }
   [[nodiscard]] bool had_none() const noexcept { return lent_ == 0; }
 
  private:
   Diagnoser& of_;
+  bool is_malformed_;
   std::uint64_t lent_;
 
  public:
@@ -241,7 +243,8 @@ Diagnosis Diagnoser::message(const MessageBytes& input) {
     if (header) result.error.offset += header_at + *header;
     decodes = header && !result.error;
   }
-  Steps steps(*this);
+  // A message that the end of its stream cuts off counts as malformed only once a mistake is found.
+  Steps steps(*this, input.extent != Extent::cut);
   MessageSubject subject(input, programs_);
   const Reading as_it_is = result.only_surplus ? read_as_it_is(subject) : Reading();
   const Bytes surplus = input.bytes.last(result.only_surplus ? static_cast<std::size_t>(result.error.have) : 0);

@@ -87,7 +87,7 @@ class Diagnoser {
   void set_followed(bool followed) noexcept { followed_ = followed; }
   /// Fills Diagnosis::corrected, which costs a copy of the bytes for each mistake.
   void keep_corrected() noexcept { keeps_corrected_ = true; }
-  /// How often the search was cut short or left out for lack of steps.
+  /// How often the search in malformed bytes was cut short or left out for lack of steps.
   [[nodiscard]] std::uint64_t cut_short() const noexcept { return cut_short_; }
 
   /// The message without the batches in it. If its extent is not whole, the result is explained or empty.
