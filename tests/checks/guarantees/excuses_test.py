@@ -184,6 +184,14 @@ for how, time, wait, more, legal in (
     ):
         blame(f"{cause} after {how}", [START, produce(first), produce(second) | {"wait": wait}], cause, *legal)
 
+# From Kafka 4.5 on, a new log refuses every sequence number but 0 (KAFKA-15591).
+NEXT_REFUSED = produce(SECOND, OUT_OF_ORDER)
+blame("the next sequence is refused", [START, produce(FIRST), NEXT_REFUSED], "sequence-order", RECREATED)
+blame("the next sequence is refused by id", [START, produce(FIRST), by_id(NEXT_REFUSED)], "sequence-order")
+# Other producers may have filled a new log beyond the end of the old one.
+FAR_AHEAD = produce(numbered(10, "cd", 50))
+blame("a sequence is skipped at a later offset", [START, produce(FIRST), FAR_AHEAD], "sequence-order", RECREATED)
+
 # Transactions.
 IN_TXN = FIRST | {"transactional": True}
 OPEN = [START, *begin(), produce(IN_TXN)]

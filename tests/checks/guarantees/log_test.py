@@ -215,7 +215,7 @@ row(
     [cited(produce(FIRST))],
     produce(SKIPS, OUT_OF_ORDER),
     produce(SKIPS),
-    produce(SECOND, OUT_OF_ORDER),
+    unless(produce(SECOND, OUT_OF_ORDER), RECREATED),
 )
 row("sequence-order", [cited(fetch(0, 4, FIRST))], fetch(2, 4, SECOND), fetch(2, 4, SKIPS))
 ZOMBIE = numbered(2, "cd", 0)

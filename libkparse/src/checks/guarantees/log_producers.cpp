@@ -59,14 +59,11 @@ class LogProducers final : public Part {
     if (last != nullptr && last->term == failed.log.term && last->producer_epoch == batch.producer_epoch &&
         skipped(*last, batch) == 0 && last->base >= failed.log.bounds.start.newest.offset &&
         failed.at.time_ns - last->at().time_ns < remembered_ns)
-      // A new log refuses only a transactional producer's sequence (KIP-890).
-      logs_.report(
-          failed.log,
-          {.guarantee = &log_guarantee::sequence_order,
-           .claim = phrase("rejects sequence ", batch.sequence, " of producer ", batch.producer_id, " as out of order"),
-           .evidence = last->at(),
-           .fact = "had acknowledged the sequence just before it"},
-          !batch.transactional);
+      logs_.report(failed.log, {.guarantee = &log_guarantee::sequence_order,
+                                .claim = phrase("rejects sequence ", batch.sequence, " of producer ", batch.producer_id,
+                                                " as out of order"),
+                                .evidence = last->at(),
+                                .fact = "had acknowledged the sequence just before it"});
   }
 
   void on_placed(const BatchPlaced& placed) {
@@ -108,7 +105,7 @@ class LogProducers final : public Part {
            .evidence = placed.by_fetch && last.fetched() ? last.fetched_at : last.at(),
            .fact = phrase("had its", what, before, " at offset ", last.end - 1),
            .open = expiry_after(last, batch)},
-          true);
+          /*same_log=*/batch.base == last.end);
     };
     if (batch.producer_epoch < last.producer_epoch)
       return report(log_guarantee::producer_epoch, " epoch ", batch.producer_epoch, last.producer_epoch);

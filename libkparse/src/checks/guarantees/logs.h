@@ -98,7 +98,8 @@ class Logs final : public Part, public Channels<BatchOffered, BatchFailed, Batch
   [[nodiscard]] Scratch& scratch() noexcept { return scratch_; }
 
   /// Adds the partition, and reports the violation unless the topic has been recreated since the evidence. It decides
-  /// on the excuses `recreated`, unless the caller knows the `same_log`, and `reelected`. Returns whether it is proven.
+  /// on the excuses `recreated`, unless the capture shows the caller the `same_log`, and `reelected`. How brokers treat
+  /// a new log shows nothing, since that changes between releases. Returns whether it is proven.
   bool report(const Log& log, Violation violation, bool same_log = false);
   void report(const Log& log, const Guarantee& broken, std::string claim, const Stamp& evidence, std::string fact,
               Excuses open = 0) {
