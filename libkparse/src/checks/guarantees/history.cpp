@@ -2,6 +2,7 @@
 #include "checks/guarantees/history.h"
 
 #include "model/cluster/brokers.h"
+#include "model/cluster/server_release.h"
 #include "model/network/proxy_notes.h"
 
 namespace kparse::model {
@@ -24,8 +25,8 @@ std::string excuses_text(Excuses excuses) {
 }
 
 bool is_redpanda(const Connections& traffic) noexcept {
-  const Server* const server = traffic.connection->to;
-  return server != nullptr && traffic.brokers().cluster_id(*server).starts_with("redpanda.");
+  return identify_server({.cluster_id = traffic.brokers().cluster_id_at(traffic.connection->to)}).kind ==
+         ServerRelease::Kind::redpanda;
 }
 
 History::History(Model& model) : traffic_(model.part<Connections>()), notes_(model.part<ProxyNotes>()) {

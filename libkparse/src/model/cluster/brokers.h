@@ -84,6 +84,10 @@ class Brokers final : public Part, public Channels<ServerIdentified, Advertised>
   [[nodiscard]] std::string_view cluster_id(const auto& of) const noexcept {
     return of.cluster_known ? cluster_ids_[of.cluster] : std::string_view();
   }
+  /// The same for a server that may be null.
+  [[nodiscard]] std::string_view cluster_id_at(const Server* server) const noexcept {
+    return server != nullptr ? cluster_id(*server) : std::string_view();
+  }
   /// For Server::cluster, also if that is a guess. Empty until the first id is known.
   [[nodiscard]] std::string id_of(std::uint32_t cluster) const {
     return cluster < cluster_ids_.size() ? cluster_ids_[cluster] : "";

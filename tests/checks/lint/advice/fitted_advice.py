@@ -42,6 +42,9 @@ refused = step("InitProducerId", 1, {"transactionalId": None}, {"errorCode": 31}
 says(finding(refused), "Before Kafka 2.8")
 says(finding(hello(produce=8), refused), "Before Kafka 2.8")
 says(finding(hello(produce=9), refused), "on the cluster.", "Before")
+# The versions of another product say nothing about Kafka's releases.
+redpanda = step("Metadata", 4, {}, {"clusterId": "redpanda.5c1f0a"})
+says(finding(hello(produce=9), redpanda, refused), "Before Kafka 2.8")
 
 
 def late_acknowledgement(group="g", message=None):

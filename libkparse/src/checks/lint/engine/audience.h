@@ -3,16 +3,22 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
+#include <string_view>
 
 #include "checks/lint/engine/text.h"
 #include "checks/lint/text/settings.h"
+#include "kparse/cluster_events.h"
 
 namespace kparse::lint {
 
 struct Audience {
   Library library = Library::unknown;
-  std::int16_t produce_version = -1;  ///< The highest that the broker is known to support.
+  // What is known of the broker. See model::ServerEvidence.
+  std::int16_t produce_version = -1;
+  std::span<const VersionsTold> ranges = {};
+  std::string_view cluster_id = {};
 };
 
 /// Rewrites the settings, and drops sentences that begin with "Before Kafka X.Y, " if the broker is newer.

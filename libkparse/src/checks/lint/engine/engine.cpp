@@ -9,6 +9,7 @@
 #include "checks/lint/engine/injected.h"
 #include "checks/lint/engine/tallies.h"
 #include "kparse/api_key.h"
+#include "model/cluster/brokers.h"
 
 namespace kparse::lint {
 
@@ -106,11 +107,10 @@ std::vector<Finding> Engine::findings_so_far() const {
 Audience Engine::audience_of(const Finding& finding) {
   const Conn* const c = finding.in_conversation ? conn(finding.conversation) : nullptr;
   Audience audience{.library = library_of(c != nullptr ? c->software : std::string_view(), finding.client_id)};
-  if (const std::int16_t* const highest = c != nullptr ? produce_versions_.find(*c) : nullptr) {
-    audience.produce_version = *highest;
-  } else if (frames_.response != nullptr && frames_.response->api_key == api_key::produce) {
+  if (const Offered* const offered = c != nullptr ? offered_.find(*c) : nullptr) audience.ranges = offered->ranges;
+  if (c != nullptr) audience.cluster_id = traffic().brokers().cluster_id_at(c->to);
+  if (frames_.response != nullptr && frames_.response->api_key == api_key::produce)
     audience.produce_version = frames_.response->version;
-  }
   return audience;
 }
 
@@ -321,7 +321,11 @@ void Engine::on_txn_answer(const TxnCall& t, const TxnAnswer& a) {
 void Engine::on_leader(const LeaderTold& l) { each(Hook::on_leader, &Rule::on_leader, l); }
 void Engine::on_coordinator(const CoordinatorTold& c) { each(Hook::on_coordinator, &Rule::on_coordinator, c); }
 void Engine::on_versions(const VersionsTold& v) {
-  if (v.api_key == api_key::produce && !failed_ && conn() != nullptr) produce_versions_[*conn()] = v.highest;
+  if (!failed_ && conn() != nullptr) {
+    Offered& offered = offered_[*conn()];
+    if (std::exchange(offered.response, responses_) != responses_) offered.ranges.clear();
+    if (offered.ranges.size() < Offered::max_ranges) offered.ranges.push_back(v);
+  }
   each(Hook::on_versions, &Rule::on_versions, v);
 }
 

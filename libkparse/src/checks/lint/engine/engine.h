@@ -285,7 +285,13 @@ struct Engine final : Observer, Desk {
   std::int64_t next_check_ns_ = listener_ != nullptr && options_.streams ? INT64_MIN : INT64_MAX;
   Compaction compaction_;
   PerRequest<std::bitset<max_rules>> said_of_{model_};
-  PerConnection<std::int16_t> produce_versions_{model_};  ///< The highest that the server has advertised.
+  /// The ranges of a connection's newest ApiVersions response.
+  struct Offered {
+    static constexpr std::size_t max_ranges = 256;  ///< Kafka has about 100 APIs.
+    std::uint64_t response = 0;
+    std::vector<VersionsTold> ranges;
+  };
+  PerConnection<Offered> offered_{model_};
   BodyRules body_rules_;
   Roster rules_;
   Wants wants_ = Wants::basics;  ///< stays when a failure removes the rules: another thread may be asking

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "checks/lint/records/batch_rule.h"
 #include "checks/lint/errors/error_rule.h"
+#include "model/cluster/server_release.h"
 #include "model/cluster/partitions.h"
 #include "model/error_code.h"
 
@@ -31,13 +32,12 @@ class ErrRefused final : public ErrorRule<Severity::error> {
   };
 
   std::string_view advice(const ErrorSeen& e, std::string_view usual) override {
-    // It came with Kafka 4.0, which writes only message format 2.
-    constexpr std::int16_t produce_without_old_formats = 12;
     const Response& response = *frames().response;
     if (e.code != error_code::unknown_server_error || response.api_key != api_key::produce) return usual;
     const Sent* const sent = refused(e);
     if (!sent || !sent->readable) return usual;
-    if (!sent->headers || response.request_version >= produce_without_old_formats)
+    // Kafka 4.0 writes only message format 2.
+    if (!sent->headers || model::identify_server({.produce_version = response.request_version}).is_at_least("4.0"))
       return "The broker hit an unexpected exception; see its log.";
     return "The batch is readable and has record headers, which a broker refuses in this way if the topic's "
            "message.format.version is older than 0.11. Check that setting, and see the broker's log for other causes.";
