@@ -54,7 +54,7 @@ check("idle timeout", closes(lambda _: poll(6)), said=["6 s after the last byte"
 check("one outlier", closes(lambda n: poll(6 if n else 2)), said=["In 3 of 4 cases"])
 check("irregular closes", closes(lambda n: poll(2 + n)), unsaid=["idle"])
 check("a broker stops", closes(lambda _: poll(6), apart=0), unsaid=["idle"])
-check("seen from the broker", closes(lambda n: poll(6, 2 + 2 * n), "client"), said=["client's side", "idle timeout"])
+check("seen from the broker", closes(lambda n: poll(6, 2 + 2 * n), "client"), said=["the client's", "idle timeout"])
 check("a job exits during its poll", closes(lambda _: poll(6), "client"), unsaid=["closed"])
 check("expired session", closes(lambda n: session(11 + n)), said=["lifetime of 10 s", "11 s to 14 s"])
 old_login = [request("SaslAuthenticate", 0, answer={}), *session(11)[1:]]
@@ -82,7 +82,7 @@ def transaction(seconds, epoch=3, between=()):
 
 
 check("long transaction", transaction(7), said=["open for 7 s, but its timeout is 4 s"], unsaid=["nother producer"])
-check("short transaction", transaction(1), said=["Another producer"], unsaid=["Commit sooner"])
+check("short transaction", transaction(1), said=["another producer"], unsaid=["Commit sooner"])
 check("a gap may hide a commit", transaction(7, between=[{"gap": 50}, METADATA, METADATA]), unsaid=["open for"])
 check("wrong epoch", transaction(7, epoch=2), said=["id 9 and epoch 2", "given id 9 and epoch 3"])
 zero = request(

@@ -93,15 +93,15 @@ TEST(OneDirection, WhoClosedIsSaidOfACutFrame) {
   constexpr int fin = 1;
   const auto said = [&](auto drop) { return text_of(lint_files({without(whole, drop)}, fixture.options)); };
   const std::string all = said([](bool, int) { return false; });
-  EXPECT_NE(all.find("the sender closed the connection"), std::string::npos) << all;
+  EXPECT_NE(all.find("closed from the server's address"), std::string::npos) << all;
   const std::string receiver = said([closed = false](bool, int flags) mutable {
     return std::exchange(closed, closed || (flags & fin) != 0);
   });
-  EXPECT_NE(receiver.find("the receiver had closed"), std::string::npos) << receiver;
+  EXPECT_NE(receiver.find("closed from the server's address"), std::string::npos) << receiver;
   const std::string nobody = said([closed = false](bool, int flags) mutable {
     return closed = closed || (flags & fin) != 0;
   });
-  EXPECT_NE(nobody.find("the capture ends"), std::string::npos) << nobody;
+  EXPECT_NE(nobody.find("the capture ended"), std::string::npos) << nobody;
 }
 
 }  // namespace

@@ -70,7 +70,7 @@ class Pipe(RunningCase):
         silent = {"steps": [{"request": "Metadata", "version": 4}], "close": "open"}
         later = {"begin": "31s", "steps": [PRODUCE], "close": "open"}
         process = self.stream({"connections": [silent, later]}, "lint", "--select", "KP-NO-RESPONSE")
-        read_until(process.stdout, "nothing arrived within 31")
+        read_until(process.stdout, "got no response within 31")
 
     def test_a_stored_capture_gives_the_output_of_its_file(self):
         capture = self.craft("in.pcapng", {"steps": [DENIED, PRODUCE, DENIED]})

@@ -150,8 +150,8 @@ constexpr Pattern patterns[] = {
                   (accepted > 0 ? ", while the client's requests of up to " + size(accepted) + " got a response there"
                                 : "");
          },
-     .next = "The request is probably too large for the broker's socket.request.max.bytes, or for a proxy. Raise that "
-             "limit, or send less at once. For a producer, lower max.request.size."},
+     .next = "Check whether that is too large for the broker's socket.request.max.bytes, or for a proxy. If so, raise "
+             "that limit, or send less at once. For a producer, lower max.request.size."},
     {.cause = "idle-timeout",
      .fits =
          [](const Failure& f) {
@@ -160,8 +160,8 @@ constexpr Pattern patterns[] = {
      .timer = Fact::silence_ms,
      .holds = recurs,
      .text = silence_text,
-     .next = "Raise the idle timeout of the load balancer, proxy or firewall (or of the broker itself) above that "
-             "wait, or lower fetch.max.wait.ms."},
+     .next = "Look for an idle timeout of that length in a load balancer, proxy or firewall, or in the broker itself. "
+             "Raise it above that wait, or lower fetch.max.wait.ms."},
     {.cause = "idle-timeout",
      .fits = by_server,
      .timer = Fact::silence_ms,
@@ -188,9 +188,7 @@ constexpr Pattern patterns[] = {
              "broker's log for a request that the client sends at that interval."},
     {.fits = [](const Failure& f) { return f.has(Fact::after_acks_0); },
      .text = [](const Sample& /*s*/) { return std::string("the close followed a write with acks=0"); },
-     .next =
-         "The broker has probably refused that write, since it can only say so by closing. See its log, or set acks=1 "
-         "to get the error code."},
+     .next = "A broker can refuse such a write only by closing. See its log, or set acks=1 to get any error code."},
     {.cause = "idle-timeout",
      .fits = [](const Failure& f) { return f.has(Fact::by_client) && may_still_wait(f); },
      .timer = Fact::silence_ms,
@@ -205,7 +203,7 @@ constexpr Pattern patterns[] = {
          [](const Sample& s) { return std::ranges::any_of(s, may_still_wait) ? recurs_in_one_process(s) : recurs(s); },
      .text =
          [](const Sample& s) { return phrase(s, "the close came ", Fact::elapsed_ms, duration, " after the request"); },
-     .next = "The client, or a proxy in between, gives up after that time. Find out why the response takes longer, or "
+     .next = "Look for a timeout of that length in the client or a proxy. Find out why the response takes longer, or "
              "raise that timeout."},
     {.cause = "transaction-timeout",
      .fits = [](const Failure& f) { return is_about_producer(f) && outlasts_limit(f); },
@@ -238,8 +236,8 @@ constexpr Pattern patterns[] = {
                   phrase(s, ". The capture shows the transaction open for ", Fact::used_ms, duration) +
                   phrase(s, ", with a timeout of ", Fact::limit_ms, duration);
          },
-     .next = "Another producer, or an admin tool, has probably taken over the transactional id. Check that each "
-             "instance has its own transactional.id."},
+     .next = "A common reason is another producer, or an admin tool, that takes over the transactional id. Check that "
+             "each instance has its own transactional.id."},
     {.fits = is_about_producer, .text = producer_text},
     {.fits =
          [](const Failure& f) { return f[Fact::error] == error_code::unknown_member_id && f.has(Fact::former_member); },
@@ -249,9 +247,8 @@ constexpr Pattern patterns[] = {
                "the commit had no member id and generation -1, although a client with that id and host had been a "
                "member");
          },
-     .next = "It has probably left the group or been removed, as after a late poll, so its records may be processed "
-             "again. Compare "
-             "the time between its polls with max.poll.interval.ms."},
+     .next = "Its records may be processed again. A common reason is a member that has left the group after a late "
+             "poll, so compare the time between its polls with max.poll.interval.ms."},
     {.cause = "commit-from-outside",
      .fits =
          [](const Failure& f) { return f[Fact::error] == error_code::unknown_member_id && f[Fact::generation] == -1; },
@@ -262,11 +259,11 @@ constexpr Pattern patterns[] = {
      .fits = [](const Failure& f) { return f[Fact::error] == error_code::unknown_member_id && outlasts_limit(f); },
      .text =
          [](const Sample& s) {
-           return phrase(s, "the member had sent no heartbeat for ", Fact::used_ms, duration) +
+           return phrase(s, "no heartbeat from the member had been captured for ", Fact::used_ms, duration) +
                   phrase(s, ", but its session timeout is ", Fact::limit_ms, duration);
          },
-     .next = "Find out what delays the heartbeats, such as a paused process or a blocked event loop, or raise "
-             "session.timeout.ms."},
+     .next = "Find out what delays the heartbeats, or raise session.timeout.ms. Common reasons are a paused process, a "
+             "blocked event loop and a fault of the network."},
     {.fits =
          [](const Failure& f) { return f[Fact::error] == error_code::illegal_generation && f.has(Fact::generation); },
      .text =

@@ -80,6 +80,9 @@ struct Flow {
   std::int64_t timer_ns = 0;          ///< When the sender last restarted its retransmission timer.
   std::int64_t window_opened_ns = 0;  ///< Since when a full segment fits `window` again.
   std::uint32_t window = UINT32_MAX;  ///< As its sender advertises it.
+  /// The bytes in flight and the receiver's window, just before the newest acknowledgement.
+  std::uint32_t flight_before = 0, window_before = 0;
+  std::uint32_t largest_flight = 0;
   std::uint32_t largest_sent = 0, largest_delivered = 0;  ///< Only large segments count.
   std::uint16_t mss = 0;                                  ///< As its sender advertises it. 0 if it is not known.
   bool seen = false;                                      ///< The capture has a packet of it.

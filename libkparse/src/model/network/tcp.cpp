@@ -125,10 +125,15 @@ void retransmit(Flow& mine, const Flow& theirs, const SegmentSeen& s) {
   }
 }
 
-void acknowledge(Flow& flow, const SegmentSeen& s) noexcept {
+void acknowledge(Flow& flow, const Flow& receiver, const SegmentSeen& s) noexcept {
   if (s.acknowledged <= flow.acknowledged && flow.acknowledgements > 0) {
     if (s.length == 0 && s.acknowledged < flow.next && flow.duplicate_acks < 2) ++flow.duplicate_acks;
     return;
+  }
+  if (flow.acknowledgements > 0) {
+    flow.flight_before = static_cast<std::uint32_t>(flow.next - std::min(flow.next, flow.acknowledged));
+    flow.window_before = receiver.window;
+    flow.largest_flight = std::max(flow.largest_flight, flow.flight_before);
   }
   if (flow.acknowledgements < 2) ++flow.acknowledgements;
   flow.acknowledged = s.acknowledged;
@@ -142,6 +147,13 @@ void acknowledge(Flow& flow, const SegmentSeen& s) noexcept {
   const std::uint64_t delivered = std::min<std::uint64_t>(flow.largest_sent, s.acknowledged - flow.probe_begin);
   flow.largest_delivered = std::max(flow.largest_delivered, static_cast<std::uint32_t>(delivered));
   if (s.acknowledged >= flow.probe_end) flow.probe_end = 0;
+}
+
+/// The congestion window is not on the wire. It starts as in RFC 6928, and has allowed whatever was in flight.
+bool had_room(const Flow& flow, const Flow& receiver, std::uint32_t length) noexcept {
+  constexpr std::uint32_t initial_window = 14'600;
+  const std::uint32_t congestion_window = std::max({initial_window, 2U * receiver.mss, flow.largest_flight});
+  return std::uint64_t{flow.flight_before} + length <= std::min(flow.window_before, congestion_window);
 }
 
 void advance_flow(Flow& flow, const SegmentSeen& s) noexcept {
@@ -273,7 +285,7 @@ void Tcp::add(Connection& on, const SegmentSeen& segment, const Stamp& now, Tabl
     follow_wake(on, s);
     if (theirs.stall) follow_receiver(theirs, s);
     if (theirs.troubles) confirm_loss(step);
-    if (s.acknowledges) acknowledge(theirs, s);
+    if (s.acknowledges) acknowledge(theirs, mine, s);
     if (theirs.timed_end != 0 && theirs.acknowledged >= theirs.timed_end) end_round_trip(step);
     if (s.window != mine.window || s.window == 0) follow_window(step);
     if (!mine.placed || s.again || s.offset != mine.next) find_stall(mine, theirs, s);
@@ -389,7 +401,7 @@ void Tcp::follow_window(const Step& step) const {
   const auto& [on, s, now, servers, mine, theirs, side] = step;
   if (std::max(s.at.time_ns, mine.acknowledged_ns) - mine.sent.time_ns >= least_pause_ns_) {
     emit(SenderPaused{step.change(), s.offset, s.length, mine.sent, mine.acknowledged_ns, theirs.window_opened_ns,
-                      theirs.window, theirs.mss});
+                      theirs.window, theirs.mss, had_room(mine, theirs, s.length)});
   }
   // Inside TLS, the ends of messages have no offsets in the stream.
   if (s.at.time_ns - mine.acknowledged_ns < least_timeout_ns || on.tls || !on.kafka) return;

@@ -53,6 +53,7 @@ struct SenderPaused : TcpChange {
   std::int64_t window_opened_ns;  ///< This and the following are the receiver's. See Flow.
   std::uint32_t window;
   std::uint16_t mss;
+  bool had_room;  ///< Neither the receiver's window nor the congestion window made it wait for the acknowledgement.
 };
 
 /// The first FIN or RST of one side.

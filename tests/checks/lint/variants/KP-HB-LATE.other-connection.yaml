@@ -31,6 +31,6 @@ miss:
       steps:
         - {request: ApiVersions, version: 3, body: {clientSoftwareName: t, clientSoftwareVersion: "1"}, answer: {apiKeys: [{apiKey: 0, maxVersion: 12}, {apiKey: 1, minVersion: 0, maxVersion: 12}, {apiKey: 2, maxVersion: 9}, {apiKey: 3, maxVersion: 12}, {apiKey: 10, maxVersion: 4}, {apiKey: 11, maxVersion: 9}, {apiKey: 12, maxVersion: 4}, {apiKey: 14, maxVersion: 5}, {apiKey: 18, maxVersion: 4}]}}
         - {request: Heartbeat, version: 3, body: {groupId: g, generationId: 1, memberId: m-1, groupInstanceId: null}, answer: {errorCode: 0}, pause: 1ms}
-message: "g: m-1 sent no heartbeat for 12001 ms; the session timeout is 10000 ms."
+message: "g: no heartbeat from m-1 was captured for 12001 ms; the session timeout is 10000 ms."
 count: 1
 also: [KP-RESPONSE-IMPOSSIBLE]

@@ -10,6 +10,6 @@ hit:
       steps:
         - {request: "Heartbeat", version: 3, body: {groupId: "g", generationId: 1, memberId: "m"}, answer: {errorCode: 0}}
         - {request: "Heartbeat", version: 3, body: {groupId: "g", generationId: 1, memberId: "m"}, pause: "15s", answer: {errorCode: 25}}
-message: "g: m sent no heartbeat for 15001 ms; the session timeout is 10000 ms."
+message: "g: no heartbeat from m was captured for 15001 ms; the session timeout is 10000 ms."
 count: 1
 also: [KP-RESPONSE-IMPOSSIBLE]

@@ -14,4 +14,4 @@ miss:
     - {request: Metadata, version: 4, answer: {}}
     - {request: Produce, version: 7, body: {acks: 1, topicData: [{name: t, partitionData: [{records: [{records: [{value: {text: x, times: 1500}}]}]}]}]}, answer: {}}
     - {pause: 31s}
-message: "1460 bytes from client 10.0.0.1:50000 to 10.0.0.9:9092 never arrived and were never acknowledged, while small segments were: the path MTU is too small."
+message: "1460 bytes from client 10.0.0.1:50000 to 10.0.0.9:9092 are missing and were never acknowledged, although small segments were."

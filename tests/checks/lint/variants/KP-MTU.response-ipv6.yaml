@@ -18,4 +18,4 @@ hit:
         - {request: Fetch, version: 11, answer: {responses: [{topic: t, partitions: [{records: [{records: [{value: {text: x, times: 9000}}]}]}]}]}}
         - {pause: 31s}
 count: 2
-message: "A segment of 8940 bytes from server [2001:db8::9]:9092 to [2001:db8::1]:50000 was sent 8 times and never acknowledged, while smaller ones were: the path MTU is too small."
+message: "A segment of 8940 bytes from server [2001:db8::9]:9092 to [2001:db8::1]:50000 was sent 8 times and never acknowledged, although smaller ones were."

@@ -7,6 +7,6 @@ hit:
         - {request: "SyncGroup", version: 3, body: {groupId: "g", generationId: 1, memberId: "m"}, answer: {}}
         - {request: "Fetch", version: 11, body: {replicaId: -1, maxWaitMs: 500, topics: [{topic: "o", partitions: [{fetchOffset: 5, partitionMaxBytes: 1000000}]}], sessionId: 0, sessionEpoch: -1, isolationLevel: 1}}
         - {window: 60000, pause: 120s}
-message: "Fetch v11 (correlation id 2) got no response: the client gave up after 120 s."
+message: "Fetch v11 (correlation id 2) from 10.0.0.1:50000 to 10.0.0.2:9092 got no response within 120 s; then the connection was closed from the client's address."
 count: 1
 also: [KP-RESPONSE-IMPOSSIBLE]

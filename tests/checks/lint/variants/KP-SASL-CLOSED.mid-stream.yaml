@@ -13,4 +13,4 @@ miss:
     - {request: Metadata, version: 4, answer: {}}
     - {request: SaslHandshake, version: 1, body: {mechanism: SCRAM-SHA-512}, answer: {mechanisms: [SCRAM-SHA-512]}}
     - {request: SaslAuthenticate, version: 1, body: {authBytes: {text: "n,,n=alice,r=abcdefgh"}}}
-message: "10.0.0.9:9092 reset the connection without replying to the SASL SCRAM-SHA-512 token of alice, as when a login fails."
+message: "The SASL SCRAM-SHA-512 token of alice from 10.0.0.1:50000 (\"craft\") to 10.0.0.9:9092 got no reply: the connection was reset from the server's address."

@@ -18,5 +18,5 @@ hit:
         - {request: Heartbeat, version: 3, at: 39s, body: {groupId: g, memberId: m, generationId: 1}, answer: {errorCode: 0}}
         - {request: Heartbeat, version: 3, at: 200s, body: {groupId: g, memberId: m, generationId: 1}, answer: {errorCode: 0}}
         - {request: Heartbeat, version: 3, at: 203s, body: {groupId: g, memberId: m, generationId: 1}, answer: {errorCode: 0}}
-message: "10.0.0.1:50000 (\"t1\") has sent nothing for 161 s, but its connection is still open."
+message: "No request from 10.0.0.1:50000 (\"t1\") was captured for 161 s, although its connection stayed open."
 count: 1

@@ -22,4 +22,4 @@ miss:
         - {bytes: "16030300430100003f03035a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a0000041301c02f010000120000000e000c000009612e6578616d706c65"}
         - {bytes: "160303002a020000260303a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a5a500c02f00", from: server}
 also: [KP-TLS-ALERT]
-message: "The TLS ClientHello from 10.0.0.1:50000 has no server name (SNI), and 10.0.0.9:9093 sent the alert handshake_failure: this address speaks TLS, but appears to require a server name."
+message: "The TLS ClientHello from 10.0.0.1:50000 to 10.0.0.9:9093 has no server name (SNI), and it got the alert handshake_failure."

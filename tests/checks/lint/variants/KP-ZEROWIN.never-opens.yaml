@@ -12,5 +12,5 @@ hit:
         - {window: 0, pause: 5s}
         - {window: 0, pause: 5s}
         - {window: 0, pause: 5s}
-message: "client 10.0.0.1:50000 advertised a zero receive window once (20000 ms in total): it reads more slowly than data arrives."
+message: "client 10.0.0.1:50000 advertised a zero receive window once (20000 ms in total) to 10.0.0.2:9092."
 count: 1

@@ -7,6 +7,8 @@
 
 #include "kparse/upgrade.h"
 #include "checks/lint/connections/advertised.h"
+#include "model/cluster/brokers.h"
+#include "model/cluster/server_release.h"
 
 namespace kparse::lint {
 
@@ -20,7 +22,10 @@ namespace kparse::lint {
 /// answered tells whether that is likely.
 class Refusals {
  public:
-  explicit Refusals(Rule& r) : servers_(r), room_(r, "versions that brokers responded to", 100'000) {}
+  explicit Refusals(Rule& r)
+      : traffic_(r.model().part<model::Connections>()),
+        servers_(r),
+        room_(r, "versions that brokers responded to", 100'000) {}
 
   void advertised(std::string_view server, const Ranges& r) { servers_.put(server, r); }
   void answered(std::string_view server, std::int16_t key, std::int16_t version) {
@@ -33,19 +38,18 @@ class Refusals {
   /// All that was answered is known.
   [[nodiscard]] bool complete() const noexcept { return room_.left_out() == 0; }
 
-  [[nodiscard]] bool likely(std::string_view server, const Asked& a) const {
+  [[nodiscard]] bool likely(const Conn& c, const Asked& a) const {
+    const std::string_view server = c.server(), cluster_id = traffic_.brokers().cluster_id_at(c.to);
     // What it served it serves, unless it has taken it off its list since: it was upgraded.
     if (const auto served = served_.find(Entry(server, a.api_key, a.version)); served != served_.end())
       return !served->second && out_of_range(server, a.api_key, a.version);
-    if (!a.api || !a.known) return true;
     const Ranges* const told = servers_.find(server);
-    if (!told) return below_kafka4(*a.api, a.version);
+    if (!told) return !a.api || !a.known || below_kafka4(*a.api, a.version);
     const VersionsTold* const range = find_range(*told, a.api_key);
     if (!range) return true;
     if (a.version < range->lowest || a.version > range->highest) return true;
-    // 4.x lists Produce 0 to 2 as well.
-    const VersionsTold* const fetch = find_range(*told, 1);
-    return advertised_but_refused(a.api_key, a.version) && fetch && fetch->lowest >= 4;
+    return advertised_but_refused(a.api_key, a.version) &&
+           model::identify_server({.ranges = *told, .cluster_id = cluster_id}).is_at_least("4.0");
   }
 
  private:
@@ -62,6 +66,7 @@ class Refusals {
     bool operator==(const Entry&) const = default;
     auto operator<=>(const Entry&) const = default;
   };
+  const model::Connections& traffic_;
   Servers servers_;
   std::map<Entry, bool> served_;  ///< though it wasn't advertised
   Room room_;

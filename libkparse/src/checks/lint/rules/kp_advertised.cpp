@@ -100,8 +100,10 @@ KPARSE_RULE(Advertised, Needs::message, .id = "KP-ADVERTISED", .severity = Sever
                          "attempt in the capture fails, or which kparse proxy cannot reach; or at one that a client keeps asking for, without connecting "
                          "or doing any work. Or one response advertises two brokers at the same host and port, or a "
                          "leader hint has another address than Metadata.",
-            .why = "Bootstrapping works, but every later connection fails.",
-            .fix = "Set advertised.listeners to an address that clients can reach, and that is different for each broker.",
+            .why = "Bootstrapping works, but clients do not reach that broker.",
+            .fix =
+                "Give each broker its own reachable address in advertised.listeners. If it has one, check that it "
+                "runs.",
             .example = "10.0.0.9:9092 advertises localhost:9092: that is the client's own host, but the broker is at "
                        "10.0.0.9.",
             .sources = "kafkajs#769; kafka-ui#2021");

@@ -29,7 +29,7 @@ class NoReply final : public Rule {
     for (const Asked* a : c.outstanding.all())
       if (a->api_key == api_key::api_versions) {
         waiting_[c].told = true;
-        return say(c, *a, "the server sent " + std::string(what));
+        return say(c, *a, ": the reply was " + std::string(what));
       }
   }
 
@@ -46,13 +46,14 @@ class NoReply final : public Rule {
     // Without a later request, that response was this one's, with a wrong correlation id: see KP-CORR.
     if (answered_later(c, w) && c.requests <= w.asked.serial + 1) return;
     if (answered_later(c, w))
-      return say(c, w.asked, "the server responded to later requests instead");
-    if (ended_first(c, Side::server)) return say(c, w.asked, "the server closed the connection");
+      return say(c, w.asked, ", but later requests did");
+    if (ended_first(c, Side::server)) return say(c, w.asked, ": " + close_text(c, Side::server));
     const auto client = static_cast<std::size_t>(c.direction_of(Side::client));
-    const bool gave_up = c.end[client] != End::open;
-    const double waited = seconds(gave_up ? c.ended[client].time_ns : until);
-    if (waited >= limit)
-      say(c, w.asked, (gave_up ? "the client gave up after " : "nothing arrived within ") + text_of(waited) + " s");
+    const bool client_closed = c.end[client] != End::open;
+    const double waited = seconds(client_closed ? c.ended[client].time_ns : until);
+    if (waited < limit) return;
+    say(c, w.asked, " within " + text_of(waited) + " s" +
+                        (client_closed ? "; then " + close_text(c, Side::client) : ""));
   }
 
   /// It was given up since answers to later requests came; or there are more answers than requests before it.
@@ -68,7 +69,8 @@ class NoReply final : public Rule {
 
   void say(const Conn& c, const Asked& a, const std::string& detail) {
     hit({.api = "ApiVersions", .conn = &c, .at = &a.first}, [&](Text& t) {
-      t << "ApiVersions v" << a.version << " from " << c.client() << " got no response: " << detail << ".";
+      t << "ApiVersions v" << a.version << " from " << c.client() << " to " << c.server() << " got no response"
+        << detail << ".";
     });
   }
 
@@ -83,11 +85,15 @@ KPARSE_RULE(NoReply, Needs::packets, .id = "KP-APIV-NOREPLY", .severity = Severi
                          "connection, the server responded to later requests instead, it closed the connection, or "
                          "its next bytes are not Kafka. Not reported if bytes are missing or the capture ends too "
                          "early.",
-            .why = "The server is older than Kafka 0.10 (0.9 ignores the request, 0.8 closes the connection), has "
-                   "stalled, or is not a Kafka broker. A broker also closes the connection if it cannot read the request.",
+            .why =
+                "The client cannot use the connection. Common reasons are a broker that is stopping, has stalled or "
+                "cannot read the request, a proxy without a working broker, a server that is no Kafka broker, and a "
+                "release before Kafka 0.10.",
             .fix = "Check what is listening on that port. For brokers before 0.10, set api.version.request=false "
                    "(librdkafka) or configure the broker version in the client.",
-            .example = "ApiVersions v3 from 10.0.0.1:50000 got no response: the client gave up after 12 s.",
+            .example =
+                "ApiVersions v3 from 10.0.0.1:50000 to 10.0.0.9:9092 got no response within 12 s; then the connection "
+                "was closed from the client's address.",
             .sources = "KIP-35; fluent-bit#6399; kcat#67; aiokafka#91", .options = options, .instead = instead);
 
 }  // namespace kparse::lint::kp_apiv_noreply

@@ -17,8 +17,8 @@ class ConnClosed final : public Rule {
   void on_close(const Conn& c, const Stamp& /*at*/) override {
     const std::optional<model::Failure> failure = failures_.of_close(c);
     if (!failure) return;
-    const std::string_view side = name_of_side(failure->has(model::Fact::by_client) ? Side::client : Side::server);
-    Closes* const closes = closes_.get(joined({c.client_host(), c.client_id, c.server(), side}), room_);
+    const Side side = failure->has(model::Fact::by_client) ? Side::client : Side::server;
+    Closes* const closes = closes_.get(joined({c.client_host(), c.client_id, c.server(), name_of_side(side)}), room_);
     if (closes == nullptr) return;
     if (closes->sample.empty()) closes->first = witness_of(c, c.ended[c.closer]);
     closes->side = side;
@@ -41,7 +41,7 @@ class ConnClosed final : public Rule {
  private:
   struct Closes {
     Witness first;
-    std::string_view side;
+    Side side = Side::server;
     std::vector<model::Failure> sample;
   };
 
@@ -50,8 +50,9 @@ class ConnClosed final : public Rule {
     const model::Explanation why = model::explain(std::exchange(closes.sample, {}));
     if (why.cause.empty()) return;
     hit({.cause = why.cause, .witness = &closes.first, .count = why.count}, [&](Text& t) {
-      t << "The " << closes.side << "'s side closed " << (one ? "the connection" : "connections") << " from "
-        << who(closes.first) << " to " << closes.first.server << ". " << why.facts << " " << why.next;
+      t << (one ? "The connection" : "Connections") << " from " << who(closes.first) << " to " << closes.first.server
+        << (one ? " was" : " were") << " closed from the " << name_of_side(closes.side) << "'s address. " << why.facts
+        << " " << why.next;
     });
   }
 
@@ -65,17 +66,17 @@ class ConnClosed final : public Rule {
 KPARSE_RULE(
     ConnClosed, Needs::packets, .id = "KP-CONN-CLOSED", .severity = Severity::warning, .scope = RuleScope::client,
     .condition =
-        "A client's connections to one server are closed during their work, and most of the closes have "
-        "one explanation: an expired SASL session or, at least three times, a request larger than any "
-        "that got a response, or a fixed time since the last byte, the request or the SYN. A client "
-        "that exits during a long poll does not count.",
-    .why = "A close has no error code, so the client reports only a disconnect, and its retry meets the same limit.",
+        "A client's connections to one server are closed during their work, and most of the closes have one thing in "
+        "common: an expired SASL session or, at least three times, a request larger than any that got a response, or "
+        "a fixed time since the last byte, the request or the SYN. A client that exits during a long poll does not "
+        "count.",
+    .why = "A close has no error code, so the client reports only a disconnect, and its retry may end in the same way.",
     .fix = "Follow the advice at the end of the finding, which depends on what the closes have in common.",
     .example =
-        "The server's side closed the connection from 10.0.0.1:50000 (\"t1\") to 10.0.0.9:9092. The SASL "
-        "session had expired: the server had given it a lifetime of 15 s, and the client still used it "
-        "after 20 s. Use a client release that re-authenticates in time (KIP-368). The broker's "
-        "connections.max.reauth.ms and the expiry of a token limit the session.",
+        "The connection from 10.0.0.1:50000 (\"t1\") to 10.0.0.9:9092 was closed from the server's address. The SASL "
+        "session had expired: the server had given it a lifetime of 15 s, and the client still used it after 20 s. "
+        "Use a client release that re-authenticates in time (KIP-368). The broker's connections.max.reauth.ms and the "
+        "expiry of a token limit the session.",
     .sources = "KIP-368; Broker configuration: socket.request.max.bytes", .instead = instead);
 
 }  // namespace kparse::lint::kp_conn_closed

@@ -25,8 +25,9 @@ KPARSE_RULE(Skip, Needs::traffic, .id = "KP-CORR-SKIP", .severity = Severity::wa
             .condition = "A response has the correlation id of a later request than the oldest pending one, and the "
                          "skipped request never gets a response. Not reported for Produce with acks=0, for "
                          "ApiVersions, or if bytes are missing.",
-            .why = "Either the server ignores that API, or a response was lost. A client that matches responses by "
-                   "order mismatches all later ones.",
+            .why =
+                "A client that matches responses by order mismatches all later ones. A common reason is a server or "
+                "proxy that ignores that API.",
             .fix = "In a server or proxy, respond to every request or close the connection. In the client, check each "
                    "response's correlation id and fail the skipped request.",
             .example = "The Metadata request with correlation id 10 got no response, but later requests did.",

@@ -171,7 +171,7 @@ class DupProduce final : public GuaranteeRule<AdvertisedRule> {
   void unanswered(const Conn& c, const Asked& request, const Stamp& at) {
     if (c.lost[static_cast<int>(Side::server)] || (c.responses == 0 && !c.from_syn)) return;
     // A server that closes on a version which it does not support has written nothing.
-    if (ended_first(c, Side::server) && refusals_.complete() && refusals_.likely(c.server(), request)) return;
+    if (ended_first(c, Side::server) && refusals_.complete() && refusals_.likely(c, request)) return;
     for (const model::Write* write : partitions_.writes_of(request)) settle(request, *write, 0, at);
   }
 

@@ -13,8 +13,9 @@ KPARSE_RULE(ErrRetry, Needs::exchange, .id = "KP-ERR-RETRY", .severity = Severit
                          "CONCURRENT_TRANSACTIONS is only an info until retries have got it for a second.",
             .why = "A correct client recovers on its own, but frequent retries cost time (see KP-ERR-LOOP).",
             .fix = "No action is needed if this is rare.",
-            .example = "Produce to 10.0.0.2:9092 returned NOT_LEADER_OR_FOLLOWER (6) for orders-0: The leader has "
-                       "moved, or the client chose the wrong broker. It must refresh its metadata and use the leader.",
+            .example =
+                "Produce to 10.0.0.2:9092 returned NOT_LEADER_OR_FOLLOWER (6) for orders-0: This broker does not act "
+                "as the partition's leader. The client must refresh its metadata and use the leader.",
             .sources = "Kafka's Errors; kafka#22617", .healthy = true, .instead = error_rules_instead);
 
 }  // namespace kparse::lint::kp_err_retry

@@ -12,8 +12,8 @@ class Big final : public BigRequestRule {
     if (!b.refused) return;
     hit({.api = b.asked.api ? b.asked.api->name : std::string_view{}, .conn = &c, .at = &b.asked.first}, [&](Text& t) {
       t << "The " << api_text(b.asked.api, b.asked.api_key) << " request of " << b.asked.size
-        << " bytes exceeds the broker's socket.request.max.bytes (" << Decimal{option(0), 0}
-        << "); the broker closed the connection.";
+        << " bytes from " << c.client() << " to " << c.server() << " exceeds the assumed socket.request.max.bytes ("
+        << Decimal{option(0), 0} << ") and got no response: " << close_text(c, Side::server) << ".";
     });
   }
 };
@@ -23,11 +23,14 @@ class Big final : public BigRequestRule {
 KPARSE_RULE(Big, Needs::traffic, .id = "KP-FRAME-BIG-REQ", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A request is larger than socket-request-max, and the server closes the connection (FIN or "
                          "RST) without responding.",
-            .why = "The broker rejects the request by its size before reading it, so the client gets no error code. "
-                   "The limit that was exceeded is not the broker's message.max.bytes.",
+            .why =
+                "A broker rejects a request above that limit by its size before reading it, so the client gets no "
+                "error code. The limit is not the broker's message.max.bytes.",
             .fix = "Lower max.request.size or batch.size in the client, or raise socket.request.max.bytes on the broker.",
-            .example = "The Metadata request of 20 bytes exceeds the broker's socket.request.max.bytes (19); the "
-                       "broker closed the connection.",
+            .example =
+                "The Metadata request of 20 bytes from 10.0.0.1:50000 to 10.0.0.9:9092 exceeds the assumed "
+                "socket.request.max.bytes (19) and got no response: the connection was closed from the server's "
+                "address.",
             .sources = "metersphere#33006", .options = big_request_options);
 
 }  // namespace kparse::lint::kp_frame_big_req

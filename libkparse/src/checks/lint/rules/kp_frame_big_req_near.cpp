@@ -25,7 +25,7 @@ KPARSE_RULE(Near, Needs::exchange, .id = "KP-FRAME-BIG-REQ-NEAR", .severity = Se
             .scope = RuleScope::frame,
             .condition = "A request is larger than socket-request-max, and it gets a response or the connection stays "
                          "open.",
-            .why = "This broker accepts the request, but a broker with the default limit would close the connection.",
+            .why = "A broker with the default limit closes the connection on such a request.",
             .fix = "Keep requests below 100 MiB unless every broker's limit is raised.",
             .example = "The Metadata request of 20 bytes is larger than the default socket.request.max.bytes (19).",
             .sources = "metersphere#33006", .options = big_request_options, .instead = instead);

@@ -26,8 +26,9 @@ class BigResponse final : public Rule {
       const Stamp& ended = c.ended[static_cast<std::size_t>(c.direction_of(Side::client))];
       if (seconds_between(b->last, ended) * 1e3 <= option(1)) {
         hit({.api = b->api ? b->api->name : std::string_view{}, .conn = &c, .at = &b->first}, [&](Text& t) {
-          t << "Response of " << b->size << " bytes exceeds the client's receive limit (" << Decimal{option(0), 0}
-            << "); the client disconnected and will probably repeat the request.";
+          t << "A response of " << b->size << " bytes from " << c.server() << " to " << c.client()
+            << " exceeds the assumed receive limit (" << Decimal{option(0), 0} << "), and "
+            << close_text(c, Side::client) << ".";
         });
       }
     }
@@ -59,8 +60,8 @@ KPARSE_RULE(
         "Lower fetch.max.bytes, or raise the client's receive limit (receive.message.max.bytes in librdkafka) to 512 "
         "bytes above it.",
     .example =
-        "Response of 22 bytes exceeds the client's receive limit (20); the client disconnected and will probably "
-        "repeat the request.",
+        "A response of 22 bytes from 10.0.0.9:9092 to 10.0.0.1:50000 exceeds the assumed receive limit (20), and the "
+        "connection was closed from the client's address.",
     .sources = "librdkafka#1616; confluent-kafka-dotnet#90", .options = options);
 
 }  // namespace kparse::lint::kp_frame_big_rsp

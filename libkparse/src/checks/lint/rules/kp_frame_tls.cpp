@@ -36,11 +36,9 @@ class Tls final : public TlsHandshakeRule {
       return;
     }
     hit({.cause = "client", .witness = &f.witness}, [&](Text& t) {
-      t << "client " << f.witness.client << " uses TLS but the server does not: its ClientHello got no TLS response"
-        << (!f.by_server ? ""
-            : f.reset    ? ", and the server reset the connection"
-                         : ", and the server closed the connection")
-        << ".";
+      t << "The TLS ClientHello from " << f.witness.client << " to " << f.witness.server << " got no TLS response";
+      if (f.by_server) t << ": " << close_text(Side::server, f.reset);
+      t << ".";
     });
   }
 
@@ -53,12 +51,16 @@ KPARSE_RULE(Tls, Needs::packets, .id = "KP-FRAME-TLS", .severity = Severity::err
             .condition = "The client sends a TLS ClientHello to a Kafka port and gets no TLS response before the "
                          "connection ends, and that address speaks TLS on no other connection; or the server's first "
                          "bytes after plaintext requests are a TLS record, usually an alert.",
-            .why = "The client and the listener disagree about TLS. A client that reads a TLS record as a message "
-                   "size allocates hundreds of megabytes.",
-            .fix = "If the client uses TLS, connect to the TLS listener, or set its security.protocol to PLAINTEXT or "
-                   "SASL_PLAINTEXT. If the server uses TLS, enable TLS in the client.",
-            .example = "client 10.0.0.1:50000 uses TLS but the server does not: its ClientHello got no TLS response, "
-                       "and the server closed the connection.",
+            .why =
+                "The client cannot connect. A common reason is that it and the listener disagree about TLS. A client "
+                "that reads a TLS record as a message size allocates hundreds of megabytes.",
+            .fix =
+                "Check whether the listener uses TLS. If it does not, connect to the TLS listener, or set the "
+                "client's security.protocol to PLAINTEXT or SASL_PLAINTEXT. If only the server uses TLS, enable TLS "
+                "in the client.",
+            .example =
+                "The TLS ClientHello from 10.0.0.1:50000 to 10.0.0.9:9092 got no TLS response: the connection was "
+                "closed from the server's address.",
             .sources = "kafka#5940; KAFKA-4493; kafkajs#1643; kroxylicious#997", .instead = instead);
 
 }  // namespace kparse::lint::kp_frame_tls

@@ -21,18 +21,13 @@ class Trunc final : public Rule {
   void look(const Conn& c, const Frame& f, const std::string& what) {
     if (f.error.code != Code::cut || c.lost[static_cast<std::size_t>(f.from)]) return;
     hit({.cause = name_of_side(f.from)}, [&](Text& t) {
-      t << what << " message is truncated: " << f.size - f.data.size() << " of " << f.size << " bytes never arrived (";
-      const Side other = f.from == Side::client ? Side::server : Side::client;
-      if (c.how_ended(f.from) == End::fin) {
-        t << "the sender closed the connection";
-      } else if (c.how_ended(f.from) == End::rst || c.how_ended(other) == End::rst) {
-        t << "the connection was reset";
-      } else if (c.how_ended(other) == End::fin) {  // what came after, a closed socket answers with RST
-        t << "the receiver had closed the connection";
+      t << what << " message is truncated: " << f.size - f.data.size() << " of its declared " << f.size
+        << " bytes had not arrived when ";
+      if (c.closer < 0) {
+        t << "the capture ended.";
       } else {
-        t << "the capture ends";
+        t << close_text(c, ended_first(c, Side::client) ? Side::client : Side::server) << ".";
       }
-      t << ").";
     });
   }
 };
@@ -47,8 +42,10 @@ KPARSE_RULE(
     .why =
         "The last message of a closing client or of a capture is often truncated. Fields after that point are not "
         "shown.",
-    .fix = "No action is needed if the capture ended. Otherwise check which side closed the connection.",
-    .example = "Metadata message is truncated: 92 of 100 bytes never arrived (the sender closed the connection).",
+    .fix = "Unless the capture ended, see the log of the side that closed first, and check the sender's size field.",
+    .example =
+        "Metadata message is truncated: 92 of its declared 100 bytes had not arrived when the connection was closed "
+        "from the client's address.",
     .sources = "librdkafka ends with a partial frame", .healthy = true);
 
 }  // namespace kparse::lint::kp_frame_trunc

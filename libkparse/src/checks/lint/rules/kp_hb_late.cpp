@@ -70,7 +70,7 @@ class HbLate final : public Rule {
     const double ms = seconds_between(m.last, heard) * 1000;
     if (watched && !m.waits && ms > m.timeout_ms && !conn().lost[static_cast<int>(Side::client)]) {
       hit({.group = group, .cause = member, .at = &heard, .stable_cause = ""}, [&](Text& t) {
-        t << Quoted{group} << ": " << Quoted{member} << " sent no heartbeat for " << Decimal{ms, 0}
+        t << Quoted{group} << ": no heartbeat from " << Quoted{member} << " was captured for " << Decimal{ms, 0}
           << " ms; the session timeout is " << m.timeout_ms << " ms.";
       });
       return true;
@@ -88,9 +88,13 @@ KPARSE_RULE(HbLate, Needs::traffic, .id = "KP-HB-LATE", .severity = Severity::wa
                 "The time between two requests from a member to its coordinator (Heartbeat, JoinGroup, SyncGroup or "
                 "OffsetCommit) exceeds the session timeout in its JoinGroup, on connections with no missing bytes. "
                 "Time spent waiting for a JoinGroup or SyncGroup response does not count.",
-            .why = "The coordinator removes the member from the group, and a rebalance follows.",
-            .fix = "Send heartbeats independently of record processing. Look for pauses in the client, or raise "
-                   "session.timeout.ms.",
-            .example = "g: m-1 sent no heartbeat for 12001 ms; the session timeout is 10000 ms.", .sources = "KIP-62");
+            .why =
+                "A coordinator that gets no heartbeat for that long removes the member from the group, and a "
+                "rebalance follows.",
+            .fix =
+                "Common reasons are a paused client, heartbeats that wait for record processing, and a fault of the "
+                "network or the coordinator. If such pauses are expected, raise session.timeout.ms.",
+            .example = "g: no heartbeat from m-1 was captured for 12001 ms; the session timeout is 10000 ms.",
+            .sources = "KIP-62");
 
 }  // namespace kparse::lint::kp_hb_late

@@ -41,8 +41,9 @@ KPARSE_RULE(IdleDrop, Needs::packets,
             .id = "KP-IDLE-DROP", .severity = Severity::warning, .scope = RuleScope::connection,
             .condition = "After at least idle-seconds without a segment in either direction, a request gets a RST, or "
                          "gets no response and is retransmitted at least idle-retrans times.",
-            .why = "A load balancer or firewall may have dropped the idle connection, or the server's host may have "
-                   "restarted. The next request fails or waits for a timeout.",
+            .why =
+                "The next request fails or waits for a timeout. Common reasons are a load balancer or firewall that "
+                "drops idle connections, and a restart of the server's host.",
             .fix = "If the server stayed up, set connections.max.idle.ms (or socket keep-alives) below the idle "
                    "timeout of whatever is in between.",
             .example = "After 240 s idle, the next request from 10.0.0.1:50000 to 10.0.0.9:9092 got a reset.",

@@ -62,8 +62,9 @@ class JoinGhost final : public Rule {
       const Handed& ghost = handed[i];
       hit({.group = ghost.group, .api = "JoinGroup", .cause = ghost.member, .witness = &ghost.who,
            .stable_cause = ""}, [&](Text& t) {
-        t << Quoted{ghost.group} << ": member id " << Quoted{ghost.member} << " was issued but never used";
-        if (other->waited >= 0) t << "; the group waited " << Decimal{other->waited} << " s for it";
+        t << Quoted{ghost.group} << ": member id " << Quoted{ghost.member}
+          << " was issued, but no captured request uses it";
+        if (other->waited >= 0) t << "; the JoinGroup with the other id took " << Decimal{other->waited} << " s";
         t << ".";
       });
     }
@@ -103,7 +104,8 @@ KPARSE_RULE(
     .why = "If the coordinator counts the unused id as a member, the whole group waits for the rebalance timeout.",
     .fix = "Send one JoinGroup at a time, and repeat it with the member id from the response. If the client is "
            "librdkafka, update it (librdkafka#5570).",
-    .example = "g: member id m-aaaa was issued but never used; the group waited 45 s for it.",
+    .example =
+        "g: member id m-aaaa was issued, but no captured request uses it; the JoinGroup with the other id took 45 s.",
     .sources = "librdkafka#5570; kafka-python#2598; KIP-394", .options = options);
 
 }  // namespace kparse::lint::kp_join_ghost

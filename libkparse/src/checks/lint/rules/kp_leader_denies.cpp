@@ -77,11 +77,7 @@ class LeaderDenies final : public Rule {
           }
           t << "Metadata named broker " << run.leader << " as the leader of " << Partition{run.topic, run.partition}
             << " " << run.refusals << " times in " << Decimal{run.seconds} << " s, and each time " << run.first.server
-            << " returned NOT_LEADER_OR_FOLLOWER (6): "
-            << (brokers().serves(run.leader, run.first.server) == model::Brokers::Serves::yes
-                    ? "that address is probably routed to another broker."
-                    : "that address is routed to another broker, or the client still uses the old leader.")
-            << run.quote;
+            << " returned NOT_LEADER_OR_FOLLOWER (6)." << run.quote;
         });
   }
 
@@ -103,14 +99,14 @@ KPARSE_RULE(
         "the same address, at least denies-min times. Reported if this lasts denies-seconds, or at least 0.5 s without "
         "a success or a new leader afterwards. Not reported if the address is advertised for another broker.",
     .why =
-        "Retries do not help: the address leads to another broker, the client uses the wrong connection, or the "
-        "leader has not taken over the partition.",
+        "The client's retries keep failing. Common reasons are an address that leads to another broker, a client that "
+        "uses the wrong connection, and a leader that has not taken over the partition.",
     .fix =
-        "Give each broker its own address in advertised.listeners, and check that no load balancer, service mesh "
+        "Check that each broker has its own address in advertised.listeners, and that no load balancer, service mesh "
         "or port forward redirects it. Then check the client's choice of connection, and that broker's log.",
     .example =
         "Metadata named broker 1 as the leader of orders-0 4 times in 2 s, and each time 10.0.0.2:9092 returned "
-        "NOT_LEADER_OR_FOLLOWER (6): that address is probably routed to another broker.",
+        "NOT_LEADER_OR_FOLLOWER (6).",
     .sources = "Broker configuration: advertised.listeners", .options = options, .instead = instead);
 
 }  // namespace kparse::lint::kp_leader_denies

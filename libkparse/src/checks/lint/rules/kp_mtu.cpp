@@ -49,14 +49,14 @@ class Mtu final : public Rule {
       t << " from " << name_of_side(context.sender) << " " << (client ? w.client : w.server) << " to "
         << (client ? w.server : w.client);
       if (stall.hole) {
-        t << " never arrived and were never acknowledged, while small segments were";
+        t << " are missing and were never acknowledged, although small segments were";
       } else if (stall.recovered) {
         t << " was sent " << stall.retransmissions + 1 << " times and not acknowledged until it was reduced to "
           << stall.reduced_size << " bytes";
       } else {
-        t << " was sent " << stall.retransmissions + 1 << " times and never acknowledged, while smaller ones were";
+        t << " was sent " << stall.retransmissions + 1 << " times and never acknowledged, although smaller ones were";
       }
-      t << ": the path MTU is too small" << (certain ? "." : ", or the receiver became unreachable.");
+      t << (certain ? "." : " before. The capture does not show whether small ones still arrived.");
     });
   }
 
@@ -75,15 +75,15 @@ KPARSE_RULE(Mtu, Needs::packets, .id = "KP-MTU", .severity = Severity::error, .s
                 "unless the fault repeats on a later connection, or two connections stay stuck for 5 s and no "
                 "full segment arrives any more.",
             .why =
-                "A link on the path drops large packets, and no ICMP message makes the sender reduce them. "
-                "Connecting and small requests work, but large requests or responses never arrive and time out.",
+                "Large requests or responses time out, even if connecting and small requests work. A common reason is "
+                "a link that drops large packets, while no ICMP message makes the sender reduce them.",
             .fix =
                 "Compare the MTU of both hosts with that of the tunnels, VPNs and overlay networks between them. "
                 "Lower the MTU or clamp the TCP MSS, and let ICMP \"fragmentation needed\" and \"packet too big\" "
                 "through the firewalls.",
             .example =
-                "A segment of 1460 bytes from client 10.0.0.1:50000 to 10.0.0.9:9092 was sent 8 times and "
-                "never acknowledged, while smaller ones were: the path MTU is too small.",
+                "A segment of 1460 bytes from client 10.0.0.1:50000 to 10.0.0.9:9092 was sent 8 times and never "
+                "acknowledged, although smaller ones were.",
             .sources = "RFC 2923; RFC 1191; RFC 8201");
 
 }  // namespace kparse::lint::kp_mtu

@@ -13,7 +13,7 @@ class Nagle final : public SendRule {
   using SendRule::SendRule;
 
   double pause_of(const model::SenderPaused& s) const override {
-    if (s.length >= (s.mss == 0 ? 536u : s.mss)) return 0;
+    if (s.length >= (s.mss == 0 ? 536u : s.mss) || !s.had_room) return 0;
     const double wait = static_cast<double>(s.acknowledged_ns - s.before.time_ns) / 1e6;
     const double after = static_cast<double>(s.packet.time_ns - s.acknowledged_ns) / 1e6;
     // RFC 1122: an ACK is delayed by less than 500 ms. What leaves long after it waited for something else.
@@ -34,7 +34,7 @@ class Nagle final : public SendRule {
         if (s.count == 0 || static_cast<double>(s.count) < option(1) || c.flow(side).without_nagle) continue;
         hit({.cause = name_of_side(side), .conn = &c, .at = &s.first, .count = s.count}, [&](Text& t) {
           t << name_of_side(side) << " " << address_of(c, side)
-            << " waits for an ACK before it sends the last part of a message: about "
+            << " sent the last part of a message only after a delayed ACK, although it fitted the window: about "
             << Decimal{s.ms / static_cast<double>(s.count), 0} << " ms each, " << s.count << " times.";
         });
       }
@@ -54,13 +54,16 @@ class Nagle final : public SendRule {
 }  // namespace
 
 KPARSE_RULE(Nagle, Needs::packets, .id = "KP-NAGLE", .severity = Severity::warning, .scope = RuleScope::connection,
-            .condition = "At least nagle-min times, the last segment of a message is shorter than the MSS and is sent "
-                         "only after an ACK that arrived nagle-ms or more after the previous segment. That side has never sent a "
-                         "small segment while another was unacknowledged. TLS connections are not checked.",
+            .condition =
+                "At least nagle-min times, the last segment of a message is shorter than the MSS and fits TCP's "
+                "windows, but is sent only after an ACK that arrived nagle-ms or more after the previous segment. "
+                "That side has never sent a small segment while another was unacknowledged. TLS connections are not "
+                "checked.",
             .why = "Nagle's algorithm and delayed ACKs together add about 40 ms to requests of certain sizes.",
             .fix = "Set TCP_NODELAY (socket.nagle.disable=true in librdkafka).",
-            .example = "client 10.0.0.1:50000 waits for an ACK before it sends the last part of a message: about 40 "
-                       "ms each, 3 times.",
+            .example =
+                "client 10.0.0.1:50000 sent the last part of a message only after a delayed ACK, although it fitted "
+                "the window: about 40 ms each, 3 times.",
             .sources = "librdkafka#4986; confluent-kafka-dotnet#1734; RFC 1122", .options = options);
 
 }  // namespace kparse::lint::kp_nagle

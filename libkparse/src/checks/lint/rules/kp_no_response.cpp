@@ -75,26 +75,24 @@ class NoResponse final : public Rule {
   };
 
   void judge(const Conn& c, std::int64_t wait_ms, const Asked& a, const Stamp& at) {
-    if (ended_first(c, Side::server)) {
-      const bool reset = c.how_ended(Side::server) == End::rst;
-      return say(c, a, reset ? "the server reset the connection" : "the server closed the connection");
-    }
-    const bool gave_up = c.how_ended(Side::client) != End::open;
-    const Stamp& until = gave_up ? c.ended[static_cast<std::size_t>(c.direction_of(Side::client))] : at;
+    if (ended_first(c, Side::server)) return say(c, a, ": " + close_text(c, Side::server));
+    const bool client_closed = c.how_ended(Side::client) != End::open;
+    const Stamp& until = client_closed ? c.ended[static_cast<std::size_t>(c.direction_of(Side::client))] : at;
     const double waited = seconds_between(a.completed, until);
     const double limit = option(0) + static_cast<double>(wait_ms) / 1e3;
     if (waited < limit || seconds_between(state_[c].joined, until) < limit) return;
     Text t;
-    t << (gave_up ? "the client gave up after " : "nothing arrived within ") << Decimal{waited} << " s";
-    if (never_arrived(c, a)) t << ", and the server's TCP never acknowledged the request";
+    t << " within " << Decimal{waited} << " s";
+    if (never_arrived(c, a)) t << ", and no TCP acknowledgement";
+    if (client_closed) t << "; then " << close_text(c, Side::client);
     say(c, a, std::move(t).take());
   }
 
   void say(const Conn& c, const Asked& a, std::string_view detail) {
     const std::string what = api_text(a.api, a.api_key);
     hit({.api = what, .cause = what, .conn = &c, .at = &a.first}, [&](Text& t) {
-      t << what << " v" << a.version << " (correlation id " << a.correlation_id << ") got no response: " << detail
-        << ".";
+      t << what << " v" << a.version << " (correlation id " << a.correlation_id << ") from " << c.client() << " to "
+        << c.server() << " got no response" << detail << ".";
     });
   }
 
@@ -108,12 +106,16 @@ KPARSE_RULE(
     NoResponse, Needs::traffic, .id = "KP-NO-RESPONSE", .severity = Severity::warning, .scope = RuleScope::frame,
     .condition =
         "A request gets no response within no-response-seconds plus its own wait time (or that of an earlier request) "
-        "on an open connection, or the server closes or resets the connection first. Not reported for Produce with "
+        "on an open connection, or a FIN or RST from the server's address comes first. Not reported for Produce with "
         "acks=0 or ControlledShutdown, if the client closes or the capture ends earlier, or if bytes are missing.",
     .why = "The client waits for request.timeout.ms, then drops the connection and every request in flight.",
-    .fix = "Check the broker's log at that time: it may have stopped, stalled or failed to parse the request. If the "
-           "request was never acknowledged, check the network and the broker's host.",
-    .example = "Metadata v4 (correlation id 1) got no response: the server closed the connection.",
+    .fix =
+        "See the broker's log. Common reasons are a broker that stopped, stalled or could not parse the request, and "
+        "a proxy or another host at its address. Without a TCP acknowledgement, check the network and the broker's "
+        "host.",
+    .example =
+        "Metadata v4 (correlation id 1) from 10.0.0.1:50000 to 10.0.0.9:9092 got no response: the connection was "
+        "closed from the server's address.",
     .sources = "Kafka's NetworkClient: request.timeout.ms", .options = options, .instead = instead);
 
 }  // namespace kparse::lint::kp_no_response

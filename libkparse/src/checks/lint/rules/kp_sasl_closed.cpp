@@ -29,16 +29,11 @@ class Closed final : public Rule {
     const std::string& user = c.login->bare() ? s.user : c.user;
     const std::string cause = mechanism + ' ' + user;
     hit({.api = c.login->bare() ? "" : "SaslAuthenticate", .cause = cause, .at = &c.login->token_at()}, [&](Text& t) {
-      t << c.server() << (c.how_ended(Side::server) == End::rst ? " reset" : " closed")
-        << " the connection without replying to the SASL ";
+      t << "The SASL ";
       if (!mechanism.empty()) t << Quoted{mechanism} << " ";
-      t << "token of ";
-      if (user.empty()) {
-        t << who(c);
-      } else {
-        t << Quoted{user};
-      }
-      t << ", as when a login fails.";
+      t << "token ";
+      if (!user.empty()) t << "of " << Quoted{user} << " ";
+      t << "from " << who(c) << " to " << c.server() << " got no reply: " << close_text(c, Side::server) << ".";
     });
   }
 
@@ -61,11 +56,11 @@ KPARSE_RULE(Closed, Needs::packets, .id = "KP-SASL-CLOSED", .severity = Severity
                 "After SaslHandshake v0, this is the only way in which a broker can reject credentials. Some "
                 "proxies and gateways do the same after SaslAuthenticate. The client reports only a disconnect.",
             .fix =
-                "Check the credentials, the encoding of the token and the server's log. With SaslHandshake v1, a "
-                "Kafka broker returns the reason.",
+                "See the server's log. A common reason is a failed login, so check the credentials and the encoding "
+                "of the token. With SaslHandshake v1, a Kafka broker returns the reason.",
             .example =
-                "10.0.0.9:9092 closed the connection without replying to the SASL SCRAM-SHA-256 token of "
-                "alice, as when a login fails.",
+                "The SASL SCRAM-SHA-256 token of alice from 10.0.0.1:50000 (\"craft\") to 10.0.0.9:9092 got no reply: "
+                "the connection was closed from the server's address.",
             .sources = "KIP-43; KIP-152", .instead = instead);
 
 }  // namespace kparse::lint::kp_sasl_closed

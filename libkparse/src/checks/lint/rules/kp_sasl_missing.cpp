@@ -48,12 +48,13 @@ class SaslMissing final : public AdvertisedRule {
     const State* const s = state_.find(c);
     if (s && s->asked && s->asked->api && !s->answered && !s->unreadable && c.responses >= desk_.habits(c).malformed_until &&
         !c.sasl_seen && c.from_syn && !c.lost[0] && !c.lost[1] &&
-        ended_first(c, Side::server) && !refusals_.likely(c.server(), *s->asked)) {
+        ended_first(c, Side::server) && !refusals_.likely(c, *s->asked)) {
       std::string key(c.server());
       (key += '\n') += c.client_host();
       (key += '\n') += c.client_id;
       if (Suspect* const k = suspects_.get(key, room_for_suspects_); k && k->connections++ == 0) {
         k->api = s->asked->api->name;
+        k->reset = c.how_ended(Side::server) == End::rst;
         k->witness = witness_of(c, s->asked->first);
       }
     }
@@ -67,8 +68,8 @@ class SaslMissing final : public AdvertisedRule {
       if (!refusals_.servers().find(k.witness.server, api_key::sasl_handshake)) continue;
       hit({.api = k.api, .cause = k.witness.server, .witness = &k.witness, .count = k.connections,
            .stable_cause = ""}, [&, &k = k](Text& t) {
-        t << k.witness.server << " closed the connection on " << k.api << " from " << who(k.witness)
-          << ": the client did not authenticate, and this listener probably requires SASL.";
+        t << k.api << " from " << who(k.witness) << " to " << k.witness.server
+          << ", sent without SASL authentication, got no response: " << close_text(Side::server, k.reset) << ".";
       });
     }
   }
@@ -81,6 +82,7 @@ class SaslMissing final : public AdvertisedRule {
   struct Suspect {
     std::string_view api;
     std::uint64_t connections = 0;
+    bool reset = false;
     Witness witness;
   };
   Refusals refusals_{*this};
@@ -101,12 +103,13 @@ KPARSE_RULE(
         "and support the request's version, and must not have served such a request without SASL on any other "
         "connection. Once the client has been disconnected twice, connections older than the capture are ignored for "
         "that test.",
-    .why = "The broker closes the connection without an error code, so the client reports only \"disconnected\".",
-    .fix = "Set security.protocol=SASL_PLAINTEXT or SASL_SSL and sasl.* in the client, or use another listener. "
-           "If this one has no SASL, the broker's log says why it rejected the request.",
+    .why = "A listener that requires SASL closes such a connection without an error code.",
+    .fix =
+        "If the listener requires SASL, set security.protocol=SASL_PLAINTEXT or SASL_SSL and sasl.* in the client, or "
+        "use another listener. Otherwise see the broker's log.",
     .example =
-        "10.0.0.9:9092 closed the connection on Metadata from 10.0.0.1:50000 (\"billing\"): the client did not "
-        "authenticate, and this listener probably requires SASL.",
+        "Metadata from 10.0.0.1:50000 (\"billing\") to 10.0.0.9:9092, sent without SASL authentication, got no "
+        "response: the connection was closed from the server's address.",
     .sources = "aiokafka#753; franz-go#16; brod#516", .instead = instead);
 
 }  // namespace kparse::lint::kp_sasl_missing

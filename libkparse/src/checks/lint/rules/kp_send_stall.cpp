@@ -34,7 +34,7 @@ KPARSE_RULE(Stall, Needs::packets, .id = "KP-SEND-STALL", .severity = Severity::
             .condition = "The sender pauses for longer than stall-ms between two segments of one message, although "
                          "the peer's window is open and all earlier data is acknowledged. TLS connections are not "
                          "checked.",
-            .why = "The delay is in the sending process (CPU, garbage collection, a lock), not on the network.",
+            .why = "The message arrives late. Common reasons are CPU load, garbage collection or a lock in the sender.",
             .fix = "Check the sender's CPU load and pauses at that time.",
             .example = "client 10.0.0.1:50000 paused 300 ms while sending the Metadata message in packets 4 to 6.",
             .sources = "librdkafka#4919", .options = options);

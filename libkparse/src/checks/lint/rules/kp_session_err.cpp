@@ -56,9 +56,9 @@ KPARSE_RULE(SessionErr, Needs::exchange, .id = "KP-SESSION-ERR", .severity = Sev
             .why = "The client recovers with a full fetch, which costs one round trip.",
             .fix = "If this persists, check that the client opens a new session after the error.",
             .example =
-                "10.0.0.1:50000 (\"t1\"): fetch session 7 is no longer valid (FETCH_SESSION_ID_NOT_FOUND). The broker "
-                "evicted the session, or the client sent a wrong id. If this happens often, raise the broker's "
-                "max.incremental.fetch.session.cache.slots.",
+                "10.0.0.1:50000 (\"t1\"): fetch session 7 is no longer valid (FETCH_SESSION_ID_NOT_FOUND). Common "
+                "reasons are a session that the broker evicted, a restart of the broker, and a wrong id. If this "
+                "happens often, raise the broker's max.incremental.fetch.session.cache.slots.",
             .sources = "sarama#1644; KIP-227", .healthy = true);
 
 }  // namespace kparse::lint::kp_session_err

@@ -119,7 +119,8 @@ class Silent final : public Rule {
     k->told_until_ns = until.time_ns;
     const Witness w = witness_of(c, from);
     hit({.witness = &w}, [&](Text& t) {
-      t << who(c) << " has sent nothing for " << Decimal{silence, 0} << " s, but its connection is still open.";
+      t << "No request from " << who(c) << " was captured for " << Decimal{silence, 0}
+        << " s, although its connection stayed open.";
     });
   }
 
@@ -147,9 +148,10 @@ KPARSE_RULE(Silent, Needs::traffic, .id = "KP-SILENT", .severity = Severity::not
                          "nothing on any connection for silent-factor times that interval and at least "
                          "silent-seconds. It has no request in flight, its connection stays open, and the capture "
                          "continues.",
-            .why = "The client is stuck or idle. The broker is not the cause.",
+            .why = "Common reasons are a stuck or idle client, and a network that drops its packets.",
             .fix = "Check the client's logs and take a thread dump.",
-            .example = "10.0.0.1:50000 (\"t1\") has sent nothing for 90 s, but its connection is still open.",
+            .example =
+                "No request from 10.0.0.1:50000 (\"t1\") was captured for 90 s, although its connection stayed open.",
             .sources = "kafka-python#1310", .healthy = true, .options = options);
 
 }  // namespace kparse::lint::kp_silent

@@ -55,8 +55,8 @@ constexpr Advice advice[] = {
 
 std::string_view advice_for(const FailedHandshake& h) {
   if (h.encrypted_alert)
-    return h.by_server ? "it probably requires or rejects a client certificate (--keylog shows the alert)"
-                       : "it probably rejects the broker's certificate (--keylog shows the alert)";
+    return h.by_server ? "--keylog shows which, and a common reason is a missing or rejected client certificate"
+                       : "--keylog shows which, and a common reason is a rejected broker certificate";
   // In TLS 1.2, this is how a server rejects an empty client certificate.
   if (h.alert == "handshake_failure" && h.by_server && h.server_hello) return server_distrusts;
   const Advice* const found = std::ranges::find(advice, h.alert, &Advice::alert);

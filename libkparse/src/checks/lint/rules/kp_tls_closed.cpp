@@ -13,10 +13,9 @@ class Closed final : public TlsHandshakeRule {
     if (fault != TlsFault::closed) return;
     const std::string cause = h.witness.server + ' ' + h.server_name;
     hit({.cause = cause, .witness = &h.witness, .stable_cause = ""}, [&](Text& t) {
-      t << h.witness.server << " speaks TLS, but " << (h.reset ? "reset" : "closed")
-        << " the connection without an alert after the ClientHello from " << h.witness.client;
+      t << "The TLS ClientHello from " << h.witness.client << " to " << h.witness.server;
       if (!h.server_name.empty()) t << " for " << Quoted{h.server_name};
-      t << ".";
+      t << " got no TLS response: " << close_text(Side::server, h.reset) << ".";
     });
   }
 };
@@ -30,14 +29,15 @@ KPARSE_RULE(Closed, Needs::packets, .id = "KP-TLS-CLOSED", .severity = Severity:
                 "address speaks TLS on another connection or has port 443, and a missing server name does "
                 "not explain it.",
             .why =
-                "A proxy may have no route or no working broker for that server name, or the server may refuse "
-                "this client's address or have reached its connection limit.",
+                "The client cannot connect. Common reasons are a proxy without a route or a working broker for that "
+                "server name, and a server that is stopping, refuses this client's address or has reached its "
+                "connection limit.",
             .fix =
                 "Compare the server name with the proxy's routes, and check the server's allow list and connection "
                 "limits. Keep TLS turned on.",
             .example =
-                "10.0.0.9:9093 speaks TLS, but reset the connection without an alert after the ClientHello "
-                "from 10.0.0.1:50001 for b.example.",
+                "The TLS ClientHello from 10.0.0.1:50001 to 10.0.0.9:9093 for b.example got no TLS response: the "
+                "connection was reset from the server's address.",
             .sources = "RFC 6066, section 3");
 
 }  // namespace kparse::lint::kp_tls_closed

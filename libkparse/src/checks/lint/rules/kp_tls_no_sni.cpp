@@ -12,13 +12,9 @@ class NoServerName final : public TlsHandshakeRule {
   void judge(const FailedHandshake& h, TlsFault fault) override {
     if (fault != TlsFault::no_server_name) return;
     hit({.cause = h.witness.server, .witness = &h.witness, .stable_cause = ""}, [&](Text& t) {
-      t << "The TLS ClientHello from " << h.witness.client << " has no server name (SNI), and " << h.witness.server;
-      if (h.alert.empty()) {
-        t << (h.reset ? " reset" : " closed") << " the connection";
-      } else {
-        t << " sent the alert " << h.alert;
-      }
-      t << ": this address speaks TLS, but appears to require a server name.";
+      t << "The TLS ClientHello from " << h.witness.client << " to " << h.witness.server
+        << " has no server name (SNI), and "
+        << (h.alert.empty() ? close_text(Side::server, h.reset) : "it got the alert " + h.alert) << ".";
     });
   }
 };
@@ -38,8 +34,8 @@ KPARSE_RULE(NoServerName, Needs::packets, .id = "KP-TLS-NO-SNI", .severity = Sev
                 "Connect by host name and not by IP address, in bootstrap.servers and in advertised.listeners. If "
                 "the client does, enable SNI in its TLS settings or update it. Keep TLS turned on.",
             .example =
-                "The TLS ClientHello from 10.0.0.1:50001 has no server name (SNI), and 10.0.0.9:9093 reset "
-                "the connection: this address speaks TLS, but appears to require a server name.",
+                "The TLS ClientHello from 10.0.0.1:50001 to 10.0.0.9:9093 has no server name (SNI), and the "
+                "connection was reset from the server's address.",
             .sources = "RFC 6066, section 3");
 
 }  // namespace kparse::lint::kp_tls_no_sni

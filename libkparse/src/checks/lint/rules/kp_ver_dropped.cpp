@@ -29,11 +29,12 @@ class Dropped final : public AdvertisedRule {
   void on_close(const Conn& c, const Stamp&) override {
     const Unanswered* const u = first_.find(c);
     if (u && u->responses == c.responses && silence_counts(c) && ended_first(c, Side::server) && u->asked.whole &&
-        refusals_.complete() && refusals_.likely(c.server(), u->asked)) {
+        refusals_.complete() && refusals_.likely(c, u->asked)) {
       const Asked& a = u->asked;
       const std::string what = api_text(a.api, a.api_key) + " v" + std::to_string(a.version);
       hit({.api = a.api ? a.api->name : std::string_view{}, .cause = what, .conn = &c, .at = &a.first}, [&](Text& t) {
-        t << c.server() << " closed the connection on " << what << " from " << who(c) << " without responding: ";
+        t << what << " from " << who(c) << " to " << c.server() << " got no response: " << close_text(c, Side::server)
+          << ". ";
         explain(t, c.server(), a);
       });
     }
@@ -44,14 +45,16 @@ class Dropped final : public AdvertisedRule {
     const Ranges* const offered = refusals_.servers().find(server);
     const VersionsTold* const range = offered ? find_range(*offered, a.api_key) : nullptr;
     if (range && (a.version < range->lowest || a.version > range->highest)) {
-      t << "it offers only v" << range->lowest << " to v" << range->highest << ". "
+      t << "The server offers only v" << range->lowest << " to v" << range->highest << ". "
         << advice_for_version(a.version, *range);
     } else if (offered && !range) {
-      t << "it does not offer this API. Do without it, or use a server that offers it.";
-    } else if (!a.api || !a.known) {
-      t << "kparse does not know this request, which may be too new for the server or have a wrong header.";
+      t << "The server does not offer this API. Do without it, or use a server that offers it.";
+    } else if (offered) {
+      t << "Kafka 4 lists this version, but does not support it. Update the client, or raise its protocol version "
+           "setting.";
     } else {
-      t << "Kafka 4 does not support this version. Update the client, or raise its protocol version setting.";
+      t << (a.api && a.known ? "Kafka 4 does not support this version" : "kparse does not know this request")
+        << ", and the capture does not show which versions this server offers.";
     }
   }
 
@@ -67,16 +70,18 @@ class Dropped final : public AdvertisedRule {
 
 KPARSE_RULE(Dropped, Needs::packets, .id = "KP-VER-DROPPED", .severity = Severity::error,
             .scope = RuleScope::connection,
-            .condition = "The last request before the server's FIN or RST gets no response and is not ApiVersions. "
-                         "Its API or version is unknown to kparse, or its version is older than Kafka 4 supports or "
-                         "outside the range that the server advertised. Not reported if the server responded to such "
-                         "a request elsewhere in the capture.",
+            .condition =
+                "The last request before the server's FIN or RST gets no response and is not ApiVersions. The server "
+                "does not offer its version or, if its offer was not captured, kparse does not know the version or "
+                "Kafka 4 has dropped it. Not reported if the server responded to such a request elsewhere in the "
+                "capture.",
             .why = "A broker that cannot parse a request closes the connection without an error code, so the client "
                    "sees only \"disconnected\".",
-            .fix = "Send only APIs and versions that the server lists in its ApiVersions response.",
-            .example = "10.0.0.9:9092 closed the connection on OffsetCommit v1 from 10.0.0.1:50000 (\"legacy-agent\") "
-                       "without responding: Kafka 4 does not support this version. Update the client, or raise its "
-                       "protocol version setting.",
+            .fix = "Send only what the server lists in its ApiVersions response. For Kafka 4, update an old client.",
+            .example =
+                "OffsetCommit v1 from 10.0.0.1:50000 (\"legacy-agent\") to 10.0.0.9:9092 got no response: the "
+                "connection was closed from the server's address. Kafka 4 does not support this version, and the "
+                "capture does not show which versions this server offers.",
             .sources = "KIP-896; kafka#18291; kafka-proxy#221", .instead = instead);
 
 }  // namespace kparse::lint::kp_ver_dropped

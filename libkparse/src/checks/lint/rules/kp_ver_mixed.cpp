@@ -102,7 +102,7 @@ class Mixed final : public AdvertisedRule {
       t << "Brokers " << a << " and " << b << " advertise different versions (for example "
         << api_text(find_api(of_a.api_key), of_a.api_key) << (tops ? " up to v" : " from v")
         << (tops ? of_a.highest : of_a.lowest) << " and v" << (tops ? of_b.highest : of_b.lowest)
-        << "): an upgrade is in progress, or a proxy is responding.";
+        << ").";
     });
   }
 
@@ -121,9 +121,11 @@ KPARSE_RULE(Mixed, Needs::traffic, .id = "KP-VER-MIXED", .severity = Severity::n
             .condition = "Two brokers listed in one Metadata response advertise different version ranges for an API "
                          "on their client listeners.",
             .why = "A client that negotiates versions only once sends unsupported versions to some brokers.",
-            .fix = "Finish the rolling upgrade. KP-VER-RANGE reports the clients that are affected.",
-            .example = "Brokers 10.0.0.8:9092 and 10.0.0.9:9092 advertise different versions (for example Fetch up to "
-                       "v17 and v16): an upgrade is in progress, or a proxy is responding.",
+            .fix =
+                "Finish the rolling upgrade, or look for a proxy. KP-VER-RANGE reports the clients that are affected.",
+            .example =
+                "Brokers 10.0.0.8:9092 and 10.0.0.9:9092 advertise different versions (for example Fetch up to v17 "
+                "and v16).",
             .sources = "kafkajs#1656", .healthy = true);
 
 }  // namespace kparse::lint::kp_ver_mixed

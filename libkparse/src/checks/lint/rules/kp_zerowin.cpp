@@ -42,7 +42,7 @@ class ZeroWindow final : public Rule {
         hit({.cause = name_of_side(side), .at = &r.first, .count = r.count}, [&](Text& t) {
           t << name_of_side(side) << " " << address_of(c, side) << " advertised a zero receive window "
             << (r.count == 1 ? std::string("once") : std::to_string(r.count) + " times") << " (" << Decimal{r.ms, 0}
-            << " ms in total): it reads more slowly than data arrives.";
+            << " ms in total) to " << address_of(c, side == Side::client ? Side::server : Side::client) << ".";
         });
       }
     }
@@ -85,11 +85,12 @@ KPARSE_RULE(ZeroWindow, Needs::packets,
             .id = "KP-ZEROWIN", .severity = Severity::warning, .scope = RuleScope::connection,
             .condition = "While a message is in transit, its receiver advertises a zero window at least zerowin-min "
                          "times, or once for longer than zerowin-ms.",
-            .why = "Throughput is limited by the receiver's small buffer or slow reading, not by the network.",
-            .fix = "Make the receiver read faster, or enlarge its buffer: receive.buffer.bytes in a client, "
-                   "socket.receive.buffer.bytes in a broker.",
-            .example = "client 10.0.0.1:50000 advertised a zero receive window once (300 ms in total): it reads more "
-                       "slowly than data arrives.",
+            .why = "The receiver's buffer is full. Common reasons are a slow reader, a small buffer and a busy broker.",
+            .fix =
+                "Find out why the receiver does not read, or enlarge its buffer: receive.buffer.bytes in a client, "
+                "socket.receive.buffer.bytes in a broker.",
+            .example =
+                "client 10.0.0.1:50000 advertised a zero receive window once (300 ms in total) to 10.0.0.9:9092.",
             .sources = "logstash-integration-kafka#209; RFC 9293", .options = options);
 
 }  // namespace kparse::lint::kp_zerowin

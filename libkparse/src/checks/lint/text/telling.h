@@ -55,6 +55,16 @@ inline constexpr char header_text[] = "the header";
 /// Who of the two ended the connection first, as far as its packets tell.
 [[nodiscard]] inline bool ended_first(const Conn& c, Side s) noexcept { return c.closer == c.direction_of(s); }
 
+/// A clause on a FIN or RST. It names an address and no process, since a proxy, a firewall or another host may have
+/// sent the packet.
+[[nodiscard]] inline std::string close_text(Side from, bool reset) {
+  return std::string("the connection was ") + (reset ? "reset" : "closed") + " from the " +
+         std::string(name_of_side(from)) + "'s address";
+}
+[[nodiscard]] inline std::string close_text(const Conn& c, Side from) {
+  return close_text(from, c.how_ended(from) == End::rst);
+}
+
 /// That something has no answer can be claimed: both directions were captured, and nothing of them is missing.
 [[nodiscard]] inline bool silence_counts(const Conn& c) noexcept {
   return (c.from_syn || c.responses > 0) && !c.lost[0] && !c.lost[1];
