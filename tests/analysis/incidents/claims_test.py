@@ -13,14 +13,14 @@ run = Run()
 GUESS = re.compile(r"\b(probably|likely|presumably|as after|was down|so it is)\b")
 
 
-def report(build):
+def report(build, *options):
     traffic = Traffic()
     traffic.link("admin", "172.16.3.1").metadata(0.1)
     other = traffic.link("other", "172.16.3.2", 3)
     for n, at in enumerate(every(0.5)):
         other.produce(at, n, topic="other")
     build(traffic)
-    return run.json("report", "--no-lint", traffic.write(run.folder / "traffic.pcap"))
+    return run.json("report", "--no-lint", *options, traffic.write(run.folder / "traffic.pcap"))
 
 
 def check_real_captures():
@@ -33,13 +33,13 @@ def check_real_captures():
             if common := [row["reason"] for row in incident["commonReasons"] if row["check"]]:
                 run.equal(f"{path.name}: fixed reasons", common, reasons.setdefault(incident["cause"], common[:3]))
     run.expect("a stall has common reasons", "broker-stall" in reasons, reasons)
-    run.expect("an error code is the reason", "requests-refused" not in reasons, reasons)
+    run.expect("a throttle time is the reason", "throttled" not in reasons, reasons)
     for form in "text", "html":
         page = run.run("report", "--format", form, SAMPLE).stdout
         run.expect(f"{form} has the common reasons", reasons["broker-stall"][-1] in page, page[:2000])
 
 
-def refusals(old_connection_works):
+def refusals(old_connection_works, *options):
     def build(traffic):
         link = traffic.link(broker=2)
         for at in every(1, 1.5, 60.5 if old_connection_works else 19.5):
@@ -49,7 +49,7 @@ def refusals(old_connection_works):
         for at in every(1, 20, 60):
             traffic.refused(at, host_of(2))
 
-    return [(i["cause"], i["confidence"], i["end"], i["summary"][:14]) for i in report(build)["incidents"]]
+    return [(i["cause"], i["confidence"], i["end"], i["summary"][:14]) for i in report(build, *options)["incidents"]]
 
 
 def incomplete_response(traffic):
@@ -92,6 +92,7 @@ def shrinking_lag(skips):
 check_real_captures()
 run.equal("a broker that stops", refusals(False), [("broker-down", "high", None, "40 connections")])
 run.equal("an address that still sends", refusals(True), [("broker-down", "low", None, "40 connections")])
+run.equal("also without that connection's start", refusals(True, "--from", "+19.8s"), refusals(True))
 found = [(i["cause"], i["confidence"]) for i in report(incomplete_response)["incidents"]]
 run.equal("a response that has begun is no silence, but the client waits", found, [("slow-requests", "low")])
 deploy = (10, "a", "leaves"), (12, "c", "joins"), (20, "b", "leaves"), (22, "d", "joins")

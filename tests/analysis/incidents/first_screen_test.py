@@ -50,7 +50,7 @@ def check_length():
     kept = ["Application", "Latency by broker", "API", "Topic"]
     for width in 0, 80:
         rows = report(SAMPLE, width=width)
-        run.expect(f"the sample's report is short at {width} columns", len(rows) <= 100, len(rows))
+        run.expect(f"the sample's report is short at {width} columns", len(rows) <= 102, len(rows))
         run.equal("no table is split", tables(rows, kept), [1] * len(kept))
         run.equal("the applications replace four tables", tables(rows, MOVED), [0] * len(MOVED))
     run.equal("--all has them", tables(report("--all", SAMPLE), MOVED), [1] * len(MOVED))

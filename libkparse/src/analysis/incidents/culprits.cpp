@@ -65,8 +65,9 @@ bool is_reported_by_broker(const Candidate& incident) {
 
 void clear_victims(const Facts& facts, std::vector<Candidate>& all) {
   for (Candidate& c : all) {
-    // An unproved fault of the network is one of a path, and not of the client at its end.
-    if (faults::network.has(c.fault) && !c.high_confidence()) c.culprit.client_id.clear();
+    // Only a proved fault of one host's own link points to the client there.
+    if (c.fault == Fault::dead_path || (faults::network.has(c.fault) && !c.high_confidence()))
+      c.culprit.client_id.clear();
     if (!blames_client(c)) continue;
     const auto fault = std::ranges::find_if(all, [&](const Candidate& other) {
       const Period near = other.period().widened(victim_margin, other.ongoing ? INT64_MAX : victim_margin);

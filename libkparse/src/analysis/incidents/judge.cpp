@@ -44,7 +44,7 @@ void excuse_restarts(Facts& facts, std::vector<Candidate>& all) {
     for (Candidate& c : all) {
       if (!follows(c) || c.fault != Fault::broker_down) continue;
       harmless = harmless && c.tolerable;
-      c.summary += " It had asked for a controlled shutdown.";
+      c.summary += fmt::format(" Broker {} had asked for a controlled shutdown.", request->subject->number);
       c.reason = Proof::exclusion;
       c.next = "Check whether that shutdown was planned, and whether the broker is back.";
       c.evidence.push_back({request->first, "It asks for a controlled shutdown."});

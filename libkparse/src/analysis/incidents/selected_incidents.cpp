@@ -59,6 +59,16 @@ void keep_causes(const std::vector<Incident>& list, std::vector<Concerns>& conce
   }
 }
 
+/// The verdict names an application for what all the traffic shows, which its selected messages alone may lack.
+void add_judged_waits(const std::vector<Application>& judged, std::vector<Application>& selected) {
+  std::map<std::tuple<Application::Kind, std::string_view, std::string_view>, const Application*> waiting;
+  for (const Application& row : judged)
+    if (row.waits_long) waiting.try_emplace({row.kind, row.name, row.cluster_id}, &row);
+  for (Application& row : selected)
+    if (const auto same = waiting.find({row.kind, row.name, row.cluster_id}); same != waiting.end() && !row.waits_long)
+      row.wait_detail = same->second->wait_detail;
+}
+
 /// By Finding::order.
 std::map<std::size_t, const Finding*> selected_findings(const Summary& summary) {
   std::map<std::size_t, const Finding*> by_order;
@@ -105,6 +115,7 @@ void select_incidents(const Summary& summary, Verdict all, const std::vector<std
                   [&](const Application& row) { return concern.of(of_application(row)) != Concerns::yes; });
   if (all.readers)
     std::erase_if(*all.readers, [&](const ReaderState& row) { return concern.of(of_reader(row)) != Concerns::yes; });
+  if (all.applications && verdict.applications) add_judged_waits(*all.applications, *verdict.applications);
   verdict.judged_applications = std::move(all.applications);
   verdict.judged_readers = std::move(all.readers);
   verdict.limits = std::move(all.limits);

@@ -23,10 +23,8 @@ struct Refusals {
   std::int64_t tried_ns = 0;  ///< From the first refusal to the last.
   std::int64_t closed = 0;    ///< The connections that it closed before.
   Names clients;              ///< Of those connections.
-  bool still_sends = false;   ///< Data came from that address meanwhile, on an older connection.
   void map(auto as) {
     as.ranked_counter(attempts).packet(first_refusal).maximum(tried_ns).newest(closed).names(clients);
-    as.label(still_sends, {"", "still-sends"});
   }
 };
 constexpr SignalType<Refusals> refusing{"refusing", 0, 2};
@@ -79,11 +77,10 @@ class Watcher final : public Tracker {
   void on_reached(const model::ServerReached& r) {
     Entry* const entry = state_of(r.connection.server(), false);
     if (entry == nullptr) return;
-    // An older connection does not show that new ones are accepted. A broker that shuts down finishes its responses.
-    Row<Refusals>& refusals = entry->second.refusals;
-    const bool older = refusals.attempts > 0 && r.connection.opened.time_ns < refusals.first_refusal.time_ns;
-    if (r.data && !older) end_refusals(*entry);
-    if (r.data && older && r.at.time_ns - refusals.first_refusal.time_ns > one_poll) refusals.still_sends = true;
+    // An older connection does not show that new ones are accepted.
+    const Row<Refusals>& refusals = entry->second.refusals;
+    const bool newer = r.connection.any_syn && r.connection.opened.time_ns >= refusals.first_refusal.time_ns;
+    if (r.data && (refusals.attempts == 0 || newer)) end_refusals(*entry);
     if (entry->second.closes.connections + entry->second.refusals.attempts == 0)
       states_.erase(states_.find(entry->first));
   }
@@ -202,7 +199,12 @@ Candidate describe_refusals(Facts& facts, const RowList<Refusals>& outages) {
   std::uint64_t closed = 0;
   for (const auto* row : outages) closed += static_cast<std::uint64_t>(std::max<std::int64_t>(row->closed, 0));
   const std::set<std::string>& listeners = incident.refusing = distinct(outages, &Subject::server);
-  const bool still_sends = std::ranges::any_of(outages, &Refusals::still_sends);
+  // A broker that shuts down first finishes its responses.
+  const Period meanwhile = refused.widened(-one_poll, 0);
+  const bool still_sends =
+      meanwhile.length() > 0 && std::ranges::any_of(facts.rows(signals::responding), [&](const auto* row) {
+        return listeners.contains(row->subject->server) && row->period().touches(meanwhile);
+      });
   incident.summary = fmt::format(
       "{} to {}{} {} refused{}.", plural(all.attempts, "connection"), facts.name_of(incident.culprit, false),
       listeners.contains(incident.culprit.address) ? "" : " at " + names_text(listeners, "listener"),
@@ -210,7 +212,7 @@ Candidate describe_refusals(Facts& facts, const RowList<Refusals>& outages) {
   if (closed > 0)
     incident.summary += fmt::format(" At least {} been closed from that address.",
                                     plural(closed, "open connection had", "open connections had"));
-  if (still_sends) incident.summary += " Data still came from that address on older connections.";
+  if (still_sends) incident.summary += " Responses still came from that address meanwhile.";
   if (incident.ongoing && !facts.near_end(refused.to, longest_backoff)) {
     incident.summary += " No later attempt was captured.";
     incident.ongoing = !still_sends;

@@ -340,6 +340,7 @@ Candidate describe(Facts& facts, const RowList<Failures>& rows) {
   incident.prove_if(persists(all) && !rare && !curable && !has_kind(code, {"conflict", "position"}), Proof::error_code,
                     curable && persists(all) ? "The capture does not show why the error persists."
                                              : "The capture does not show whether the application handles this error.");
+  if (curable) incident.reason = Proof::none;
   return incident;
 }
 

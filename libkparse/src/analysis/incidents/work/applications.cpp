@@ -66,7 +66,7 @@ class Accounting {
     double age_s2 = 0;                       ///< The highest of all queues.
     std::set<std::string> labels;            ///< Of its clients.
     std::optional<std::int64_t> trouble_ns;  ///< When it was last stuck or held up.
-    std::int64_t failed_ns = INT64_MIN;
+    std::int64_t failed_ns = INT64_MIN, heartbeat_ns = INT64_MIN, left_ns = INT64_MIN;
     bool measured = false, has_backlog = false, has_members = false;
 
     void note_trouble(std::int64_t at_ns) { trouble_ns = std::max(trouble_ns.value_or(at_ns), at_ns); }
@@ -251,9 +251,11 @@ class Accounting {
     std::map<std::string, Queue> longest_holds;
     for (const auto* row : facts_.rows(signals::held)) {
       const std::string topic = facts_.topic(*row->subject).shown();
-      const Queue hold{Waiting::transaction, WaitSums::of(row->period()),
+      // A partition that is no longer shown may have moved to another broker or consumer.
+      const Period shown{row->first.time_ns, (row->open ? row->last_shown : row->last).time_ns};
+      const Queue hold{Waiting::transaction, WaitSums::of(shown),
                        fmt::format("an open transaction held back {}-{} for at least {}", topic, row->subject->number,
-                                   duration_text(row->length()))};
+                                   duration_text(shown.length()))};
       for (const std::string& consumer : row->clients.items()) offer(consumer, hold);
       Queue& longest = longest_holds.try_emplace(topic, hold).first->second;
       if (hold.sums.age_s2 > longest.sums.age_s2) longest = hold;
@@ -284,6 +286,15 @@ class Accounting {
   void mark_members() {
     for (const auto* row : facts_.rows(signals::heartbeats))
       if (row->length() >= seconds(short_lull)) entry(row).has_members = true;
+    const auto note_last = [&](const auto& type, std::int64_t Entry::*time) {
+      for (const auto* row : facts_.rows(type)) {
+        const auto known = entries_.find(directory_.of(Culprit{.group = row->subject->name}));
+        if (known != entries_.end() && !row->subject->name.empty())
+          known->second.*time = std::max(known->second.*time, row->last.time_ns);
+      }
+    };
+    note_last(signals::heartbeats, &Entry::heartbeat_ns);
+    note_last(signals::leaving, &Entry::left_ns);
   }
 
   void mark_incomplete() {
@@ -307,6 +318,10 @@ class Accounting {
     if (e.age_s2 > 0) e.delay_ns = std::llround(std::min(1e6 * mean_s(e.age_s2), 1e18 / microsecond)) * microsecond;
     e.rank = Application::Rank::late;
     e.wait_detail = e.worst.detail;
+    if (is_long(e.worst) && e.worst.sums.longest_s < least_stall_s)
+      e.wait_detail += ", and such waits filled " + duration_text(e.worst.sums.busy_s);
+    if (!e.worst.reason && e.left_ns > e.heartbeat_ns)
+      e.wait_detail += "; the last member that was seen left the group";
     const Queue& measured = e.worst_measured;
     if (!measured.reason || !is_noticeable(measured)) return;
     // A much shorter wait is not what the application mainly waited for.

@@ -63,13 +63,13 @@ void add_wasted_work(Facts& facts, std::vector<Candidate>& all) {
     if (failing_of(row) == Failing::rejected ||
         (failing_of(row) == Failing::refused && dropping.contains({who.client_id, who.host})))
       continue;
-    facts.waits.push_back(
-        {{.address = who.host, .client_id = who.client_id, .group = who.name},
-         failing_of(row) == Failing::refused ? Waiting::refused : Waiting::repeated,
-         WaitSums::of(row->period()),
-         fmt::format("{} failed, and {} completed", plural(static_cast<std::uint64_t>(row->attempts), "attempt"),
-                     human_count(row->completed)),
-         true});
+    facts.waits.push_back({{.address = who.host, .client_id = who.client_id, .group = who.name},
+                           failing_of(row) == Failing::refused ? Waiting::refused : Waiting::repeated,
+                           WaitSums::of(row->period()),
+                           fmt::format("for {}, {} at {} failed", duration_text(row->length()),
+                                       plural(static_cast<std::uint64_t>(row->attempts), "attempt"),
+                                       facts.name_of(facts.server(who.server), false)),
+                           true});
   }
   const auto party = [](const auto& row) {
     return row.subject->name.empty() ? id_or_host(*row.subject) : row.subject->name;
