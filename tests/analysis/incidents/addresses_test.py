@@ -104,7 +104,11 @@ def check_another_broker():
         served = produce() if api == "Metadata" else {**heartbeat, "answer": {}}
         for steps in (repeated(lookup, refused, 4), [*repeated(lookup, refused, 20), served]):
             found = run.incidents(capture_of("takeover", link(TWO, steps)))
-            run.expect(f"{api}: a broker may need time to take over", "advertised" not in str(found), found)
+            run.expect(
+                f"{api}: a broker may need time to take over",
+                all("advertised" not in i["summary"] + i["next"] for i in found),
+                found,
+            )
 
 
 def asking(lookup):

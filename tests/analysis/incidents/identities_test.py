@@ -130,7 +130,11 @@ def check_refusing_listener():
         found = run.incidents(run.craft("listeners", {"start": START, "connections": connections}), refusals)
         named = [(i["cause"], i["culprit"]) for i in found]
         run.equal(f"known as {known}", named, [("broker-down", {"broker": 1, "address": known})])
-        run.expect(f"known as {known}: who refused", f"6 connections to broker 1 ({known}){ending} were refused" in str(found), found)
+        run.expect(
+            f"known as {known}: who refused",
+            f"6 connections to broker 1 ({known}){ending} were refused" in str(found),
+            found,
+        )
 
 
 def check_group_names():
@@ -176,7 +180,9 @@ def check_ports():
         capture = run.folder / "refused.pcap"
         write_pcap(capture, ETHERNET, packets)
         for what, report in reports(f"refused on {port} with {len(options)} options", capture, *options).items():
-            found = [(i["cause"], i["culprit"]["address"], "30 connections" in i["summary"]) for i in report["incidents"]]
+            found = [
+                (i["cause"], i["culprit"]["address"], "30 connections" in i["summary"]) for i in report["incidents"]
+            ]
             run.equal(what, found, [("broker-down", f"10.0.0.1:{port}", True)] if is_kafka else [])
 
 

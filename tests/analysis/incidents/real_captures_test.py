@@ -52,7 +52,7 @@ def check(what, capture, truths, must_name):
     run.equal(f"{what}: wrongly blamed", brief(wrong), [])
     for truth in truths if must_name else []:
         # Beside another fault, a client may only be affected.
-        spared = [i["cause"] for i in found if not i["culprit"] and len(truths) > 1]
+        spared = [i["cause"] for i in found if "address" not in i["culprit"] and len(truths) > 1]
         named = any(is_it(i, *truth) for i in found) or truth[0]["cause"] in spared
         run.expect(f"{what}: names {truth[0]['cause']}", named, brief(found))
     return found

@@ -99,7 +99,9 @@ def attempts(name, times, hosts, refused, broker=3):
 def check_outages(shutdown):
     found = run.incidents(shutdown, attempts("refused.pcap", range(22, 38, 3), [HOSTS["writer"]], True))
     expect("refused", found, [("broker-down", BROKER, 20, 40)])
-    run.expect("refused: the attempts are counted", found[0]["summary"].startswith("6 connections"), found[0]["summary"])
+    run.expect(
+        "refused: the attempts are counted", found[0]["summary"].startswith("6 connections"), found[0]["summary"]
+    )
     found = run.incidents(shutdown, attempts("lost.pcap", [21, 29], HOSTS.values(), False))
     expect("unreachable", found, [("broker-down", BROKER, 22, 40)])
     found = run.incidents(attempts("alone.pcap", [1, 2], [HOSTS["writer"]], True))

@@ -270,7 +270,9 @@ def shares(with_writes, deliveries=1):
 
         names = {"topics": [{"name": victim.topic, "topicId": topic_id, "partitions": [{}]}]}
         steps = [step(0.1, "Metadata", 12, {"topics": [{"name": victim.topic}]}, names), *map(fetch, every(1, 1, 120))]
-        writer = victim.connection([produce(at - 0.5, victim, 100 * at) for at in every(1, 1, 120)], 1, clientId="writer")
+        writer = victim.connection(
+            [produce(at - 0.5, victim, 100 * at) for at in every(1, 1, 120)], 1, clientId="writer"
+        )
         return [victim.connection(steps), *([writer] if with_writes else [])]
 
     return script(build)
@@ -304,7 +306,11 @@ CASES = {
     "throttled": ("throttled", script(throttles), WRITER),
     "rebalance_storm": ("rebalance-storm", script(restarts), ("client", "group")),
     "open_transaction": ("open-transaction", script(held), WRITER),
-    "consumer_stopped": ("consumer-stopped", reads(stopped, lambda at: stopped(at) + 100, fetches=lambda at: at < 20), READER),
+    "consumer_stopped": (
+        "consumer-stopped",
+        reads(stopped, lambda at: stopped(at) + 100, fetches=lambda at: at < 20),
+        READER,
+    ),
     "hot_partition": ("hot-partition", packets(hot_key), WRITER),
     "dead_paths": ("unreachable", packets(cut_off), WRITER),
     "stuck_streams": ("packet-loss", packets(hole), WRITER),

@@ -37,7 +37,7 @@ else:
 with tempfile.TemporaryDirectory() as name:
     screen = demo(name)
     assert sum(max(len(line) - 1, 0) // 80 + 1 for line in screen.splitlines()) <= 23, screen
-    assert re.search(r"broker-stall\n  Broker 2 ", screen), screen
+    assert re.search(r"broker-stall\n  No response came from broker 2 ", screen), screen
     assert len(re.findall(r"traceparent=00-[0-9a-f]{32}-", screen)) == 3, screen
     assert ("docs/wireshark-lua.md" if sys.platform == "darwin" else "tools/install-plugin.sh") in screen, screen
     for report in Path(name, "report.txt"), Path(name, "report.html"):

@@ -41,9 +41,10 @@ constexpr std::string_view report_members = R"(
 @metric       text: key  distribution: values
 @input        text: file format firstTime lastTime damaged error  count: packets bytes wireBytes snaplenCut
 @incident     name: cause  text: start end confidence summary next doubt causedBy  [text: findings affected symptoms
-              flag: affectedCut  culprit: culprit  [evidence: evidence
+              flag: affectedCut  culprit: culprit  [evidence: evidence  [reason: commonReasons
 @culprit      number: broker  text: transactionalId
 @evidence     text: sentence
+@reason       text: reason check
 @operation    name: kind  text: start end summary
 @application  flag: incomplete owedPartial delayPartial  {number: failed  {work: work  text: waitsFor waitDetail
               failureDetail  [text: clientIds hosts  number: delayMs owed

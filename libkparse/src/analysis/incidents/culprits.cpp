@@ -76,7 +76,7 @@ void clear_victims(const Facts& facts, std::vector<Candidate>& all) {
     if (fault == all.end()) continue;
     const std::string client = model::client_label(c.culprit.client_id, c.culprit.address);
     if (!c.culprit.client_id.empty() || c.hosts.contains(client)) c.affected.push_back(client);
-    c.culprit = {};
+    c.culprit = {.topic = c.culprit.topic, .partition = c.culprit.partition};
     if (c.reason == Proof::none)
       c.leave_open(fmt::format("A broker or the network had a fault at about that time ({}), so no client is blamed.",
                                fault->cause));

@@ -133,7 +133,7 @@ Candidate describe(Facts& facts, const Row<Storm>& row, bool connections) {
   const bool fetches = row.main_api == "Fetch" || row.main_api == "ShareFetch";
   Candidate incident = candidate(facts, "request-storm", {&row});
   incident.ongoing = facts.near_end(row.last.time_ns, 2 * window_ns);
-  incident.culprit = {.address = host, .client_id = id == host ? "" : id};
+  incident.culprit = {.address = host, .client_id = id == host ? "" : std::string(model::id_in_label(id))};
   incident.hosts = {host};
   incident.tolerable = true;
   incident.summary = fmt::format("{:.0f} {} a second came from {} for {}, with little useful work{}.", rate_of(row),

@@ -82,7 +82,7 @@ void describe(const Facts& facts, const Row<Denials>& denials, bool stated, Cand
   const Subject& at = *denials.subject;
   const std::optional<std::int32_t> actual = facts.server(at.server).broker;
   incident.fault = Fault::misrouted;
-  incident.culprit = {};  // The client only follows the address that it was given.
+  incident.culprit = {.topic = incident.culprit.topic};  // The client only goes where it was sent.
   incident.tolerable = false;
   incident.reason = Proof::error_code;
   if (denials.api == "Produce" || denials.api == "Fetch") {

@@ -159,7 +159,7 @@ Candidate describe(Facts& facts, const Suspect& suspect, const Row<LostSegments>
   if (incident.culprit.address.empty()) {
     incident.culprit.address = suspect.host;
     if (all.clients.items().size() == 1 && *all.clients.items().begin() != suspect.host)
-      incident.culprit.client_id = *all.clients.items().begin();
+      incident.culprit.client_id = model::id_in_label(*all.clients.items().begin());
   }
   const std::string name = incident.culprit.address != suspect.host
                                ? facts.name_of(incident.culprit, false)

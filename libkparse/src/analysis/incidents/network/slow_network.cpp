@@ -68,7 +68,8 @@ Candidate describe(Facts& facts, const RowList<AckTimes>& rows, const std::strin
   incident.culprit = facts.on_host(host);
   const bool is_client = incident.culprit.address.empty();
   const std::string client = only(all.clients.items());
-  if (is_client) incident.culprit = {.address = host, .client_id = client == host ? "" : client};
+  if (is_client)
+    incident.culprit = {.address = host, .client_id = client == host ? "" : std::string(model::id_in_label(client))};
   incident.summary = fmt::format(
       "On the connections of {}, TCP acknowledgements took {} on average{}.",
       is_client ? client_name(incident.culprit.client_id, host) : facts.name_of(incident.culprit, false),
