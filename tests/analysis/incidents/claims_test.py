@@ -89,7 +89,33 @@ def shrinking_lag(skips):
     return [operation["kind"] for operation in report(build)["operations"]]
 
 
+def election(traffic):
+    """Errors come well before a response names another leader."""
+    link = traffic.link()
+    link.metadata(1)
+    for at in every(1, 2, 22):
+        link.produce(at, error=6 * (at == 21))
+    link.metadata(29, leader=2)
+
+
+def long_wait(traffic):
+    traffic.link().produce(5, took=8.067)
+
+
+def errors_at_the_start(traffic):
+    link = traffic.link()
+    link.send(0.5, 1, ACK, struct.pack(">ii", 12, 0) + bytes(8))
+    for at in every(1, 1, 6):
+        link.produce(at, error=19)
+
+
 check_real_captures()
+found = [(operation["kind"], operation["start"][11:19]) for operation in report(election)["operations"]]
+run.equal("an election is dated by its proof", found, [("leader-election", "10:00:29")])
+detail = report(long_wait)["applications"][0]["waitDetail"]
+run.expect("a lower bound is rounded down", "at least 8.0 s" in detail, detail)
+summary = report(errors_at_the_start)["incidents"][0]["summary"]
+run.expect("a response without its request may have failed too", summary.startswith("At least 5 writes"), summary)
 run.equal("a broker that stops", refusals(False), [("broker-down", "high", None, "40 connections")])
 run.equal("an address that still sends", refusals(True), [("broker-down", "low", None, "40 connections")])
 run.equal("also without that connection's start", refusals(True, "--from", "+19.8s"), refusals(True))

@@ -96,7 +96,7 @@ def check_healthy(capture):
     lines = report(capture)
     run.equal("the first table begins within ten lines", tables(lines[:10], ["Latency by broker"]), [1])
     text, full = " ".join(lines), " ".join(report("--all", capture))
-    for standing in "Checked:", "the progress of followers", "Application  ", "Backlog:":
+    for standing in "Checked:", "the progress of followers", "Application  ", "Backlog at the end:":
         run.equal(f"only --all has '{standing}'", (standing in text, standing in full), (False, True))
 
 

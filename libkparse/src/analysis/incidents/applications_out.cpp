@@ -43,7 +43,9 @@ std::string completed_text(const Application& a) {
            ", outcome unknown";
   if (work.completed == 0 && a.incomplete) return "unknown";
   const bool at_least = work.completed > 0 && (work.partial || work.unknown > 0);
-  return fmt::format("{}{} {}", at_least ? "≥ " : "", human_count(work.completed), activity_names[*activity]);
+  // Transaction markers and compacted records have offsets too.
+  return fmt::format("{}{} {}{}", at_least ? "≥ " : "", human_count(work.completed),
+                     *activity == index_of(Activity::committed) ? "offsets " : "", activity_names[*activity]);
 }
 
 std::string failed_text(const Application& a) {
@@ -57,13 +59,19 @@ std::string failed_text(const Application& a) {
   const auto how = static_cast<std::size_t>(most - a.failed.begin());
   const auto& writes = a.work[index_of(Activity::stored)];
   const bool at_least = how == index_of(Failing::aborted) && writes && (writes->unknown > 0 || writes->partial);
-  return how == index_of(Failing::errors)
-             ? plural(*most, "error")
-             : fmt::format("{}{} {}", at_least ? "≥ " : "", human_count(*most), failing_names[how]);
+  if (how == index_of(Failing::errors)) return plural(*most, "error");
+  if (how == index_of(Failing::closed)) return plural(*most, "connection");
+  return fmt::format("{}{} {}", at_least ? "≥ " : "", human_count(*most), failing_names[how]);
 }
 
 bool is_remarkable(const Application& a) {
-  const bool any_failure = std::ranges::any_of(a.failed, [](std::uint64_t count) { return count > 0; });
+  // A consumer discards what it has prefetched when it loses a partition, and gets a few records again.
+  auto failures = a.failed;
+  constexpr std::uint64_t few_divisor = 10;
+  const auto& fetched = a.work[index_of(Activity::fetched)];
+  std::uint64_t& repeated = failures[index_of(Failing::repeated)];
+  if (fetched && repeated < fetched->completed / few_divisor) repeated = 0;
+  const bool any_failure = std::ranges::any_of(failures, [](std::uint64_t count) { return count > 0; });
   return a.fails || a.waits_long || (any_failure && !a.is_internal());
 }
 
@@ -139,8 +147,9 @@ void compose_applications(Page& page, const std::vector<Application>& all, const
     if (const std::string details = details_of(*a); !details.empty())
       page.paragraph(fmt::format("{}: {}", report::shown(a->name), details), 4, "  ");
   if (wanted.legend)
-    page.paragraph(styled(Style::dim, "Backlog: records that were not yet written, read or committed at the end."), 2,
-                   "  ");
+    page.paragraph(
+        styled(Style::dim, "Backlog at the end: records not yet written, or offsets not yet read or committed."), 2,
+        "  ");
 }
 
 std::string troubled_text(const std::vector<Application>& all) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/incidents/facts.h"
 
+#include <cmath>
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -305,6 +307,12 @@ std::string Facts::group_of(const Subject& client) {
   return known != groups_.end() ? std::string(known->second) : std::string();
 }
 
+bool Facts::lacks_responses() const {
+  if (!summary_.traffic) return true;
+  const report::Seen& seen = summary_.traffic->seen;
+  return seen.matched < seen.responses || seen.lost_bytes > 0 || seen.undecoded > 0;
+}
+
 std::vector<TableLimit> Facts::limits() const {
   std::vector<TableLimit> reached;
   merge_limits(reached, observations_.limits);
@@ -368,6 +376,12 @@ std::string client_name(const std::string& client_id, const std::string& host) {
 std::string duration_text(double in_seconds) {
   if (in_seconds >= 1 && in_seconds < 60) return fmt::format("{:.1f} s", in_seconds);
   return human_duration(static_cast<std::int64_t>(std::clamp(in_seconds, 0.0, 9e9) * 1e9));
+}
+
+std::string least_duration_text(double in_seconds) {
+  const double steps_per_s = in_seconds < 1 ? 1'000 : in_seconds < 60 ? 10 : in_seconds < 3'600 ? 1 : 1.0 / 60;
+  constexpr double binary_error = 1e-6;
+  return "at least " + duration_text(std::floor(in_seconds * steps_per_s + binary_error) / steps_per_s);
 }
 
 }  // namespace kparse::analysis::incidents

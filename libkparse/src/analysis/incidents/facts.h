@@ -165,6 +165,8 @@ class Facts {
   [[nodiscard]] std::int64_t max_lag_ns() const noexcept { return max_lag_ns_ > 0 ? max_lag_ns_ : 60 * second; }
   [[nodiscard]] bool drops_packets() const { return losses_.dropped >= least_telling_loss; }
   [[nodiscard]] bool cuts_packets() const { return losses_.cut >= least_telling_loss; }
+  /// Whether some responses were lost or lack their request, so that counts of errors are lower bounds.
+  [[nodiscard]] bool lacks_responses() const;
   [[nodiscard]] std::vector<TableLimit> limits() const;
 
   std::vector<Operation> operations;  ///< Judges add what they find to be normal.
@@ -233,5 +235,7 @@ class Facts {
 [[nodiscard]] std::string client_name(const std::string& client_id, const std::string& host);
 /// "6.1 s"
 [[nodiscard]] std::string duration_text(double in_seconds);
+/// "at least 6.0 s", which is rounded down.
+[[nodiscard]] std::string least_duration_text(double in_seconds);
 
 }  // namespace kparse::analysis::incidents

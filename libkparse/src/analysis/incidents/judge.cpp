@@ -92,7 +92,9 @@ void add_lag(Facts& facts, Candidate& c) {
   if (!c.ongoing || !(faults::network | faults::rebalances | Fault::throttled).has(c.fault)) return;
   const std::string group = facts.group_of({.client_id = c.culprit.client_id, .host = c.culprit.address});
   const auto state = std::ranges::find(facts.readers, group, [](const ReaderState& s) { return s.who.group; });
-  if (group.empty() || state == facts.readers.end() || state->lag.value_or(0) == 0 || state->reaches_end) return;
+  if (group.empty() || state == facts.readers.end() || state->lag.value_or(0) == 0 || state->reaches_end ||
+      state->lag_uncertain)
+    return;
   c.summary += fmt::format(" At the end, group {} was {}{} behind.", group, state->partial ? "at least " : "",
                            plural(static_cast<std::uint64_t>(state->lag.value_or(0)), "offset"));
 }

@@ -55,10 +55,10 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
     std::set<std::string> errors;
     for (const auto* row : rows) errors.insert(row->error);
     incident.culprit.topic = facts.topic(*largest(rows, &FailedWrites::writes).subject).shown();
-    incident.summary = fmt::format("{} to {}{} failed with {}.", plural(all.writes, "write"),
-                                   incident.culprit.topic.empty() ? "a topic" : incident.culprit.topic,
-                                   topics.size() > 1 ? " and " + plural(topics.size() - 1, "other topic") : "",
-                                   names_text(errors, "error"));
+    incident.summary = fmt::format(
+        "{}{} to {}{} failed with {}.", facts.lacks_responses() ? "At least " : "", plural(all.writes, "write"),
+        incident.culprit.topic.empty() ? "a topic" : incident.culprit.topic,
+        topics.size() > 1 ? " and " + plural(topics.size() - 1, "other topic") : "", names_text(errors, "error"));
     incident.evidence.push_back({all.first, "The first response with this error."});
     if (all.writes > 1) incident.evidence.push_back({all.last, "The last one."});
     // With this error, a leader also makes a producer retry when it cannot verify a transaction (KIP-890).

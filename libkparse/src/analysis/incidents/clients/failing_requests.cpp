@@ -307,10 +307,10 @@ Candidate describe(Facts& facts, const RowList<Failures>& rows) {
   incident.reason = Proof::error_code;
   incident.ongoing = persists(all) && facts.near_end(all.last.time_ns, usual_retry);
   const std::string clients = clients_text(incident), target = find_target(facts, rows, incident);
-  incident.summary =
-      fmt::format("{} requests of {}{} failed {} with {}, on {}.", apis_text(rows), clients, target,
-                  all.responses == 1 ? "once" : (all.failing_ns > 0 ? "at least " : "") + plural(all.responses, "time"),
-                  error_text(code), servers_text(facts, incident.servers));
+  incident.summary = fmt::format("{} requests of {}{} failed {}{} with {}, on {}.", apis_text(rows), clients, target,
+                                 all.failing_ns > 0 || facts.lacks_responses() ? "at least " : "",
+                                 all.responses == 1 ? "once" : plural(all.responses, "time"), error_text(code),
+                                 servers_text(facts, incident.servers));
   incident.evidence.push_back({all.first, "The first response with this error."});
   if (all.responses > 1) incident.evidence.push_back({all.last, "The last one."});
   const lint::ErrorAdvice* const known = lint::error_advice(code);
@@ -324,12 +324,11 @@ Candidate describe(Facts& facts, const RowList<Failures>& rows) {
   if (code == error_code::leader_not_available && worst.partition >= 0) {
     incident.culprit = {.topic = facts.topic(*worst.subject).shown(),
                         .partition = static_cast<std::int32_t>(worst.partition)};
-    incident.detail = fmt::format("Partition {}-{} had no leader for at least {}.", incident.culprit.topic,
-                                  worst.partition, duration_text(seconds(worst.failing_ns)));
+    incident.detail = fmt::format("Partition {}-{} had no leader for {}.", incident.culprit.topic, worst.partition,
+                                  least_duration_text(seconds(worst.failing_ns)));
     incident.summary += ' ' + incident.detail;
   } else if (all.failing_ns > 0) {
-    incident.summary +=
-        fmt::format(" Retries did not succeed for at least {}.", duration_text(seconds(all.failing_ns)));
+    incident.summary += fmt::format(" Retries did not succeed for {}.", least_duration_text(seconds(all.failing_ns)));
   }
   const auto& samples = model::is_producer_error(code) ? producer_error_facts : error_facts;
   add_explanation(incident, model::explain(sample_of(facts, samples, rows), all.responses));

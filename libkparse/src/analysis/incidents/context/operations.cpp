@@ -3,13 +3,10 @@
 #include "model/cluster/operations.h"
 #include "analysis/incidents/detector.h"
 #include "model/cluster/partitions.h"
-#include "model/error_code.h"
-#include "model/network/proxy_notes.h"
 
 namespace kparse::analysis::incidents::operations {
 namespace {
 
-constexpr int start_responses = 10;  ///< Until then, a client of a new topic gets the same errors as in an election.
 constexpr std::int64_t deploy_step = 60 * second;          ///< A deploy replaces its next instance within this time.
 constexpr std::int64_t least_restart = 100 * millisecond;  ///< A join that follows a leave sooner is no replacement.
 constexpr int least_replaced = 2;                          ///< One member that leaves and joins is a restart.
@@ -20,7 +17,7 @@ struct Requests {
   void map(auto as) { as.counter(requests).sum(refused); }
 };
 constexpr SignalType<Requests> reassigning{"reassigning", 30 * second, INT64_MAX};
-/// An election is requested, or responses say that a broker no longer is the leader. Subject: topic.
+/// An election is requested. Summaries of earlier releases also have episodes without requests, for errors.
 constexpr SignalType<Requests> electing{"electing", 10 * second, INT64_MAX};
 /// Responses name a new leader. Subject: topic.
 constexpr SignalType<Requests> leader_moved{"leader-moved", electing.join_ns, INT64_MAX};
@@ -46,15 +43,7 @@ class Watcher final : public Tracker {
     const std::int16_t key = f.exchange != nullptr ? f.exchange->api_key : -1;
     if (f.topic == nullptr && (key == api_key::elect_leaders || key == api_key::alter_partition_reassignments))
       ++log_.extend(key == api_key::elect_leaders ? electing : reassigning, {.cluster = here()}, f.at, f.at)->refused;
-    if (f.topic == nullptr ||
-        (f.code != error_code::not_leader_or_follower && f.code != error_code::fenced_leader_epoch))
-      return;
-    if (std::ranges::count(notes_.of_packet(f.at).errors, f.code) > 0) return;
-    if (f.connection.responses > start_responses || !f.connection.any_syn)
-      log_.extend(electing, {.topic = f.topic->kept(), .cluster = here()}, f.at, f.at);
   }
-
-  const model::ProxyNotes& notes_ = model_.part<model::ProxyNotes>();
 };
 
 class LeaderWatcher final : public Tracker {
@@ -103,22 +92,17 @@ void add_deploys(Facts& facts) {
 void judge(Facts& facts, std::vector<Candidate>& /*found*/) {
   for (const auto* row : facts.rows(reassigning))
     add(facts, "reassignment", *row, requested_text("A reassignment of partitions", *row));
-  auto elections = facts.rows(electing);
+  auto elections = facts.rows(electing, [](const auto& row) { return row.requests > 0; });
   std::ranges::copy(facts.rows(leader_moved), std::back_inserter(elections));
-  const std::set moves(facts.rows(leader_moved).begin(), facts.rows(leader_moved).end());
   for (const auto& rows : bursts(elections, electing.join_ns)) {
+    const auto all = joined(rows);
     std::set<std::string> topics;
-    for (const auto* row : rows) topics.insert(facts.topic(*row->subject).name);
+    for (const auto* row : rows) topics.insert(facts.topic(*row->subject).shown());
     topics.erase("");
-    const auto request = std::ranges::find_if(rows, [](const auto* row) { return row->requests > 0; });
-    // Errors alone show no election, and a client may learn of a new leader long after one.
-    if (std::ranges::any_of(rows, [&](const auto* row) { return moves.contains(row); })) {
-      add(facts, "leader-election", joined(rows),
-          fmt::format("Responses named new leaders for partitions{}.",
-                      topics.empty() ? "" : " of " + names_text(topics, "topic")));
-    } else if (request != rows.end()) {
-      add(facts, "leader-election", joined(rows), requested_text("A leader election", **request));
-    }
+    // A client may learn of a new leader long after the election.
+    add(facts, "leader-election", all,
+        topics.empty() ? requested_text("A leader election", all)
+                       : fmt::format("Responses named new leaders for partitions of {}.", names_text(topics, "topic")));
   }
   add_deploys(facts);
 }

@@ -77,9 +77,9 @@ Candidate describe(Facts& facts, const RowList<Timeouts>& rows, const std::strin
     incident.hosts = all.client_hosts.items();
     add_affected(incident, all.client_hosts);
   }
-  incident.summary = fmt::format("Connections between {} and {} were stuck for at least {}: {} got no acknowledgement.",
+  incident.summary = fmt::format("Connections between {} and {} were stuck for {}: {} got no acknowledgement.",
                                  names_text(incident.hosts, "host"), servers_text(facts, incident.servers),
-                                 duration_text(all.length()), plural(all.retransmissions, "retransmission"));
+                                 least_duration_text(all.length()), plural(all.retransmissions, "retransmission"));
   const auto served = std::ranges::find(rows, host, [](const auto* row) { return server_host(*row); });
   if (served != rows.end()) incident.culprit = facts.server((*served)->subject->server);
   // Retransmissions come ever more rarely, so the fault may outlast the last one by as long again.

@@ -74,7 +74,7 @@ Candidate describe_setback(Facts& facts, const Reader& reader, const RowList<Lag
   incident.culprit.topic = facts.topic(*worst.subject).shown();
   const std::string partition = fmt::format("{}-{}", incident.culprit.topic, worst.subject->number);
   const std::string growth =
-      fmt::format("its lag grew by {} in {}", plural(records(change_in(shown, period)), "offset"),
+      fmt::format("its lag grew by about {} in {}", plural(records(change_in(shown, period)), "offset"),
                   duration_text(joined(shown).length()));
   incident.evidence = {{worst.first, "The lag begins to grow."}, {worst.last, "The lag is highest."}};
   if (!still) {
@@ -86,9 +86,10 @@ Candidate describe_setback(Facts& facts, const Reader& reader, const RowList<Lag
                       measured ? "It did not last long enough to rule out a burst of records."
                                : "Only its ever longer pauses between fetches show it.");
   } else {
-    incident.summary += fmt::format(
-        " {} {}{}: {}.", all_are(stills, LagChange::left) ? "left, and nobody took over" : "did not advance on",
-        partition, stills.size() > 1 ? " and " + plural(stills.size() - 1, "other partition") : "", growth);
+    incident.summary +=
+        fmt::format(" did not advance on {}{}: {}.", partition,
+                    stills.size() > 1 ? " and " + plural(stills.size() - 1, "other partition") : "", growth);
+    if (all_are(stills, LagChange::left)) incident.summary += " At the end, no member of its group was seen.";
     if (follower_of(reader) >= 0) incident.summary += " It kept fetching, and was sent nothing there.";
     incident.leave_open("The capture does not show whether it was paused, busy elsewhere or held back.");
   }

@@ -234,9 +234,9 @@ void add_state(const Facts& facts, Reader& reader) {
     state.partitions = static_cast<std::uint64_t>(std::max<std::int64_t>(lag.partitions, 0));
     // Without Metadata, members on other hosts may have partitions that the capture never mentions.
     const bool all_known = std::cmp_greater_equal(lag.listed, lag.measured) || reader.all_commits_seen;
-    // After a lookup of its offsets, a group may go on to commit out of sight.
-    const bool commits_in_sight =
-        reader.all_commits_seen || reader.member_seen || lag.evidence == GroupLag::committing || !reader.unread.empty();
+    // After a lookup of its offsets or a rebalance, a group may go on to commit out of sight.
+    const bool commits_seen = reader.member_seen || lag.evidence == GroupLag::committing || !reader.unread.empty();
+    const bool commits_in_sight = reader.all_commits_seen || (commits_seen && !reader.rebalanced);
     state.lag_uncertain = lag.records > 0 && (!commits_in_sight || facts.drops_packets() || facts.cuts_packets());
     state.partial = state.measured < state.partitions || !all_known || lag.evidence == GroupLag::stale ||
                     facts.drops_packets() || facts.cuts_packets();
@@ -355,7 +355,8 @@ std::vector<Reader> measure(Facts& facts) {
   add(facts.rows(signals::heartbeats, has_unread), &Reader::heartbeats, nowhere);
   add(facts.rows(signals::rebalancing, has_unread), &Reader::rebalances, nowhere);
 
-  NameSet with_members;
+  NameSet with_members, rebalanced;
+  for (const auto* row : facts.rows(signals::rebalancing)) rebalanced.insert(row->subject->name);
   for (const auto& type : {signals::heartbeats, signals::committing})
     for (const auto* row : facts.rows(type)) with_members.insert(row->subject->name);
 
@@ -385,6 +386,7 @@ std::vector<Reader> measure(Facts& facts) {
     });
     reader.all_commits_seen = with_all_members.contains(reader.state.who.group);
     reader.member_seen = with_members.contains(model::name_in_label(reader.state.who.group));
+    reader.rebalanced = rebalanced.contains(model::name_in_label(reader.state.who.group));
     add_state(facts, reader);
     all.push_back(std::move(reader));
   }

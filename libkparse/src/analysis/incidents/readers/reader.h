@@ -22,7 +22,8 @@ struct Reader {
   RowList<Occurrences> heartbeats;
   RowList<signals::Rebalance> rebalances;
   bool all_commits_seen = false;  ///< The capture was taken on its coordinator.
-  bool member_seen = false;       ///< The capture has heartbeats or commits of the group.
+  bool rebalanced = false;
+  bool member_seen = false;  ///< The capture has heartbeats or commits of the group.
 
   std::vector<RowList<LagChange>> setbacks;  ///< The periods in which it lost ground or left a partition unread.
   RowList<LateRead> longer_waits;   ///< Late reads, each later than the one before, up to the end. Mostly empty.

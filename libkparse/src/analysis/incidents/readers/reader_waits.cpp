@@ -19,8 +19,8 @@ void add_waits(Facts& facts, const Reader& reader) {
           fmt::format("went back {} to offset {} of {}", plural(row->times, "time"), row->offset, partition_of(row)));
   for (const auto* row : reader.starved)
     add(row->reason == Starvation::uncommitted ? Waiting::transaction : Waiting::broker, row->period(),
-        fmt::format("was sent nothing at offset {} of {} for at least {}", row->offset, partition_of(row),
-                    duration_text(row->length())));
+        fmt::format("was sent nothing at offset {} of {} for {}", row->offset, partition_of(row),
+                    least_duration_text(row->length())));
 
   for (const auto* row : reader.still)
     add(Waiting::itself, row->period(),
@@ -36,7 +36,7 @@ void add_waits(Facts& facts, const Reader& reader) {
     const bool commits = row->subject->server.empty();
     if (wait_ns <= 0 || (commits && reader.state.lag_uncertain)) return;
     add(Waiting::itself, instant(row->last.time_ns).widened(wait_ns, 0),
-        fmt::format("records waited at least {} to be {}", duration_text(seconds(wait_ns)),
+        fmt::format("records waited {} to be {}", least_duration_text(seconds(wait_ns)),
                     commits ? "committed" : "fetched"));
   };
   // The commits of a partition that has moved to another host are out of sight.
@@ -55,7 +55,7 @@ void add_waits(Facts& facts, const Reader& reader) {
   for (const auto& [round, wait] : rounds)
     sums.add(instant(wait.at.time_ns).widened(wait, 0), facts.captured_around(wait.at.time_ns).from);
   facts.waits.push_back({reader.state.who, Waiting::itself, sums,
-                         "fetched records that were at least " + duration_text(sums.longest_s) + " old"});
+                         "fetched records that were " + least_duration_text(sums.longest_s) + " old"});
 }
 
 }  // namespace kparse::analysis::incidents::readers

@@ -41,9 +41,10 @@ std::optional<Candidate> judge_unread(Facts& facts, const Reader& reader) {
   incident.fault = Fault::lag;
   incident.ongoing = true;
   incident.culprit.topic = facts.topic(who).shown();
-  incident.summary = fmt::format(
-      "Group {} did not advance on {}: its lag there grew by {} in {}.", who.name, unread_partitions(facts, worst),
-      plural(static_cast<std::uint64_t>(worst.growth), "offset"), duration_text(worst.length()));
+  incident.summary =
+      fmt::format("Group {} did not advance on {}: its lag there grew by about {} in {}.", who.name,
+                  unread_partitions(facts, worst), plural(static_cast<std::uint64_t>(worst.growth), "offset"),
+                  duration_text(worst.length()));
   if (!who.host.empty())
     incident.summary += fmt::format(" The owner is {}{}.", client_name(who.client_id, who.host),
                                     gone ? ", of which no heartbeat was seen" : "");

@@ -20,18 +20,18 @@ constexpr std::int64_t recovery_time = 60 * second;  ///< A client that still fa
 std::string_view request_wait_format(Waiting reason) {
   switch (reason) {
     case Waiting::network:
-      return "{0} took at least {1}, mostly on the way to or from {2}";
+      return "{0} took {1}, mostly on the way to or from {2}";
     case Waiting::throttle:
-      return "{0} was held for at least {1} under a throttle of {2}";
+      return "{0} was held for {1} under a throttle of {2}";
     case Waiting::itself:
-      return "{0} took at least {1}, while the client had a full TCP window or paused in its request to {2}";
+      return "{0} took {1}, while the client had a full TCP window or paused in its request to {2}";
     case Waiting::unanswered:
-      return "{0} had no response from {2} for at least {1}";
+      return "{0} had no response from {2} for {1}";
     case Waiting::transaction:
     case Waiting::refused:
-      return "{0} was retried for at least {1} after errors from {2}";
+      return "{0} was retried for {1} after errors from {2}";
     default:
-      return "{0} waited at least {1} for {2}";
+      return "{0} waited {1} for {2}";
   }
 }
 
@@ -169,9 +169,9 @@ class Accounting {
       const WaitSums sums{unscaled(row->age_ms2), unscaled(row->busy_us), unscaled(row->longest_us.amount),
                           row->last.time_ns};
       if (sums.longest_s == 0) continue;
-      const std::string time = duration_text(sums.longest_s);
+      const std::string time = least_duration_text(sums.longest_s);
       if (reason == Waiting::itself && row->api.empty()) {
-        add(e, {std::nullopt, sums, "acquired records stayed unacknowledged for at least " + time});
+        add(e, {std::nullopt, sums, "acquired records stayed unacknowledged for " + time});
       } else {
         add(e, {reason, sums,
                 fmt::format(fmt::runtime(request_wait_format(reason)), row->api.empty() ? "data" : row->api, time,
@@ -194,7 +194,7 @@ class Accounting {
       const double each_s = closed_s / std::max(static_cast<double>(row->times), 1.0);
       add(entry(row), {Waiting::itself,
                        {closed_s * each_s / 2, closed_s, each_s, row->last.time_ns},
-                       "its TCP window was closed for at least " + duration_text(closed_s) + " in all"});
+                       "its TCP window was closed for " + least_duration_text(closed_s) + " in all"});
     }
   }
 
@@ -236,8 +236,8 @@ class Accounting {
       if (row->subject->host.empty() || !facts_.counts_as_kafka(row->subject->server)) continue;
       const Period wait = instant(row->longest_ns.at.time_ns).widened(row->longest_ns, 0);
       add(entry(client_of(*row->subject)), {row->only_syns ? Waiting::connection : Waiting::network, WaitSums::of(wait),
-                                            fmt::format("a packet to or from {} stayed unacknowledged for at least {}",
-                                                        server_of(row), duration_text(wait.length()))});
+                                            fmt::format("a packet to or from {} stayed unacknowledged for {}",
+                                                        server_of(row), least_duration_text(wait.length()))});
     }
   }
 
@@ -254,8 +254,8 @@ class Accounting {
       // A partition that is no longer shown may have moved to another broker or consumer.
       const Period shown{row->first.time_ns, (row->open ? row->last_shown : row->last).time_ns};
       const Queue hold{Waiting::transaction, WaitSums::of(shown),
-                       fmt::format("an open transaction held back {}-{} for at least {}", topic, row->subject->number,
-                                   duration_text(shown.length()))};
+                       fmt::format("an open transaction held back {}-{} for {}", topic, row->subject->number,
+                                   least_duration_text(shown.length()))};
       for (const std::string& consumer : row->clients.items()) offer(consumer, hold);
       Queue& longest = longest_holds.try_emplace(topic, hold).first->second;
       if (hold.sums.age_s2 > longest.sums.age_s2) longest = hold;

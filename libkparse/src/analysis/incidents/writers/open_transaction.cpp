@@ -331,12 +331,12 @@ Candidate describe_holds(Facts& facts, const RowList<HeldOffset>& rows, double u
   std::set<std::pair<TopicKept, std::int32_t>> partitions;
   for (const auto* row : rows) partitions.emplace(row->subject->topic, row->subject->number);
   incident.summary = fmt::format(
-      "{} stayed open for {}{}. Consumers with read_committed could not read past it in {}{}-{}{}; up to {} waited in "
+      "{} stayed open for {}. Consumers with read_committed could not read past it in {}{}-{}{}; up to {} waited in "
       "a partition.",
       who.name.empty()
           ? "A transaction"
           : fmt::format("A transaction of {}, transactional id {},", client_name(who.client_id, who.host), who.name),
-      began_earlier || main.open ? "at least " : "", duration_text(main.length()),
+      (began_earlier || main.open ? least_duration_text : duration_text)(main.length()),
       facts.topic(who).name.empty() && main.topic_name.empty() ? "topic id " : "", incident.culprit.topic, who.number,
       partitions.size() > 1 ? " and " + plural(partitions.size() - 1, "other partition") : "",
       plural(static_cast<std::uint64_t>(std::max<std::int64_t>(all.waiting_records, 0)), "record"));
