@@ -11,7 +11,7 @@ namespace kparse::analysis::incidents {
 namespace {
 
 constexpr std::array<std::string_view, 5> application_kinds = {"group", "client", "host", "follower", "broker"};
-constexpr std::size_t most_named = 3, most_troubled = 8;
+constexpr std::size_t most_unjudged = 3, most_troubled = 8;
 
 bool fails_mostly(const Application& a, std::size_t activity) {
   const auto& work = a.work[activity];
@@ -171,10 +171,10 @@ std::vector<std::string> unjudged_work(const std::vector<Application>& all, bool
       writers.push_back(report::shown(a.name));
   }
   if (!groups.empty())
-    phrases.push_back(fmt::format("whether {} {} up (too few offsets were seen)", report::listed(groups, most_named),
+    phrases.push_back(fmt::format("whether {} {} up (too few offsets were seen)", report::listed(groups, most_unjudged),
                                   groups.size() == 1 ? "keeps" : "keep"));
   if (!writers.empty())
-    phrases.push_back(fmt::format("the outcome of most writes of {}", report::listed(writers, most_named)));
+    phrases.push_back(fmt::format("the outcome of most writes of {}", report::listed(writers, most_unjudged)));
   return phrases;
 }
 
