@@ -7,18 +7,14 @@ import struct
 
 from cluster import host_of
 from kit.incident_run import SAMPLE, TESTS, Run
-from traffic import ACK, Traffic, every, text
+from traffic import ACK, every, healthy_traffic, text
 
 run = Run()
 GUESS = re.compile(r"\b(probably|likely|presumably|as after|was down|so it is)\b")
 
 
 def report(build, *options):
-    traffic = Traffic()
-    traffic.link("admin", "172.16.3.1").metadata(0.1)
-    other = traffic.link("other", "172.16.3.2", 3)
-    for n, at in enumerate(every(0.5)):
-        other.produce(at, n, topic="other")
+    traffic = healthy_traffic()
     build(traffic)
     return run.json("report", "--no-lint", *options, traffic.write(run.folder / "traffic.pcap"))
 

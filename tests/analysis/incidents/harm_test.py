@@ -8,7 +8,7 @@ import subprocess
 
 from cluster import host_of
 from kit.incident_run import Run, brief
-from traffic import ACK, SYN, Link, Traffic, every, text
+from traffic import ACK, SYN, Link, Traffic, every, healthy_traffic, text
 
 run = Run()
 APP = {"address": "172.16.1.1", "clientId": "app"}
@@ -18,11 +18,7 @@ captures = {}
 
 
 def case(name, build, cause=None, confidence="high", culprit=None, says="", operations=()):
-    traffic = Traffic()
-    traffic.link("admin", "172.16.3.1").metadata(0.1)
-    other = traffic.link("other", "172.16.3.2", 3)
-    for n, at in enumerate(every(0.5)):
-        other.produce(at, n, topic="other")
+    traffic = healthy_traffic()
     build(traffic)
     captures[name] = traffic.write(run.folder / f"{name}.pcap")
     report = run.json("report", "--no-lint", captures[name])

@@ -118,3 +118,13 @@ class Link:
             struct.pack(">ih", 1, 0) + text("events") + struct.pack(">ihiiii", 1, 5 * (leader < 0), 0, leader, 0, 0)
         )
         self.exchange(at, 3, 0, bytes(4), struct.pack(">i", len(hosts)) + brokers + topics)
+
+
+def healthy_traffic():
+    """A cluster's metadata and one steady producer, to which a test adds its fault."""
+    traffic = Traffic()
+    traffic.link("admin", "172.16.3.1").metadata(0.1)
+    other = traffic.link("other", "172.16.3.2", 3)
+    for n, at in enumerate(every(0.5)):
+        other.produce(at, n, topic="other")
+    return traffic

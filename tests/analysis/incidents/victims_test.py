@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from cluster import START, duration, host_of
 from kit.incident_run import TESTS, Run, instant
-from traffic import ACK, Traffic, every, text
+from traffic import ACK, every, healthy_traffic, text
 
 run = Run()
 BACKOFF = (0, 0.2, 0.6, 1.4, 3, 6.2, 12.6)
@@ -44,11 +44,7 @@ VICTIMS = Victim(1, "billing", "g-billing", "orders", 3), Victim(2, "mailer", "g
 
 def packets(build):
     def make(name):
-        traffic = Traffic()
-        traffic.link("admin", "172.16.3.1").metadata(0.1)
-        other = traffic.link("other", "172.16.3.2", 3)
-        for n, at in enumerate(every(0.5)):
-            other.produce(at, n, topic="other")
+        traffic = healthy_traffic()
         for victim in VICTIMS:
             build(traffic, victim)
         return traffic.write(run.folder / f"{name}.pcap")
