@@ -4,6 +4,7 @@
 
 With `check`: kparse runs with `args` (or tshark does, if `program` says so). `check` is a shell command that must
 succeed on its output; $rc is the exit status and $err standard error. `expect` states the right result in words.
+No check may pass on empty output: see cases_need_output.py.
 
 With `args` but no `check`: the result must equal that of the arguments in `reference`. If `expect` is "message", a
 message that matches `regex` will do too. Optional members: `stdin` (a file), `env`, `also` (more members of the
@@ -44,12 +45,18 @@ def run_case(program, case, *options):
     return execute([*program, first, *options, *rest], case["folder"], data, **case.get("env", {}))
 
 
+def run_check(case, kparse, status, output, errors):
+    """Returns whether the check passed, and what it complained of."""
+    shell = ["bash", "-c", case["check"]]
+    failed, _, complaint = execute(shell, case["folder"], output, KPARSE=kparse, rc=str(status), err=errors)
+    empty = case["check"].startswith("jq -e") and not output.strip()  # jq 1.6 accepts empty input
+    return not (failed or empty), complaint
+
+
 def check_with_shell(args, case):
     status, output, errors = run_case(conformance.tshark(args.plugin) if args.plugin else [args.kparse], case)
-    shell = ["bash", "-c", case["check"]]
-    failed, _, complaint = execute(shell, case["folder"], output, KPARSE=args.kparse, rc=str(status), err=errors)
-    empty = case["check"].startswith("jq -e") and not output.strip()  # jq 1.6 accepts empty input
-    if failed or empty or not 0 <= status <= 3:
+    passed, complaint = run_check(case, args.kparse, status, output, errors)
+    if not passed or not 0 <= status <= 3:
         printed = complaint + errors + output.decode(errors="replace")
         return [f"expected: {case['expect']} Got status {status}: {brief(printed)}"]
     return []
@@ -101,11 +108,14 @@ def check_with_reference(args, case):
 
 def check_lint(args, case):
     capture = case["folder"] / f"{case['name']}.pcap"
-    findings = conformance.ndjson(conformance.run(args, "lint", "--format", "ndjson", capture, statuses=(0, 1)), "lint")
+    result = json.loads(conformance.run(args, "lint", "--format", "json", capture, statuses=(0, 1)))
+    findings, verdict = result["findings"], result["verdict"]
     required, forbidden = {case["expect"]} - {"ok"}, set(case.get("never", []))
     allowed = required | set(case["also"])
     problems = [f"{rule} is not in rules.tsv" for rule in (allowed | forbidden) - SEVERITIES.keys()]
     problems += [f"{rule} is missing" for rule in required - {finding["rule"] for finding in findings}]
+    if not (required or verdict["requests"] or verdict["coverage"] == "encrypted"):
+        problems.append("lint has read no request")
     for finding in findings:
         rule, severity = finding["rule"], finding["severity"]
         serious = severity in ("warning", "error")

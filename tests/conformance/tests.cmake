@@ -33,6 +33,7 @@ conformance_test(dump_log dump_log.py log_segments)
 foreach(name busy cases deployments encrypted field mistakes spec ordinary)
   conformance_test(${name} cases.py captures/${name})
 endforeach()
+conformance_test(cases_need_output cases_need_output.py)
 
 conformance_test(released_command released.py released)
 conformance_test(released_python_names released.py released --part python-names)
