@@ -10,30 +10,45 @@ from product import ROOT, Product, table
 
 SOURCES = ROOT / "libkparse/src"
 INCIDENTS = SOURCES / "analysis/incidents"
+EXPLANATIONS = (INCIDENTS / "causes.cpp", INCIDENTS / "judge.cpp")
 # The thresholds outside the detectors' folders, by the title of their section. lint shares those of the model.
 SECTIONS = {
     "Shared thresholds": (
-        *(INCIDENTS / name for name in ("thresholds.h", "signals.h", "gauge.h", "incidents_out.cpp")),
+        INCIDENTS / "thresholds.h",
+        *sorted({*INCIDENTS.glob("*.h"), *INCIDENTS.glob("*.cpp")} - {INCIDENTS / "thresholds.h", *EXPLANATIONS}),
         SOURCES / "model/network/referrals.cpp",
     ),
     "Stalled connections and MTU black holes": (
         SOURCES / "model/network/flow.h",
         SOURCES / "model/network/black_holes.h",
     ),
-    "When one incident explains another": (INCIDENTS / "causes.cpp", INCIDENTS / "judge.cpp"),
+    "When one incident explains another": EXPLANATIONS,
 }
 
 # A statement that gives an incident its cause.
 NAMES_CAUSE = re.compile(r"(?:= candidate\(|= about_clients\(|= begin\(facts,|\bcause = )[^;]*;")
+# Any constexpr variable. A function has a parenthesis before its first brace or equals sign.
 CONSTANT = re.compile(
-    r"^(?P<before>(?: */// .*\n)*)(?P<indent> *)(?:inline |static )?"
-    r"constexpr (?:std::u?int\d+_t|std::size_t|int|double) (?P<values>[^;]+);(?: +///< (?P<after>.*))?",
+    r"(?P<before>(?:^ */// .*\n)*)^.*?\bconstexpr (?P<type>[^;(={]+?)[ *&]+(?P<values>\w+(?:\[\w*\])?\s*[={][^;]*);"
+    r"(?: +//(?:/<)? (?P<after>.*))?",
     re.MULTILINE,
 )
-# Such constants only bound memory or output, prevent an overflow, or are units or Kafka's codes.
-NO_THRESHOLD = re.compile(
-    r"max_(?!quiet)|largest_|most_(sampled|pending|with)|shown_|detailed_rows|millisecond |accept "
+NUMBER_TYPE = re.compile(r"std::u?int\d+_t|std::size_t|int|double")
+# Texts, sets of causes, and how episodes are recorded. A scale's numbers are listed under their own names.
+EXCLUDED_TYPE = re.compile(
+    r"const char|std::string_view|std::array<std::string_view,.*|std::pair<Fault, std::string_view>|ReasonRow"
+    r"|Explanation|Faults|Link|Echo|const Detector|bool|SignalType<.*|LagSignals|Gauge::Scale"
 )
+EXCLUDED_NAMES = {
+    "bounds of memory or time": """enough max_affected max_attempt_hosts max_cached max_comment_length max_destinations
+        max_episodes max_examined max_guesses max_identities max_judged max_reason_length max_recent max_silences
+        max_suspects max_unknown max_user_length max_writes most_pending most_sampled most_with_findings""",
+    "the layout of the output": """binary_error least_name_width line_width most_named most_troubled most_unjudged
+        shown_at_all shown_clients shown_in_full shown_operations shown_symptoms""",
+    "guards against overflow": "largest_lag largest_sum",
+    "units": "microsecond millisecond scale second",
+    "codes": "accept client evicted group inactive reject release renew voluntary",
+}
 
 
 @dataclass(frozen=True)
@@ -81,14 +96,16 @@ def with_unit(name: str, value: Quantity) -> Quantity:
 
 
 def thresholds_in(source: str, known: dict[str, Quantity]) -> Iterator[Threshold]:
-    """The constants whose comment gives a reason. Adds them to `known`."""
+    """The constants that are not excluded, each of which needs a reason. Adds them to `known`."""
+    excluded = {name for names in EXCLUDED_NAMES.values() for name in names.split()}
     threshold = Threshold()
     for constant in CONSTANT.finditer(source):
-        reason = constant["after"] or constant["before"].replace("///", "")
-        if NO_THRESHOLD.match(constant["values"]) or (constant["indent"] and not reason):
+        names = set(re.findall(r"(?:^|,)\s*(\w+)", constant["values"]))
+        if EXCLUDED_TYPE.fullmatch(constant["type"]) or names <= excluded:
             continue
-        if not reason:
-            raise ValueError(f"no comment gives the reason for {constant['values']}")
+        reason = constant["after"] or constant["before"].replace("///", "")
+        if not (reason and NUMBER_TYPE.fullmatch(constant["type"])):
+            raise ValueError(f"make `{constant['values']}` a number with a /// comment, or exclude it in {__file__}")
         for assignment in constant["values"].split(","):
             name, expression = (" ".join(part.split()) for part in assignment.split("="))
             known[name] = with_unit(name, evaluate(expression, known))

@@ -60,7 +60,10 @@ def paths_in(file: str, array: str) -> dict[str, str]:
     found = re.search(rf"SheetColumn {array}\[\] = (.*?);", (SHEETS / file).read_text(encoding="utf-8"), re.DOTALL)
     if not found:
         raise ValueError(f"{file} has no array {array}")
-    return {name: path or name for name, path in re.findall(r'\{"(\w+)"(?:,\s*"([\w.]+)")?', found[1])}
+    columns = re.findall(r'\{"(\w+)"(?:,\s*"([\w.]+)")?', found[1])
+    if len(columns) != found[1].count("{") - 1:
+        raise ValueError(f"{file}: a row of {array} has an unknown form")
+    return {name: path or name for name, path in columns}
 
 
 def json_members(array: str) -> dict[str, str]:

@@ -90,7 +90,11 @@ def preference_tables() -> list[tuple[str, str, str]]:
         r'prefs_register_uat_preference\(\s*\w+,\s*"(\w+)",\s*"([^"]+)",\s*"([^"]+)"',
     )
     sources = plugin_sources()
-    return sorted(row for pattern in patterns for row in re.findall(pattern, sources))
+    rows = sorted(row for pattern in patterns for row in re.findall(pattern, sources))
+    # One of the calls registers all the tables that have the first form.
+    if len(rows) != sources.count(".preference = ") + sources.count("prefs_register_uat_preference(") - 1:
+        raise ValueError("a preference table of the plugin has an unknown form")
+    return rows
 
 
 def default_ports() -> Preference:

@@ -67,7 +67,7 @@ std::string failed_text(const Application& a) {
 bool is_remarkable(const Application& a) {
   // A consumer discards what it has prefetched when it loses a partition, and gets a few records again.
   auto failures = a.failed;
-  constexpr std::uint64_t few_divisor = 10;
+  constexpr std::uint64_t few_divisor = 10;  ///< Repeats below a tenth of the records are discarded prefetches.
   const auto& fetched = a.work[index_of(Activity::fetched)];
   std::uint64_t& repeated = failures[index_of(Failing::repeated)];
   if (fetched && repeated < fetched->completed / few_divisor) repeated = 0;

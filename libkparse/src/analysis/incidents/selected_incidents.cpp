@@ -23,7 +23,7 @@ Concerns concerns_of(const Concern& concern, const std::vector<Parties>& parties
 }
 
 bool is_cause(const Incident& cause, const Incident& effect) {
-  constexpr std::int64_t longest_recovery = 60 * second;
+  constexpr std::int64_t longest_recovery = 60 * second;  ///< An effect may outlast its cause by this long.
   const Period reach{cause.start_ns, cause.ongoing ? std::max(cause.end_ns, effect.start_ns) : cause.end_ns};
   return cause.cause == effect.caused_by && cause.cluster_id == effect.cluster_id &&
          reach.widened(longest_recovery, longest_recovery).touches({effect.start_ns, effect.end_ns});

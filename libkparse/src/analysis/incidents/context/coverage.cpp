@@ -36,7 +36,7 @@ class Watcher final : public Tracker {
   }
 
   void on_response(const model::Responded& r) {
-    // Clients keep only a few requests in flight, so further ones are missing for another reason.
+    /// Clients keep only a few requests in flight, so further ones are missing for another reason.
     constexpr std::uint64_t max_in_flight = 100;
     const model::Connection& c = r.connection;
     if (r.exchange == nullptr && !c.info->syn_seen && !c.lost[0] && !c.lost[1] && c.requests == c.outstanding.size() &&
