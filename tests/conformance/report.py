@@ -141,7 +141,8 @@ def check_apis(p, report, dump, names):
             if d["kind"] == "request":
                 a["versions"][str(d["version"])] += 1
             else:
-                a["ms"].append(d["latencyNs"] / 1e6)
+                if d["latencyNs"] is not None:
+                    a["ms"].append(d["latencyNs"] / 1e6)
                 a["errors"].update(error_codes(d.get("body")))
                 a["sound"] = a["sound"] and "error" not in d
     ours = {a["api"]: a for a in report["apis"] if a["api"] is not None}

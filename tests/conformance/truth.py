@@ -311,14 +311,20 @@ def check_times(pairs, dump):
             end = nanoseconds(d["time"])
             before[d["conversation"], d["offset"]] = last.get(d["conversation"], 0)
             last[d["conversation"]] = end
-            if d["api"] is not None and d["latencyNs"] not in [
-                end - t for t in requests[d["conversation"], d["correlationId"], d["requestPacket"]]
-            ]:
+            unfinished = d["latencyNs"] is None and d.get("error", {}).get("code") in ("cut", "lost")
+            if (
+                d["api"] is not None
+                and not unfinished
+                and d["latencyNs"]
+                not in [end - t for t in requests[d["conversation"], d["correlationId"], d["requestPacket"]]]
+            ):
                 out.append(
                     f"packet {d['packet']}: {d['api']} response #{d['correlationId']}: "
                     f"latencyNs {d['latencyNs']} is not the time between request and response"
                 )
     for e, req, resp in pairs:
+        if resp["latencyNs"] is None:
+            continue
         what = (
             f"packet {req['packet']}: {req['api']} #{req['correlationId']}: {resp['latencyNs'] / 1e6:.3f} ms, "
             f"in the log {e['totalTimeMs']} ms"

@@ -24,11 +24,14 @@ struct Frame {
   std::uint32_t size = 0;    ///< value of the size field
   Bytes data;                ///< the bytes after the size field, as far as they are there contiguously from the start
   Error error;               ///< lost or cut: bytes are missing (need: size, have: what is there); none: whole
-  Stamp first, last;         ///< packets that carry its first and its last byte (the last one of what is there)
-  Stamp completed;           ///< the packet that made it whole, or showed that it will stay incomplete
+  Stamp first, last;         ///< packets that carry its first and its last byte (unless timed(): the last of `data`)
+  Stamp completed;           ///< the packet that completed it on the wire; unless timed(), the one that ended the wait
   bool offset_exact = true;
+  bool packets_missing = false;  ///< With Code::cut: the capture lacks packets of it too, or it ends before the frame.
 
   [[nodiscard]] bool whole() const noexcept { return !error; }
+  /// Whether the time of its end is known: the capture has all of its packets, even if the snapshot length cut them.
+  [[nodiscard]] bool timed() const noexcept { return whole() || (error.code == Code::cut && !packets_missing); }
 };
 
 /// A request's or response's header, decoded.
@@ -72,16 +75,15 @@ struct Response {
   std::int64_t latency_ns =
       0;  ///< end of request to end of response; negative where the capture has them in that order
   std::int64_t first_byte_ns = 0;  ///< end of request to first byte of response
-  bool request_whole = true;       ///< false: bytes of it are missing, `request_completed` is when that became known
+  bool request_whole = true;       ///< false: bytes of it are missing
   std::int16_t guess = -1;         ///< unmatched: API key that the bytes point to, -1 none
 
-  bool request_cut = false;  ///< Unless `request_whole`: the snapshot length has cut it, and no packet was lost before.
+  bool request_cut = false;  ///< Unless `request_whole`: the snapshot length has cut it, but it is Frame::timed().
 
-  /// Whether `latency_ns` is a measurement. It is not if the capture has lost packets of either frame, or has them in the
-  /// wrong order. A frame that the snapshot length has cut ends with its first cut packet.
+  /// Whether `latency_ns` is a measurement. It is not if the capture lacks packets of either frame, or has the response
+  /// before the request.
   [[nodiscard]] bool timed() const noexcept {
-    return matched && (request_whole || request_cut) && latency_ns >= 0 &&
-           (frame.whole() || (frame.error.code == Code::cut && frame.last == frame.completed));
+    return matched && (request_whole || request_cut) && latency_ns >= 0 && frame.timed();
   }
 };
 
@@ -182,7 +184,8 @@ class Connection {
   /// segment that came too early is released.
   void data(int direction, std::uint64_t offset, Bytes, const Stamp& carried, const Stamp& now) noexcept;
   /// `bytes` of the stream at `offset` that will never come. `shown`: the first packet that tells of them; `now`: the
-  /// one with which waiting for them ended.
+  /// one with which waiting for them ended. Report the `cut` part of each packet on its own, with that packet as
+  /// `shown`: a frame that was cut is reported with the packet of its last byte.
   void gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp shown, Stamp now) noexcept;
   void gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp now) noexcept {
     gap(direction, offset, bytes, cut, now, now);

@@ -68,6 +68,9 @@ class Framer {
 
   /// Bytes of the stream, in order. What was given before is left out; what is missing between counts as a gap.
   void data(std::uint64_t offset, Bytes, const Stamp& carried, const Stamp& now);
+  /// A frame that the snapshot length has cut is handed on with its last byte, and one that has lost bytes at once.
+  void missing(const Missing&, Stamp now);
+  /// missing() of bytes that `now` shows.
   void gap(std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp now, Extent = Extent::exact);
   /// No more bytes: what is there of the last frame is handed on with error `cut`.
   void end(Stamp now);

@@ -43,7 +43,7 @@ void Copier::write(const ConversationInfo& c, const auto& message) {
     packets_.data(t.connection, up, 0, all.first(n), not_back(f.first));
     all = all.subspan(n);
   }
-  packets_.data(t.connection, up, 0, all, not_back(f.whole() ? f.completed : f.last));
+  packets_.data(t.connection, up, 0, all, not_back(f.timed() ? f.completed : f.last));
   const std::uint64_t missing = f.size > f.data.size() ? f.size - f.data.size() : 0;
   if (missing > 0) packets_.missing(t.connection, up, {.bytes = missing, .wire = missing, .shown = f.last}, f.last);
 }

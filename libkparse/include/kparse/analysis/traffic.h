@@ -35,12 +35,12 @@ struct ApiRow {
   std::uint64_t request_bytes = 0, response_bytes = 0;  ///< With their size fields.
   std::map<std::int16_t, std::uint64_t> versions;       ///< Requests by version.
   std::map<std::int16_t, std::uint64_t> errors;         ///< Occurrences by error code.
-  Histogram own_latency;                                ///< Without empty long polls and incomplete messages.
+  Histogram own_latency;                                ///< Without empty long polls.
   Histogram first_byte;                                 ///< Of the same responses.
-  Histogram other_latency;                              ///< Of the responses that own_latency leaves out.
+  Histogram other_latency;                              ///< Of the empty long polls.
   std::uint64_t long_polls = 0;                         ///< Empty ones: see is_empty_long_poll().
 
-  /// Of all responses.
+  /// Of all responses that are Response::timed().
   [[nodiscard]] Histogram latency() const;
   [[nodiscard]] std::uint64_t unanswered() const noexcept {
     return requests > responses + no_answer_due ? requests - responses - no_answer_due : 0;

@@ -37,7 +37,7 @@ class FrameCsv final : public FrameRows {
       set_api(row, r.api, r.api_key, r.request_version);
       row.request_packet = r.request_first.packet;
       row.request_file = r.request_first.file;
-      row.latency_ns = r.latency_ns;
+      if (r.timed()) row.latency_ns = r.latency_ns;
       row.header_version = r.header_version;
     } else {
       row.guess = r.guess;

@@ -158,7 +158,7 @@ void append_response_members(JsonWriter& w, const std::vector<std::string>& capt
       w.string(file_of(captures, r.request_first));
     }
     w.key("latencyNs");
-    w.integer(r.latency_ns);
+    r.timed() ? w.integer(r.latency_ns) : w.null();
     return;
   }
   for (const char* unknown : {"apiKey", "api", "version"}) {

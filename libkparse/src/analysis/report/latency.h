@@ -14,12 +14,13 @@ namespace kparse::analysis::report {
 /// whether it is in ApiRow::own_latency.
 [[gnu::always_inline]] inline bool count_latency(ApiRow& api, const Response& r, std::int32_t max_wait_ms,
                                                  bool data_came, const auto& round_trip_ns) {
+  if (!r.timed()) return false;
   const bool empty_poll =
-      max_wait_ms > 0 && !data_came && r.timed() &&
+      max_wait_ms > 0 && !data_came &&
       (is_empty_long_poll(max_wait_ms, r.latency_ns, false) ||
        (exceeds_wait(max_wait_ms, r.latency_ns) && !exceeds_wait(max_wait_ms, r.latency_ns - round_trip_ns())));
-  if (empty_poll) ++api.long_polls;
-  if (empty_poll || !r.timed()) {
+  if (empty_poll) {
+    ++api.long_polls;
     api.other_latency.add(r.latency_ns);
     return false;
   }

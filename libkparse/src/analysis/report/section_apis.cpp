@@ -36,7 +36,7 @@ bool slow_to_finish(const ApiRow& a) {
 std::vector<std::string> remarks(const ApiRow& a, bool of_clients) {
   std::vector<std::string> out;
   if (a.long_polls > 0) out.push_back(fmt::format("* excludes {}", plural(a.long_polls, "empty long poll")));
-  // Responses that could not be timed share that histogram.
+  // In summaries up to 0.6.0, responses that could not be timed share that histogram.
   if (a.long_polls > a.other_latency.count() / 2)
     out.back() += fmt::format(", p50 {}{}", brief_percentile(a.other_latency, 50),
                               of_clients ? " (fetch.max.wait.ms)" : "");

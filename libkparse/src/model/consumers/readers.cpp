@@ -326,7 +326,7 @@ void Readers::end_response(const ConversationInfo& /*c*/, const Response& respon
   from.responded = traffic_.now;
   const bool empty = complete && empty_ && outcome.error == 0 && outcome.throttle_ms == 0;
   from.empty = empty ? from.empty + 1 : 0;
-  if (empty && from.consumer)
+  if (empty && from.consumer && response.timed())
     emit(NothingFetched{traffic_.origin(), from.empty, from.min_bytes, from.max_wait_ms, response.request_first,
                         response.latency_ns});
 }

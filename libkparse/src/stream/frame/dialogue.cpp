@@ -60,7 +60,7 @@ void Dialogue::missing(Side side, const Missing& m, Stamp now) {
   if (m.wire > 0) handler_.on_gap({side, m.offset, m.wire, m.shown, m.cut});
   if (m.bytes == 0) return;
   tracker_.lost(side);
-  (side == Side::client ? client_ : server_).gap(m.offset, m.bytes, m.cut, now, m.extent);
+  (side == Side::client ? client_ : server_).missing(m, now);
   edge_[static_cast<int>(side)] = Edge::gap;
   may_seek_ = true;
 }

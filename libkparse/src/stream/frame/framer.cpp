@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 #include "stream/frame/stream_buffer.h"
 #include "kparse/prefetch.h"
@@ -21,7 +22,7 @@ constexpr std::size_t head_bytes = 32;  // enough for the fixed part of a header
 struct Framer::State {
   enum class Phase : std::uint8_t {
     collecting,  // the buffer, or the next byte, begins with a size field
-    skipping,    // inside a damaged frame whose end is known
+    skipping,    // inside a damaged frame whose end is known; the buffer has it until it is handed on
     seeking,
   };
 
@@ -180,7 +181,7 @@ struct Framer::State {
       std::size_t used = 0;
       if (phase == Phase::skipping) {
         used = static_cast<std::size_t>(std::min<std::uint64_t>(skip, b.size()));
-        advance(used);
+        advance(used, stamps);
       } else if (phase == Phase::seeking) {
         used = b.size();
         keep(offset, b, stamps, false);
@@ -239,8 +240,34 @@ struct Framer::State {
     return false;
   }
 
-  /// The frame in the buffer will never be whole: hands on what is there.
-  void give_up(Code code, Stamp now) {
+  /// Hands on the start of a frame from the buffer. `end`: of its last byte, if no packet before that is missing.
+  void emit_incomplete(Code code, Stamp now, const Stamps* end) {
+    const Bytes b = buffer.view();
+    Frame f;
+    f.from = side;
+    f.offset = buffer.offset();
+    f.offset_exact = exact;
+    f.size = load_be<std::uint32_t>(b.data());
+    f.data = b.subspan(4);
+    f.error.code = code;
+    f.error.limit = Limit::capture;
+    f.error.need = f.size;
+    f.error.have = f.error.offset = f.data.size();
+    f.packets_missing = end == nullptr;
+    f.first = buffer.stamps(f.offset).carried;
+    const Stamps& last = end != nullptr ? *end : buffer.stamps(f.offset + b.size() - 1);
+    f.last = last.carried;
+    f.completed = now.time_ns < last.now.time_ns ? last.now : now;  // `now` may be the other side's, held back
+    (void)host.on_frame(f);
+    buffer.clear();
+  }
+
+  /// The frame in the buffer will never be whole. Hands on what is there, unless advance() `may_wait` for its end.
+  void give_up(Code code, Stamp now, bool may_wait) {
+    if (phase == Phase::skipping) {
+      if (!may_wait && !buffer.empty()) emit_incomplete(Code::cut, now, nullptr);
+      return;
+    }
     const bool denied = size_denied(now);
     const Bytes b = buffer.view();
     if (phase != Phase::collecting || b.empty()) {
@@ -250,40 +277,28 @@ struct Framer::State {
     }
     const bool sized = b.size() >= 4;
     const std::uint32_t size = sized ? load_be<std::uint32_t>(b.data()) : 0;
+    const bool was_checked = std::exchange(checked, false);
     if (!sized || !size_ok(size)) {
       phase = Phase::seeking;
       passed = b.size();
-    } else if (!checked && !host.plausible(side, b)) {
+    } else if (!was_checked && !host.plausible(side, b)) {
       lose_place(buffer.offset(), b, now);
       passed = b.size();
     } else {
-      Frame f;
-      f.from = side;
-      f.offset = buffer.offset();
-      f.offset_exact = exact;
-      f.size = size;
-      f.data = b.subspan(4);
-      f.error.code = code;
-      f.error.limit = Limit::capture;
-      f.error.need = size;
-      f.error.have = b.size() - 4;
-      f.error.offset = b.size() - 4;
-      f.first = buffer.stamps(f.offset).carried;
-      const Stamps& last = buffer.stamps(f.offset + b.size() - 1);
-      f.last = last.carried;
-      f.completed = now.time_ns < last.now.time_ns ? last.now : now;  // `now` may be the other side's, held back
       phase = denied ? Phase::seeking : Phase::skipping;
       passed = 0;
       skip = 4 + static_cast<std::uint64_t>(size) - b.size();
-      (void)host.on_frame(f);
+      if (denied || !may_wait) emit_incomplete(code, now, nullptr);
+      return;
     }
-    checked = false;
     buffer.clear();
   }
 
-  void advance(std::uint64_t n) noexcept {  // skipping; n <= skip
+  void advance(std::uint64_t n, const Stamps& stamps) {  // skipping; n <= skip
     skip -= n;
-    if (skip == 0) phase = Phase::collecting;
+    if (skip > 0) return;
+    if (!buffer.empty()) emit_incomplete(Code::cut, stamps.now, &stamps);
+    phase = Phase::collecting;
   }
 };
 
@@ -346,21 +361,29 @@ void Framer::data(std::uint64_t offset, Bytes b, const Stamp& carried, const Sta
 }
 
 void Framer::gap(std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp now, Extent extent) {
+  missing({.offset = offset, .bytes = bytes, .extent = extent, .cut = cut, .shown = now}, now);
+}
+
+void Framer::missing(const Missing& m, Stamp now) {
   State& s = *s_;
-  if (offset < s.next) {
-    if (s.next - offset >= bytes) return;
-    bytes -= s.next - offset;
+  std::uint64_t bytes = m.bytes;
+  if (m.offset < s.next) {
+    if (s.next - m.offset >= bytes) return;
+    bytes -= s.next - m.offset;
   } else {
-    bytes += offset - s.next;  // what the caller left out is lost as well
+    bytes += m.offset - s.next;  // what the caller left out is lost as well
   }
   if (bytes == 0) return;
+  // Inside TLS, the extent is not exact, and one gap stands for many packets.
+  const bool rest_of_packet = m.cut && m.extent == Extent::exact && m.offset <= s.next;
   s.next += bytes;
   s.search(now, true);
-  s.give_up(cut ? Code::cut : Code::lost, now);
-  s.exact = s.exact && extent == Extent::exact;
-  if (s.phase == State::Phase::skipping && bytes <= s.skip && extent != Extent::unknown) {
-    s.advance(bytes);
-    return;
+  s.give_up(m.cut ? Code::cut : Code::lost, now, rest_of_packet);
+  s.exact = s.exact && m.extent == Extent::exact;
+  if (s.phase == State::Phase::skipping && m.extent != Extent::unknown) {
+    const bool inside_frame = bytes <= s.skip;
+    s.advance(std::min(bytes, s.skip), {m.shown, now});
+    if (inside_frame) return;
   }
   if (s.phase != State::Phase::seeking) s.passed = 0;
   s.phase = State::Phase::seeking;
@@ -370,7 +393,7 @@ void Framer::gap(std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp now,
 
 void Framer::end(Stamp now) {
   s_->search(now, true);
-  s_->give_up(Code::cut, now);
+  s_->give_up(Code::cut, now, false);
 }
 
 void Framer::settle(Stamp now) { s_->search(now, true); }

@@ -60,7 +60,7 @@ void PendingTable::push(const Request& r) {
       enter({r.serial, r.frame.offset, at.time_ns, at.packet, at.file, r.correlation_id, 0, 0, r.api_key, r.version},
             !r.answer_expected);
   e.whole = r.frame.whole();
-  e.lost = !e.whole && !cut;
+  e.lost = !r.frame.timed();
   keep_ends(r.frame, e);
 }
 

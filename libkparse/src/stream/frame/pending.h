@@ -118,6 +118,9 @@ class PendingTable {
     r.request_offset = a.offset;
     r.latency_ns = r.frame.completed.time_ns - a.completed_ns;
     r.first_byte_ns = r.frame.first.time_ns - a.completed_ns;
+    // TCP holds back a response that was captured before its request. That is no latency of 0.
+    if (r.first_byte_ns < 0 && r.frame.last.time_ns < a.completed_ns) [[unlikely]]
+      r.latency_ns = r.frame.last.time_ns - a.completed_ns;
     r.request_first = {a.completed_ns - a.began_ns, a.completed_packet - a.began_packets, a.completed_file};
     r.request_last = {a.completed_ns, a.completed_packet, a.completed_file};
     r.request_completed = {a.completed_ns, a.completed_packet, a.completed_file};

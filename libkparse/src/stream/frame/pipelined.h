@@ -23,7 +23,7 @@ struct Asked {
   std::uint32_t began_ns, began_packets;  ///< so much earlier; its last packet is the one that completed it
   std::int16_t key, version;
   bool whole = true;  ///< it has all its bytes
-  bool lost = false;  ///< See Response::request_cut.
+  bool lost = false;  ///< Unless `whole`: it is not Frame::timed().
 };
 
 /// Finds began_ns and began_packets. False: they can't tell this frame's stamps.
@@ -77,7 +77,7 @@ class Pipelined {
   [[nodiscard]] bool push_cut(const Request& r) {
     if (size_ == 0 || r.serial != serial_ + size_ || r.api_key != key_ || r.version != version_ || !push(r, false))
       return false;
-    end_offset_ = cut;
+    end_offset_ = r.frame.timed() ? cut : unfinished;
     return true;
   }
   [[nodiscard, gnu::always_inline]] Asked front() const noexcept {
@@ -92,7 +92,8 @@ class Pipelined {
             g.began_packets,
             key_,
             version_,
-            end_offset_ != cut || size_ > 1};
+            end_offset_ < unfinished || size_ > 1,
+            end_offset_ == unfinished};
   }
   [[gnu::always_inline]] void pop() noexcept {
     Group& g = groups_[head_];
@@ -119,7 +120,7 @@ class Pipelined {
 
  private:
   static constexpr std::uint32_t per_group = 4;
-  static constexpr std::uint64_t cut = ~std::uint64_t{0};  ///< as end_offset_
+  static constexpr std::uint64_t cut = ~std::uint64_t{0}, unfinished = cut - 1;  ///< as end_offset_
   struct Group {
     Group(const Stamp& completed, std::uint32_t ns, std::uint32_t packets) noexcept
         : completed_ns(completed.time_ns), completed_packet(completed.packet), began_ns(ns), began_packets(packets) {}

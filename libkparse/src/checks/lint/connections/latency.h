@@ -42,7 +42,7 @@ class LatencyRule : public Rule {
     const std::int64_t before = s.completed_ns;
     s.completed_ns = std::max(s.completed_ns, r.frame.completed.time_ns);
     const Asked* const asked = frames().asked;
-    if (r.matched && asked && r.frame.whole() && asked->whole && r.latency_ns >= 0) {
+    if (r.timed() && asked && r.frame.whole() && asked->whole) {
       Latency l;
       l.ms = static_cast<double>(r.latency_ns) / 1e6;
       l.first_ms = static_cast<double>(r.first_byte_ns) / 1e6;
