@@ -2823,7 +2823,7 @@ function messages.request(message, tree, exchange)
   return ("%s (id %d)"):format(title, exchange.id) .. read_body(message, tree, exchange)
 end
 
--- Most of it is what the request said. `ns` is the response time.
+-- Most of it is what the request said. `ns` is the response time, if it was measured.
 local function add_response_header(message, tree, exchange, ns)
   local tvb, at = message.tvb, message.start
   hidden(tree, fields.response, tvb, at, 0, true)
@@ -2838,7 +2838,7 @@ local function add_response_header(message, tree, exchange, ns)
   if exchange.client_id then generated(tree, fields.client_id, tvb, at, 0, exchange.client_id) end
   hidden(tree, legacy.request_frame, tvb, at, 0, exchange.packet)
   generated(tree, fields.request_in, tvb, at, 0, exchange.packet)
-  if items.wanted[fields.response_time] and math.abs(exchange.seconds) < 1e9 then
+  if ns and items.wanted[fields.response_time] and exchange.seconds < 1e9 then
     local rest = math.fmod(ns, 1000000000)
     generated(tree, fields.response_time, tvb, at, 0, NSTime(math.floor((ns - rest) / 1000000000), rest))
   end
@@ -2875,7 +2875,7 @@ local function read_unmatched(message, tree, step)
 end
 
 function messages.response(message, tree, exchange, step)
-  local at, ns = message.start, exchange.key and math.floor(exchange.seconds * 1e9 + 0.5)
+  local at, ns = message.start, exchange.seconds and math.floor(exchange.seconds * 1e9 + 0.5)
   message.api, message.at, message.inner = exchange.api, at + 8, exchange.inner
   if not exchange.key then message.all_sets = unmatched_sets(message, step) end
   if items.any then begin(message, tree, exchange.version) end
@@ -2886,8 +2886,9 @@ function messages.response(message, tree, exchange, step)
   end
   local title = title_of(exchange, "Response")
   append_title(message, tree, title)
-  local info = ("%s (id %d, %.2f ms)"):format(title, exchange.id, ns / 1e6) .. read_body(message, tree, exchange)
-  if message.tally then response_times.count(message, exchange, ns) end
+  local info = (ns and "%s (id %d, %.2f ms)" or "%s (id %d)"):format(title, exchange.id, ns and ns / 1e6)
+    .. read_body(message, tree, exchange)
+  if ns and message.tally then response_times.count(message, exchange, ns) end
   return info
 end
 
@@ -3935,7 +3936,6 @@ local function is_empty_long_poll(message, max_wait_ms, ns)
 end
 
 function response_times.count(message, exchange, ns)
-  if ns < 0 then return end
   local api = exchange.api
   local empty_poll_row = api and is_empty_long_poll(message, exchange.max_wait_ms, ns) and EMPTY_POLL_ROWS[api.name]
   message.tally.row, message.tally.ns = empty_poll_row or api and exchange.key or UNKNOWN_ROW, ns
@@ -4472,7 +4472,8 @@ local function pair_response(step, message, connection, packet)
   -- TCP passes a reassembled message without the rest of its packet.
   step.precedes_fetch = not exchange.key and (message.stop < #message.data or message.tvb:offset() == 0)
     and boundaries.awaits_records(connection)
-  exchange.response_packet, exchange.seconds = packet.number, exchange.time and packet.pinfo.rel_ts - exchange.time
+  local seconds = exchange.has_end and step.has_end and packet.pinfo.rel_ts - exchange.time
+  exchange.response_packet, exchange.seconds = packet.number, seconds and seconds >= 0 and seconds
 end
 
 local function show(step, message, connection, packet, tree)
@@ -4487,7 +4488,7 @@ local function show(step, message, connection, packet, tree)
     notices.print(CUT, packet.number)
   end
   if step.kind == "request" and not packet.visited then
-    exchange.packet, exchange.time = packet.number, packet.pinfo.rel_ts
+    exchange.packet, exchange.time, exchange.has_end = packet.number, packet.pinfo.rel_ts, step.has_end
     connection.client_id, connection.first_request = exchange.client_id or "", connection.first_request or packet.number
     connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
     -- Lua does not see a SYN. Ids that start again after a pause are those of a new connection on the same ports.
@@ -4520,8 +4521,9 @@ local function abandoned_start(packet, progress, tvb, data)
   if kept then return ByteArray.new(kept.data, true):tvb("Start of a cut Kafka message"), kept.is_end end
 end
 
--- Returns the position of the first byte that waits for more, and the tree of the last message if there is one.
-local function dissect_messages(proto, tvb, data, packet, root, connection, from_client, can_wait, budget, infos)
+-- Returns the position of the first byte that waits for more, and the tree of the last message if there is one. On the
+-- wire, the packet ends at the position `wire`. A message that goes beyond it has no response time.
+local function dissect_messages(proto, tvb, data, wire, packet, root, connection, from_client, can_wait, budget, infos)
   local pinfo, at, tree, offset = packet.pinfo, 0, nil, tvb:offset()
   while at < #data do
     local key = ("%d %d "):format(packet.number, offset + at) .. data:sub(at + 1, at + 12)
@@ -4541,6 +4543,7 @@ local function dissect_messages(proto, tvb, data, packet, root, connection, from
       items.expert(item or tree, "resync", step.skip .. " bytes begin no message, and are skipped")
       notices.print(SKIPPED, packet.number)
     else
+      step.has_end = stop <= wire
       infos[#infos + 1] = show(step, new_message(packet, step, tvb, data, at, stop, budget), connection, packet, tree)
     end
     at = stop
@@ -4551,18 +4554,20 @@ end
 function stream.dissect(proto, tvb, data, packet, root)
   local pinfo, connection, from_client = packet.pinfo, nil, nil
   if not packet.visited then connection, from_client = connection_of(packet, data) end
-  local is_cut, progress = #data < tvb:reported_len(), connection and connection.progress[from_client]
+  local wire = tvb:reported_len()
+  local is_cut, progress = #data < wire, connection and connection.progress[from_client]
   local infos, budget = {}, budgets.of(packet)
   items.begin(root, budget.items)
   json_values.clear()
   local start, is_used, at, tree = nil, false, #data, nil
   if is_cut then start, is_used = abandoned_start(packet, progress, tvb, data) end
   if start then
-    at, tree = dissect_messages(proto, start, start:raw(), packet, root, connection, from_client, false, budget, infos)
+    at, tree = dissect_messages(proto, start, start:raw(), is_used and math.huge or 0, packet, root, connection,
+      from_client, false, budget, infos)
   end
   if not is_used then
     local can_wait, last = pinfo.can_desegment > 0 and not is_cut, tree
-    at, tree = dissect_messages(proto, tvb, data, packet, root, connection, from_client, can_wait, budget, infos)
+    at, tree = dissect_messages(proto, tvb, data, wire, packet, root, connection, from_client, can_wait, budget, infos)
     tree = tree or last
   end
   if progress then

@@ -71,7 +71,7 @@ struct Pdu {
   const Words* words = nullptr;         ///< never nullptr of requests, responses and tokens
   std::uint64_t offset = 0;             ///< in the direction's stream
   union {
-    std::int64_t latency_ns = 0;        ///< response: end of request to its own end
+    std::int64_t latency_ns = 0;        ///< response: end of request to its own end; negative: not measured
     std::uint64_t missing;              ///< of a gap: bytes; of skipped: bytes passed over
   };
   std::uint32_t packet = 0;             ///< that completes it, and shows it from the second pass on

@@ -149,7 +149,7 @@ function messages.request(message, tree, exchange)
   return ("%s (id %d)"):format(title, exchange.id) .. read_body(message, tree, exchange)
 end
 
--- Most of it is what the request said. `ns` is the response time.
+-- Most of it is what the request said. `ns` is the response time, if it was measured.
 local function add_response_header(message, tree, exchange, ns)
   local tvb, at = message.tvb, message.start
   hidden(tree, fields.response, tvb, at, 0, true)
@@ -164,7 +164,7 @@ local function add_response_header(message, tree, exchange, ns)
   if exchange.client_id then generated(tree, fields.client_id, tvb, at, 0, exchange.client_id) end
   hidden(tree, legacy.request_frame, tvb, at, 0, exchange.packet)
   generated(tree, fields.request_in, tvb, at, 0, exchange.packet)
-  if items.wanted[fields.response_time] and math.abs(exchange.seconds) < 1e9 then
+  if ns and items.wanted[fields.response_time] and exchange.seconds < 1e9 then
     local rest = math.fmod(ns, 1000000000)
     generated(tree, fields.response_time, tvb, at, 0, NSTime(math.floor((ns - rest) / 1000000000), rest))
   end
@@ -201,7 +201,7 @@ local function read_unmatched(message, tree, step)
 end
 
 function messages.response(message, tree, exchange, step)
-  local at, ns = message.start, exchange.key and math.floor(exchange.seconds * 1e9 + 0.5)
+  local at, ns = message.start, exchange.seconds and math.floor(exchange.seconds * 1e9 + 0.5)
   message.api, message.at, message.inner = exchange.api, at + 8, exchange.inner
   if not exchange.key then message.all_sets = unmatched_sets(message, step) end
   if items.any then begin(message, tree, exchange.version) end
@@ -212,8 +212,9 @@ function messages.response(message, tree, exchange, step)
   end
   local title = title_of(exchange, "Response")
   append_title(message, tree, title)
-  local info = ("%s (id %d, %.2f ms)"):format(title, exchange.id, ns / 1e6) .. read_body(message, tree, exchange)
-  if message.tally then response_times.count(message, exchange, ns) end
+  local info = (ns and "%s (id %d, %.2f ms)" or "%s (id %d)"):format(title, exchange.id, ns and ns / 1e6)
+    .. read_body(message, tree, exchange)
+  if ns and message.tally then response_times.count(message, exchange, ns) end
   return info
 end
 

@@ -21,7 +21,6 @@ local function is_empty_long_poll(message, max_wait_ms, ns)
 end
 
 function response_times.count(message, exchange, ns)
-  if ns < 0 then return end
   local api = exchange.api
   local empty_poll_row = api and is_empty_long_poll(message, exchange.max_wait_ms, ns) and EMPTY_POLL_ROWS[api.name]
   message.tally.row, message.tally.ns = empty_poll_row or api and exchange.key or UNKNOWN_ROW, ns

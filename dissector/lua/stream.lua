@@ -172,7 +172,8 @@ local function pair_response(step, message, connection, packet)
   -- TCP passes a reassembled message without the rest of its packet.
   step.precedes_fetch = not exchange.key and (message.stop < #message.data or message.tvb:offset() == 0)
     and boundaries.awaits_records(connection)
-  exchange.response_packet, exchange.seconds = packet.number, exchange.time and packet.pinfo.rel_ts - exchange.time
+  local seconds = exchange.has_end and step.has_end and packet.pinfo.rel_ts - exchange.time
+  exchange.response_packet, exchange.seconds = packet.number, seconds and seconds >= 0 and seconds
 end
 
 local function show(step, message, connection, packet, tree)
@@ -187,7 +188,7 @@ local function show(step, message, connection, packet, tree)
     notices.print(CUT, packet.number)
   end
   if step.kind == "request" and not packet.visited then
-    exchange.packet, exchange.time = packet.number, packet.pinfo.rel_ts
+    exchange.packet, exchange.time, exchange.has_end = packet.number, packet.pinfo.rel_ts, step.has_end
     connection.client_id, connection.first_request = exchange.client_id or "", connection.first_request or packet.number
     connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
     -- Lua does not see a SYN. Ids that start again after a pause are those of a new connection on the same ports.
@@ -220,8 +221,9 @@ local function abandoned_start(packet, progress, tvb, data)
   if kept then return ByteArray.new(kept.data, true):tvb("Start of a cut Kafka message"), kept.is_end end
 end
 
--- Returns the position of the first byte that waits for more, and the tree of the last message if there is one.
-local function dissect_messages(proto, tvb, data, packet, root, connection, from_client, can_wait, budget, infos)
+-- Returns the position of the first byte that waits for more, and the tree of the last message if there is one. On the
+-- wire, the packet ends at the position `wire`. A message that goes beyond it has no response time.
+local function dissect_messages(proto, tvb, data, wire, packet, root, connection, from_client, can_wait, budget, infos)
   local pinfo, at, tree, offset = packet.pinfo, 0, nil, tvb:offset()
   while at < #data do
     local key = ("%d %d "):format(packet.number, offset + at) .. data:sub(at + 1, at + 12)
@@ -241,6 +243,7 @@ local function dissect_messages(proto, tvb, data, packet, root, connection, from
       items.expert(item or tree, "resync", step.skip .. " bytes begin no message, and are skipped")
       notices.print(SKIPPED, packet.number)
     else
+      step.has_end = stop <= wire
       infos[#infos + 1] = show(step, new_message(packet, step, tvb, data, at, stop, budget), connection, packet, tree)
     end
     at = stop
@@ -251,18 +254,20 @@ end
 function stream.dissect(proto, tvb, data, packet, root)
   local pinfo, connection, from_client = packet.pinfo, nil, nil
   if not packet.visited then connection, from_client = connection_of(packet, data) end
-  local is_cut, progress = #data < tvb:reported_len(), connection and connection.progress[from_client]
+  local wire = tvb:reported_len()
+  local is_cut, progress = #data < wire, connection and connection.progress[from_client]
   local infos, budget = {}, budgets.of(packet)
   items.begin(root, budget.items)
   json_values.clear()
   local start, is_used, at, tree = nil, false, #data, nil
   if is_cut then start, is_used = abandoned_start(packet, progress, tvb, data) end
   if start then
-    at, tree = dissect_messages(proto, start, start:raw(), packet, root, connection, from_client, false, budget, infos)
+    at, tree = dissect_messages(proto, start, start:raw(), is_used and math.huge or 0, packet, root, connection,
+      from_client, false, budget, infos)
   end
   if not is_used then
     local can_wait, last = pinfo.can_desegment > 0 and not is_cut, tree
-    at, tree = dissect_messages(proto, tvb, data, packet, root, connection, from_client, can_wait, budget, infos)
+    at, tree = dissect_messages(proto, tvb, data, wire, packet, root, connection, from_client, can_wait, budget, infos)
     tree = tree or last
   end
   if progress then

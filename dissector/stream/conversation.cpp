@@ -399,7 +399,7 @@ void Conversation::on_response(const Response& r) {
   pdu->expected = r.expected;
   pdu->correlation_id = r.correlation_id;
   pdu->body_at = r.matched ? 4 + static_cast<std::uint32_t>(r.frame.data.size() - r.body.size()) : 8;
-  pdu->latency_ns = r.latency_ns;
+  pdu->latency_ns = r.timed() ? r.latency_ns : -1;
   if (asked) {
     pdu->exchange = asked;
     asked->response = pdu;

@@ -81,10 +81,9 @@ void Conversation::append(Pdu* pdu) {
   if (!pdu->next) last_pdu_ = pdu;
 }
 
-/// A frame that lacks bytes is complete only when the wait for them ends, so its last captured packet stands for it.
+/// A frame that lacks packets is complete only when the wait for them ends, so its last captured packet stands for it.
 std::uint32_t Conversation::packet_of(const Frame& f) const noexcept {
-  const bool by_last = f.error.code == Code::lost || (!f.whole() && !now_);
-  return static_cast<std::uint32_t>((by_last ? f.last : f.completed).packet);
+  return static_cast<std::uint32_t>((f.timed() ? f.completed : f.last).packet);
 }
 
 /// Where a frame's bytes are to be shown from.

@@ -111,7 +111,7 @@ void add_links(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree
     generated(proto_tree_add_uint(tree, fields.request_in, tvb, 0, 0, shown_in(*e->request, pinfo)));
     hidden(proto_tree_add_uint(tree, old.request_frame, tvb, 0, 0, shown_in(*e->request, pinfo)));
     const nstime_t latency = time_of_ns(p.latency_ns);
-    generated(proto_tree_add_time(tree, fields.response_time, tvb, 0, 0, &latency));
+    if (p.latency_ns >= 0) generated(proto_tree_add_time(tree, fields.response_time, tvb, 0, 0, &latency));
     if (!p.expected) generated(proto_tree_add_string(tree, fields.no_response, tvb, 0, 0, "answered although acks=0"));
   }
 }

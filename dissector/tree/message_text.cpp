@@ -114,12 +114,12 @@ const char* title_with_id(const Pdu& p, packet_info* pinfo) {
   const char* const cut = p.whole() ? "" : " [incomplete]";
   if ((p.kind != Pdu::Kind::request && p.kind != Pdu::Kind::response) || !p.header_whole)
     return wmem_strdup_printf(pinfo->pool, "%s%s", title, cut);
-  if (!p.matched || !p.whole() || !p.exchange || !p.exchange->request->whole() || p.latency_ns < 0)
+  if (!p.matched || p.latency_ns < 0)
     return wmem_strdup_printf(pinfo->pool, "%s (id %d)%s", title, p.correlation_id, cut);
   // Integers, because the GUI's locale would change the decimal point.
   const std::int64_t hundredths = (p.latency_ns / 1000 + 5) / 10;
-  return wmem_strdup_printf(pinfo->pool, "%s (id %d, %" PRId64 ".%02d ms)", title, p.correlation_id, hundredths / 100,
-                            static_cast<int>(hundredths % 100));
+  return wmem_strdup_printf(pinfo->pool, "%s (id %d, %" PRId64 ".%02d ms)%s", title, p.correlation_id, hundredths / 100,
+                            static_cast<int>(hundredths % 100), cut);
 }
 
 const char* summary_of(std::span<const RecordSet> sets, packet_info* pinfo) {

@@ -162,7 +162,7 @@ class Capture:
                 if key not in requests:
                     result.add(frame.packet, title(line), [f'the dump has no request in packet {line["requestPacket"]}'])
             problems = self.comparison.frame(line, frame, request)
-            times = [p for p in problems if p.startswith('kparse.response_time') and 'None' not in p]
+            times = [p for p in problems if p.startswith('kparse.response_time')]
             if times and not self.strict and (line['conversation'] in self.incomplete or self.troubled(line)):
                 result.late += 1
                 problems.remove(times[0])

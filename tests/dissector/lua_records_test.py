@@ -8,8 +8,9 @@ import struct
 
 import craft
 import traffic
-from lua_case import SAMPLES, LuaCase, batch, main, produce, record_of
+from lua_case import PLUGIN, SAMPLES, LuaCase, batch, main, produce, record_of
 from lua_compare import statistics
+from lua_wireshark import LuaWireshark
 
 KEYS = "kparse.record.key.text"
 CODECS = ("none", "gzip", "snappy", "lz4", "zstd")
@@ -36,6 +37,18 @@ class Records(LuaCase):
             self.assertEqual(packet[KEYS], [str(n) for n in range(len(packet[KEYS]))])
         self.assertNotIn("Malformed", self.shark.read(capture))
         self.assertEqual(self.shark.read(capture, "-O", "kparse").count("Record [0] offset 0 [unverified]"), 5)
+
+    def test_a_response_time_is_right_or_absent(self):
+        steps = [traffic.produce([{"records": [{"value": "x" * size}]}]) for size in (500, 5000)]
+        steps += [traffic.fetch([{"records": [{"value": "x" * size}]}]) for size in (500, 5000)]
+        whole = self.shark.values(self.crafted(*steps), "kparse.response_time")
+        self.assertEqual(len(whole), 4)
+        capture = self.crafted(*steps, snaplen=256)
+        self.assertEqual(self.shark.values(capture, "kparse.response_time"), whole[::2])
+        if PLUGIN:
+            with LuaWireshark(PLUGIN) as plugin:
+                for passes in (), ("-2",):
+                    self.assertEqual(plugin.values(capture, "kparse.response_time", *passes), whole)
 
     def test_a_batch_that_the_broker_cut_has_no_records(self):
         cut = batch(0, record_of(b"v") * 3, 3)[:-2]
