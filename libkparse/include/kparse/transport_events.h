@@ -10,6 +10,13 @@
 
 namespace kparse {
 
+/// The kinds of packets that a capture filter has evidently removed. Their absence then shows nothing.
+struct FilteredPackets {
+  bool acks = false;        ///< Acknowledgements without data.
+  bool handshakes = false;  ///< SYNs and FINs without data, so that connections open and close unseen.
+  bool operator==(const FilteredPackets&) const = default;
+};
+
 /// A TCP segment of a connection, any kind. Offsets count the stream's bytes from the byte after the SYN, or from the
 /// first byte seen. Source: RFC 9293; window scale RFC 7323.
 struct SegmentSeen {
@@ -33,6 +40,7 @@ struct SegmentSeen {
   std::uint32_t window = 0;
   std::uint16_t mss = 0;            ///< option of a SYN, 0 none
   bool reset_ignored = false;       ///< this segment shows that the connection outlived the RSTs before it
+  FilteredPackets filtered = {};    ///< of the whole capture, as far as the packets up to this one show
 
   [[nodiscard]] bool has(Flag f) const noexcept { return (flags & f) != 0; }
 };

@@ -5,13 +5,15 @@
 #include <compare>
 #include <cstdint>
 
+#include "kparse/transport_events.h"
+
 namespace kparse::capture {
 
 struct TcpStats {
   std::uint64_t packets = 0;
   std::uint64_t duplicate_packets = 0;    ///< the same packet once more (seen on two interfaces or ports)
   std::uint64_t late_copies = 0;          ///< of these: captured over 100 ms after the first copy
-  std::uint64_t retransmitted_bytes = 0;  ///< came again, those of duplicate packets too
+  std::uint64_t retransmitted_bytes = 0;  ///< came again, other than in duplicate packets
   std::uint64_t keepalives = 0;
   std::uint64_t conflicting_bytes = 0;  ///< of retransmissions that differ from the first copy, where that is known
   std::uint64_t late_bytes = 0;         ///< came after they had been given up as lost
@@ -28,6 +30,10 @@ struct TcpStats {
   std::uint64_t order_limit = 0;           ///< likewise because too many events of other connections waited for it
   std::uint64_t ignored_resets = 0;        ///< RSTs after which the connection went on
   std::uint64_t conversations = 0;
+  FilteredPackets filtered = {};
+  /// Segments that were acknowledged well before their own time, as when each direction has its own clock.
+  std::uint64_t early_acks = 0;
+  std::uint64_t early_ack_ns = 0;  ///< By how much, in total.
 };
 
 /// One interface of one file. A pcap file has interface 0 only.

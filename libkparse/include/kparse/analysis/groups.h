@@ -157,6 +157,7 @@ struct Group {
   /// For people, as in "billing (cluster 2)", if another cluster has a group of this name. Otherwise empty.
   std::string label = {};
   bool described_empty = false;  ///< The newest describe response had no members.
+  bool ends_missed = false;      ///< The capture may lack newer end offsets, so the lag is a lower bound.
 };
 
 /// Where a partition ends, as the newest Fetch or ListOffsets told.

@@ -46,7 +46,7 @@ using Metric = std::map<std::string, Histogram>;
 
 struct Summary {
   /// The version that serialize() writes. deserialize() reads this version and every earlier one.
-  static constexpr int format_version = 12;
+  static constexpr int format_version = 13;
 
   RunStats run;
   TopicNames topic_names;

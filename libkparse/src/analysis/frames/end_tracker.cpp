@@ -10,8 +10,7 @@ namespace {
 
 /// The capture has only the direction of the side that closed, or lacks something that this side has acknowledged.
 bool may_lack_earlier_close(const model::Connection& c) noexcept {
-  const model::Flow& other = c.flows[1 - c.closer];
-  return other.seen ? other.placed && other.acknowledged > other.next : c.flows[c.closer].segments > 0;
+  return c.flows[1 - c.closer].seen ? c.may_lack_earlier_close() : c.flows[c.closer].segments > 0;
 }
 
 }  // namespace
@@ -26,7 +25,8 @@ EndTracker::EndTracker(const PipelineOptions& options, const Cluster& cluster, C
 }
 
 void EndTracker::on_side_closed(const model::SideClosed& closed) {
-  if (closed.first) ended_ = &closed.connection;
+  const model::Connection& c = closed.connection;
+  if (c.end[0] == model::End::open || c.end[1] == model::End::open) ended_ = &c;
 }
 
 void EndTracker::on_segment(const ConversationInfo& info, const SegmentSeen& segment) {

@@ -180,7 +180,7 @@ struct GroupFields {
     const OverviewRow overview = overview_of(g, seen);
     f.count("currentMembers", count_current_members(g), overview.members_known);
     f.integer_or_null("lag", overview.lag);
-    f.add("partial", FieldType::boolean, overview.with_lag < overview.partitions || !beyond_budget(seen.limits).empty(),
+    f.add("partial", FieldType::boolean, overview.is_lower_bound() || !beyond_budget(seen.limits).empty(),
           overview.lag >= 0);
     f.count("partitions", overview.partitions, overview.partitions > 0);
     f.count("partitionsMeasured", overview.with_lag);

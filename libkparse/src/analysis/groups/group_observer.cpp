@@ -106,10 +106,12 @@ void GroupObserver::finish(Summary& summary) {
   });
   known_.all().each([this](const model::Group& of) { group(&of); });
   const model::Offsets& offsets = model_.part<model::Offsets>();
+  std::set<const model::Group*> ends_missed;
   offsets.all().each([&](const model::Progress& p) {
     GroupState* g = group(p.group);
     if (!g) return;
     g->add_progress(p, offsets.is_current(p));
+    if (p.lag >= 0 && context_.defects.may_lack_newer(p.partition->end.at)) ends_missed.insert(p.group);
     if (const model::Member* m = assignments_.member_with(*p.group, *p.partition)) g->add_owned(*m, key_of(*p.partition));
   });
   auto totals = count_group_partitions(offsets, model_.part<model::Partitions>());
@@ -120,6 +122,7 @@ void GroupObserver::finish(Summary& summary) {
     };
     Group& done = out.groups.emplace_back(state->finish(budget_, still_holds));
     done.generations = of.rebalances;
+    done.ends_missed = ends_missed.contains(&of);
     done.cluster_id = context_.brokers().id_of(of.cluster);
     if (std::string label = offsets.label_of(of); label != of.name) done.label = std::move(label);
     done.partition_count = static_cast<std::uint64_t>(totals[&of]);

@@ -17,6 +17,8 @@ struct OverviewRow {
   std::size_t partitions = 0, with_lag = 0;  ///< Those of its topics, and those of them whose lag is known.
   std::uint64_t rebalances = 0, errors = 0;
   bool members_known = false;
+
+  [[nodiscard]] bool is_lower_bound() const noexcept { return with_lag < partitions || group->ends_missed; }
 };
 
 [[nodiscard]] OverviewRow overview_of(const Group& g, const GroupsSeen& seen);

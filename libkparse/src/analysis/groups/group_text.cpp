@@ -358,8 +358,8 @@ void compose_overview(Page& page, const std::vector<OverviewRow>& rows, const Gr
   for (const OverviewRow& row : rows) {
     const Group& g = *row.group;
     std::string partitions = row.partitions == 0 ? "–" : human_count(row.with_lag);
-    const bool partial = row.with_lag < row.partitions;
-    if (partial) partitions += " of " + human_count(row.partitions);
+    const bool partial = row.is_lower_bound();
+    if (row.with_lag < row.partitions) partitions += " of " + human_count(row.partitions);
     table.row({printable(name_shown(g)),
                g.kind_known ? std::string(kparse::name_of(g.kind)) : "–",
                row.members_known ? human_count(count_current_members(g)) : "–",

@@ -11,10 +11,12 @@
 #include "analysis/incidents/order.h"
 #include "analysis/incidents/selected_incidents.h"
 #include "analysis/incidents/work/work.h"
+#include "analysis/pipeline/not_seen.h"
 #include "analysis/render/guard.h"
 #include "base/support/extract_inputs.h"
 #include "model/consumers/offsets.h"
 #include "model/error_code.h"
+#include "model/network/tcp.h"
 
 namespace kparse::analysis {
 namespace incidents {
@@ -22,9 +24,14 @@ namespace {
 
 constexpr std::size_t most_with_findings = 20;       ///< Each of these incidents is compared with every finding.
 constexpr std::int64_t shutdown_time = 30 * second;  ///< A broker hands over its partitions before it stops.
+constexpr Faults rest_on_times = faults::waits | Fault::broker_stall | Fault::slow_follower | Fault::slow_path;
 
 /// A controlled shutdown is an operation, and an incident only if clients suffered more than the usual retry.
 void excuse_restarts(Facts& facts, std::vector<Candidate>& all) {
+  for (const auto* request : facts.suspects(signals::maybe_shutting_down))
+    for (Candidate& c : all)
+      if (c.fault == Fault::broker_down && host_of(c.culprit.address) == request->subject->host && c.tolerable)
+        c.leave_open("The capture lacks the bytes that show whether this broker asked for a controlled shutdown.");
   for (const auto* request : facts.suspects(signals::shutting_down)) {
     const Culprit broker = facts.broker(request->subject->number, request->subject->host);
     Operation restart{"graceful-restart", request->first, request->last.time_ns,
@@ -169,6 +176,8 @@ std::vector<Candidate> judge_cluster(Facts& facts, const Summary& summary, const
   work::add_wasted_work(facts, all);
   for (Candidate& c : all) {
     mark_if_estimated(facts, summary, c);
+    if (clock_difference_ns(summary.run.tcp) >= model::Tcp::least_distant_ns && rest_on_times.has(c.fault))
+      c.leave_open("The clocks of the two directions differ, which changes the times between them.");
     // A selection hides nothing that could disprove an error code or a throttle time.
     const bool stated = c.reason == Proof::error_code || c.reason == Proof::throttle_time;
     if (summary.observations.value().filtered && !stated)

@@ -29,6 +29,8 @@ inline constexpr SignalType<Presence> estimated{"estimated", 60 * second};
 inline constexpr SignalType<Presence> placed_late{"placed-late", INT64_MAX};
 /// A broker asks for a controlled shutdown. Subject: its host, and its id as number.
 inline constexpr SignalType<Presence> shutting_down{"shutting-down", 10 * second, 0};
+/// The capture lacks the bytes of a request that would show that. Subject: host.
+inline constexpr SignalType<Presence> maybe_shutting_down{"maybe-shutting-down", 10 * second, 0};
 
 /// The ports of `--port`. Subject: the first of a range as number.
 struct PortRange {

@@ -75,6 +75,8 @@ std::vector<CaptureNote> list_capture_notes(const RunStats& summary) {
                                  "latencies and missing responses include them",
                                  plural(n, "packet")),
                      false});
+  if (const std::uint64_t n = summary.tcp.duplicate_packets; n > 0)
+    notes.push_back({plural(n, "packet") + " captured twice (counted once)", false});
   const Paths& paths = summary.streams.paths;
   if (paths.translated_connections > 0) notes.push_back({translation_note(paths), false});
   if (!paths.proxies.empty()) notes.push_back({proxy_note(paths), true});

@@ -49,6 +49,22 @@ void add_packets(const RunStats& s, std::vector<NotSeen>& list) {
     list.push_back({"fragments", n, plural(n, "IP datagram") + " with missing fragments"});
 }
 
+void add_tcp(const capture::TcpStats& tcp, std::vector<NotSeen>& list) {
+  if (tcp.filtered.acks)
+    list.push_back({"acks", 0,
+                    "TCP acknowledgements without data (check the capture filter), and so round trips, full windows "
+                    "and most packet loss"});
+  if (tcp.filtered.handshakes)
+    list.push_back({"handshakes", 0,
+                    "SYN and FIN packets (check the capture filter), and so connections that opened, closed or were "
+                    "refused"});
+  if (const std::int64_t lead_ns = clock_difference_ns(tcp); lead_ns > 0)
+    list.push_back({"clocks", tcp.early_acks,
+                    fmt::format("exact latencies: the clocks of the two directions differ by at least {}, since {} "
+                                "acknowledged before being sent (capture both directions on one host)",
+                                human_duration(lead_ns), plural(tcp.early_acks, "segment was", "segments were"))});
+}
+
 void add_files(const RunStats& s, std::vector<NotSeen>& list) {
   std::uint64_t cut = 0;
   std::vector<std::string> cut_files;
@@ -162,12 +178,18 @@ bool hides_data(TlsSealed reason) noexcept {
          reason != TlsSealed::refused;
 }
 
+std::int64_t clock_difference_ns(const capture::TcpStats& tcp) noexcept {
+  constexpr std::uint64_t least_early_acks = 4;  // A needless retransmission of a dropped packet looks like one.
+  return tcp.early_acks < least_early_acks ? 0 : static_cast<std::int64_t>(tcp.early_ack_ns / tcp.early_acks);
+}
+
 void explain(RunStats& stats) {
   stats.not_seen = stats.merged.missing;
   add_extracts(stats, stats.not_seen);
   add_connections(stats.connections, stats.not_seen);
   add_skipped_records(stats, stats.not_seen);
   add_packets(stats, stats.not_seen);
+  add_tcp(stats.tcp, stats.not_seen);
   add_files(stats, stats.not_seen);
   stats.notes = list_capture_notes(stats);
   for (const std::string& sentence : stats.unmatched_names) stats.notes.push_back({sentence, true});

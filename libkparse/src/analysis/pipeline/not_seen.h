@@ -10,6 +10,9 @@
 
 namespace kparse::analysis {
 
+/// The least by which the clocks of a connection's two directions differ, or 0 if nothing shows that they do.
+[[nodiscard]] std::int64_t clock_difference_ns(const capture::TcpStats& tcp) noexcept;
+
 /// Sets `not_seen` and `notes` from the other members.
 void explain(RunStats& stats);
 

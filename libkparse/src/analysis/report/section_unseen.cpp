@@ -64,7 +64,6 @@ std::vector<std::string> strange(const Report& r) {
   std::vector<std::string> out;
   if (s.crc_bad > 0) out.push_back(fmt::format("{} with a wrong CRC", plural(s.crc_bad, "batch", "batches")));
   if (s.throttled > 0) out.push_back(plural(s.throttled, "throttled response"));
-  if (tcp.duplicate_packets > 0) out.push_back(fmt::format("{} captured twice (counted once)", plural(tcp.duplicate_packets, "packet")));
   if (tcp.conflicting_bytes > 0) out.push_back(fmt::format("{} retransmitted with different content", plural(tcp.conflicting_bytes, "byte")));
   std::map<TlsSealed, std::uint64_t> sealed;
   for (const auto& [key, row] : r.data.tls.by_key)

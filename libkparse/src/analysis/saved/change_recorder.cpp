@@ -48,7 +48,8 @@ ChangeRecorder::ChangeRecorder(model::Model& model, std::uint64_t max_bytes, std
   model.listen<&Self::on_closed, &Self::on_inferred, &Self::on_clue, &Self::on_failed, &Self::on_leader_seen,
                &Self::on_group_request, &Self::on_group_response, &Self::on_described, &Self::on_sent, &Self::on_stored,
                &Self::on_appended, &Self::on_fetched, &Self::on_end_moved, &Self::on_committed, &Self::on_settled,
-               &Self::on_txn_writing, &Self::on_txn_request, &Self::on_txn_response>(this);
+               &Self::on_doubted, &Self::on_missed, &Self::on_txn_writing, &Self::on_txn_request,
+               &Self::on_txn_response>(this);
   model.events().add(*this);
 }
 
@@ -78,6 +79,14 @@ void ChangeRecorder::on_closed(const model::Closed& closed) {
   if (logged_.find(closed.connection) == nullptr) return;
   events_.begin_step(closed.at, closed.connection.number);
   events_.add(Closed{});
+}
+
+// It is saved once for each second, which is all that the model keeps.
+void ChangeRecorder::on_missed(const model::BytesMissed& missed) {
+  if (std::exchange(missed_s_, traffic_.defects.missed_s) == traffic_.defects.missed_s) return;
+  begin_step();
+  events_.begin_step(missed.at, missed.connection.number);
+  events_.add(BytesMissing{missed.gap.from, true, missed.gap.at});
 }
 
 void ChangeRecorder::on_topic_id(const TopicIdSeen& seen) {
@@ -242,6 +251,13 @@ void ChangeRecorder::on_committed(const model::Committed& committed) {
   if (committed.member != nullptr) point.member = committed.member->id;
   if (commit.transactional) point.producer_id = commit.producer_id;
   series_.add(progress_[committed.progress].committed, point);
+}
+
+void ChangeRecorder::on_doubted(const model::OffsetDoubted& doubted) {
+  Point point = point_of(Kind::doubted, *doubted.progress.partition, 0);
+  point.name = doubted.progress.group->name;
+  OfProgress& known = progress_[doubted.progress];
+  series_.add(doubted.progress.by_commit ? known.committed : known.settled, point);
 }
 
 void ChangeRecorder::on_settled(const model::OffsetSettled& settled) {

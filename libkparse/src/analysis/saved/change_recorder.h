@@ -83,6 +83,8 @@ class ChangeRecorder final : public Observer {
   void on_fetched(const model::Fetched& fetched);
   void on_end_moved(const model::EndMoved& moved);
   void on_committed(const model::Committed& committed);
+  void on_doubted(const model::OffsetDoubted& doubted);
+  void on_missed(const model::BytesMissed& missed);
   void on_settled(const model::OffsetSettled& settled);
   void on_txn_writing(const model::TxnWriting& writing);
   void on_txn_request(const model::TxnRequested& request);
@@ -92,6 +94,7 @@ class ChangeRecorder final : public Observer {
   model::Topics& topics_;
   LogWriter events_;
   SeriesLog series_;
+  std::int64_t missed_s_ = model::never_ns;
   model::PerConnection<std::string> logged_;  ///< Those in the log of events, with the cluster id that it has.
   model::Slot<model::Topic, bool> named_;
   std::set<std::tuple<std::uint32_t, std::int32_t, std::string, std::int32_t>> brokers_;

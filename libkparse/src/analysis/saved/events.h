@@ -143,6 +143,7 @@ struct Point {
     txn_writing,   ///< A Produce request has the transactional id `name`.
     txn_ending,    ///< An EndTxn or InitProducerId request has it.
     txn_finished,  ///< The transaction of `producer_id` has ended.
+    doubted,       ///< The capture may lack a newer offset of the group `name`. Since version 6.
   };
   Kind kind = Kind::sent;
   TopicRef topic = {};
@@ -173,13 +174,14 @@ struct ReadCommitted {};
 inline constexpr char series_mark = 's';
 
 /// An event is saved as its index here, followed by its members. NameClue is there since version 3.
+/// FilteredPackets is there since version 6, and comes before the first segment for which it has changed.
 using Event = std::variant<Step, Ends, SpeaksKafka, SpeaksTls, SegmentSeen, RequestBegan, ResponseBegan, NoResponse,
                            BytesMissing, BytesSkipped, Closed, TopicNamed, TransactionalId, Acks, LongPoll, Throttle,
                            ErrorCode, ClientSoftwareSeen, LimitReached, ProduceAnswered, GroupCall, GroupExchange,
                            OffsetCommit, OffsetFetched, OffsetListed, FetchRequest, FetchResponse, PartitionFetched,
                            ShareAcquired, ShareAcknowledged, TxnCall, TxnExchange, BatchHeader, LeaderTold,
                            trace::OffsetsSeen, ClusterId, ServerName, Rack, BrokerSeen, CoordinatorTold, TlsRecordSeen,
-                           Peer, Point, Sampled, model::NameClue, Described, ReadCommitted>;
+                           Peer, Point, Sampled, model::NameClue, Described, ReadCommitted, FilteredPackets>;
 
 template <class T>
 struct Members;
@@ -195,8 +197,14 @@ struct Members;
 
 KPARSE_MEMBERS(Step, at, connection);
 KPARSE_MEMBERS(Ends, client, server, proxied, client_is_second, proxy_leg);
-KPARSE_MEMBERS(SegmentSeen, at, direction, flags, placed, again, duplicate, keepalive, acknowledges, window_scaled,
-               offset, length, captured, missing, stored, acknowledged, window, mss, reset_ignored);
+template <>
+struct Members<SegmentSeen> {
+  static void apply(auto& e, const auto& function) {
+    function(e.at, e.direction, e.flags, e.placed, e.again, e.duplicate, e.keepalive, e.acknowledges, e.window_scaled,
+             e.offset, e.length, e.captured, e.missing, e.stored, e.acknowledged, e.window, e.mss, e.reset_ignored);
+  }
+};
+KPARSE_MEMBERS(FilteredPackets, acks, handshakes);
 KPARSE_MEMBERS(TlsRecordSeen, first, at, direction, size, type, after_gap);
 KPARSE_MEMBERS(Acks, acks);
 KPARSE_MEMBERS(LongPoll, max_wait_ms);
@@ -270,7 +278,7 @@ struct Members<T> {
 
 // The highest value of each enum.
 constexpr Side highest(Side /*of*/) { return Side::server; }
-constexpr Point::Kind highest(Point::Kind /*of*/) { return Point::Kind::txn_finished; }
+constexpr Point::Kind highest(Point::Kind /*of*/) { return Point::Kind::doubted; }
 constexpr model::NameClue::Kind highest(model::NameClue::Kind /*of*/) { return model::NameClue::Kind::end_of_clues; }
 constexpr Via highest(Via /*of*/) { return Via::snapshot; }
 constexpr GroupKind highest(GroupKind /*of*/) { return GroupKind::streams; }

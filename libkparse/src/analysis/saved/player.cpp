@@ -100,7 +100,9 @@ class Player {
   void operator()(const SpeaksTls& /*e*/) {
     if (begin(State::other)) to_.on_other(*info_, Side::client, "TLS", step_->at);
   }
-  void operator()(const SegmentSeen& e) {
+  void operator()(const FilteredPackets& e) { filtered_ = e; }
+  void operator()(SegmentSeen e) {
+    e.filtered = filtered_;
     if (expect(e.direction == 0 || e.direction == 1) && begin(State::other)) to_.on_segment(*info_, e);
   }
   void operator()(const TlsRecordSeen& e) {
@@ -271,6 +273,7 @@ class Player {
   }
 
   const EventLog& log_;
+  FilteredPackets filtered_;
   const bool series_;
   Stage& stage_;
   Observer& to_;

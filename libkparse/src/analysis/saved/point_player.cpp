@@ -10,7 +10,10 @@
 namespace kparse::analysis::parts {
 
 PointPlayer::PointPlayer(model::Model& model)
-    : to_(model.events()), traffic_(model.part<model::Connections>()), partitions_(model.part<model::Partitions>()) {
+    : to_(model.events()),
+      traffic_(model.part<model::Connections>()),
+      partitions_(model.part<model::Partitions>()),
+      offsets_(model.part<model::Offsets>()) {
   request_.frame.from = Side::client;
   request_.header_whole = true;
   response_.frame.from = Side::server;
@@ -105,6 +108,10 @@ bool PointPlayer::play(const ConversationInfo& on, bool follower, const Point& p
       to_.on_offset_fetched(fetched);
       return true;
     }
+    case Point::Kind::doubted:
+      request(on, api_key::offset_fetch, at, false);
+      offsets_.doubt(point.name, point.topic, point.partition);
+      return true;
     case Point::Kind::txn_writing:
       request(on, api_key::produce, at, false);
       to_.on_transactional_id(point.name);

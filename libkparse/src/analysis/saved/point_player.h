@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/saved/events.h"
-#include "model/cluster/partitions.h"
+#include "model/consumers/offsets.h"
 
 namespace kparse::analysis::parts {
 
@@ -23,6 +23,7 @@ class PointPlayer {
   Observer& to_;
   model::Connections& traffic_;
   model::Partitions& partitions_;
+  model::Offsets& offsets_;
   Request request_;
   Response response_;
 };

@@ -53,7 +53,9 @@ void Recorder::on_segment(const ConversationInfo& c, const SegmentSeen& segment)
     return;
   SegmentSeen kept = segment;
   kept.captured = kept.missing = kept.stored = 0;  // The replay does not need them.
-  step(c, kept);
+  begin_step(c);
+  if (in_step_ && std::exchange(filtered_, segment.filtered) != segment.filtered) add(filtered_);
+  add(kept);
 }
 
 void Recorder::on_tls_record(const ConversationInfo& c, const TlsRecordSeen& record) {

@@ -97,6 +97,7 @@ class Recorder final : public Observer {
   LogWriter log_;
   bool in_step_ = false;
   Stamp now_;
+  FilteredPackets filtered_;
   ConnectionMap<Logged> logged_;
   Logged* current_ = nullptr;
   std::set<std::array<std::uint8_t, 16>> named_;

@@ -55,7 +55,9 @@ KPARSE_STORED(capture::FileInfo, name, format, error, damage, packets, bytes, wi
 KPARSE_STORED(capture::Damage, reason, offset, compressed);
 KPARSE_STORED(capture::TcpStats, packets, duplicate_packets, late_copies, retransmitted_bytes, keepalives,
               conflicting_bytes, late_bytes, lost_bytes, cut_bytes, stray_packets, evicted, silent_evicted, maybe_old,
-              held_limit, held_direction_limit, order_limit, ignored_resets, conversations);
+              held_limit, held_direction_limit, order_limit, ignored_resets, conversations, filtered, early_acks,
+              early_ack_ns);
+KPARSE_STORED(FilteredPackets, acks, handshakes);
 KPARSE_STORED(capture::CapturePoint, file, interface);
 KPARSE_STORED(capture::ClockOffset, point, series, reference, offset_ns);
 KPARSE_STORED(capture::Encapsulation, kind, number);
@@ -146,7 +148,7 @@ KPARSE_STORED(audit::Unseen, tls, answers_only, requests_only, begun_before, los
 KPARSE_STORED(groups::GroupsSeen, groups, topics, ends, limits);
 KPARSE_STORED(groups::Group, name, kind_known, kind, kinds, protocol_type, protocol, people, members, events, commits,
               progress, deliveries, coordinators, standstill_ns, generations, partition_count, cluster_id, label,
-              described_empty);
+              described_empty, ends_missed);
 KPARSE_STORED(groups::Member, member, instance, person, rack, topic_regex, topics, topics_known, first, last, joined,
               gone, gone_reason, gone_at, generation, heartbeats, status, assigned_known, assigned, held, tasks,
               acknowledged, acquired, inferred);

@@ -12,6 +12,7 @@
 #include "base/support/hash_table.h"
 #include "capture/tcp/conn.h"
 #include "capture/net/segment.h"
+#include "capture/tcp/filter_signs.h"
 #include "capture/tcp/sequence_index.h"
 #include "capture/tcp/waits.h"
 #include "kparse/analysis/capture_stats.h"
@@ -136,6 +137,12 @@ class TcpTable final : Waits::Owner {
     Conn* conn;
     std::uint64_t number;  // a Conn is used again; the number tells
   };
+  /// A recent segment with data.
+  struct Sent {
+    const Direction* by;
+    std::int64_t time_ns;
+    std::uint32_t seq, length, timestamp, ip_id;
+  };
 
   // tcp_table.cpp: which connection
   Flow look_up(const Segment&);
@@ -184,6 +191,7 @@ class TcpTable final : Waits::Owner {
   void check_end(Conn&, int d);
   void hold(Conn&, int d, std::uint64_t at, Bytes, std::uint64_t wire, const Segment&);
   void retransmitted(Conn&, int d, std::uint64_t from, std::uint64_t to);
+  void check_clocks(const Direction&, std::uint64_t from, std::uint64_t to);
   void compare(Conn&, int d, const Segment&);
 
   // tcp_holes.cpp: waiting and giving up
@@ -229,6 +237,9 @@ class TcpTable final : Waits::Owner {
   static bool is_same_syn(const Conn&, const Segment&) noexcept;
   /// Bytes that were seen before, with a timestamp that is older than later packets': a retransmission has a new one.
   bool is_late_copy(const Direction&, const Segment&);
+  /// Bytes that a packet has just had, and that the sender has not sent again: a second interface shows them, perhaps
+  /// after segmentation offload has split them.
+  bool is_prompt_copy(const Direction&, const Segment&) const;
   /// A snapshot length has cut the segment, and another capture point may still show all of it.
   static bool may_come_whole(const Conn&, const Segment&) noexcept;
   static Copies& copies_of(Conn&);
@@ -254,6 +265,9 @@ class TcpTable final : Waits::Owner {
   Novelty novelty_ = Novelty::retransmitted;  // of the segment that is being processed
   Waits waits_{now_, options_.longest_wait_ns};
   SequenceIndex index_;
+  FilterSigns filter_signs_;
+  std::array<Sent, 256> sent_{};  // of all connections
+  std::uint8_t newest_sent_ = 0;
 };
 
 }  // namespace kparse::capture

@@ -4,6 +4,7 @@
 // their own point, and a retransmission if that point has seen them before.
 #include <algorithm>
 
+#include "capture/elapsed.h"
 #include "capture/tcp/tcp.h"
 #include "capture/tcp/tcp_options.h"
 
@@ -28,6 +29,27 @@ bool TcpTable::is_late_copy(const Direction& me, const Segment& s) {
   if (s.wire_payload != 0 ? end > me.own_high || !sent_before(me, begin, end) : age <= late) return false;
   if (age > late) ++stats_.late_copies;
   return true;
+}
+
+bool TcpTable::is_prompt_copy(const Direction& me, const Segment& s) const {
+  // A queue between two interfaces takes milliseconds, but so does a fast retransmission. Only the IP identification
+  // tells them apart: offload counts it up for each piece, and a retransmission has a later one than all of those.
+  constexpr std::int64_t with_id_ns = 10'000'000, without_id_ns = 100'000;
+  constexpr std::uint32_t least_piece = 536;
+  if (s.wire_payload == 0 || !me.known || me.position(s.seq) + s.wire_payload > me.own_high) return false;
+  const std::optional<std::uint32_t> timestamp = timestamp_of(s);
+  if (!timestamp && s.ip_id == 0) return false;
+  for (std::size_t age = 1; age < sent_.size(); ++age) {  // age 0 is this segment
+    const Sent& first = sent_[static_cast<std::uint8_t>(newest_sent_ - age)];
+    const std::int64_t delay_ns = elapsed_ns(first.time_ns, now_.time_ns);
+    if (delay_ns > (s.ip_id != 0 ? with_id_ns : without_id_ns)) break;
+    const std::uint32_t offset = s.seq - first.seq;
+    if (first.by != &me || offset >= first.length || (timestamp && *timestamp != first.timestamp)) continue;
+    const bool last_piece = offset + s.wire_payload == first.length;
+    const std::uint32_t piece = last_piece ? std::max(s.wire_payload, least_piece) : s.wire_payload;
+    if (static_cast<std::uint16_t>(s.ip_id - first.ip_id) <= offset / piece) return true;
+  }
+  return false;
 }
 
 bool TcpTable::may_come_whole(const Conn& c, const Segment& s) noexcept {

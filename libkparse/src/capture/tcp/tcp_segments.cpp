@@ -53,6 +53,7 @@ void TcpTable::tell(Conn& c, int d, const Segment& s, bool duplicate) {
   e.direction = d;
   e.flags = s.flags;
   e.duplicate = duplicate;
+  e.filtered = stats_.filtered;
   e.reset_ignored = std::exchange(c.resumed_, false);
   e.length = s.wire_payload;
   e.captured = static_cast<std::uint32_t>(s.payload.size());
@@ -105,6 +106,7 @@ void TcpTable::tell_in_turn(Conn& c, int d, const Segment& s) {
   e.at = now_;
   e.direction = d;
   e.flags = s.flags;
+  e.filtered = stats_.filtered;
   e.length = e.captured = s.wire_payload;
   e.stored = s.stored;
   e.missing = s.missing;

@@ -30,6 +30,7 @@ void TcpTable::on_payload(Conn& c, int d, const Segment& s) {
     c.troubled_ = true;
     return;
   }
+  if (me.backlog && wire != 0) check_clocks(me, at, at + wire);
   if (wire == 0) {
     check_end(c, d);
     if (!me.ended) c.troubled_ = true;
@@ -101,6 +102,15 @@ void TcpTable::check_end(Conn& c, int d) {
   handler_.on_end(c, d, me.run.arrival != 0 ? me.run.stamp : now_);
 }
 
+void TcpTable::check_clocks(const Direction& me, std::uint64_t from, std::uint64_t to) {
+  constexpr std::int64_t least_lead_ns = 500'000;  // The processors of one host swap packets by less.
+  const Moment& ack = me.backlog->suspect;
+  const std::int64_t lead_ns = now_.time_ns - ack.stamp.time_ns;
+  if (to > me.acked || ack.arrival == 0 || lead_ns < least_lead_ns || sent_before(me, from, to)) return;
+  ++stats_.early_acks;
+  stats_.early_ack_ns += static_cast<std::uint64_t>(lead_ns);
+}
+
 /// Bytes [from, to) came again, or too late.
 void TcpTable::retransmitted(Conn& c, int d, std::uint64_t from, std::uint64_t to) {
   const Direction& me = c.directions_[d];
@@ -112,7 +122,7 @@ void TcpTable::retransmitted(Conn& c, int d, std::uint64_t from, std::uint64_t t
   }
   late = std::min(late, to - from);
   stats_.late_bytes += late;
-  stats_.retransmitted_bytes += to - from - late;
+  if (novelty_ == Novelty::retransmitted) stats_.retransmitted_bytes += to - from - late;
 }
 
 /// A retransmission of what is gone already: its hash tells whether it is the same, if the pieces are.
@@ -164,7 +174,7 @@ void TcpTable::hold(Conn& c, int d, std::uint64_t at, Bytes data, std::uint64_t 
       const std::uint64_t end = before->first + before->second.data.size();
       if (end > from) {
         const std::uint64_t to = std::min(end, present_end);
-        stats_.retransmitted_bytes += to - from;
+        if (novelty_ == Novelty::retransmitted) stats_.retransmitted_bytes += to - from;
         const std::uint8_t* was = before->second.data.data() + (from - before->first);
         const std::uint8_t* now = data.data() + (from - at);
         for (std::uint64_t i = 0; i < to - from; ++i) stats_.conflicting_bytes += was[i] != now[i] ? 1 : 0;

@@ -52,19 +52,20 @@ TcpTable::~TcpTable() = default;
     if (std::max(p.time_ns - then, then - p.time_ns) <= window) {
       c.duplicated_ = true;
       ++stats_.duplicate_packets;
-      stats_.retransmitted_bytes += s.wire_payload;
       if (elapsed_ns(p.time_ns, then) > late_copy_ns && timestamp_of(s)) ++stats_.late_copies;
       return true;
     }
   }
   // Only in the layout that RFC 7323, appendix A, recommends and all common systems use: no search for it here.
+  std::uint32_t timestamp = 0;
   if (s.options.size() >= 12 && load_be<std::uint32_t>(s.options.data()) == 0x0101080a) {
-    const auto timestamp = load_be<std::uint32_t>(s.options.data() + 4);
+    timestamp = load_be<std::uint32_t>(s.options.data() + 4);
     if (static_cast<std::int32_t>(timestamp - me.timestamp) > 0 || me.timestamp == 0) me.timestamp = timestamp;
   }
   const std::size_t at = me.print_at++ % Direction::recent;
   me.whole_prints[at] = all;
   me.prints[at] = p;
+  if (s.wire_payload != 0) sent_[++newest_sent_] = {&me, p.time_ns, s.seq, s.wire_payload, timestamp, s.ip_id};
   return false;
 }
 
@@ -123,6 +124,8 @@ inline void TcpTable::pass_on(Conn& c, int d, Direction& me, Direction& peer, co
     if (tells_segments_ && !c.closed_) tell(c, d, s, true);
     return;
   }
+  if (filter_signs_.wants_packets()) [[unlikely]]
+    stats_.filtered = filter_signs_.add(*me, *peer, s, now_.time_ns);
   if (!in_turn(c, *me, *peer, s)) [[unlikely]]
     return out_of_turn(&c, d, s);
   pass_on(c, d, *me, *peer, s);
@@ -176,9 +179,10 @@ void TcpTable::add(const Segment& s, const Stamp& stamp, Flow* guess) {
     const Flow f = look_up(s);
     return process_with_copies(*f.conn, f.direction, s);
   }
-  const bool late = !s.has(Segment::syn) && is_late_copy(c->directions_[d], s);
-  const Novelty usual = std::exchange(novelty_, late ? Novelty::copy : novelty_);
-  if (late) ++stats_.duplicate_packets;
+  const Direction& me = c->directions_[d];
+  const bool copy = !s.has(Segment::syn) && (is_late_copy(me, s) || is_prompt_copy(me, s));
+  const Novelty usual = std::exchange(novelty_, copy ? Novelty::copy : novelty_);
+  if (copy) ++stats_.duplicate_packets;
   follow(c, d, s);
   novelty_ = usual;
 }
@@ -207,7 +211,7 @@ inline void TcpTable::follow(Conn* c, int d, const Segment& s) {
   Direction& me = c->directions_[d];
   if (c->closed_ || strange) {
     if (strange) ++stats_.stray_packets;
-    if (c->closed_ && s.wire_payload != 0) stats_.retransmitted_bytes += s.wire_payload;
+    if (c->closed_ && novelty_ == Novelty::retransmitted) stats_.retransmitted_bytes += s.wire_payload;
     return;
   }
   ++me.packets;

@@ -75,7 +75,7 @@ bool Coordinators::is_steady(const Sighting& since) const noexcept {
   if (on.segments && History::is_before(on.opened, since.at)) return true;
   const Connection* const other = traffic_.find(since.connection);
   return other != nullptr && traffic_.first.time_ns - other->last_response_ns < session_ns &&
-         other->how_ended(Side::server) == End::open;
+         other->how_ended(Side::server) == End::open && !traffic_.defects.may_have_closed(*other, traffic_.now);
 }
 
 const Coordinators::Survey& Coordinators::survey() const {

@@ -121,7 +121,7 @@ class ShareRecords final : public Check {
   /// A tool can reset the offsets once the group is empty.
   [[nodiscard]] bool still_holds(const Range& range) const {
     const Connection* const on = traffic_.find(range.seen.connection);
-    return on != nullptr && !on->is_ended() && range.member->state == Member::State::admitted &&
+    return on != nullptr && traffic_.is_open(*on) && range.member->state == Member::State::admitted &&
            range.member->departed_ns < range.seen.at.time_ns &&
            coordinators_.age_ns({{on->last_response_ns}}) < session_ns && coordinators_.is_steady(range.seen) &&
            coordinators_.saw_all(range.delivered);

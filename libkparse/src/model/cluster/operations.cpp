@@ -20,6 +20,8 @@ void Operations::end_request(const ConversationInfo& /*c*/, const Request& reque
   if (key == api_key::alter_partition_reassignments)
     emit(OperationRequested{traffic_.origin(), Kind::reassignment, -1});
   if (key != api_key::broker_heartbeat && key != api_key::controlled_shutdown && key != api_key::leader_and_isr) return;
+  if (!traffic_.whole && key != api_key::leader_and_isr)
+    emit(OperationRequested{traffic_.origin(), Kind::possible_shutdown, -1});
   if (error || !request.known || !request.header_whole) return;
   std::int64_t broker = -1;
   bool wants_shutdown = false;

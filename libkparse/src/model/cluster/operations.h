@@ -10,7 +10,12 @@ class Operations;
 
 struct OperationRequested : Origin {
   using Source = Operations;
-  enum class Kind : std::uint8_t { shutdown, reassignment, election };
+  enum class Kind : std::uint8_t {
+    shutdown,
+    reassignment,
+    election,
+    possible_shutdown,  ///< The capture lacks the bytes of a request that would tell.
+  };
   Kind kind;
   std::int32_t broker;  ///< The one that shuts down, or -1.
 };

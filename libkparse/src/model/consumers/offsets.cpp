@@ -31,11 +31,15 @@ Offsets::Offsets(Model& model)
     : traffic_(model.part<Connections>()),
       groups_(model.part<Groups>()),
       partitions_(model.part<Partitions>()),
+      missed_(model.part<MissedOffsets>()),
       progress_(model, "partitions of groups", 200'000),
       sweeps_(model, "groups that read one partition"),
+      doubts_(model, "partitions of a group with missed offsets"),
       by_group_(model),
       by_partition_(model) {
-  model.listen<&Offsets::on_group_response, &Offsets::on_end_moved, &Offsets::on_partitions_joined>(this);
+  model
+      .listen<&Offsets::on_group_response, &Offsets::on_missed, &Offsets::on_end_moved, &Offsets::on_partitions_joined>(
+          this);
 }
 
 std::optional<std::int64_t> Offsets::lag_of(const Group& group) const noexcept {
@@ -140,6 +144,27 @@ void Offsets::outdate(Progress& progress) {
   measure(progress);
 }
 
+void Offsets::doubt(std::string_view group, const TopicRef& topic, std::int32_t number) {
+  if (Progress* const progress = get(group, topic, number, false)) outdate(*progress);
+}
+
+void Offsets::on_missed(const OffsetsMissed& missed) {
+  OfGroup& sum = by_group_[missed.group];
+  doubts_.run(sum.debt, [&] {
+    std::size_t kept = 0;
+    for (auto next = sum.current.begin(); next != sum.current.end();) {
+      Progress& progress = *(next++)->second;
+      if (progress.by_commit && !missed.commit) {
+        ++kept;
+        continue;
+      }
+      outdate(progress);
+      emit(OffsetDoubted{progress});
+    }
+    return kept;
+  });
+}
+
 void Offsets::set_producer(Progress& progress, std::int64_t producer_id) {
   if (producer_id == progress.producer_id) return;
   in_transactions_.erase({std::exchange(progress.producer_id, producer_id), progress.index});
@@ -168,6 +193,7 @@ void Offsets::on_offset_commit(const OffsetCommit& commit) {
   // A proxy's copy of this request may have been answered already.
   const bool overtaken = progress->replaced.at.time_ns > commit.first.time_ns;
   const std::int64_t previous = overtaken ? progress->replaced.offset : progress->committed.offset;
+  missed_.add(*progress->group, true);
   ++progress->commits;
   if (commit.error != 0) ++progress->failed;
   if (commit.answered && commit.error == 0) {
@@ -190,6 +216,7 @@ void Offsets::on_offset_fetched(const OffsetFetched& fetched) {
                                  : nullptr;
   if (progress == nullptr) return;
   confirm_coordinator(*progress->group);
+  missed_.add(*progress->group, false);
   // It may have been read before a commit whose response came first.
   if (traffic_.exchange != nullptr && traffic_.exchange->first.time_ns < progress->committed.at.time_ns) return;
   progress->by_commit = progress->by_commit && fetched.offset == progress->committed.offset;

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "model/cluster/partitions.h"
-#include "model/consumers/groups.h"
+#include "model/consumers/missed_offsets.h"
 #include "model/core/sweeps.h"
 
 namespace kparse::model {
@@ -56,6 +56,12 @@ struct OffsetSettled : Origin {
   const TxnCall* ending;  ///< Null for OffsetFetch.
 };
 
+/// The capture may lack a newer committed offset, so the lag is not known until the next one.
+struct OffsetDoubted {
+  using Source = Offsets;
+  const Progress& progress;
+};
+
 /// A commit or a new end has given a partition this lag.
 struct LagMeasured {
   using Source = Offsets;
@@ -64,7 +70,7 @@ struct LagMeasured {
   Stamp at;
 };
 
-class Offsets final : public Part, public Channels<Committed, OffsetSettled, LagMeasured> {
+class Offsets final : public Part, public Channels<Committed, OffsetSettled, OffsetDoubted, LagMeasured> {
  public:
   explicit Offsets(Model& model);
 
@@ -80,6 +86,8 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Lag
   [[nodiscard]] const Pool<Progress>& all() const noexcept { return progress_; }
   /// With Connections::sample_ns, lag is only right at the end of each interval, and this must be called then.
   void sample();
+  /// For saved series. See OffsetDoubted.
+  void doubt(std::string_view group, const TopicRef& topic, std::int32_t number);
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::offsets | Wants::transactions; }
   void expire(std::int64_t before_ns) override;
@@ -99,6 +107,7 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Lag
     std::string label;                           ///< Empty until it has an offset.
     std::int64_t lag = 0;
     std::size_t known = 0;  ///< The partitions in `lag`.
+    Sweeps::Debt debt = 0;
     Ref<Server> coordinator;
     std::optional<std::int64_t> moved_ns;  ///< When the coordinator last said that it no longer is one.
   };
@@ -118,17 +127,19 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Lag
   void confirm_coordinator(const Group& group);
   void unlink(Progress& progress);
   void on_group_response(const GroupResponse& response);
+  void on_missed(const OffsetsMissed& missed);
   void on_end_moved(const EndMoved& moved);
   void on_partitions_joined(const PartitionsJoined& joined);
 
   const Connections& traffic_;
   Groups& groups_;
   Partitions& partitions_;
+  MissedOffsets& missed_;
   Pool<Progress> progress_;
   std::vector<Progress*> unsampled_;
   /// Monitoring tools ask every group for every partition, and must not fill the table with empty rows.
   Quota without_offset_{10'000};
-  Sweeps sweeps_;
+  Sweeps sweeps_, doubts_;
   Slot<Group, OfGroup> by_group_;
   Slot<Partition, OfPartition> by_partition_;
   std::map<std::pair<std::int64_t, std::uint32_t>, Progress*> in_transactions_;  ///< By producer id and index.

@@ -88,6 +88,7 @@ struct Connection : Entity {
   std::int8_t closer = -1;  ///< The direction of the first FIN or RST.
   End end[2] = {End::open, End::open};
   Stamp ended[2];
+  std::uint64_t closing_ack = 0;      ///< The offset that the first FIN or RST acknowledges, or 0.
   Stamp opened, last;                 ///< The first and the newest packet.
   std::int64_t active_ns = never_ns;  ///< Of the newest data or SYN before either side closed it.
   std::int64_t handshake_ns = 0;      ///< From the SYN to its reply, unless the SYN was retransmitted.
@@ -129,6 +130,10 @@ struct Connection : Entity {
   [[nodiscard]] End how_ended(Side side) const noexcept { return end[direction_of(side)]; }
   /// Whether either side has closed it.
   [[nodiscard]] bool is_ended() const noexcept { return end[0] != End::open || end[1] != End::open; }
+  /// Whether the side that closed has acknowledged something that the capture lacks, which may be the other's FIN.
+  [[nodiscard]] bool may_lack_earlier_close() const noexcept {
+    return closer >= 0 && closing_ack > flows[1 - closer].next;
+  }
   [[nodiscard]] bool in_clear() const noexcept { return !tls; }
   /// The client's "ip:port", from the PROXY header if there is one.
   [[nodiscard]] std::string_view client() const noexcept {

@@ -83,7 +83,8 @@ std::int64_t Connections::overdue_ns() const noexcept {
 bool Connections::is_sure(const Connection& on, const Exchange& request) const noexcept {
   // No client waits this long without closing the connection, so the capture has lost track of it.
   constexpr std::int64_t forgotten_ns = 120'000 * ns_per_ms;
-  return on.server_seen && request.serial >= on.first_sure && now.time_ns - on.seen_ns < forgotten_ns;
+  return on.server_seen && request.serial >= on.first_sure && now.time_ns - on.seen_ns < forgotten_ns &&
+         !defects.may_have_closed(on, now);
 }
 
 void Connections::advance(const Stamp& to) noexcept {
@@ -149,6 +150,7 @@ void Connections::on_segment(const ConversationInfo& c, const SegmentSeen& segme
   // Messages may be reported late, so only a packet can show that the clock was set back.
   if (now.time_ns - segment.at.time_ns > 1'000 * ns_per_ms) now = segment.at;
   advance(segment.at);
+  defects.filtered = segment.filtered;
   tcp_.add(enter(c), segment, now, brokers_.servers_);
 }
 
@@ -397,6 +399,7 @@ void Connections::on_gap(const ConversationInfo& c, const Gap& gap) {
   // A snapshot length leaves the first message of each packet, but may hide further responses in it.
   on.lossy = on.lossy || !gap.cut;
   on.first_sure = on.next_serial;
+  defects.missed_s = std::max(defects.missed_s, Defects::second_of(gap.at));
   emit(BytesMissed{origin(), gap});
 }
 

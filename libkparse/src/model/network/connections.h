@@ -8,7 +8,7 @@
 
 #include "kparse/decode.h"
 #include "model/core/request_facts.h"
-#include "model/network/connection.h"
+#include "model/network/defects.h"
 
 namespace kparse::model {
 
@@ -81,6 +81,8 @@ class Connections final : public Part,
   /// Within such an interval, one series may be further on than another.
   std::int64_t sample_ns = 0;
 
+  Defects defects;  ///< As far as the events up to now show.
+
   // The current event, for other parts and for observers of messages.
   const Connection* connection = nullptr;
   const Exchange* exchange = nullptr;      ///< Null for a response without its request.
@@ -104,6 +106,10 @@ class Connections final : public Part,
   [[nodiscard]] std::int64_t overdue_ns() const noexcept;
   /// See NoResponse::sure.
   [[nodiscard]] bool is_sure(const Connection& on, const Exchange& request) const noexcept;
+  /// Whether the capture shows that neither side has closed the connection.
+  [[nodiscard]] bool is_open(const Connection& on) const noexcept {
+    return !on.is_ended() && !defects.may_have_closed(on, now);
+  }
 
   /// Null if the connection is closed.
   [[nodiscard]] const Connection* find(std::uint64_t number) const noexcept;

@@ -186,7 +186,8 @@ void count_retransmission(Flow& flow, const Flow& receiver, const SegmentSeen& s
   if (troubles.retransmissions++ == 0) troubles.first_retransmission = s.at;
   const std::uint64_t end = s.offset + s.length;
   const bool probe = !std::exchange(flow.probed, true) && end == flow.next;
-  if (!s.placed || end > flow.next || flow.sent.packet == 0) return;
+  // Only acknowledgements tell a loss from a needless retransmission.
+  if (!s.placed || end > flow.next || flow.sent.packet == 0 || s.filtered.acks) return;
   const std::int64_t waited_ns = s.at.time_ns - flow.timer_ns;
   if (waited_ns >= least_timeout_ns || flow.duplicate_acks >= 2) {
     if (end > flow.acknowledged && !receiver.window_full) troubles.recovering.add(flow.timer_ns, s.at.time_ns);
@@ -319,8 +320,12 @@ void Tcp::follow_flags(const Step& step) const {
     emit(ConnectReplied{step.change(), rst});
   }
   if (!is_closing(s) || on.end[s.direction] != End::open) return;
-  const bool first = !on.is_ended();
-  if (first) on.closer = static_cast<std::int8_t>(s.direction);
+  if (!on.is_ended()) on.closer = static_cast<std::int8_t>(s.direction);
+  // Sequence numbers give the order of two FINs even if the clocks of the directions differ.
+  const bool was_acknowledged = !rst && s.placed && on.closing_ack > s.offset + s.length;
+  if (was_acknowledged) on.closer = static_cast<std::int8_t>(s.direction);
+  if (!on.is_ended()) on.closing_ack = theirs.placed ? s.acknowledged : 0;
+  const bool first = was_acknowledged || (!on.is_ended() && !on.may_lack_earlier_close());
   on.end[s.direction] = rst ? End::rst : End::fin;
   on.ended[s.direction] = s.at;
   if (first && side == Side::server && on.followed) step.doubt_server();
@@ -358,7 +363,7 @@ void Tcp::server_sent(const Connection& on, const Stamp& now, Table<Server>& ser
 void Tcp::follow_window(const Step& step) const {
   const SegmentSeen& s = step.s;
   Flow& flow = step.mine;
-  if (s.has(SegmentSeen::rst)) return;
+  if (s.has(SegmentSeen::rst) || s.filtered.acks) return;  // A window opens in a packet without data.
   const std::uint32_t segment = std::max<std::uint32_t>(flow.mss, 1);
   if (std::exchange(flow.window, s.window) < segment && s.window >= segment) flow.window_opened_ns = s.at.time_ns;
   if ((s.window < Flow::large && (s.window_scaled || s.window == 0)) != flow.window_full) toggle_full_window(flow, s);

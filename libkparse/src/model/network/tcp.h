@@ -58,7 +58,7 @@ struct SenderPaused : TcpChange {
 
 /// The first FIN or RST of one side.
 struct SideClosed : TcpChange {
-  bool first;  ///< The other side has not closed yet.
+  bool first;  ///< The other side has not closed yet, not even by a packet that the capture lacks so far.
 };
 
 /// A packet from an address that may have been down: it is new, or it has closed a connection, or a client has

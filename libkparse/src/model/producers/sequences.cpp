@@ -152,7 +152,9 @@ void Sequences::check(const InFlight& flight, const BatchSent& sent, Unacknowled
   const std::int32_t expected = new_epoch ? begin_epoch(s, senders_[*flight.producer], sent, complete)
                                           : advance(s, range, known || repeated, complete);
   // The batches in between may have gone to another leader, or been lost with a connection. The broker knows.
-  const bool doubtful = resent || elsewhere || after_error || at.time_ns - s.at_ns > long_pause_ns;
+  // A rejection frees sequence numbers, and only a response shows it.
+  const bool maybe_freed = !sent.connection.server_seen && is_not_after(range.base, expected);
+  const bool doubtful = resent || elsewhere || after_error || maybe_freed || at.time_ns - s.at_ns > long_pause_ns;
   if (!known) s.recent[s.next_place++ % remembered] = range;
   if (moved) s.server = sent.server;
   s.connection = sent.connection.number;

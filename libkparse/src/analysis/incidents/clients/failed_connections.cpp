@@ -50,10 +50,7 @@ class Watcher final : public Tracker {
     if (c.closer < 0 || c.lost[0] || c.lost[1] || !seen_.brokers().is_kafka(c.server())) return;
     if (c.refused) return add(c, Ending::refused, "");
     const bool by_server = c.closer == c.direction_of(Side::server);
-    // The server has acknowledged a FIN that the capture lacks, so the client may have closed first.
-    if (const model::Flow& sent = c.flow(Side::client);
-        by_server && c.end[1 - c.closer] == model::End::open && sent.placed && sent.acknowledged > sent.next)
-      return;
+    if (by_server && c.may_lack_earlier_close()) return;
     const std::int64_t end_ns = c.ended[c.closer].time_ns;
     const bool young = c.from_syn && !c.served && end_ns - c.opened.time_ns < longest_setup;
     const Unanswered* const request = unanswered_.find(c);

@@ -34,6 +34,8 @@ class Watcher final : public Tracker {
     if (r.kind == Kind::shutdown) {
       log_.extend(signals::shutting_down, {.host = std::string(host_of(r.connection.client())), .number = r.broker},
                   r.at, r.at);
+    } else if (r.kind == Kind::possible_shutdown) {
+      log_.extend(signals::maybe_shutting_down, {.host = std::string(host_of(r.connection.client()))}, r.at, r.at);
     } else {
       ++log_.extend(r.kind == Kind::election ? electing : reassigning, {.cluster = here()}, r.at, r.at)->requests;
     }

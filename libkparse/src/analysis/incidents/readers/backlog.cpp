@@ -163,7 +163,7 @@ void Backlog::include(const Place& place) noexcept {
   if (place.rises >= least_rises) longest_delay_ = std::max(longest_delay_, static_cast<double>(place.counted) / rate);
 }
 
-void Backlog::finish(Log& log) {
+void Backlog::finish(Log& log, bool outdated) {
   if (now_.at.packet == 0) return;
   end_round(log);
   for (const Trend& trend : trends_)
@@ -173,6 +173,7 @@ void Backlog::finish(Log& log) {
   subject.number = owner_.number;
   auto e = log.begin(log.track(signals_->backlog, std::move(subject)), caught_up_.at, now_.at);
   e.overdue = included_;
+  e.outdated = outdated;
   e.arrived = static_cast<std::uint64_t>(now_.arrived - caught_up_.arrived);
   e.change = now_.change - caught_up_.change;
   e.longest_wait_ns = longest_wait_ns_;

@@ -63,7 +63,7 @@ class Backlog {
 
   /// A snapshot works on a copy: it calls include() for each place that is still read, and then finish().
   void include(const Place& place) noexcept;
-  void finish(Log& log);
+  void finish(Log& log, bool outdated = false);  ///< See FinalBacklog::outdated.
   [[nodiscard]] const Stamp& seen() const noexcept { return now_.at; }
 
  private:

@@ -46,7 +46,10 @@ class CommitWatcher final : public Tracker {
                               (p->lag == 0 || (regular && (p->by_commit || p->lag < least_lag))));
       });
       if (committing) e.evidence = GroupLag::committing;
-      if (std::ranges::any_of(partitions, has_stale_end)) e.evidence = GroupLag::stale;
+      const auto may_be_higher = [this](const model::Progress* p) {
+        return has_stale_end(p) || (p->lag >= 0 && seen_.defects.may_lack_newer(p->partition->end.at));
+      };
+      if (std::ranges::any_of(partitions, may_be_higher)) e.evidence = GroupLag::stale;
       for (const model::Progress* progress : positions_.read_elsewhere(partitions, allowed_ns)) {
         e.records -= std::min(e.records, progress->lag);
         e.evidence = GroupLag::stale;

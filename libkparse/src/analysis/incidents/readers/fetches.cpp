@@ -69,7 +69,7 @@ class FetchWatcher final : public Tracker {
  public:
   FetchWatcher(Model& model, Log& log) : Tracker(model, log) {
     model.add_limit("clients that are behind at a server", quota_);
-    model.listen<&FetchWatcher::on_served, &FetchWatcher::on_window>(this);
+    model.listen<&FetchWatcher::on_served, &FetchWatcher::on_window, &FetchWatcher::on_missed>(this);
   }
 
   // Count the fetchers again, since those of an expired client have gone with it.
@@ -87,17 +87,20 @@ class FetchWatcher final : public Tracker {
       for (const auto& [key, fetcher] : fetchers) {
         Backlog backlog = fetcher.backlog;
         std::int64_t age_ns = 0;
+        const std::int64_t* const missed_ns = missed_ns_.find(client);
+        bool outdated = false;
         for (const auto& [reader, state] : places[&fetcher]) {
           const Place& place = state->place;
           if (place.counted == 0 || moves.has_moved(*reader)) continue;
           backlog.include(place);
+          outdated = outdated || state->cut || (missed_ns != nullptr && *missed_ns >= place.seen.time_ns);
           if (place.counted > 0) age_ns = std::max(age_ns, state->age_ns);
           // A fetch session omits unchanged partitions, so a follower's standstill lasts until its last response.
           const Stamp& until = reader->follower && reader->session == fetcher.session ? fetcher.served : place.seen;
           backlog.add_standstill(copy, place, {until, place.position, place.end, *reader->partition, &client},
                                  {.open = true});
         }
-        backlog.finish(copy);
+        backlog.finish(copy, outdated);
         if (fetcher.repeated == 0 && age_ns == 0) continue;
         auto e = copy.extend(delivered, about(client, fetcher.server, key.second), fetcher.served, fetcher.served);
         e.sent_again = static_cast<std::uint64_t>(fetcher.repeated);
@@ -120,6 +123,7 @@ class FetchWatcher final : public Tracker {
     Fetcher* fetcher = nullptr;
     Place place;
     std::int64_t age_ns = 0;
+    bool cut = false;  ///< The newest response lacks bytes.
   };
   struct Returns {
     std::int64_t offset = -1;
@@ -130,8 +134,13 @@ class FetchWatcher final : public Tracker {
   void on_served(const model::ReaderServed& r) {
     const model::Reader& reader = r.reader;
     if (reader.end < 0 || !is_known(reader) || r.connection.purpose == Purpose::controller) return;
-    const bool at_end = reader.end - r.next < least_lag;
-    if (at_end && !reader.follower && r.repeated == 0 && (r.pause_ns < 0 || r.pause_ns >= late_read)) add_wait(r);
+    // A response that lacks bytes does not show how far it gets the reader. Its request shows that of the one before.
+    const Backlog::Sample sample{r.at, seen_.whole ? r.next : r.position, seen_.whole ? reader.end : r.previous_end,
+                                 *reader.partition, reader.client};
+    if (sample.end < 0) return;
+    const bool at_end = sample.end - sample.position < least_lag;
+    if (at_end && seen_.whole && !reader.follower && r.repeated == 0 && (r.pause_ns < 0 || r.pause_ns >= late_read))
+      add_wait(r);
     const std::pair key(reader.server->index, r.connection.replica_id);
     // Readers that keep up need no state.
     if (at_end && r.repeated == 0) {
@@ -150,10 +159,10 @@ class FetchWatcher final : public Tracker {
     fetcher.session = reader.session;
     fetcher.repeated = saturated_sum(fetcher.repeated, r.repeated);
     if (r.rewound && !reader.follower) add_return(r);
-    if (!at_end || states_.find(reader) != nullptr) add_sample(r, fetcher);
+    if (!at_end || states_.find(reader) != nullptr) add_sample(r, sample, fetcher);
   }
 
-  void add_sample(const model::ReaderServed& r, Fetcher& fetcher) {
+  void add_sample(const model::ReaderServed& r, const Backlog::Sample& sample, Fetcher& fetcher) {
     State& state = states_[r.reader];
     if (state.fetcher == nullptr) {
       state.fetcher = &fetcher;
@@ -164,7 +173,8 @@ class FetchWatcher final : public Tracker {
     // The reader's position moved back. Restart the measurement, so that the jump does not count as new lag.
     if (r.repeated == 0 && r.position <= state.place.position - least_lag) state.place.position = -1;
     if (r.timestamp > 0 && r.repeated == 0) state.age_ns = age_at(r.at, r.timestamp);
-    state.fetcher->backlog.add(log_, state.place, {r.at, r.next, r.reader.end, *r.reader.partition, r.reader.client});
+    state.fetcher->backlog.add(log_, state.place, sample);
+    state.cut = !seen_.whole;
     // A consumer has no standstill here, since other partitions may fill its responses. See StarvationWatcher.
     if (!r.reader.follower) state.place.still_since = r.at;
   }
@@ -189,6 +199,10 @@ class FetchWatcher final : public Tracker {
     e.waiting_records.raise(r.reader.end - r.position, r.at);
   }
 
+  void on_missed(const model::BytesMissed& r) {
+    if (r.client != nullptr && r.connection.fetched) missed_ns_[*r.client] = r.at.time_ns;
+  }
+
   void on_window(const model::WindowChanged& r) {
     if (r.closed || r.side != Side::client || r.client == nullptr || !r.connection.fetched) return;
     Stamp since = r.at;
@@ -201,6 +215,7 @@ class FetchWatcher final : public Tracker {
   model::Replicas& replicas_ = model_.part<model::Replicas>();
   Quota quota_{model_.budget().rows(Signal::max_tracks)};
   model::Slot<Client, Fetchers> fetchers_{model_};
+  model::Slot<Client, std::int64_t> missed_ns_{model_};
   model::Slot<model::Reader, State> states_{model_};
   model::Slot<model::Reader, Returns> returns_{model_};
 };

@@ -127,9 +127,11 @@ bool stays_behind(const Facts& facts, const Reader& reader) {
 }
 
 std::string distance_text(const ReaderState& state) {
-  return fmt::format("{} {} and {}{} behind", state.behind_at_least ? "over" : "about",
-                     duration_text(seconds(state.behind_ns.value_or(0))), state.partial ? "at least " : "",
-                     plural(records(state.lag.value_or(0)), "offset"));
+  const std::string offsets = state.lag > 0 ? fmt::format(" and {}{}", state.partial ? "at least " : "",
+                                                          plural(records(state.lag.value_or(0)), "offset"))
+                                            : "";
+  return fmt::format("{} {}{} behind", state.behind_at_least ? "over" : "about",
+                     duration_text(seconds(state.behind_ns.value_or(0))), offsets);
 }
 
 std::string lag_sentence(std::int64_t lag) {
@@ -287,7 +289,7 @@ void judge_lag(Facts& facts, Reader& reader, std::vector<Candidate>& found) {
     found.push_back(std::move(*incident));
   }
   if (found.size() > before) return;
-  if (reader.behind.empty() && !reader.overstated) add_backfills(facts, reader);
+  if (reader.behind.empty()) add_backfills(facts, reader);
   if (!reader.catching_up.empty()) return;
   for (const auto* row : reader.not_reading)
     if (row->times >= least_steps && row->length() >= seconds(not_reading.notable) &&

@@ -116,14 +116,18 @@ std::int64_t whole(double value) { return static_cast<std::int64_t>(std::clamp(v
 
 /// Takes the commits' figures if they show more, since a client may have fetched what it has not processed.
 void add_backlog(Reader& reader) {
-  Sums sums;
-  for (const auto* row : reader.backlogs) sums.add(row, static_cast<double>(row->overdue));
+  Sums sums, current;
+  for (const auto* row : reader.backlogs) {
+    sums.add(row, static_cast<double>(row->overdue));
+    if (!row->outdated) current.add(row, static_cast<double>(row->overdue));
+  }
   std::erase_if(reader.backlogs, [&](const auto* row) { return by_commit(row) != (sums.commits >= sums.fetches); });
   if (reader.backlogs.empty()) return;
   const double overdue = std::max(sums.fetches, sums.commits),
                waited = seconds(joined(reader.backlogs).longest_wait_ns);
-  if (!reader.state.lag || whole(sums.fetches) > *reader.state.lag) {
-    reader.state.lag = whole(overdue);
+  const std::int64_t known = whole(std::max(current.fetches, current.commits));
+  if (known > 0 && (!reader.state.lag || whole(current.fetches) > *reader.state.lag)) {
+    reader.state.lag = known;
     reader.state.partial = true;
   }
   for (const auto* row : reader.backlogs) {
@@ -237,9 +241,8 @@ void add_state(const Facts& facts, Reader& reader) {
     // After a lookup of its offsets or a rebalance, a group may go on to commit out of sight.
     const bool commits_seen = reader.member_seen || lag.evidence == GroupLag::committing || !reader.unread.empty();
     const bool commits_in_sight = reader.all_commits_seen || (commits_seen && !reader.rebalanced);
-    state.lag_uncertain = lag.records > 0 && (!commits_in_sight || facts.drops_packets() || facts.cuts_packets());
-    state.partial = state.measured < state.partitions || !all_known || lag.evidence == GroupLag::stale ||
-                    facts.drops_packets() || facts.cuts_packets();
+    state.lag_uncertain = lag.records > 0 && !commits_in_sight;
+    state.partial = state.measured < state.partitions || !all_known || lag.evidence == GroupLag::stale;
     if (lag.measured > 0) state.lag = std::max<std::int64_t>(lag.records, 0);
     if (lag.measured > 0 && lag.evidence == GroupLag::committing) state.behind_ns = 0;
   }
@@ -265,7 +268,7 @@ void add_state(const Facts& facts, Reader& reader) {
     state.trend = "losing";
   } else if (!reader.backlogs.empty() && (std::ranges::any_of(reader.catching_up, is_open) ||
                                           (state.behind_ns > facts.max_lag_ns() && reader.gains()))) {
-    if (!reader.overstated) state.trend = "gaining";
+    state.trend = "gaining";
   } else if (reader.starved.empty() && is_steady(facts, reader)) {
     state.trend = "steady";
   }
@@ -372,7 +375,6 @@ std::vector<Reader> measure(Facts& facts) {
     };
     std::erase_if(reader.behind, drifts);
     std::erase_if(reader.catching_up, drifts);
-    reader.overstated = facts.cuts_packets() && std::ranges::none_of(reader.catching_up, by_commit);
     reader.setbacks = setbacks_of(facts, reader);
     reader.longer_waits = longer_waits_of(facts, reader.late_reads);
     // The records of one burst grow older too while a share group works through them.

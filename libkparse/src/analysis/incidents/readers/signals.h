@@ -27,8 +27,12 @@ struct FinalBacklog {
   std::uint64_t arrived = 0;
   std::int64_t overdue = 0, change = 0;  ///< All three count records.
   std::int64_t longest_wait_ns = 0;
-  Stamp oldest_write;  ///< Its time is estimated from the rate of writes.
-  void map(auto as) { as.counter(arrived).sum(overdue).newest(change).maximum(longest_wait_ns).packet(oldest_write); }
+  Stamp oldest_write;     ///< Its time is estimated from the rate of writes.
+  bool outdated = false;  ///< The capture lacks later messages, in which the reader may have caught up.
+  void map(auto as) {
+    as.counter(arrived).sum(overdue).newest(change).maximum(longest_wait_ns).packet(oldest_write);
+    as.label(outdated, {"", "outdated"});
+  }
 };
 
 /// Fetches and commits have the same signals, but a merge finds those of commits again.

@@ -13,7 +13,7 @@
 namespace kparse::lint {
 
 struct SentBatches {
-  std::int64_t bytes = 0, records = 0, largest = 0;  ///< of all batches that a request has for the partition
+  std::int64_t bytes = 0, records = 0, largest = 0;  ///< of all batches that a request has for the partition; 0: cut
 };
 
 struct RefusedBatches : SentBatches {
@@ -96,15 +96,17 @@ class TooLargeRule : public Rule {
       return;
     }
     const SentBatches* const sent = large && a.write ? sent_.find(*a.write) : nullptr;
-    if (!sent || !room_.beside(refused_.size())) return;
+    const bool cut = large && !sent && !a.exchange->whole;
+    if (!cut && (!sent || !room_.beside(refused_.size()))) return;
     refused = &refused_[key];
-    static_cast<SentBatches&>(*refused) = *sent;
+    if (sent) static_cast<SentBatches&>(*refused) = *sent;
     refused->topic = topic(a.partition.topic->ref());
     refused->partition = &a.partition;
     refused->code = a.error;
     refused->quote = messages_.quote({a.error, no_node, a.partition.topic->ref(), a.partition.number, {}});
     refused->times = 1;
     refused->first = witness_of(conn(), desk_.traffic().first);
+    if (cut) tell(&TooLargeRule::too_large, refused_.extract(key).mapped());
   }
 
   void on_finish(const Stamp&) override {

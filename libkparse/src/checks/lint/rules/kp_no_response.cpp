@@ -77,7 +77,8 @@ class NoResponse final : public Rule {
   void judge(const Conn& c, std::int64_t wait_ms, const Asked& a, const Stamp& at) {
     if (ended_first(c, Side::server)) return say(c, a, ": " + close_text(c, Side::server));
     const bool client_closed = c.how_ended(Side::client) != End::open;
-    const Stamp& until = client_closed ? c.ended[static_cast<std::size_t>(c.direction_of(Side::client))] : at;
+    const Stamp& open_until = desk_.traffic().defects.may_have_closed(c, at) ? c.last : at;
+    const Stamp& until = client_closed ? c.ended[static_cast<std::size_t>(c.direction_of(Side::client))] : open_until;
     const double waited = seconds_between(a.completed, until);
     const double limit = option(0) + static_cast<double>(wait_ms) / 1e3;
     if (waited < limit || seconds_between(state_[c].joined, until) < limit) return;

@@ -14,11 +14,14 @@ class TooLarge final : public TooLargeRule {
     hit({.topic = b.topic, .partition = b.partition->number, .api = "Produce", .witness = &b.first, .count = b.times,
          .error_code = b.code},
         [&](Text& t) {
-          t << who(b.first) << ": batch of " << b.bytes << " bytes (" << Records{b.records} << ", the largest "
-            << b.largest
-            << " bytes) for " << Quoted{b.topic, 249}
+          t << who(b.first) << ": batch";
+          if (b.bytes > 0)
+            t << " of " << b.bytes << " bytes (" << Records{b.records} << ", the largest " << b.largest << " bytes)";
+          t << " for " << Quoted{b.topic, 249}
             << " is too large: " << (b.code == 10 ? "MESSAGE_TOO_LARGE (10)" : "RECORD_LIST_TOO_LARGE (18)");
-          if (b.next_bytes >= 0) {
+          if (b.bytes == 0) {
+            t << ". The capture lacks the batch, so it does not show whether the client split it.";
+          } else if (b.next_bytes >= 0) {
             t << ", and the next batch has " << b.next_bytes << " bytes.";
           } else {
             t << (b.records == 1 ? ", and a single record cannot be split." : ", and no smaller batch follows.");

@@ -53,7 +53,9 @@ inline constexpr char header_text[] = "the header";
 }
 
 /// Who of the two ended the connection first, as far as its packets tell.
-[[nodiscard]] inline bool ended_first(const Conn& c, Side s) noexcept { return c.closer == c.direction_of(s); }
+[[nodiscard]] inline bool ended_first(const Conn& c, Side s) noexcept {
+  return c.closer == c.direction_of(s) && !c.may_lack_earlier_close();
+}
 
 /// A clause on a FIN or RST. It names an address and no process, since a proxy, a firewall or another host may have
 /// sent the packet.

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: MIT
+// Recognises a capture filter that has removed packets without data, from the packets that TCP must have sent.
+#pragma once
+
+#include <cstdint>
+
+#include "capture/tcp/conn.h"
+#include "kparse/transport_events.h"
+
+namespace kparse::capture {
+
+class FilterSigns {
+ public:
+  /// False once further packets are unlikely to change the result.
+  [[nodiscard]] bool wants_packets() const noexcept { return wants_packets_; }
+  /// Call it before the segment changes `sender` and `receiver`.
+  [[nodiscard]] FilteredPackets add(const Direction& sender, const Direction& receiver, const Segment& segment,
+                                    std::int64_t now_ns) noexcept;
+
+ private:
+  bool wants_packets_ = true;
+  bool real_stack_ = false;  ///< Generated captures leave such packets out although nothing is missing.
+  std::uint64_t packets_ = 0;
+  std::int64_t start_ns_ = 0;
+  std::uint64_t acks_ = 0, missing_acks_ = 0, handshakes_ = 0, missing_handshakes_ = 0;
+};
+
+}  // namespace kparse::capture
