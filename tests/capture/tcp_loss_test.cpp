@@ -127,6 +127,15 @@ TEST(TcpLoss, CutSegmentsOutOfOrder) {
   EXPECT_EQ(u.from_client(), "abcdef");
 }
 
+TEST(TcpLoss, RetransmittedTailKeepsThePacketOfItsCutOriginal) {
+  Talk t;
+  t.handshake().client(0, 0, "a").cut_off(3).client(2, 0, "cdef").client(4, 0, "ef").client(1, 0, "b");
+  EXPECT_EQ(t.recorder.log, "0:a@4/4 0:b@7/7 0:c@5/7 0:cut1@5 0:ef@5/7 ");
+  Talk u;  // The retransmission also has new bytes.
+  u.handshake().client(0, 0, "a").cut_off(3).client(2, 0, "cdef").client(4, 0, "efg").client(1, 0, "b");
+  EXPECT_EQ(u.recorder.log, "0:a@4/4 0:b@7/7 0:c@5/7 0:cut3@5 0:g@6/7 ");
+}
+
 TEST(TcpLoss, AbsurdAcksAreIgnored) {
   Talk t;
   t.handshake().client(0, 0, "abc").server(0, 200'000'000).pass(200, 3, 0).client(3, 0, "def").end();

@@ -87,7 +87,11 @@ void TcpTable::deliver(Conn& c, int d, Bytes data, const Moment& carried, bool w
 
 void TcpTable::cut(Conn& c, int d, std::uint64_t end, const Moment& carried) {
   Direction& me = c.directions_[d];
-  if (me.holding()) end = std::min(end, std::max(me.next, me.backlog->held.begin()->first));  // another copy has more
+  if (me.holding()) {  // Another copy may have more, but these bytes keep the time of their first packet.
+    auto& [from, copy] = *me.backlog->held.begin();
+    if (copy.when.arrival > carried.arrival && from + copy.wire == end) copy.when = carried;
+    if (copy.when.arrival <= carried.arrival) end = std::min(end, std::max(me.next, from));
+  }
   if (end <= me.next) return;
   const std::uint64_t at = me.next;
   me.next = end;

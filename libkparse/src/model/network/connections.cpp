@@ -344,10 +344,8 @@ void Connections::begin_response(const ConversationInfo& c, const Response& resp
   }
   purpose = on.purpose;
   if (response.matched) take(on, response.serial, true);
-  // When a response with missing bytes ended is not known, and one that is reported late did not end now.
+  // When a response with missing packets ended is not known, and one that is reported late did not end now.
   if (!response.timed() || now.time_ns - at.time_ns > 100 * ns_per_ms) begun_ns_ = now.time_ns;
-  // A request that the snapshot length has cut may have gone on until the client's newest packet.
-  if (!response.request_whole) begun_ns_ = std::max(begun_ns_, on.flow(Side::client).sent.time_ns);
   if (whole) on.last_whole[static_cast<std::size_t>(Side::server)] = first.packet;
   ++on.responses;
   on.served = on.served || purpose != Purpose::setup;

@@ -66,8 +66,8 @@ struct Closed : Origin {
   using Source = Connections;
 };
 
-/// When a message was complete. For one that lacks bytes, when the last of its captured bytes arrived.
-[[nodiscard]] inline Stamp time_of(const Frame& frame) noexcept { return frame.whole() ? frame.completed : frame.last; }
+/// When a message was complete. For one that lacks packets, when the last of its captured bytes arrived.
+[[nodiscard]] inline Stamp time_of(const Frame& frame) noexcept { return frame.timed() ? frame.completed : frame.last; }
 
 class Connections final : public Part,
                           public Channels<Requested, Responded, NoResponse, BytesMissed, LoginRejected, Closed> {
