@@ -103,7 +103,7 @@ class Result:
         for name in ("committed", "aborted", "repeatedBatches", "sequenceGaps"):
             self.counts[name] = details["transactions"][name] or 0
         self.lags = {("groups", g["group"]): (g["lag"], g["partial"]) for g in groups}
-        self.lags |= {("report", r["group"]): (r["lag"], r["partial"]) for r in report["readers"] if r["group"]}
+        self.lags |= {("report", r["group"]): (r["lag"], r["partial"]) for r in report["readers"] if r.get("group")}
         sides = [broker[side] for broker in details["network"]["brokers"] for side in ("fromClients", "fromBroker")]
         self.retransmitted = seen["retransmittedBytes"], sum(side["sentAgain"] for side in sides)
         self.not_seen = {entry["what"] for entry in seen["notSeen"]}

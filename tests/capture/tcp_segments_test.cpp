@@ -36,6 +36,37 @@ TEST(TcpSegments, OffsetsLengthsAndAcknowledgements) {
   for (const SegmentSeen& x : s) EXPECT_FALSE(x.again || x.keepalive || x.duplicate) << x.at.packet;
 }
 
+// Linux gives the pieces of an offloaded segment consecutive IP identifications, and later packets the following ones.
+TEST(TcpSegments, ThePiecesOfAnOffloadedSegmentAreCopiesButAFastRetransmissionIsNot) {
+  Talk t;
+  const std::string piece(1000, 'x');
+  t.handshake().client(0, 0, piece + piece + piece).again();
+  t.client(0, 0, piece).client(1000, 0, piece).client(2000, 0, piece);
+  EXPECT_EQ(t.table.stats().duplicate_packets, 3U);
+  EXPECT_EQ(t.table.stats().retransmitted_bytes, 0U);
+  t.client(1000, 0, piece);
+  EXPECT_TRUE(t.recorder.segments.back().again);
+  EXPECT_EQ(t.table.stats().retransmitted_bytes, 1000U);
+}
+
+FilteredPackets filtered_in_slow_exchanges(bool with_acks, bool windows_vary) {
+  Talk t;
+  for (int i = 0; i < 20; ++i) {
+    if (windows_vary) ++t.window;
+    t.client(i * 2, i * 2, "ab");
+    if (with_acks) t.server(i * 2, i * 2 + 2);
+    t.time_ns += 500'000'000;
+    t.server(i * 2, i * 2 + 2, "cd");
+  }
+  return t.table.stats().filtered;
+}
+
+TEST(TcpSegments, AFilterIsRecognisedWithoutTimestampsButNotInGeneratedTraffic) {
+  EXPECT_EQ(filtered_in_slow_exchanges(false, true), (FilteredPackets{.acks = true, .handshakes = true}));
+  EXPECT_EQ(filtered_in_slow_exchanges(true, true), FilteredPackets{});
+  EXPECT_EQ(filtered_in_slow_exchanges(false, false), FilteredPackets{});
+}
+
 TEST(TcpSegments, WindowsAreScaledWhereBothSynsOfferIt) {
   Talk t;
   t.options = syn_options(1460, 7);

@@ -124,6 +124,14 @@ TEST(Proofs, ConfidenceIsLowUnlessAProofIsNamed) {
   EXPECT_EQ(std::move(proved).publish().doubt, "The capture is a selection.");
 }
 
+TEST(Causes, ASymptomDoesNotMoveTheStartThatThePacketsShow) {
+  for (const Fault fault : {failed_connections, failed_logins}) {
+    const std::vector<Candidate> roots = roots_of({incident_of(fault, 100), incident_of(load, 99)});
+    ASSERT_EQ(roots.size(), 1U);
+    EXPECT_EQ(roots.front().start_ns, 100 * second);
+  }
+}
+
 /// Whether a client is still the culprit of an incident beside a fault from second 100 to 120.
 bool is_blamed(Fault fault, std::int64_t start_s, Proof proof, Proof reason = Proof::none,
                const char* host = "10.0.1.1") {

@@ -324,8 +324,8 @@ void absorb(Candidate& root, Candidate& symptom, const RunStats& run) {
                         (symptom.fault == Fault::lag && (Fault::stopped_consumer | Fault::repeats).has(root.fault));
   if (restates || (symptom.culprit.broker && symptom.errors.empty())) return;
   root.symptoms.push_back(time_of_day(symptom.start_ns, run) + ": " + first_sentence(symptom.summary));
-  // A client's trouble begins with its first symptom. The packets date a broker's or the network's fault better.
-  if (!(faults::of_brokers | faults::network).has(root.fault))
+  // A client's trouble begins with its first symptom. The packets themselves date these faults.
+  if (!(faults::of_brokers | faults::network | Fault::failed_connections | Fault::failed_logins).has(root.fault))
     root.start_ns = std::min(root.start_ns, symptom.start_ns);
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "capture/tcp/filter_signs.h"
 
+#include <algorithm>
+
 #include "capture/tcp/tcp_options.h"
 
 namespace kparse::capture {
@@ -34,10 +36,16 @@ bool follows_missing_fin(const Direction& receiver, const Segment& segment) noex
 
 }  // namespace
 
+// Windows sends no timestamps, but its receive window keeps changing.
+void FilterSigns::look_for_real_stack(const Segment& segment) noexcept {
+  if (std::ranges::find(windows_, segment.window) == windows_.end()) windows_[window_count_++] = segment.window;
+  real_stack_ = window_count_ == windows_.size() || timestamp_of(segment).has_value();
+}
+
 FilteredPackets FilterSigns::add(const Direction& sender, const Direction& receiver, const Segment& segment,
                                  std::int64_t now_ns) noexcept {
   if (packets_++ == 0) start_ns_ = now_ns;
-  real_stack_ = real_stack_ || timestamp_of(segment).has_value();
+  if (!real_stack_) look_for_real_stack(segment);
   const bool empty = segment.wire_payload == 0;
   if (segment.has(Segment::syn) || segment.has(Segment::fin)) {
     handshakes_ += empty ? 1 : 0;

@@ -2,6 +2,7 @@
 // Recognises a capture filter that has removed packets without data, from the packets that TCP must have sent.
 #pragma once
 
+#include <array>
 #include <cstdint>
 
 #include "capture/tcp/conn.h"
@@ -18,8 +19,12 @@ class FilterSigns {
                                     std::int64_t now_ns) noexcept;
 
  private:
+  void look_for_real_stack(const Segment& segment) noexcept;
+
   bool wants_packets_ = true;
   bool real_stack_ = false;  ///< Generated captures leave such packets out although nothing is missing.
+  std::array<std::uint16_t, 8> windows_{};  ///< The first distinct ones.
+  std::size_t window_count_ = 0;
   std::uint64_t packets_ = 0;
   std::int64_t start_ns_ = 0;
   std::uint64_t acks_ = 0, missing_acks_ = 0, handshakes_ = 0, missing_handshakes_ = 0;
