@@ -177,7 +177,7 @@ std::vector<Candidate> judge_cluster(Facts& facts, const Summary& summary, const
   for (Candidate& c : all) {
     mark_if_estimated(facts, summary, c);
     if (clock_difference_ns(summary.run.tcp) >= model::Tcp::least_distant_ns && rest_on_times.has(c.fault))
-      c.leave_open("The clocks of the two directions differ, which changes the times between them.");
+      c.leave_open("Segments are acknowledged before they are captured, so the capture's times are not exact.");
     // A selection hides nothing that could disprove an error code or a throttle time.
     const bool stated = c.reason == Proof::error_code || c.reason == Proof::throttle_time;
     if (summary.observations.value().filtered && !stated)

@@ -60,9 +60,9 @@ void add_tcp(const capture::TcpStats& tcp, std::vector<NotSeen>& list) {
                     "refused"});
   if (const std::int64_t lead_ns = clock_difference_ns(tcp); lead_ns > 0)
     list.push_back({"clocks", tcp.early_acks,
-                    fmt::format("exact latencies: the clocks of the two directions differ by at least {}, since {} "
-                                "acknowledged before being sent (capture both directions on one host)",
-                                human_duration(lead_ns), plural(tcp.early_acks, "segment was", "segments were"))});
+                    fmt::format("exact latencies: {} acknowledged about {} before being captured, as happens when "
+                                "the clocks of the two directions differ (capture both on one interface)",
+                                plural(tcp.early_acks, "segment was", "segments were"), human_duration(lead_ns))});
 }
 
 void add_files(const RunStats& s, std::vector<NotSeen>& list) {

@@ -192,7 +192,7 @@ class TcpTable final : Waits::Owner {
   void hold(Conn&, int d, std::uint64_t at, Bytes, std::uint64_t wire, const Segment&);
   void retransmitted(Conn&, int d, std::uint64_t from, std::uint64_t to);
   void check_clocks(const Direction&, std::uint64_t from, std::uint64_t to);
-  void compare(Conn&, int d, const Segment&);
+  static bool conflicts(const Direction&, const Segment&);
 
   // tcp_holes.cpp: waiting and giving up
   void drain(Conn&);

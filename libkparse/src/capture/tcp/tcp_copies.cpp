@@ -38,7 +38,7 @@ bool TcpTable::is_prompt_copy(const Direction& me, const Segment& s) const {
   constexpr std::uint32_t least_piece = 536;
   if (s.wire_payload == 0 || !me.known || me.position(s.seq) + s.wire_payload > me.own_high) return false;
   const std::optional<std::uint32_t> timestamp = timestamp_of(s);
-  if (!timestamp && s.ip_id == 0) return false;
+  if ((!timestamp && s.ip_id == 0) || conflicts(me, s)) return false;
   for (std::size_t age = 1; age < sent_.size(); ++age) {  // age 0 is this segment
     const Sent& first = sent_[static_cast<std::uint8_t>(newest_sent_ - age)];
     const std::int64_t delay_ns = elapsed_ns(first.time_ns, now_.time_ns);

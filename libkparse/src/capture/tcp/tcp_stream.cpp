@@ -40,7 +40,8 @@ void TcpTable::on_payload(Conn& c, int d, const Segment& s) {
     if (wire == 1 && at + 1 == me.next && s.wire_payload == 1) {
       ++stats_.keepalives;
     } else {
-      if (novelty_ == Novelty::retransmitted) compare(c, d, s);  // other capture points cut packets elsewhere
+      // other capture points cut packets elsewhere
+      if (novelty_ == Novelty::retransmitted && conflicts(me, s)) stats_.conflicting_bytes += s.wire_payload;
       retransmitted(c, d, at, at + wire);
     }
     return;
@@ -130,17 +131,14 @@ void TcpTable::retransmitted(Conn& c, int d, std::uint64_t from, std::uint64_t t
 }
 
 /// A retransmission of what is gone already: its hash tells whether it is the same, if the pieces are.
-void TcpTable::compare(Conn& c, int d, const Segment& s) {
-  const Direction& me = c.directions_[d];
+bool TcpTable::conflicts(const Direction& me, const Segment& s) {
   const auto& prints = me.prints;
   const Direction::Print& mine = prints[static_cast<std::uint8_t>(me.print_at - 1) % prints.size()];
   for (std::size_t i = 0; i < prints.size(); ++i) {
     const Direction::Print& p = prints[i];
-    if (me.whole_prints[i] != 0 && p.seq == s.seq && p.length == s.wire_payload && p.content != mine.content) {
-      stats_.conflicting_bytes += s.wire_payload;
-      return;
-    }
+    if (me.whole_prints[i] != 0 && p.seq == s.seq && p.length == s.wire_payload && p.content != mine.content) return true;
   }
+  return false;
 }
 
 /// Keeps what isn't held yet; of bytes that come twice the first copy counts.

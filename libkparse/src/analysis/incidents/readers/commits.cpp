@@ -23,7 +23,8 @@ class CommitWatcher final : public Tracker {
     const model::Offsets& offsets = model_.part<model::Offsets>();
     std::map<std::uint32_t, std::vector<const model::Progress*>> by_group;
     offsets.all().each([&](const model::Progress& progress) {
-      if (offsets.is_current(progress) && progress.committed.offset >= 0)
+      // A partition whose newest commit may be missing has no lag, but its earlier commits were work.
+      if ((offsets.is_current(progress) || (progress.outdated && progress.by_commit)) && progress.committed.offset >= 0)
         by_group[progress.group->index].push_back(&progress);
     });
     auto totals = count_group_partitions(offsets, model_.part<model::Partitions>());
@@ -63,7 +64,7 @@ class CommitWatcher final : public Tracker {
       const bool deserted = state.has_members && group.count_members(seen_.now.time_ns) == 0;
       for (const model::Progress* progress : by_group[group.index]) {
         const Place* const place = places_.find(*progress);
-        if (place == nullptr) continue;
+        if (place == nullptr || progress->outdated) continue;
         backlog.include(*place);
         backlog.add_standstill(copy, *place,
                                {place->seen, place->position, place->end, *progress->partition, progress->client},

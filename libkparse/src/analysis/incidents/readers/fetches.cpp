@@ -131,15 +131,20 @@ class FetchWatcher final : public Tracker {
     std::uint64_t count = 0;
   };
 
+  [[nodiscard]] bool is_cut(const model::ReaderServed& r) const noexcept {
+    return !seen_.whole && r.connection.lost[static_cast<std::size_t>(Side::server)];
+  }
+
   void on_served(const model::ReaderServed& r) {
     const model::Reader& reader = r.reader;
     if (reader.end < 0 || !is_known(reader) || r.connection.purpose == Purpose::controller) return;
     // A response that lacks bytes does not show how far it gets the reader. Its request shows that of the one before.
-    const Backlog::Sample sample{r.at, seen_.whole ? r.next : r.position, seen_.whole ? reader.end : r.previous_end,
-                                 *reader.partition, reader.client};
+    const bool cut = is_cut(r);
+    const Backlog::Sample sample{r.at, cut ? r.position : r.next, cut ? r.previous_end : reader.end, *reader.partition,
+                                 reader.client};
     if (sample.end < 0) return;
     const bool at_end = sample.end - sample.position < least_lag;
-    if (at_end && seen_.whole && !reader.follower && r.repeated == 0 && (r.pause_ns < 0 || r.pause_ns >= late_read))
+    if (at_end && !cut && !reader.follower && r.repeated == 0 && (r.pause_ns < 0 || r.pause_ns >= late_read))
       add_wait(r);
     const std::pair key(reader.server->index, r.connection.replica_id);
     // Readers that keep up need no state.
@@ -174,7 +179,7 @@ class FetchWatcher final : public Tracker {
     if (r.repeated == 0 && r.position <= state.place.position - least_lag) state.place.position = -1;
     if (r.timestamp > 0 && r.repeated == 0) state.age_ns = age_at(r.at, r.timestamp);
     state.fetcher->backlog.add(log_, state.place, sample);
-    state.cut = !seen_.whole;
+    state.cut = is_cut(r);
     // A consumer has no standstill here, since other partitions may fill its responses. See StarvationWatcher.
     if (!r.reader.follower) state.place.still_since = r.at;
   }

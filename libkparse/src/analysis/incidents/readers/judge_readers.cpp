@@ -289,7 +289,7 @@ void judge_lag(Facts& facts, Reader& reader, std::vector<Candidate>& found) {
     found.push_back(std::move(*incident));
   }
   if (found.size() > before) return;
-  if (reader.behind.empty()) add_backfills(facts, reader);
+  if (reader.behind.empty() && !reader.overstated) add_backfills(facts, reader);
   if (!reader.catching_up.empty()) return;
   for (const auto* row : reader.not_reading)
     if (row->times >= least_steps && row->length() >= seconds(not_reading.notable) &&

@@ -109,7 +109,7 @@ bool Positions::is_up_to_date(const model::Progress& progress, std::int64_t allo
 const Positions::Position* Positions::overdue(const model::Progress& progress, std::int64_t allowed_ns) const {
   const Position* const position = positions_.find(progress);
   const Growth* const growth = growth_.find(*progress.partition);
-  if (position == nullptr || growth == nullptr || position->waiting.offset < 0 ||
+  if (position == nullptr || growth == nullptr || progress.outdated || position->waiting.offset < 0 ||
       seen_.now.time_ns - position->waiting.at.time_ns <= allowed_ns)
     return nullptr;
   return progress.lag >= least_lag || growth->ordinary_end > position->offset ? position : nullptr;
@@ -178,8 +178,8 @@ void Positions::add_work(Log& log, Subject group, const OfGroup& partitions) con
     undecided = saturated_sum(undecided, std::max<std::int64_t>(position->offset - position->settled, 0));
     compared = compared || position->advance > 0 ||
                progress->commits > progress->failed + (position->began_with_commit || position->skipped ? 1 : 0);
-    partial =
-        partial || position->skipped || position->began_with_commit || (position->moved && progress->commits == 0);
+    partial = partial || progress->outdated || position->skipped || position->began_with_commit ||
+              (position->moved && progress->commits == 0);
   }
   if (!compared) return;
   group.number = static_cast<std::int32_t>(Activity::committed);

@@ -268,7 +268,7 @@ void add_state(const Facts& facts, Reader& reader) {
     state.trend = "losing";
   } else if (!reader.backlogs.empty() && (std::ranges::any_of(reader.catching_up, is_open) ||
                                           (state.behind_ns > facts.max_lag_ns() && reader.gains()))) {
-    state.trend = "gaining";
+    if (!reader.overstated) state.trend = "gaining";
   } else if (reader.starved.empty() && is_steady(facts, reader)) {
     state.trend = "steady";
   }
@@ -375,6 +375,7 @@ std::vector<Reader> measure(Facts& facts) {
     };
     std::erase_if(reader.behind, drifts);
     std::erase_if(reader.catching_up, drifts);
+    reader.overstated = facts.cuts_packets() && std::ranges::none_of(reader.catching_up, by_commit);
     reader.setbacks = setbacks_of(facts, reader);
     reader.longer_waits = longer_waits_of(facts, reader.late_reads);
     // The records of one burst grow older too while a share group works through them.

@@ -28,6 +28,7 @@ struct Reader {
   std::vector<RowList<LagChange>> setbacks;  ///< The periods in which it lost ground or left a partition unread.
   RowList<LateRead> longer_waits;   ///< Late reads, each later than the one before, up to the end. Mostly empty.
   double arrivals = 0, change = 0;  ///< Of its overdue records, per second.
+  bool overstated = false;          ///< Cut responses hide the records that it gets again, which then seem a gain.
   bool dated = false;               ///< Timestamps confirm state.behind_ns.
 
   /// Under a sticky partitioner, one broker's partitions gain or lose a third of what arrives by chance.
