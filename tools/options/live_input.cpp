@@ -122,14 +122,14 @@ int LiveInput::capture_to_memory(CommonOptions& options, Diagnostics& diagnostic
   MemoryFile& copy = copy_.emplace(std::uint64_t{1} << 30);
   copy.write(recording_header("", interface_->link_type()));
   capture::PcapngWriter writer([&copy](std::string_view block) { copy.write(block); });
-  for (capture::Packet packet; copy.whole() && !feed_->ended();)
-    if (feed_->next(packet) == LiveSource::Next::packet)
+  for (capture::Packet packet; copy.whole() && !feed_.value().ended();)
+    if (feed_.value().next(packet) == LiveSource::Next::packet)
       writer.packet(0, packet.stamp.time_ns, {packet.data}, packet.wire_length);
   if (!copy.whole())
     diagnostics.error(options.interface.name,
                       "this command keeps live traffic in memory, and stopped at the limit of 1 GiB. Use -w for more");
   RunStats losses;
-  losses.drops = feed_->drops();
+  losses.drops = feed_.value().drops();
   explain(losses);
   warn_of_not_seen(losses, false, diagnostics);
   options.live = nullptr;

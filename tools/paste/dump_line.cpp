@@ -39,7 +39,7 @@ bool append_group(DumpLine& line, std::string_view group) {
   }
   if (group.size() % 2 != 0 || group.size() > line.width) return false;
   for (std::size_t at = 0; at < group.size(); at += 2)
-    line.bytes += static_cast<char>(*number_in(group.substr(at, 2), 16));
+    line.bytes += static_cast<char>(number_in(group.substr(at, 2), 16).value());
   return true;
 }
 

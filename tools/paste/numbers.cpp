@@ -154,7 +154,7 @@ std::optional<PasteResult> read_arrays(std::string_view pasted) {
       if (!arrays.empty() || !last || !(after.empty() || contains(after, " more ")))
         return paste_error(
             "the array is abbreviated with '...', so bytes are missing. In Node.js, print buffer.toString('hex')");
-      PasteResult start = *read_numbers(inside.substr(0, dots), !node_buffer);
+      PasteResult start = read_numbers(inside.substr(0, dots), !node_buffer).value();
       for (Paste& paste : start.readings)
         paste.warning =
             std::string(ends_abbreviated) + (node_buffer ? ". In Node.js, print buffer.toString('hex')" : "");
@@ -170,7 +170,7 @@ std::optional<PasteResult> read_arrays(std::string_view pasted) {
                                 : "an array is not closed, so its end is missing");
     }
     if ((shape->count == 1 && shape->digits < 12) || contains(inside, ":")) continue;
-    arrays.push_back(*read_numbers(inside, !node_buffer && shape->count > 1));
+    arrays.push_back(read_numbers(inside, !node_buffer && shape->count > 1).value());
     if (arrays.back().readings.empty()) return arrays.back();
   }
   if (arrays.size() <= 1) return arrays.empty() ? std::nullopt : std::optional(arrays[0]);

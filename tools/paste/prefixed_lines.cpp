@@ -142,7 +142,7 @@ class PrefixedLineFinder {
     const DumpLine& best = readings.front();
     if (first_ &&
         std::ranges::any_of(readings, [this](const auto& line) { return follows_line(*first_, line, star_); }))
-      lines_.push_back(*std::exchange(first_, std::nullopt));
+      lines_.push_back(std::exchange(first_, std::nullopt).value());
     const auto starts_alone = [&best](const DumpLine& line) { return &line == &best && is_dump_alone(line); };
     const auto is_confirmed = [](const DumpLine& line) { return line.has_text && is_dump_alone(line); };
     if (take_first(is_confirmed) || take_first(continues) || take_first(starts_alone)) return true;

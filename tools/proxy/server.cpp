@@ -92,7 +92,7 @@ class AsioServer final : public Server {
     // Open connections stay open in the recording: a FIN would blame the client or the broker for the end.
     listeners_.clear();
     io_.reset();
-    for (const std::string& sentence : context_->plan.unused_rules()) sink.note(sentence);
+    for (const std::string& sentence : context_.value().plan.unused_rules()) sink.note(sentence);
     ended_ = true;
     return "";
   }
@@ -196,14 +196,14 @@ class AsioServer final : public Server {
     const Address& broker = listener.brokers.front();
     const bool wrongly_advertised =
         result.unreachable && &listener != &listeners_.front() && !reached_.contains(broker);
-    context_->note_once(
+    context_.value().note_once(
         result.error +
         (wrongly_advertised
              ? fmt::format(". The cluster advertises that address; if another one reaches the broker, add --map {}={}",
                            broker.text(), suggested_address())
              : ""));
     if (!wrongly_advertised && !result.refused) return;
-    RecordedConnection(context_->recording, recorded_address(client.peer.address),
+    RecordedConnection(context_.value().recording, recorded_address(client.peer.address),
                        recorded_address(result.unreachable.value_or(Tcp::endpoint())))
         .fail(result.refused, wrongly_advertised
                                   ? fmt::format("kparse proxy: unreachable broker {}: {}", broker.text(), result.reason)

@@ -121,17 +121,17 @@ Monitor::Monitor(const PipelineOptions& reading, const std::vector<std::string>&
 Monitor::~Monitor() = default;
 
 void Monitor::advance(std::int64_t time_ns) {
-  if (time_ns >= last_packet_ns_) events_->advance(time_ns);
+  if (time_ns >= last_packet_ns_) events_.value().advance(time_ns);
 }
 
 void Monitor::drain() { advance(std::min(last_packet_ns_ + 2 * capture::Waits::longest_ns, capture::max_time_ns)); }
 
 void Monitor::refresh() {
-  run_ = events_->snapshot();
+  run_ = events_.value().snapshot();
   model::Expiry& expiry = model_.expiry();
   if (!expiry.advance(model_.part<model::Connections>().now.time_ns)) return;
   const std::uint64_t dropped = expiry.dropped;
-  events_->expire(expiry);
+  events_.value().expire(expiry);
   detectors_->report.forget_past();
   detectors_->incidents.expire();
   if (expiry.dropped == dropped) return;
@@ -205,7 +205,7 @@ Sample Monitor::sample(std::int64_t time_ns) {
 
 Sample Monitor::finish(std::int64_t time_ns) {
   const std::uint64_t open = counter_.connections();
-  run_ = events_->finish();
+  run_ = events_.value().finish();
   DiagnosticHandler& diagnostics = diagnostics_of(as_given_);
   if (as_given_.output == nullptr || as_given_.output->wanted()) {
     for (const NotSeen& entry : not_counted()) diagnostics.warning("", "not seen: " + entry.message);

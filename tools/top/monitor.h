@@ -41,10 +41,10 @@ class Monitor {
   /// take a sample. Only for a packet's own event does an earlier time mean that the clock was set back.
   std::function<void(std::int64_t time_ns, bool of_packet)> on_event_time;
 
-  void pause() { events_->pause(); }
+  void pause() { events_.value().pause(); }
   void feed(const Packet& packet) {
     last_packet_ns_ = packet.stamp.time_ns;
-    events_->feed(packet);
+    events_.value().feed(packet);
   }
   /// Time has passed without a packet. This emits the events that have been held back for too long.
   void advance(std::int64_t time_ns);
@@ -52,9 +52,9 @@ class Monitor {
   void refresh();
   /// Emits all events that are held back.
   void drain();
-  [[nodiscard]] bool holds_events() const noexcept { return events_->holds_events(); }
+  [[nodiscard]] bool holds_events() const { return events_.value().holds_events(); }
   [[nodiscard]] Window& window() noexcept { return window_; }
-  [[nodiscard]] const Status& status() const noexcept { return events_->status(); }
+  [[nodiscard]] const Status& status() const { return events_.value().status(); }
   /// Of the window as it is now. Its `span_ns` is left to the caller.
   [[nodiscard]] Sample sample(std::int64_t time_ns);
   /// Closes all connections, warns of what was not seen, and returns the last sample.

@@ -75,7 +75,7 @@ void Screen::set_delay(std::int64_t ns) {
 bool Screen::attend(std::chrono::milliseconds wait) {
   if (!terminal_) return true;
   if (outdated_ && std::chrono::steady_clock::now() - drawn_ >= least_frame_time) draw();
-  const platform::RawTerminal::Input input = terminal_->read(wait);
+  const platform::RawTerminal::Input input = terminal_.value().read(wait);
   for (const std::string& key : input.keys) press(key);
   quit_ = quit_ || input.closed || (options_.stop != nullptr && *options_.stop);
   if (!quit_ && (input.redraw || !input.keys.empty())) draw();

@@ -141,7 +141,7 @@ class RegistryTraffic final : public StreamListener {
   /// After a response with status 200.
   void learn(const Exchange& exchange, const std::string& server) {
     try {
-      const RegisteredSchema& known = exchange.route->known;
+      const RegisteredSchema& known = exchange.route.value().known;
       for (RegisteredSchema& registered : schemas_in(exchange)) {
         if (known.id.form != SchemaId::Form::none)
           (known.id.form == SchemaId::Form::guid ? registered.guid : registered.id) = known.id;
@@ -149,7 +149,7 @@ class RegistryTraffic final : public StreamListener {
         if (registered.version < 0) registered.version = known.version;
         const std::string_view context = context_in(registered.subject);
         registered.schema.origin = {Source::traffic, server,
-                                    context.empty() ? exchange.route->context : std::string(context)};
+                                    context.empty() ? exchange.route.value().context : std::string(context)};
         (void)store_.add(std::move(registered), known.id.form != SchemaId::Form::none ? SchemaStore::Rank::by_id
                                                                                       : SchemaStore::Rank::by_subject);
       }
@@ -187,7 +187,7 @@ class RegistryTraffic final : public StreamListener {
 
   std::vector<RegisteredSchema> schemas_in(const Exchange& exchange) {
     const std::string body = decompressed(exchange.response_body);
-    if (exchange.route->bare) return {{.schema = {.type = guess_schema_type(body), .text = body}}};
+    if (exchange.route.value().bare) return {{.schema = {.type = guess_schema_type(body), .text = body}}};
     std::vector<RegisteredSchema> schemas = parse_responses(body);
     // The response to a registration may have only the id.
     if (schemas.front().schema.text.empty() && !exchange.request_body.empty())

@@ -69,8 +69,8 @@ TEST_F(Clock, EndsTheWaitForALostSegment) {
   EXPECT_EQ(log.requests, (std::vector{1, 2, 4, 5}));
   Summary summary;
   ASSERT_OK(pipeline.snapshot(summary));
-  EXPECT_EQ(summary.traffic->seen.requests, 4);
-  EXPECT_EQ(summary.traffic->seen.lost_bytes, request_size);
+  EXPECT_EQ(summary.traffic.value().seen.requests, 4);
+  EXPECT_EQ(summary.traffic.value().seen.lost_bytes, request_size);
   EXPECT_EQ(log.closed, 0);
 }
 
@@ -106,7 +106,7 @@ TEST_F(Clock, ClosesIdleConnections) {
   Summary summary;
   ASSERT_OK(pipeline.finish(summary));
   EXPECT_EQ(log.closed, 2);
-  EXPECT_EQ(summary.traffic->seen.requests, 3);
+  EXPECT_EQ(summary.traffic.value().seen.requests, 3);
   EXPECT_EQ(summary.run.tcp.evicted, 0) << "no table was full";
 }
 
@@ -163,7 +163,7 @@ TEST(Stop, EndsARunOfASource) {
   const Recording capture(java_sample());
   const Summary summary = analyse_packets(capture.packets, {.observers = {&stopper}}, {.stop = &stopper.stop});
   EXPECT_TRUE(summary.run.stopped);
-  EXPECT_EQ(summary.traffic->seen.records, 40);
+  EXPECT_EQ(summary.traffic.value().seen.records, 40);
 }
 
 TEST(Stop, LeavesTheCountsOfWhatWasRead) {
@@ -181,7 +181,7 @@ TEST(Feed, DoesNotWaitForTheEndOfAKeyLog) {
   ASSERT_EQ(write(ends[1], line.data(), line.size()), std::ssize(line));
   const Recording capture(java_sample());
   const Summary summary = analyse_packets(capture.packets, {}, {.key_logs = {"/dev/fd/" + std::to_string(ends[0])}});
-  EXPECT_EQ(summary.traffic->seen.requests, 23);
+  EXPECT_EQ(summary.traffic.value().seen.requests, 23);
   for (const int end : ends) close(end);
 }
 

@@ -92,7 +92,7 @@ TEST(Merge, AnotherShardNamesATopicId) {
   };
   ASSERT_TRUE(std::ranges::any_of(shards, nameless));
   const Summary merged = merge_all(shards);
-  const auto topics = report::named_topics(merged.traffic->topics, merged.topic_names);
+  const auto topics = report::named_topics(merged.traffic.value().topics, merged.topic_names);
   ASSERT_EQ(topics.size(), 1);
   EXPECT_EQ(topics[0].label.name, "orders.lz4");
   EXPECT_EQ(topics[0].row.produced.records, 120);
@@ -105,7 +105,7 @@ TEST(Merge, StampsReferToTheirOwnFiles) {
   const std::uint64_t first_connections = merged.run.tcp.conversations;
   ASSERT_OK(merged.merge(analyse({errors})));
   EXPECT_NE(field_lines(merged, View::report).find("errors//firstCapture = " + errors), std::string::npos);
-  for (const report::SlowExchange& slow : merged.traffic->slowest)
+  for (const report::SlowExchange& slow : merged.traffic.value().slowest)
     EXPECT_EQ(slow.request.file == 1, slow.conversation >= first_connections);
 }
 

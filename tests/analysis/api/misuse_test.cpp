@@ -25,7 +25,7 @@ TEST(Misuse, CallsAfterTheEnd) {
     EXPECT_TRUE(refused(pipeline->run({java_sample()}, summary), "finished"));
     EXPECT_TRUE(refused(pipeline->run(source, summary), "finished"));
   }
-  EXPECT_EQ(summary.traffic->seen.requests, 23);
+  EXPECT_EQ(summary.traffic.value().seen.requests, 23);
 }
 
 TEST(Misuse, ARefusedCallLeavesThePipelineUsable) {
@@ -92,7 +92,7 @@ TEST(Misuse, CallsFromWithinAnEvent) {
   Summary summary;
   ASSERT_OK(pipeline.run({java_sample()}, summary));
   EXPECT_GT(observer.calls, 0);
-  EXPECT_EQ(summary.traffic->seen.records, 240);
+  EXPECT_EQ(summary.traffic.value().seen.records, 240);
 }
 
 TEST(Misuse, EmptyInputIsNotAnError) {

@@ -30,7 +30,7 @@ void expect_snapshots_change_nothing(const std::string& file, std::size_t interv
     const std::uint64_t requests_before = summary.traffic ? summary.traffic->seen.requests : 0;
     ASSERT_OK(pipeline.snapshot(summary));
     ASSERT_EQ(summary.run.packets, fed);
-    ASSERT_GE(summary.traffic->seen.requests, requests_before);
+    ASSERT_GE(summary.traffic.value().seen.requests, requests_before);
     ASSERT_TRUE(same_text(rendered_in_all_ways(restored(saved(summary))), rendered_in_all_ways(summary)));
   }
   ASSERT_OK(pipeline.finish(summary));
@@ -59,10 +59,10 @@ TEST(Snapshot, BeforeTheFirstPacketIsEmpty) {
   Pipeline pipeline({}, all_analyzers());
   Summary summary;
   ASSERT_OK(pipeline.snapshot(summary));
-  EXPECT_EQ(summary.traffic->seen.requests, 0);
+  EXPECT_EQ(summary.traffic.value().seen.requests, 0);
   EXPECT_FALSE(rendered_in_all_ways(summary).empty());
   ASSERT_OK(pipeline.run({java_sample()}, summary));
-  EXPECT_EQ(summary.traffic->seen.requests, 23);
+  EXPECT_EQ(summary.traffic.value().seen.requests, 23);
 }
 
 // Ending the capture closes the open connections, so a snapshot at the same packet must already have their rows.
@@ -134,7 +134,7 @@ TEST(Snapshot, FromProgressWithThreads) {
   const TemporaryFile file(repeated_capture(copies));
   for (const AnalyzerOptions& analyzers : {AnalyzerOptions(), AnalyzerOptions{.details = true, .audit = true}}) {
     const Summary expected = analyse({file.path}, {}, analyzers);
-    ASSERT_EQ(expected.traffic->seen.records, 240 * copies);
+    ASSERT_EQ(expected.traffic.value().seen.records, 240 * copies);
     Progress progress;
     Pipeline pipeline({.threads = 4, .diagnostics = &progress}, analyzers);
     const std::ptrdiff_t threads_before = running_threads();

@@ -40,7 +40,7 @@ TEST(Source, AnObserverGetsEachBatchAfterItsRecordsField) {
     std::size_t field = 0, batches = 0;
   } order;
   const Summary summary = analyse({java_sample()}, {}, {.observers = {&order}});
-  EXPECT_EQ(order.batches, summary.traffic->seen.batches);
+  EXPECT_EQ(order.batches, summary.traffic.value().seen.batches);
 }
 
 TEST(Source, CaptureFilesMergesFiles) {
@@ -55,8 +55,8 @@ TEST(Source, CaptureFilesPassesOnEmbeddedSecrets) {
   CaptureFiles source({sample("tls/tls12-embedded-secrets.pcapng")});
   Summary summary;
   ASSERT_OK(Pipeline().run(source, summary));
-  EXPECT_EQ(summary.traffic->seen.tls_opened, 4);
-  EXPECT_EQ(summary.traffic->seen.records, 48);
+  EXPECT_EQ(summary.traffic.value().seen.tls_opened, 4);
+  EXPECT_EQ(summary.traffic.value().seen.records, 48);
 }
 
 TEST(Source, UnreadableFilesAreSkipped) {
@@ -65,7 +65,7 @@ TEST(Source, UnreadableFilesAreSkipped) {
   for (const auto& files : cases) EXPECT_EQ(expect_same_through_capture_files(files, {}), Failure::unreadable_input);
   Summary summary;
   EXPECT_TRUE(failed(Pipeline().run({missing, java_sample()}, summary), Failure::unreadable_input, missing));
-  EXPECT_EQ(summary.traffic->seen.requests, 23);
+  EXPECT_EQ(summary.traffic.value().seen.requests, 23);
   EXPECT_EQ(expect_same_through_capture_files({java_sample()}, {.key_logs = {missing}}), Failure::unreadable_input);
 }
 
@@ -86,7 +86,7 @@ TEST(Source, FiltersApplyToEverySource) {
   for (const PipelineOptions& options : cases) {
     EXPECT_EQ(expect_same_through_capture_files({java_sample()}, options), Failure::none);
     const Summary expected = analyse({java_sample()}, options, all_analyzers_for(options));
-    EXPECT_EQ(expected.traffic->seen.requests == 23, &options == &cases.front());
+    EXPECT_EQ(expected.traffic.value().seen.requests == 23, &options == &cases.front());
     Summary summary = analyse_packets(capture.packets, all_analyzers_for(options), options);
     name_inputs_like(summary, expected);
     EXPECT_TRUE(same_text(saved(summary), saved(expected)));

@@ -22,7 +22,7 @@ void expect_round_trips(const std::vector<std::string>& files) {
     for (const auto by : {trace::Options::By::offset, trace::Options::By::key}) {
       RequestSizes sizes;
       AnalyzerOptions analyzers = all_analyzers({&sizes});
-      analyzers.trace->by = by;
+      analyzers.trace.value().by = by;
       expect_round_trip(analyse({file}, with_keys(), analyzers));
     }
   }
@@ -120,8 +120,8 @@ TEST(Storage, Version1OpensWhole) {
 
   ASSERT_EQ(summary.shards.size(), 2);
   EXPECT_EQ(summary.traffic.value().seen.records_produced, 18 + 24);
-  EXPECT_EQ(summary.traffic->seen.tls_opened, 4);
-  EXPECT_EQ(summary.metrics.at("request bytes").at("all").count(), summary.traffic->seen.requests);
+  EXPECT_EQ(summary.traffic.value().seen.tls_opened, 4);
+  EXPECT_EQ(summary.metrics.at("request bytes").at("all").count(), summary.traffic.value().seen.requests);
   EXPECT_FALSE(summary.network.value().servers.empty());
   EXPECT_FALSE(summary.audit.value().clients.empty());
   const Shard& shard = summary.shards.front();
@@ -180,7 +180,7 @@ TEST(Storage, Version8OpensWhole) {
   const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
   EXPECT_TRUE(extends(content(saved(summary)), content(text)));
   EXPECT_EQ(summary.traffic.value().seen.records_produced, 44);
-  EXPECT_EQ(summary.traffic->seen.records_fetched, 40);
+  EXPECT_EQ(summary.traffic.value().seen.records_fetched, 40);
   EXPECT_NE(rendered(summary, {}).find("does not match Avro schema 1"), std::string::npos);
 }
 

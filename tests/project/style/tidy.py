@@ -26,6 +26,7 @@ DIAGNOSTIC = re.compile(r"^(?:(\S.*?):\d+:\d+: )?(?:warning|error|fatal error): 
 # RapidJSON 1.1 has an error in a function that nothing calls. Newer compilers see it, and the checks run all the same.
 RAPIDJSON_ERROR = re.compile(r"rapidjson/document\.h:.* cannot assign to non-static data member 'length'")
 FLAGS_WITH_VALUE = ("-isystem", "-U", "-D")
+UNIT_TIMEOUT_S = 900  # The data flow analysis of optionals can take exponential time on one function.
 
 
 @dataclass(frozen=True)
@@ -99,7 +100,10 @@ class Tidy:
         program = "clang-tidy" if analyzer else shutil.which("clang-tidy-22") or "clang-tidy"
         self.command = [program, "--quiet", f"--config-file={ROOT}/.clang-tidy", "--header-filter=.*"]
         if not analyzer:
-            self.command.append("--checks=-clang-analyzer-*")
+            # Earlier releases take optional::value() for unchecked, and may never finish some functions.
+            optionals = ",bugprone-unchecked-optional-access" if program != "clang-tidy" else ""
+            self.command.append(f"--checks=-clang-analyzer-*{optionals}")
+        self.timeout_s = None if analyzer else UNIT_TIMEOUT_S
         self.version = subprocess.check_output([program, "--version"], text=True)
 
     def unit_of(self, file: Path) -> Unit:
@@ -127,7 +131,8 @@ class Tidy:
             if cached_key == key.hexdigest():
                 return output, read
 
-        done = subprocess.run([*self.command, source, "--", *unit.flags], capture_output=True, text=True)
+        command = [*self.command, str(source), "--", *unit.flags]
+        done = subprocess.run(command, capture_output=True, text=True, timeout=self.timeout_s)
         if done.returncode < 0 or (done.returncode and not DIAGNOSTIC.search(done.stdout)):
             raise RuntimeError(f"clang-tidy failed on {source}:\n{done.stdout}{done.stderr}")
         cache.write_text(json.dumps([key.hexdigest(), done.stdout]))

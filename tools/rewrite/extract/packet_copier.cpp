@@ -172,7 +172,7 @@ class PacketCopier final : public SegmentReading {
   /// TCP ignores stray segments, and those after the end of a connection. They go by the last one with their addresses.
   std::optional<Place> place_of(const capture::Segment& s) {
     constexpr std::int64_t largest_window = std::int64_t{16} << 20;
-    if (place_) return recent_.put({s.source, s.destination}, *std::exchange(place_, std::nullopt));
+    if (place_) return recent_.put({s.source, s.destination}, std::exchange(place_, std::nullopt).value());
     const std::uint32_t number = first_data_number(s);
     if (const Place* known = recent_.find({s.source, s.destination})) {
       const std::int64_t ahead = static_cast<std::int32_t>(number - known->number);

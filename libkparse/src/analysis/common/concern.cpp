@@ -191,18 +191,20 @@ void select_findings(Summary& summary) {
   const Concern concern(summary);
   auto shard = summary.shards.begin();
   for (const Shard& unselected : summary.unselected.front().shards) {
-    std::optional<Findings>& selected = (shard++)->findings;
-    if (!selected || !unselected.findings) continue;
-    selected->findings.clear();
-    selected->undecided.clear();
-    selected->left_out = unselected.findings->left_out;
-    selected->limits = unselected.findings->limits;
-    for (const Finding& finding : unselected.findings->findings) {
+    std::optional<Findings>& findings = (shard++)->findings;
+    if (!findings || !unselected.findings) continue;
+    Findings& selected = *findings;
+    const Findings& all = *unselected.findings;
+    selected.findings.clear();
+    selected.undecided.clear();
+    selected.left_out = all.left_out;
+    selected.limits = all.limits;
+    for (const Finding& finding : all.findings) {
       const Concerns concerns = concern.of(parties_of(finding));
-      if (concerns == Concerns::yes) selected->findings.push_back(finding);
-      if (concerns == Concerns::possibly && finding.severity() > Severity::info) selected->undecided.push_back(finding);
+      if (concerns == Concerns::yes) selected.findings.push_back(finding);
+      if (concerns == Concerns::possibly && finding.severity() > Severity::info) selected.undecided.push_back(finding);
     }
-    selected->unselected = unselected.findings->findings.size() - selected->findings.size();
+    selected.unselected = all.findings.size() - selected.findings.size();
   }
 }
 

@@ -244,7 +244,8 @@ std::string findings_table(const Summary& summary, const analysis::incidents::Ve
       ++shown;
       const bool is_serious = finding.severity() >= Severity::warning && of_rule[finding.rule] <= 3;
       advice_rows += is_serious ? 0 : 1;
-      (is_serious ? serious : advice) += finding_row(finding, {*shard.findings, shard.captures}, summary.run, options);
+      (is_serious ? serious : advice) +=
+          finding_row(finding, {shard.findings.value(), shard.captures}, summary.run, options);
     }
   }
   std::string html = serious.empty() ? "" : table_of_findings(serious);

@@ -154,7 +154,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
     add_lint(options,
              filters_lint || (reads_files && (!extension || options.details) && lint_runs_apart(options, pipeline)));
   if (filters_lint)
-    lint_filter_.emplace(PipelineOptions{.filter = {.apis = lint_apis}}, cluster, lint_model_->events());
+    lint_filter_.emplace(PipelineOptions{.filter = {.apis = lint_apis}}, cluster, lint_model_.value().events());
   if (options.incidents || options.timeline) traffic_ = &model_.part<model::Connections>();
   if (options.lint || options.incidents || options.timeline || options.details)
     model_.part<model::Brokers>().set_given_ports(pipeline.ports.ranges());
@@ -241,7 +241,7 @@ void Analyzers::add_lint(const AnalyzerOptions& options, bool apart) {
   }
   // The findings come from all the traffic. Here, only the acknowledged records of the selection are counted.
   rules.select = {"KP-RECORDS-LOST"};
-  rules.ignore = unselected_->linter_->follows_history() ? std::vector<std::string>() : rules.select;
+  rules.ignore = unselected_->linter_.value().follows_history() ? std::vector<std::string>() : rules.select;
   linter_.emplace(model_, rules, nullptr);
 }
 
@@ -264,7 +264,7 @@ void Analyzers::choose_rows(const AnalyzerOptions& options, const PipelineOption
 }
 
 void Analyzers::add_trace(const AnalyzerOptions& options, const FilterOptions& filter) {
-  trace::Options what = with_limits(*options.trace, options.records);
+  trace::Options what = with_limits(options.trace.value(), options.records);
   if (what.topics.empty()) {
     // A consumer's group is in messages that name no topic.
     what.topics = filter.topics;
@@ -286,7 +286,7 @@ Model& Analyzers::add_lint_model(const AnalyzerOptions& options) {
 }
 
 void Analyzers::connect_lint_model() {
-  model::ObserverSet& events = lint_model_->events();
+  model::ObserverSet& events = lint_model_.value().events();
   if (lint_filter_) return model_.events().add(*lint_filter_, model::Stage::caller);
   if (!lint_cluster_) return model_.events().add(events, model::Stage::caller);
   all_wanted_.events = model_.events().wants() | events.wants();

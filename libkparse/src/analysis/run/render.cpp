@@ -148,7 +148,7 @@ void describe_view(const Summary& summary, const RenderOptions& options, FieldVi
     });
     if (report && has_network_details(summary)) {
       details::describe_network(f, summary);
-      f.limits({details::limit_of(*summary.network)});
+      f.limits({details::limit_of(summary.network.value())});
     }
   }
   if (report && !summary.metrics.empty()) describe_metrics(f, summary.metrics);
@@ -211,7 +211,7 @@ void compose_shards(Page& page, const Summary& summary, const RenderOptions& opt
   }
   if (options.view != View::report || !has_network_details(summary)) return;
   details::compose_network(page, summary);
-  compose_limits(page, {details::limit_of(*summary.network)});
+  compose_limits(page, {details::limit_of(summary.network.value())});
 }
 
 void compose_metrics(Page& page, const std::map<std::string, Metric>& metrics) {

@@ -57,7 +57,7 @@ void finish_details(Details& analyzers, const Summary& summary, Shard& whole) {
     if (!part.details) continue;
     for (const details::Stuck& stuck : part.details->stuck)
       seen.stuck.push_back({stuck.fetch, label_of(stuck.fetch.topic, summary.topic_names)});
-    merge_limits(seen.stuck_limits, part.details->stuck_limits);
+    merge_limits(seen.stuck_limits, part.details.value().stuck_limits);
   }
   whole = std::move(shard);
 }

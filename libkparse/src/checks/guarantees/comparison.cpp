@@ -7,7 +7,7 @@ namespace {
 
 std::span<const RecordDigest> records_between(const LoggedBatch& batch, std::int64_t from, std::int64_t to,
                                               Scratch& scratch) {
-  const auto all = batch.contents->records(scratch);
+  const auto all = batch.contents.value().records(scratch);
   return {std::ranges::lower_bound(all, from - batch.base, {}, &RecordDigest::delta),
           std::ranges::lower_bound(all, to - batch.base, {}, &RecordDigest::delta)};
 }

@@ -178,7 +178,7 @@ bool Diagnoses::hides_malformed(int rule, const Place& place, const Conn* connec
   if (symptom)
     alias = {std::string(entry_of(rule).info.id), std::string(api),
              std::string(place.stable_cause.value_or(place.cause))};
-  if (unframed_) return !symptom || hides_symptom(of_message_, rule_of_message(*message_, true), rule, alias);
+  if (unframed_) return !symptom || hides_symptom(of_message_, rule_of_message(message_.value(), true), rule, alias);
   if (batch_ && !rule_of_batch(*batch_).empty())
     return !symptom || hides_symptom(of_batch_, rule_of_batch(*batch_), rule, alias);
   if (consequences_.test(bit) && connection != nullptr && follows_malformed_request(*connection)) return true;
@@ -191,7 +191,7 @@ std::vector<Mistake> Diagnoses::mistakes_for(int rule, std::string& sentence) {
     return std::exchange(batch_->mistakes, {});
   const std::string_view id = entry_of(rule).info.id;
   if (!symptom_rules_.test(static_cast<std::size_t>(rule)) && id != "KP-FRAME-TRUNC") return {};
-  const Diagnosis* const diagnosis = unframed_           ? &*message_
+  const Diagnosis* const diagnosis = unframed_           ? &message_.value()
                                      : field_ == nullptr ? &message()
                                      : batch_            ? &*batch_
                                                          : nullptr;
@@ -293,8 +293,8 @@ void Diagnoses::diagnose_unframed(const NotAFrame& bytes) {
 
 void Diagnoses::end_unframed(const NotAFrame& bytes) {
   if (unframed_) {
-    const std::string_view rule = rule_of_message(*message_, true);
-    if (is_selected(rule)) report(*message_, rule, &bytes.at);
+    const std::string_view rule = rule_of_message(message_.value(), true);
+    if (is_selected(rule)) report(message_.value(), rule, &bytes.at);
     if (bytes.from == Side::client) note_malformed_request();
   }
   leave_message();
@@ -325,7 +325,7 @@ void Diagnoses::diagnose_batch(std::uint64_t position, std::int32_t index, const
 
 void Diagnoses::report_batch() {
   const std::string_view rule = batch_ ? rule_of_batch(*batch_) : "";
-  if (is_selected(rule)) report_batch(*batch_, rule);
+  if (is_selected(rule)) report_batch(batch_.value(), rule);
   if (!rule.empty()) rest_is_misread_ = batch_ends_field_;
   if (batch_ && !batch_->mistakes.empty() && desk_.frames().request != nullptr) note_malformed_request();
   batch_.reset();
