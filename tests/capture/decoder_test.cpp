@@ -49,6 +49,8 @@ std::vector<Layered> layers() {
   return {
       {"ethernet", 1, eth},
       {"ethernet, IPv6", 1, ethernet(0x86dd, ip6)},
+      {"bare IPv4 as Ethernet", 1, ip4},
+      {"bare IPv6 as Ethernet", 1, ip6},
       {"VLAN", 1, ethernet(0x8100, u16(5) + u16(0x0800) + ip4)},
       {"QinQ", 1, ethernet(0x88a8, u16(5) + u16(0x8100) + u16(6) + u16(0x86dd) + ip6)},
       {"QinQ 9100", 1, ethernet(0x9100, u16(5) + u16(0x8100) + u16(6) + u16(0x0800) + ip4)},
@@ -118,6 +120,38 @@ std::vector<Layered> layers() {
       {"VXLAN in VXLAN", 1,
        ethernet(0x0800, ipv4(17, udp(4789, vxlan + ethernet(0x0800, ipv4(17, udp(4789, vxlan + eth))))))},
   };
+}
+
+TEST(Decoder, BareIpWhoseAddressLooksLikeAnEtherType) {
+  for (const std::uint32_t type : {0x0800U, 0x86ddU, 0x8100U, 0x8847U, 0x8864U, 0x0806U, 0x88e5U, 0U}) {
+    for (const std::uint32_t next : {0x0001U, 0x4500U, 0x6000U}) {
+      Raw bare6 = ip6;
+      std::ranges::copy(u16(type) + u16(next), bare6.begin() + 12);
+      for (const Raw& bare : {ipv4(6, segment, {.from = type << 16U | next}), bare6}) {
+        const Result r = decode(1, bare);
+        ASSERT_EQ(r.what, Decoded::tcp) << type << " " << next;
+        EXPECT_EQ(r.payload, payload);
+      }
+    }
+  }
+}
+
+TEST(Decoder, BareIpThatIsCutOrOffloaded) {
+  const Raw large = tcp({40000, 9092, 100, 200, 0x18}, pattern(3000));
+  for (const Raw& bare : {ipv4(6, large), ipv6(6, large), ipv4(6, large, {.total = 0})}) {
+    const Result r = decode(1, Raw(bare.begin(), bare.begin() + 128), static_cast<std::uint32_t>(bare.size()));
+    ASSERT_EQ(r.what, Decoded::tcp);
+    EXPECT_EQ(r.s.wire_payload, 3000U);
+  }
+}
+
+TEST(Decoder, EthernetWhoseAddressesLookLikeAnIpHeader) {
+  for (const Raw& rest : {u16(0x0800) + ip4, u16(0x86dd) + ip6, u32(0x81000005) + u16(0x0800) + ip4}) {
+    const std::size_t size = 12 + rest.size();
+    const Raw like_ipv4 = u16(0x4600) + u16(size) + zeros(5) + u8(6) + zeros(2);
+    const Raw like_ipv6 = u32(0x62000000) + u16(size - 40) + u8(6) + zeros(5);
+    for (const Raw& addresses : {like_ipv4, like_ipv6}) EXPECT_EQ(decode(1, addresses + rest).payload, payload);
+  }
 }
 
 TEST(Decoder, FindsTheSegmentInEveryWrapping) {

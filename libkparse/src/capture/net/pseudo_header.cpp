@@ -3,6 +3,7 @@
 #include "capture/net/pseudo_header.h"
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 
 namespace kparse::capture {
@@ -91,8 +92,40 @@ Unwrapped ipoib(Packet& packet) noexcept {
   return type == 0x0800 || type == 0x86dd ? skip(packet, 44, link_raw_ip) : Unwrapped::no_packet;
 }
 
+/// Whether an IP header stands at `at` that can lead to TCP, and whose length leaves at most `padding` bytes over.
+bool has_ip_header(const Packet& packet, std::size_t at, std::size_t padding) noexcept {
+  constexpr std::uint8_t tcp = 6;
+  constexpr std::array<std::uint8_t, 9> carriers = {tcp, 17, 47, 4, 41, 0, 43, 44, 60};
+  constexpr std::size_t least_offloaded = 1280;
+  if (packet.data.size() < at + 20) return false;
+  const Bytes ip = packet.data.subspan(at);
+  const bool v6 = ip[0] >> 4 == 6;
+  if (!v6 && (ip[0] < 0x45 || ip[0] > 0x4f)) return false;
+  const std::uint8_t protocol = ip[v6 ? 6 : 9];
+  const std::size_t stated = number(ip, v6 ? 4 : 2, 2, true);
+  // Segmentation offload leaves the length to the adapter.
+  if (stated == 0) return protocol == tcp && packet.wire_length > least_offloaded;
+  const std::size_t end = at + stated + (v6 ? 40 : 0);
+  return end <= packet.wire_length && packet.wire_length - end <= padding && std::ranges::count(carriers, protocol) > 0;
+}
+
+/// Windows labels the packets of VPN and mobile adapters as Ethernet, although they begin with their IP header.
+/// An IP address can look like an EtherType, and a MAC address like an IP header, so both readings are tried.
+bool is_bare_ip(const Packet& packet) noexcept {
+  constexpr std::size_t most_padding = 64;
+  if (!has_ip_header(packet, 0, 0)) return false;
+  for (std::size_t at = 12; at + 2 <= packet.data.size(); at += 4) {
+    const std::uint32_t type = number(packet.data, at, 2, true);
+    if (type == 0x0800 || type == 0x86dd) return !has_ip_header(packet, at + 2, most_padding);
+    if (type != 0x8100 && type != 0x88a8 && type != 0x9100) break;
+  }
+  return true;
+}
+
 Unwrapped remove_one(Packet& packet) noexcept {
   switch (packet.link_type) {
+    case 1:
+      return is_bare_ip(packet) ? skip(packet, 0, link_raw_ip) : Unwrapped::packet;
     case 0:
     case 108:
       return bsd_loopback(packet);

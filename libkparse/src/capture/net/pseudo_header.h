@@ -16,7 +16,8 @@ enum class Unwrapped : std::uint8_t {
 };
 
 /// Removes BSD loopback, NFLOG, PKTAP, PPI, IPoIB and PPP direction headers, and sets `data`, `wire_length` and
-/// `link_type` to those of the packet behind them. Packets of other link types are left as they are.
+/// `link_type` to those of the packet behind them. A bare IP packet that claims to be Ethernet gets its true link type.
+/// Other packets are left as they are.
 [[nodiscard]] Unwrapped remove_pseudo_headers(Packet& packet) noexcept;
 
 }  // namespace kparse::capture
