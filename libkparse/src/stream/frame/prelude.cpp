@@ -39,6 +39,17 @@ bool follows_closely(std::int32_t before, std::int32_t id) noexcept {
   if (before >= sasl_ids || id >= sasl_ids) return id >= sasl_ids || (id >= 0 && id < first_ids);
   return id >= 0 && std::abs(std::int64_t{id} - before) <= 16;
 }
+
+bool has_short_name(const RequestHead& h) noexcept {
+  constexpr std::size_t longest = 255;
+  return !h.client_id.empty() && h.client_id.size() <= longest && textual(h.client_id);
+}
+
+/// Whether chance hardly makes such a header: a known API, a version that it has or may get, and a client id.
+bool is_typical(const RequestHead& h) noexcept {
+  constexpr int highest_version = 100;
+  return h.api != nullptr && h.version >= 0 && h.version <= highest_version && has_short_name(h);
+}
 }  // namespace
 
 bool Prelude::place_known(int direction) const noexcept {
@@ -109,9 +120,11 @@ void Prelude::try_requests(SideState& s, bool last) {
 std::uint32_t Prelude::weigh_request(int direction, Bytes found) {
   const SideState& s = side_[direction];
   const bool strong = s.seeker.evidence() == Evidence::strong;
+  const auto size = load_be<std::uint32_t>(found.data());
+  // Somewhere in the frames of any protocol, a few bytes look like the beginning of a request.
+  if (!strong && found.size() - 4 < size && s.cursor != s.boundary) return weight::none;
   if (syn_from >= 0 || s.strong > 0 || weigh_ports(direction) == weight::kafka_port)
     return strong ? weight::certain_request : weight::doubtful_request;
-  const auto size = load_be<std::uint32_t>(found.data());
   const RequestHead head = read_request_head(found.subspan(4), size);
   if (found.size() - 4 < size) return weigh_cut_request(direction, head, found.size());
   if (strong && !fits_some_response(found.subspan(8))) return weight::certain_request;
@@ -131,7 +144,7 @@ std::uint32_t Prelude::weigh_cut_request(int direction, const RequestHead& head,
   if (!at_boundary && !writes) return weight::none;
   const bool ports_disagree = weigh_ports(1 - direction) > 0 || (!named && higher_port == 1 - direction);
   if (ports_disagree || s.seeker.evidence() != Evidence::strong) return weight::cut_request;
-  if (!s.among_responses) s.among_responses = answer_chain(direction).headers > 0 && known_answer(direction);
+  if (!s.among_responses) s.among_responses = answer_chain(direction).headers > 0 && known_answer(direction, false);
   return s.among_responses ? weight::cut_request : weight::certain_request;
 }
 
@@ -179,15 +192,17 @@ Prelude::Start Prelude::starts_request(SideState& s, bool last) const {
   if (h.state == RequestHead::State::bad) return Start::no;
   if (!h.fixed_part) return final ? Start::no : Start::wait;
   const bool is_named = h.client_id_whole && !h.client_id.empty() && printable(h.client_id);
+  const Start by_header = is_typical(h) ? Start::yes : Start::doubtful;
   const Fit fits = fit_request(h, data, size);
   if (fits == Fit::bad && !textual(h.client_id)) return Start::no;
-  if (data.size() == size) return fits == Fit::exact || fits == Fit::surplus || is_named ? Start::yes : Start::no;
+  if (data.size() == size && fits == Fit::exact) return Start::yes;
+  if (data.size() == size) return fits == Fit::surplus || is_named ? by_header : Start::no;
   if (!final) {
     s.start_need = std::min<std::size_t>(4 + static_cast<std::size_t>(size), std::max<std::size_t>(2 * b.size(), 32));
     if (fits == Fit::bad && h.known) return is_named && size <= most_kept ? Start::wait : Start::no;
     return fits == Fit::so_far && is_named && data.size() >= sound_enough ? Start::yes : Start::wait;
   }
-  return fits == Fit::so_far || (!h.known && is_named) ? Start::yes : Start::no;
+  return fits == Fit::so_far || (!h.known && is_named) ? by_header : Start::no;
 }
 
 /// `header(bytes, chain)`: is this one? Gets `need` bytes, the size field first.
@@ -239,6 +254,7 @@ Prelude::Chain Prelude::answer_chain(int direction) const noexcept {
     if (!response_header(from) || (!place && c.headers > 0 && !plausible_neighbour(from, id))) return false;
     const std::int32_t before = id;
     id = load_be<std::int32_t>(from.data() + 4);
+    c.repeats = c.repeats || (c.headers > 0 && id == before);
     c.reserved = c.reserved || id >= sasl_ids;
     c.early = c.headers == 0 && id >= 0 && id < 256;
     c.near = c.headers == 0 ? (id >= 0 && id < first_ids) || id >= sasl_ids : c.near && follows_closely(before, id);
@@ -248,7 +264,7 @@ Prelude::Chain Prelude::answer_chain(int direction) const noexcept {
 
 /// Is a request's header where the sizes of damaged ones before it lead?
 bool Prelude::requests(int direction) const noexcept {
-  if (!side_[direction].from_syn) return false;
+  if (!side_[direction].from_syn || side_[direction].first_run == whole) return false;
   const Chain c = chain(direction, least_header, [](Bytes from, const Chain&) {
     const auto size = load_be<std::uint32_t>(from.data());
     const RequestHead h = read_request_head(from.subspan(4), size);
@@ -277,15 +293,71 @@ bool Prelude::answers(int direction) const noexcept {
   return c.headers + c.sizes >= 2 || c.to_the_end || c.reserved || (c.early && c.inside);
 }
 
-/// Is the first frame an answer whose bytes tell its kind; where less is known, one of any kind?
-bool Prelude::known_answer(int direction) const {
+/// Is the first frame a response of any kind, or with `needs_kind` one whose bytes show its kind?
+bool Prelude::known_answer(int direction, bool needs_kind) const {
   const Bytes b = side_[direction].front();
   if (b.size() < 8 || !response_header(b)) return false;
   const auto size = load_be<std::uint32_t>(b.data());
   if (size > b.size() - 4) return begins_fetch_response(b);
   const Bytes after_id = b.subspan(8, size - 4);
-  const bool needs_kind = side_[direction].from_syn && !to_kafka_port[1 - direction];
   return needs_kind ? guess_response(after_id) >= 0 : fits_some_response(after_id);
+}
+
+Prelude::Echo Prelude::echo(int client) const noexcept {
+  const Bytes request = beginning(client), response = side_[1 - client].front();
+  if (!side_[client].from_syn || !side_[1 - client].from_syn || request.size() < least_header || response.size() < 8)
+    return Echo::unknown;
+  return std::ranges::equal(request.subspan(8, 4), response.subspan(4, 4)) ? Echo::yes : Echo::no;
+}
+
+/// Whether a header without a well-formed body makes the connection Kafka. The server decides that if it responds.
+/// A broker mostly closes the connection instead, and then the port or the header must be typical of Kafka.
+bool Prelude::believes_header(int client, bool last) const noexcept {
+  const Bytes b = beginning(client);
+  if (b.size() < least_header) return last;
+  if (!to_kafka_port[client] && load_be<std::uint64_t>(b.data() + 4) == 0) return false;  // Zeros are everywhere.
+  if (const Echo reply = echo(client); reply != Echo::unknown) return reply == Echo::yes;
+  const RequestHead h = read_request_head(b.subspan(4), load_be<std::uint32_t>(b.data()));
+  const bool early_id = (h.correlation_id >= 0 && h.correlation_id < first_ids) || h.correlation_id >= sasl_ids;
+  if (to_kafka_port[client] && is_typical(h)) return true;
+  const bool no_response_follows = last || side_[1 - client].broken;
+  return no_response_follows && (to_kafka_port[client] || (early_id && (h.known || has_short_name(h))));
+}
+
+/// Whether the client has sent a request header with this correlation id and a client id, of whatever version.
+/// Id 0 does not count, because zeros are everywhere.
+bool Prelude::has_named_request(int client, std::int32_t id) const noexcept {
+  for (Bytes b = side_[client].bytes; id != 0 && b.size() > least_header; b = b.subspan(1)) {
+    if (load_be<std::int32_t>(b.data() + 8) != id) continue;
+    const auto size = load_be<std::uint32_t>(b.data());
+    const RequestHead h = read_request_head(b.subspan(4), size);
+    if (size <= largest_request && is_typical(h)) return true;
+  }
+  return false;
+}
+
+/// Whether these are a broker's responses, although no request was found. Many protocols begin their frames with a
+/// size and a small number. So those need matching requests, or bodies that are Kafka's, or a reason to lack both.
+bool Prelude::shows_broker(int direction) const {
+  constexpr int most_checked = 8, enough = 3;
+  const int client = 1 - direction;
+  const bool on_port = to_kafka_port[client];
+  if (echo(client) == Echo::no) return false;
+  if (!answers(direction) && !known_answer(direction, side_[direction].from_syn && !on_port)) return false;
+  if (known_answer(direction, true) || (echo(client) == Echo::yes && believes_header(client, true))) return true;
+  int checked = 0;
+  bool foreign = false;
+  for (Bytes b = side_[direction].front(); checked < most_checked && response_header(b); ++checked) {
+    if (has_named_request(client, load_be<std::int32_t>(b.data() + 4))) return true;
+    const auto size = load_be<std::uint32_t>(b.data());
+    if (size > b.size() - 4) break;
+    foreign = foreign || !fits_some_response(b.subspan(8, size - 4));
+    b = b.subspan(4 + std::size_t{size});
+  }
+  const bool client_seen = side_[client].bytes.size() >= least_header;
+  if (on_port) return !foreign || !client_seen;
+  if (foreign || client_seen) return !foreign && checked >= enough;
+  return checked > 0 || !answer_chain(direction).repeats;
 }
 
 Prelude::Decision Prelude::named(bool last) const noexcept {
@@ -304,7 +376,8 @@ Prelude::Decision Prelude::oriented(int client, bool last) {
   SideState &c = side_[client], &s = side_[1 - client];
   if (read_proxy(client, last)) return {};
   try_requests(c, last);
-  if (c.strong > 0 || c.weak > 1 || (last && c.weak > 0)) return kafka;
+  if (c.strong > 0) return kafka;
+  if ((c.weak > 1 || (last && c.weak > 0)) && echo(client) != Echo::no) return kafka;
   const Start start = starts_request(c, last);
   if (start == Start::yes) return kafka;
   if (const Bytes first = s.front(); s.from_syn && first.size() >= 4) {
@@ -312,10 +385,11 @@ Prelude::Decision Prelude::oriented(int client, bool last) {
     if (size <= first.size() - 4 && is_handshake_answer(first.subspan(4, size))) return kafka;
   }
   if (trust_port && (c.begun || last)) return kafka;
-  if ((last || start == Start::no) && malformed_request(client)) return kafka;
-  if (last && (requests(client) || answers(1 - client) || known_answer(1 - client))) return kafka;
+  const bool has_header = start == Start::doubtful || ((last || start == Start::no) && malformed_request(client)) ||
+                          (last && requests(client));
+  if ((has_header && believes_header(client, last)) || (last && shows_broker(1 - client))) return kafka;
   Decision d = named(last);
-  if (start == Start::wait) d = {};
+  if (start == Start::wait || (has_header && !last && echo(client) == Echo::unknown)) d = {};
   d.client = client;
   d.guessed = false;
   return d;
@@ -339,7 +413,7 @@ Prelude::Decision Prelude::unoriented(bool last) {
   const auto score = [this](int client) {
     const SideState& c = side_[client];
     return weight::certain_request * c.strong + c.weak_weight +
-           (answers(1 - client) || known_answer(1 - client) ? weight::responses : weight::none);
+           (shows_broker(1 - client) ? weight::responses : weight::none);
   };
   const std::uint32_t content[2] = {score(0), score(1)};
   if (content[0] + content[1] == 0 && !trust_port) return {};

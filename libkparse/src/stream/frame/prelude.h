@@ -73,7 +73,10 @@ class Prelude {
   [[nodiscard]] bool any_data() const noexcept { return side_[0].total + side_[1].total > 0; }
 
  private:
-  enum class Start : std::uint8_t { no, wait, yes };
+  /// `doubtful`: only a header speaks for Kafka, and the frames of other protocols can begin like that.
+  enum class Start : std::uint8_t { no, wait, doubtful, yes };
+  /// Whether the server's first frame has the correlation id of the client's first, as a broker's does.
+  enum class Echo : std::uint8_t { unknown, no, yes };
   static constexpr std::size_t whole = static_cast<std::size_t>(-1);
   struct SideState {
     [[nodiscard]] Bytes front() const noexcept { return Bytes(bytes).first(std::min(bytes.size(), first_run)); }
@@ -112,6 +115,7 @@ class Prelude {
     int headers = 0;
     int sizes = 0;            ///< more of them, of which only the size is there
     bool near = false;        ///< of answers: their ids are among the first, and close together
+    bool repeats = false;     ///< two neighbours have the same id
     bool reserved = false;    ///< one of them is of those that Java clients keep for SASL
     bool early = false;       ///< there is one, which is among the very first
     bool inside = false;      ///< the stream goes as far as the last frame, at least
@@ -123,7 +127,11 @@ class Prelude {
   [[nodiscard]] bool requests(int direction) const noexcept;
   [[nodiscard]] bool malformed_request(int direction) const noexcept;
   [[nodiscard]] bool answers(int direction) const noexcept;
-  [[nodiscard]] bool known_answer(int direction) const;
+  [[nodiscard]] bool known_answer(int direction, bool needs_kind) const;
+  [[nodiscard]] Echo echo(int client) const noexcept;
+  [[nodiscard]] bool believes_header(int client, bool last) const noexcept;
+  [[nodiscard]] bool has_named_request(int client, std::int32_t id) const noexcept;
+  [[nodiscard]] bool shows_broker(int direction) const;
   [[nodiscard]] Decision oriented(int client, bool last);
   [[nodiscard]] Decision unoriented(bool last);
   [[nodiscard]] Decision named(bool last) const noexcept;
