@@ -37,6 +37,11 @@ bool FileOutput::open(const std::string& path, bool in_place) {
   }
   const platform::FileStatus former = platform::status_of(path);
   is_new_ = former.kind == platform::FileKind::none;
+  // Such as a loop, or a link that the system does not let this user follow.
+  if (const int error = errno; is_new_ && error != ENOENT && platform::is_link(path)) {
+    errno = error;
+    return opened("cannot be created");
+  }
   is_regular_ = is_new_ || former.kind == platform::FileKind::regular;
   would_replace_ = is_regular_ && former.size > 0;
   // Both ways create a private file, since only later is it known whether it holds secrets.
@@ -46,8 +51,12 @@ bool FileOutput::open(const std::string& path, bool in_place) {
     return opened("cannot be opened for writing");
   }
   target_ = platform::real_path(path);
+  if (platform::is_link(target_)) {
+    errno = ENOENT;
+    return opened("cannot be created");
+  }
   fd_ = platform::create_temporary_file(platform::parent_of(target_), temporary_);
-  if (fd_ >= 0 && !is_new_) platform::copy_permissions(target_, fd_);
+  can_rename_ = fd_ < 0 || is_new_ || platform::copy_permissions(target_, fd_);
   return opened("cannot be created");
 }
 
@@ -113,8 +122,9 @@ bool FileOutput::commit() {
     if (!platform::flush_to_disk(fd_)) fail("cannot be written", errno);
     if (!platform::close(fd_) && state_ == State::open) fail("cannot be written", errno);
     fd_ = -1;
-    if (state_ == State::open && !platform::rename_file(temporary_, target_)) fail("cannot be put in place", errno);
-    if (state_ == State::open) temporary_.clear();
+    const auto put_in_place = can_rename_ ? platform::rename_file : platform::overwrite_file;
+    if (state_ == State::open && !put_in_place(temporary_, target_)) fail("cannot be put in place", errno);
+    if (state_ == State::open && can_rename_) temporary_.clear();
   }
   const bool good = state_ == State::open || state_ == State::pipe_closed;
   if (good) is_new_ = false;

@@ -79,6 +79,7 @@ class FileOutput final : public Output, public PendingResult {
   bool may_page_ = false;
   bool has_former_content_ = false;  ///< A file that is written in place keeps it until there is a result.
   bool stays_wanted_ = false;
+  bool can_rename_ = true;  ///< False if the temporary file cannot get the owner of the one that it replaces.
   bool is_inherited_ = false;  ///< `fd_` belongs to the caller.
   bool is_regular_ = false, is_new_ = false, would_replace_ = false, has_mode_ = false, has_text_ = false;
   State state_ = State::closed;

@@ -77,7 +77,22 @@ bool write(int descriptor, std::string_view bytes) noexcept;
 
 /// Gives a private file the permissions of any other new file in its folder.
 void use_default_permissions(int descriptor) noexcept;
-void copy_permissions(const std::string& from, int descriptor);
+/// On Unix, that includes the owner and the group. False if this user cannot give them away; the file then stays
+/// private.
+bool copy_permissions(const std::string& from, int descriptor);
+
+/// Gives an existing file the content of another. Unlike rename_file(), it keeps the owner, but is not one step.
+[[nodiscard]] inline bool overwrite_file(const std::string& from, const std::string& to) {
+  const File source(open_for_reading(from));
+  const File target(source ? open_for_writing(to, Writing::existing) : -1);
+  if (!target || !make_empty(target.get())) return false;
+  std::string block(std::size_t{1} << 16U, '\0');
+  for (;;) {
+    const std::int64_t size = read(source.get(), block.data(), block.size());
+    if (size <= 0) return size == 0 && flush_to_disk(target.get());
+    if (!write(target.get(), {block.data(), static_cast<std::size_t>(size)})) return false;
+  }
+}
 
 struct CloseStream {
   void operator()(std::FILE* file) const noexcept {

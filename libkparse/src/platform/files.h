@@ -47,7 +47,7 @@ struct FileStatus {
 
 /// Without "." and "..". Links are not followed.
 [[nodiscard]] std::string absolute_path(const std::string& path);
-/// Absolute, and without links. `path` itself if it does not exist.
+/// Absolute, and without links. If it does not exist: `path` itself, or on Unix the name that a dangling link leads to.
 [[nodiscard]] std::string real_path(const std::string& path);
 /// For a file that does not exist yet: a text that is the same for all names that would create it.
 [[nodiscard]] std::string identity_of_new_file(const std::string& path);

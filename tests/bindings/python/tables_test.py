@@ -4,6 +4,7 @@
 import base64
 import contextlib
 import json
+import os
 import re
 import unittest
 from datetime import UTC, datetime, timedelta
@@ -150,6 +151,18 @@ class Tables(PythonCase):
         rows = records.to_parquet(file, compression="snappy")
         self.assertEqual(pyarrow.parquet.read_table(file), pyarrow.table(records))
         self.assertEqual(duckdb.sql("select count(*) from records a, records b").fetchall(), [(rows * rows,)])
+
+    def test_files_keep_their_links_and_owners(self):
+        link, target, loop = self.folder / "latest", self.folder / "monday", self.folder / "loop"
+        link.symlink_to("monday")
+        loop.symlink_to("loop")
+        kparse.save(JAVA, link)
+        self.assertRaises(OSError, kparse.save, JAVA, loop)
+        self.assertTrue(link.is_symlink() and loop.is_symlink() and target.stat().st_size > 0)
+        if os.geteuid() == 0:
+            os.chown(target, 1234, 2345)
+            kparse.save(JAVA, link)
+            self.assertEqual((target.stat().st_uid, target.stat().st_gid), (1234, 2345))
 
     def test_files_follow_the_rule_of_the_command(self):
         tls, keys = SAMPLES / "../tls/tls13.pcap", SAMPLES / "../tls/tls13.keylog.txt"

@@ -3,6 +3,7 @@
 
 import contextlib
 import errno
+import itertools
 import json
 import os
 import re
@@ -80,6 +81,8 @@ CONFORM = [
 if UNDER_WINE:
     PROXY = CONFORM = []
 needs_signals = unittest.skipIf(UNDER_WINE, "Windows has console events instead, which windows_test.py sends")
+needs_root = unittest.skipIf(UNDER_WINE or os.geteuid() != 0, "only root can give a file to another user")
+OWNER, GROUP = 1234, 2345
 # They record through the same code as the proxy. Capturing needs privileges, so ../live has their other tests.
 INTERFACE = [
     Writer(f"{call} -i IN --write OUT", "--write")
@@ -210,6 +213,80 @@ class Results(KparseCase):
                 self.assertEqual(file.read_bytes(), new)
                 self.assert_mode(writer.file, mode)
                 self.assertNotIn("was kept", self.said)
+
+    def assert_written(self, writer, path):
+        self.expect(0, writer.words(self.inputs[writer.reads]))
+        self.assertNotIn(path.read_bytes(), (b"", EARLIER))
+
+    @unittest.skipIf(UNDER_WINE, "Wine hides links")
+    def test_links_stay_links(self):
+        for writer, exists in itertools.product(FROM_FILES, (False, True)):
+            with self.subTest(writer.call, exists=exists):
+                target, link = self.folder / "days/monday", self.folder / writer.file
+                shutil.rmtree(target.parent, ignore_errors=True)
+                target.parent.mkdir()
+                self.put_earlier(writer).rename(target)
+                if not exists:
+                    target.unlink()
+                (self.folder / "days/latest").symlink_to("monday")
+                link.symlink_to(os.path.relpath(self.folder / "days/latest", link.parent))
+                self.assert_written(writer, target)
+                self.assertTrue(link.is_symlink() and (self.folder / "days/latest").is_symlink())
+
+    @unittest.skipIf(UNDER_WINE, "Wine hides links")
+    def test_links_that_lead_nowhere(self):
+        for target in "out", "missing/file":
+            with self.subTest(target):
+                self.clear()
+                (self.folder / "out").symlink_to(target)
+                self.expect(3, ["report", CAPTURE, "-o", "out"])
+                self.assertEqual(os.readlink(self.folder / "out"), target)
+        (self.folder / "link").symlink_to("new")
+        self.expect(2, ["lint", CAPTURE, "-o", "link", "--write-baseline", "new"])
+        self.assertIn("name the same file", self.said)
+
+    @needs_root
+    def test_a_file_keeps_its_owner(self):
+        for writer in FROM_FILES:
+            with self.subTest(writer.call):
+                file = self.put_earlier(writer)
+                os.chown(file, OWNER, GROUP)
+                self.assert_written(writer, file)
+                self.assertEqual((file.stat().st_uid, file.stat().st_gid), (OWNER, GROUP))
+
+    @needs_root
+    def test_a_colleague_does_not_take_a_file_over(self):
+        self.folder.chmod(0o777)
+        shutil.copy(KPARSE, self.folder / "kparse")
+        shutil.copy(EMBEDDED, self.folder / "in")
+        for writer in Writer("report IN -o OUT"), Writer("decrypt IN --streams OUT", file="out/0-client.bin"):
+            with self.subTest(writer.call):
+                self.clear()
+                self.expect(0, writer.words("in"))
+                new = (self.folder / writer.file).read_bytes()
+                self.clear()
+                file = self.file(writer.file, EARLIER * 10_000)
+                file.parent.chmod(0o777)
+                os.chown(file, OWNER, GROUP)
+                file.chmod(0o660)
+                self.expect(0, writer.words("in"), executable="./kparse", user=OWNER + 1, group=GROUP)
+                self.assertEqual((file.stat().st_uid, file.read_bytes()), (OWNER, new))
+                self.assert_mode(writer.file, 0o660)
+
+    def test_a_refreshed_baseline_keeps_its_findings(self):
+        denied = {"request": "Heartbeat", "version": 3, "body": {"groupId": "g"}, "answer": {"errorCode": 30}}
+        other = {"request": "Metadata", "version": 0}
+        self.craft("two", {"connections": [{"clientId": "a", "steps": [denied]}, {"clientId": "b", "steps": [other]}]})
+        self.expect(0, ["lint", "two", "--write-baseline", "out"])
+        self.earlier = (self.folder / "out").read_bytes()
+        self.assertIn(b"GROUP_AUTHORIZATION_FAILED", self.earlier)
+        refresh = ["lint", "two", "--baseline", "out", "--write-baseline", "out"]
+        self.expect(0, refresh)
+        self.assertEqual((self.folder / "out").read_bytes(), self.earlier)
+        for selection in "--client c", "--topic absent", "--group h", "--from +1h", "--client b --api Heartbeat":
+            with self.subTest(selection):
+                self.expect(3, [*refresh, *selection.split()])
+                self.assert_kept(Writer(""), "selected nothing")
 
     def test_missing_input(self):
         calls = [(writer, "missing.file") for writer in FROM_FILES if writer.reads]

@@ -13,6 +13,14 @@
 #include "options/option_kinds.h"
 
 namespace kparse::cli {
+namespace {
+
+/// Each filter may match some request, and yet no request match all of them.
+bool selected_nothing(const RunStats& run) {
+  return !run.unmatched.empty() || (run.selected.filter.any() && run.judged_requests == 0U);
+}
+
+}  // namespace
 
 void LintRun::add_options(OptionTable& table) {
   rules_.add(table);
@@ -121,17 +129,19 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
   note_ending(context, summary.run);
   if (format == Format::text && (stream.printed() || live)) context.out.write("\n");
   known_.name_topics(summary.topic_names);
-  show(context, summary);
   const Findings& found = summary.shards.front().findings.value();
-  // A finding that was printed counts even if it has expired since.
-  const bool failed = fails(found) || (found.left_out > 0 && stream.worst(!allow_injected_) >= fail_on_.at_least);
-
+  // Before show() removes the findings that the earlier baseline has.
   if (baseline != nullptr) {
     std::vector<Finding> accepted = found.findings;
     accepted.insert(accepted.end(), found.undecided.begin(), found.undecided.end());
     baseline->write(findings::baseline_text(accepted));
     if (ended_by_output) context.files->mark_incomplete("the output was closed before the end of the input");
+    if (baseline->would_replace() && !live && selected_nothing(summary.run))
+      context.files->mark_incomplete("the filters selected nothing");
   }
+  show(context, summary);
+  // A finding that was printed counts even if it has expired since.
+  const bool failed = fails(found) || (found.left_out > 0 && stream.worst(!allow_injected_) >= fail_on_.at_least);
   if (!fail_on_.at_least) return status;
   const Check check{.failure = failed ? "a finding" : "",
                     .doubt = ended_by_output ? "the output was closed before the end of the input"

@@ -53,8 +53,8 @@ bool StreamFiles::commit() {
   if (close_error_ != 0) fail(folder_, close_error_);
   for (std::size_t i = 0; i < staged_.size() && !failed_; ++i) {
     const std::string from = stream_name(staging_, staged_[i]), to = stream_name(folder_, staged_[i]);
-    platform::copy_permissions(to, platform::File(platform::open_for_reading(from)).get());
-    if (!platform::rename_file(from, to)) fail(to, errno);
+    const bool can_rename = platform::copy_permissions(to, platform::File(platform::open_for_reading(from)).get());
+    if (!(can_rename ? platform::rename_file(from, to) : platform::overwrite_file(from, to))) fail(to, errno);
   }
   if (!failed_) made_folder_ = false;
   discard();

@@ -141,9 +141,14 @@ void use_default_permissions(int descriptor) noexcept {
   ::fchmod(descriptor, 0666 & ~mask);
 }
 
-void copy_permissions(const std::string& from, int descriptor) {
-  struct stat status {};
-  if (::stat(from.c_str(), &status) == 0) ::fchmod(descriptor, status.st_mode & 07777);
+bool copy_permissions(const std::string& from, int descriptor) {
+  struct stat former {};
+  struct stat own {};
+  if (::stat(from.c_str(), &former) != 0 || ::fstat(descriptor, &own) != 0) return true;
+  const bool same_owner = former.st_uid == own.st_uid && former.st_gid == own.st_gid;
+  if (!same_owner && ::fchown(descriptor, former.st_uid, former.st_gid) != 0) return false;
+  ::fchmod(descriptor, former.st_mode & 07777);
+  return true;
 }
 
 InputStream open_stream(const std::string& path) {

@@ -16,6 +16,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr int most_links = 40;
+
 FileStatus from_stat(const struct stat& status) noexcept {
   const FileKind kind = S_ISREG(status.st_mode)    ? FileKind::regular
                         : S_ISDIR(status.st_mode)  ? FileKind::folder
@@ -77,12 +79,16 @@ std::string absolute_path(const std::string& path) {
 std::string real_path(const std::string& path) {
   std::error_code error;
   const fs::path real = fs::canonical(path, error);
-  return error ? path : real.string();
+  if (!error) return real;
+  fs::path end = path;
+  for (int links = 0; links < most_links && is_link(end); ++links)
+    end = end.parent_path() / fs::read_symlink(end, error);
+  return end;
 }
 
 std::string identity_of_new_file(const std::string& path) {
   std::error_code error;
-  std::string identity = fs::weakly_canonical(fs::absolute(path, error), error);
+  std::string identity = fs::weakly_canonical(fs::absolute(real_path(path), error), error);
 #ifdef __APPLE__
   if (::pathconf(parent_of(identity).c_str(), _PC_CASE_SENSITIVE) == 0)
     for (char& c : identity) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
@@ -137,7 +143,6 @@ bool is_write_protected(const std::string& path) {
 }
 
 std::optional<int> named_descriptor(const std::string& name) {
-  constexpr int most_links = 40;
   std::error_code error;
   fs::path path = fs::absolute(name, error);
   for (int links = 0; !error && links < most_links; ++links) {

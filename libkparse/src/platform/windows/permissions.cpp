@@ -87,16 +87,17 @@ void use_default_permissions(int descriptor) noexcept {
                     nullptr, nullptr, owner_only_for(false).list, nullptr);
 }
 
-void copy_permissions(const std::string& from, int descriptor) {
+bool copy_permissions(const std::string& from, int descriptor) {
   const AccessList former(from);
   SECURITY_DESCRIPTOR_CONTROL control = 0;
   DWORD revision = 0;
-  if (former.list == nullptr || !GetSecurityDescriptorControl(former.descriptor, &control, &revision)) return;
+  if (former.list == nullptr || !GetSecurityDescriptorControl(former.descriptor, &control, &revision)) return true;
   if ((control & SE_DACL_AUTO_INHERITED) != 0)  // Windows keeps that flag only on request.
     SetSecurityDescriptorControl(former.descriptor, SE_DACL_AUTO_INHERIT_REQ, SE_DACL_AUTO_INHERIT_REQ);
   // Unlike SetSecurityInfo(), this adds nothing from the folder.
   if (const win32::Handle file = open_for_permissions(descriptor))
     SetKernelObjectSecurity(file.get(), DACL_SECURITY_INFORMATION, former.descriptor);
+  return true;
 }
 
 bool is_private(const std::string& path) {

@@ -60,11 +60,26 @@ def kept_error(path: Path) -> Exception:
     return exception(Status.UNREADABLE_INPUT, message)
 
 
+def _put_in_place(temporary: str, target: str) -> None:
+    """The earlier file's owner, group and mode stay. If this user cannot give a file away, the content is copied."""
+    with suppress(FileNotFoundError):
+        former, own = os.stat(target), os.stat(temporary)
+        if (former.st_uid, former.st_gid) != (own.st_uid, own.st_gid):
+            try:
+                os.chown(temporary, former.st_uid, former.st_gid, follow_symlinks=False)
+            except OSError:
+                shutil.copyfile(temporary, target)
+                return
+    with suppress(OSError):  # There is no earlier file, or the file system has no modes.
+        shutil.copymode(target, temporary)
+    os.replace(temporary, target)
+
+
 @contextmanager
 def replaced(path: Path, captures: list[bytes], options: list[bytes], table: str = "") -> Iterator[BinaryIO]:
     """A file that passes check_output(), and takes the name `path` when the block ends without an exception.
 
-    It has the mode of the file that it replaces. A new one that may hold secrets has mode 0600.
+    It has the owner and mode of the file that it replaces. A new one that may hold secrets has mode 0600.
     """
     check_output(path, captures, options, table)
     descriptor = _named_descriptor(path)
@@ -72,6 +87,8 @@ def replaced(path: Path, captures: list[bytes], options: list[bytes], table: str
         with open(path if descriptor is None else os.dup(descriptor), "wb") as file:
             yield file
         return
+    with suppress(FileNotFoundError):
+        os.stat(local(path))  # Raises for a loop, or a link that the system does not let this user follow.
     target = os.path.realpath(local(path))
     temporary = os.path.join(os.path.dirname(target), f".kparse-{uuid.uuid4().hex}")
     mode = 0o600 if may_hold_secrets(options) or os.path.exists(target) else 0o666
@@ -82,9 +99,7 @@ def replaced(path: Path, captures: list[bytes], options: list[bytes], table: str
     try:
         with file:
             yield file
-        with suppress(OSError):  # There is no earlier file, or the file system has no modes.
-            shutil.copymode(target, temporary)
-        os.replace(temporary, target)
+        _put_in_place(temporary, target)
     finally:
         with suppress(FileNotFoundError):
             os.unlink(temporary)
