@@ -19,6 +19,9 @@ agreement_test(long_way long_way.py)
 agreement_test(same_output same_output.py)
 agreement_test(same_with_threads same_with_threads.py ${PROJECT_SOURCE_DIR}/samples)
 
+# Rules against detectors.
+agreement_test(shared_facts shared_facts.py)
+
 # Parts against the whole.
 agreement_test(merge merge.py ${sample_captures})
 add_test(NAME agreement_parts COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/parts_test.py)

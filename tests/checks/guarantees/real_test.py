@@ -96,9 +96,10 @@ def check(name, path, options, limits):
 def check_report(name, path, options, lint):
     report = run.json("report", "--details", "--threads", 1, path, *options)
     # The same cause stands for a consumer that skipped records, which breaks no guarantee.
-    lost = [i["summary"] for i in report["incidents"] if i["cause"] == "records-lost" and "its log" in i["summary"]]
-    # The incident has only offsets, and so needs two lower ones. The loss of a single batch is only a finding.
+    lost = [i for i in report["incidents"] if i["cause"] == "records-lost" and i["culprit"]["partition"] is not None]
     run.expect(f"{name}: lint confirms the incident", not lost or bool(lint.of(LOSS)), lost)
+    proven = any(finding["severity"] == "error" for finding in lint.of(LOSS))
+    run.equal(f"{name}: a proven loss is an incident", bool(lost), proven)
     run.equal(
         f"{name}: the report has the loss", any(f["rule"] == LOSS for f in report["findings"]), bool(lint.of(LOSS))
     )

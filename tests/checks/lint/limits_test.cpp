@@ -121,11 +121,11 @@ TEST(LintLimits, TablesOfConnections) {
 std::string produced(int topics) {
   Told t("KP-HOT-PARTITION");
   const ConversationInfo c = t.connection("10.0.0.1:5000");
-  const std::uint8_t byte = 0;
+  const Batch batch{};
   for (int i = 0; i < topics; ++i) {
     const std::string name = "t" + std::to_string(i);
     t.request(c, 0, [&] {
-      t.linter.on_records({.via = Via::produce, .topic = {.name = name}, .partition = 0, .records = {&byte, 1}});
+      t.linter.on_batch({Via::produce, {.name = name}, 0, batch, 0, Sequence::none, -1});
     });
   }
   t.close(c);

@@ -174,6 +174,21 @@ TEST(ClusterLeaders, OlderEpochsDontCount) {
   EXPECT_EQ(c.leader(t, 0)->node, 3);
 }
 
+TEST(ClusterLeaders, ARecreatedTopicHasItsNewLeader) {
+  Cluster c;
+  const TopicRef named{.name = "t", .id = nullptr};
+  c.learn_leader(named, 0, {.node = 1, .epoch = 7});
+  c.learn_leader(named, 0, {.node = 2, .epoch = 0});
+  EXPECT_EQ(c.leader(named, 0)->node, 2);
+
+  const std::uint8_t old_id[16] = {1}, new_id[16] = {2};
+  c.learn_leader({.name = "t", .id = old_id}, 0, {.node = 3, .epoch = 7});
+  c.learn_leader({.name = "t", .id = old_id}, 0, {.node = 4, .epoch = 0});
+  EXPECT_EQ(c.leader(named, 0)->node, 3);
+  c.learn_leader({.name = "t", .id = new_id}, 0, {.node = 5, .epoch = 1});
+  EXPECT_EQ(c.leader(named, 0)->node, 5);
+}
+
 TEST(ClusterLeaders, ATableLimitIsCounted) {
   Cluster c(2);
   const std::uint8_t id[16] = {7};

@@ -61,6 +61,7 @@ class Facts {
   [[nodiscard]] const std::vector<std::string_view>& clusters() const noexcept { return clusters_.views(); }
   /// From now on, there are only the episodes of this one of clusters(). Earlier rows become invalid.
   void select(std::string_view cluster);
+  [[nodiscard]] bool in_cluster(const Subject& subject) const { return clusters_.is_in(selected_, subject); }
   /// The report's label for a group of the selected cluster, such as "billing (cluster 2)". Its rows have the name.
   [[nodiscard]] std::string label_of_group(const std::string& name) const;
 

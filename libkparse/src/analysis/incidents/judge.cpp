@@ -108,7 +108,7 @@ void add_lag(Facts& facts, Candidate& c) {
 
 /// A selection by `kparse extract` shows neither the network, nor what was absent, nor whether a client recovered.
 void keep_what_responses_prove(Facts& facts, std::vector<Candidate>& all) {
-  constexpr Faults proven = Fault::throttled | Fault::failed_logins | Fault::too_few_replicas;
+  constexpr Faults proven = Fault::throttled | Fault::failed_logins | Fault::too_few_replicas | Fault::truncated_log;
   std::erase_if(all, [&](const Candidate& c) { return !proven.has(c.fault); });
   for (Candidate& c : all)
     c.leave_open("The capture is a selection by kparse extract, which may hide a deeper cause or the recovery.");

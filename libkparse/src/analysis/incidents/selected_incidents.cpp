@@ -59,14 +59,36 @@ void keep_causes(const std::vector<Incident>& list, std::vector<Concerns>& conce
   }
 }
 
-/// The verdict names an application for what all the traffic shows, which its selected messages alone may lack.
-void add_judged_waits(const std::vector<Application>& judged, std::vector<Application>& selected) {
-  std::map<std::tuple<Application::Kind, std::string_view, std::string_view>, const Application*> waiting;
-  for (const Application& row : judged)
-    if (row.waits_long) waiting.try_emplace({row.kind, row.name, row.cluster_id}, &row);
-  for (Application& row : selected)
-    if (const auto same = waiting.find({row.kind, row.name, row.cluster_id}); same != waiting.end() && !row.waits_long)
-      row.wait_detail = same->second->wait_detail;
+/// Calls f(selected row, judged row) for rows with the same key. The selected messages may not show their cluster.
+template <class Row>
+void each_pair(std::vector<Row>& selected, const std::vector<Row>& judged, const auto& key_of, const auto& f) {
+  std::multimap<decltype(key_of(judged.front())), const Row*> by_key;
+  for (const Row& row : judged) by_key.emplace(key_of(row), &row);
+  for (Row& row : selected) {
+    const auto [first, last] = by_key.equal_range(key_of(row));
+    const auto same = std::find_if(first, last, [&](const auto& entry) {
+      return row.cluster_id.empty() ? std::next(first) == last : row.cluster_id == entry.second->cluster_id;
+    });
+    if (same != last) f(row, *same->second);
+  }
+}
+
+/// Adds what the selected messages alone lack: the waits for which the verdict names an application, and the backlogs
+/// of groups, since the ends of their partitions are in messages that name no group.
+void add_judged_figures(const Verdict& all, bool has_all_topics, Verdict& selected) {
+  if (all.applications && selected.applications) {
+    const auto key_of = [](const Application& row) { return std::pair(row.kind, row.name); };
+    each_pair(*selected.applications, *all.applications, key_of, [&](Application& row, const Application& judged) {
+      if (judged.waits_long && !row.waits_long) row.wait_detail = judged.wait_detail;
+      if (has_all_topics && row.kind == Application::Kind::group) row.owed = judged.owed;
+    });
+  }
+  if (all.readers && selected.readers && has_all_topics) {
+    const auto key_of = [](const ReaderState& row) { return row.who.group; };
+    each_pair(*selected.readers, *all.readers, key_of, [](ReaderState& row, const ReaderState& judged) {
+      if (!row.who.group.empty()) row = judged;
+    });
+  }
 }
 
 /// By Finding::order.
@@ -115,7 +137,7 @@ void select_incidents(const Summary& summary, Verdict all, const std::vector<std
                   [&](const Application& row) { return concern.of(of_application(row)) != Concerns::yes; });
   if (all.readers)
     std::erase_if(*all.readers, [&](const ReaderState& row) { return concern.of(of_reader(row)) != Concerns::yes; });
-  if (all.applications && verdict.applications) add_judged_waits(*all.applications, *verdict.applications);
+  add_judged_figures(all, summary.run.selected.filter.topics.empty(), verdict);
   verdict.judged_applications = std::move(all.applications);
   verdict.judged_readers = std::move(all.readers);
   verdict.limits = std::move(all.limits);

@@ -13,15 +13,17 @@ namespace kparse::model {
 /// works on saved series.
 class LogEnd {
  public:
-  /// It takes two responses with lower offsets, to requests that were sent after the old end was seen.
+  /// It takes two responses with lower offsets, to requests that were sent after the old end was seen. After an
+  /// election, one is enough if its batch reaches that end again, since no second one can follow.
   struct Truncation {
     SeenOffset from, to;
     bool one_cluster;  ///< Otherwise these may be two logs of one name.
   };
 
   /// `before` and `after` are the ends around the current request. They are equal for a high watermark.
+  /// `elected_ns` is when the partition last got a new leader epoch.
   std::optional<Truncation> follow(const Origin& origin, const Exchange& request, std::int64_t before,
-                                   std::int64_t after);
+                                   std::int64_t after, std::int64_t elected_ns = INT64_MIN);
   [[nodiscard]] const SeenOffset& highest() const noexcept { return highest_; }
 
  private:

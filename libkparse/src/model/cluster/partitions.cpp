@@ -5,6 +5,7 @@
 
 #include "kparse/saturate.h"
 #include "model/error_code.h"
+#include "stream/session/cluster_state.h"
 
 namespace kparse::model {
 
@@ -65,6 +66,8 @@ void Partitions::join(const TopicsJoined& topics) {
     if (kept.leader < 0 || merged->leader_epoch > kept.leader_epoch) {
       kept.leader = merged->leader;
       kept.leader_epoch = merged->leader_epoch;
+      kept.epoch_server = merged->epoch_server;
+      kept.epoch_ns = merged->epoch_ns;
     }
     emit(PartitionsJoined{kept, *merged});
   }
@@ -163,8 +166,12 @@ void Partitions::on_batch(const BatchSeen& seen) {
     in_flight_.edit(*sent).batches_seen = true;
     in_flight_.edit(*sent).undercounted = seen.batch.magic < 2 && seen.batch.codec != Codec::none;
   }
-  if (sent != nullptr) add_batch(*sent, records, may_be_resent);
-  emit(BatchSent{traffic_.origin(), *request, *partition, seen.batch, records, seen.sequence, sent});
+  const BatchSent batch{traffic_.origin(), *request, *partition, seen.batch, records, seen.sequence, sent};
+  if (sent != nullptr) {
+    add_batch(*sent, records, may_be_resent);
+    in_flight_.edit(*sent).bytes += batch.bytes();
+  }
+  emit(batch);
 }
 
 void Partitions::on_produce_answered(const ProduceAnswered& answer) {
@@ -200,15 +207,27 @@ void Partitions::on_offset_listed(const OffsetListed& listed) {
   if (Partition* const partition = get(listed.topic, listed.partition)) set_high_watermark(*partition, listed.offset);
 }
 
+// A lower epoch is usually from a broker that is behind. But no broker forgets an epoch that it has named itself.
+bool Partitions::shows_new_topic(const Partition& partition, const LeaderTold& leader) const noexcept {
+  const bool same_id = leader.topic.id != nullptr && partition.topic->id_ns <= partition.epoch_ns;
+  const bool asked_later = traffic_.exchange != nullptr && traffic_.exchange->first.time_ns > partition.epoch_ns;
+  if (same_id || !asked_later) return false;
+  const Server* const server = traffic_.connection->to;
+  return begins_anew(leader.leader_epoch, partition.leader_epoch) ||
+         (server != nullptr && partition.epoch_server == server);
+}
+
 void Partitions::on_leader(const LeaderTold& leader) {
   Partition* const partition = get(leader.topic, leader.partition);
   if (partition == nullptr) return;
-  const bool current =
-      leader.leader >= 0 && (leader.leader_epoch < 0 || leader.leader_epoch >= partition->leader_epoch);
-  const bool moved = current && partition->leader >= 0 && partition->leader != leader.leader;
-  if (current) {
-    partition->leader = leader.leader;
-    partition->leader_epoch = std::max(partition->leader_epoch, leader.leader_epoch);
+  const bool lower = leader.leader_epoch >= 0 && leader.leader_epoch < partition->leader_epoch;
+  const bool current = leader.leader >= 0 && (!lower || shows_new_topic(*partition, leader));
+  const bool moved = current && !lower && partition->leader >= 0 && partition->leader != leader.leader;
+  if (current) partition->leader = leader.leader;
+  if (current && leader.leader_epoch >= 0 && leader.leader_epoch != partition->leader_epoch) {
+    partition->leader_epoch = leader.leader_epoch;
+    partition->epoch_server = traffic_.connection != nullptr ? traffic_.connection->to : nullptr;
+    partition->epoch_ns = traffic_.now.time_ns;
   }
   emit(LeaderSeen{traffic_.origin(), *partition, leader.leader, leader.leader_epoch, leader.error, leader.source,
                   moved});

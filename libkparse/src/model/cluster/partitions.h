@@ -5,6 +5,7 @@
 #include <map>
 #include <vector>
 
+#include "kparse/record_format.h"
 #include "model/cluster/topics.h"
 
 namespace kparse::model {
@@ -22,6 +23,8 @@ struct Partition : Entity {
   Ref<Topic> topic;  ///< It changes when topics are joined.
   std::int32_t number = -1;
   std::int32_t leader = -1, leader_epoch = -1;  ///< The newest leader that was seen. -1 if unknown.
+  Ref<Server> epoch_server;                     ///< The first one that named that epoch,
+  std::int64_t epoch_ns = 0;                    ///< and when.
   SeenOffset high_watermark;
   Ref<Server> watermark_server;
   SeenOffset end;  ///< The high watermark, or the end of an acknowledged write if that is higher.
@@ -43,6 +46,7 @@ struct Write : Entity {
   std::int64_t records = 0;
   std::int64_t timestamp = -1;  ///< Of its first record. A retry keeps it, and so does the first part of a split.
   std::uint32_t crc = 0;
+  std::uint32_t bytes = 0;     ///< Of its batches.
   bool may_be_resent = false;  ///< The broker may know it, and then responds with its old offset.
   bool batches_seen = false;   ///< False in saved series. See Partitions::add_batch().
   bool undercounted = false;   ///< See BatchSent::records.
@@ -63,6 +67,10 @@ struct BatchSent : Origin {
   std::int64_t records;  ///< At least 1. Before format 2, a compressed message counts as one.
   Sequence sequence;
   const Write* write;  ///< See Partitions::write().
+
+  [[nodiscard]] std::uint32_t bytes() const noexcept {
+    return static_cast<std::uint32_t>(detail::log_overhead + static_cast<std::size_t>(batch.batch_length));
+  }
 };
 
 /// A partition in a Produce response.
@@ -152,6 +160,7 @@ class Partitions final : public Part,
   std::int64_t set_high_watermark(Partition& partition, std::int64_t offset);
   void set_end(Partition& partition, std::int64_t offset);
   [[nodiscard]] bool is_newer_than(const SeenOffset& known) const noexcept;
+  [[nodiscard]] bool shows_new_topic(const Partition& partition, const LeaderTold& leader) const noexcept;
 
   const Connections& traffic_;
   Topics& topics_;

@@ -101,7 +101,7 @@ Sequences::Stream* Sequences::stream_of(const Producer& producer, const BatchSen
 }
 
 void Sequences::on_sent(const BatchSent& sent) {
-  if (!sent.exchange.answer_expected) emit(Stored{sent, sent.partition, sent.records, false});
+  if (!sent.exchange.answer_expected) emit(Stored{sent, sent.partition, sent.records, sent.bytes(), false});
   const Producer* const producer = sent.batch.magic == 2 ? producers_.of(sent) : nullptr;
   if (producer == nullptr) return;
   InFlight flight{.producer = producer,
@@ -208,7 +208,7 @@ void Sequences::on_appended(const Appended& appended) {
   if (appended.write == nullptr) return;
   settle(appended);
   if (appended.error == 0 && appended.write->batches_seen && !acknowledged_before_)
-    emit(Stored{appended, appended.partition, appended.records, true});
+    emit(Stored{appended, appended.partition, appended.records, appended.write->bytes, true});
 }
 
 void Sequences::settle(const Appended& appended) {

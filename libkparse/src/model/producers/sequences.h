@@ -31,6 +31,7 @@ struct Stored : Origin {
   using Source = Sequences;
   const Partition& partition;
   std::int64_t records;
+  std::uint32_t bytes;  ///< Of their batches. Saved series lack it.
   bool acknowledged;
 };
 

@@ -92,9 +92,12 @@ void Cluster::learn_leader(const TopicRef& topic, std::int32_t partition, const 
   if (!state_->keeps_leaders) return;
   try {
     const std::size_t most = std::min(limit_, state_->leader_limit);
+    // The name of a recreated topic means the newest id.
+    const bool new_id = topic.id && state_->by_id_.find(topic, partition) == nullptr;
     if (topic.id && !state_->by_id_.learn(topic, partition, told, most)) ++left_out_;
     const TopicRef named{.name = topic.name, .id = nullptr};
-    if (!topic.name.empty() && !state_->by_name_.learn(named, partition, told, most)) ++left_out_;
+    const Leader* const of_id = topic.id ? state_->by_id_.find(topic, partition) : nullptr;
+    if (!topic.name.empty() && !state_->by_name_.learn(named, partition, of_id ? *of_id : told, most, new_id)) ++left_out_;
   } catch (const std::bad_alloc&) {
     no_memory_ = true;
   }

@@ -32,13 +32,15 @@ const Cluster::Leader* Leaders::find(const TopicRef& topic, std::int32_t partiti
   return p == t->second.end() ? nullptr : &p->second;
 }
 
-bool Leaders::learn(const TopicRef& topic, std::int32_t partition, const Cluster::Leader& told, std::size_t most) {
+bool Leaders::learn(const TopicRef& topic, std::int32_t partition, const Cluster::Leader& told, std::size_t most,
+                    bool is_newest) {
   const bool again = last_ != topics_.end() && (topic.id ? last_->first.has_id && same_id(last_->first.id.data(), topic.id)
                                                          : !last_->first.has_id && same_text(last_->first.name, topic.name));
   if (!again) last_ = topics_.find(topic);
   if (last_ != topics_.end()) {
     if (const auto p = last_->second.find(partition); p != last_->second.end()) {
-      if (told.epoch < 0 || told.epoch >= p->second.epoch) p->second = told;
+      const bool recreated = !topic.id && begins_anew(told.epoch, p->second.epoch);
+      if (is_newest || recreated || told.epoch < 0 || told.epoch >= p->second.epoch) p->second = told;
       return true;
     }
   }

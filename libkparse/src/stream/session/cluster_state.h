@@ -58,6 +58,12 @@ class FetchSessions {
   std::int64_t now_ns_ = 0;
 };
 
+/// Whether leader epochs alone show that a topic was created again. A broker that is behind may miss the first
+/// election, so epoch 0 after epoch 1 shows nothing.
+[[nodiscard]] constexpr bool begins_anew(std::int32_t epoch, std::int32_t known_epoch) noexcept {
+  return epoch == 0 && known_epoch > 1;
+}
+
 /// Leaders by topic and partition. A topic that comes with many partitions is looked for once.
 class Leaders {
  public:
@@ -65,8 +71,8 @@ class Leaders {
 
   /// nullptr: not known.
   [[nodiscard]] const Cluster::Leader* find(const TopicRef&, std::int32_t partition) const noexcept;
-  /// False: there are `most` already. Throws std::bad_alloc without memory.
-  bool learn(const TopicRef&, std::int32_t partition, const Cluster::Leader&, std::size_t most);
+  /// With `is_newest`, it replaces a higher epoch. False: there are `most` already. Throws std::bad_alloc without memory.
+  bool learn(const TopicRef&, std::int32_t partition, const Cluster::Leader&, std::size_t most, bool is_newest = false);
 
  private:
   using OfTopic = std::map<std::int32_t, Cluster::Leader>;

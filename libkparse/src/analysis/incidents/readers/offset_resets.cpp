@@ -38,8 +38,9 @@ class Watcher final : public Tracker, public Observer {
   void on_offset_fetched(const OffsetFetched& fetched) override {
     const model::Partition* const partition =
         fetched.error == 0 ? partitions_.of(fetched.topic, fetched.partition) : nullptr;
-    if (partition != nullptr)
-      looked_up_.push_back({std::hash<std::string_view>()(fetched.group), partition, fetched.offset >= 0});
+    if (partition == nullptr) return;
+    looked_up_.push_back({std::hash<std::string_view>()(fetched.group), partition, fetched.offset >= 0});
+    set_committed(seen_.connection->from, *partition, fetched.offset);
   }
 
   // Partitions are added at the end, so a group that has read the topic lacks offsets for the highest ones.
@@ -80,9 +81,20 @@ class Watcher final : public Tracker, public Observer {
       add(r, partition, Jumps::late_start, {start, r.position});
   }
 
+  void set_committed(const Client* client, const model::Partition& partition, std::int64_t offset) {
+    if (client == nullptr) return;
+    if (offset == 0) {
+      (void)committed_zero_.get(partition, client->number);
+    } else if (!committed_zero_.empty()) {
+      committed_zero_.erase(partition, client->number);
+    }
+  }
+
   void on_reset(const model::PositionReset& r) {
-    // A reset from offset 0 loses nothing: some clients find the start of a log that way.
-    if (r.from > 0)
+    // Some clients find the start of a log by fetching offset 0, which loses nothing unless their group was there.
+    const bool committed =
+        r.client != nullptr && committed_zero_.find(*r.reader.partition, r.client->number) != nullptr;
+    if (r.from > 0 || (r.from == 0 && committed))
       add(r, *r.reader.partition, r.to > r.from ? Jumps::reset_forward : Jumps::reset_back, {r.from, r.to});
   }
 
@@ -92,6 +104,7 @@ class Watcher final : public Tracker, public Observer {
 
   void on_committed(const model::Committed& c) {
     const std::int64_t to = c.commit.offset;
+    if (c.commit.answered && c.commit.error == 0) set_committed(c.consumer, *c.progress.partition, to);
     if (c.commit.answered && c.commit.error == 0 && !c.commit.transactional && to >= 0 &&
         saturated_difference(c.previous, to) >= least_jump)
       add(c, *c.progress.partition, Jumps::rewind, {c.previous, to});
@@ -116,6 +129,7 @@ class Watcher final : public Tracker, public Observer {
   model::Partitions& partitions_ = model_.part<model::Partitions>();
   std::vector<Lookup> looked_up_;  ///< In the current response.
   model::PartitionMap<bool> new_partitions_{model_, "partitions without a committed offset"};
+  model::PartitionMap<bool> committed_zero_{model_, "partitions whose committed offset is 0"};
 };
 
 Candidate describe(Facts& facts, const RowList<Jumps>& rows) {

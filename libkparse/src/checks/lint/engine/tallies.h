@@ -40,6 +40,7 @@ class Usages final : public model::Part, public model::Channels<UsagesJoined, Us
 
   // "The client" is that of the current connection. All return null beyond a limit.
   const Usage* of_client();
+  const Usage* of_topic(const TopicRef& topic);
   const Usage* of_pair(const TopicRef& topic) { return pair_with(of_topic(topic)); }
   /// For the current records field, which is looked up once for all rules.
   const Usage* of_topic(const RecordsSeen& field) { return topic_ ? *topic_ : topic_.emplace(of_topic(field.topic)); }
@@ -61,7 +62,6 @@ class Usages final : public model::Part, public model::Channels<UsagesJoined, Us
     std::map<std::uint64_t, Usage*> by_client;
   };
 
-  const Usage* of_topic(const TopicRef& topic);
   const Usage* pair_with(const Usage* topic);
   Usage* touch(Usage*& usage, const model::Client* client, const model::Topic* topic);
   void join(const model::TopicsJoined& topics);
@@ -95,6 +95,7 @@ class Tallies {
   // As in Usages.
   T* of_client() { return get(usages_.of_client()); }
   T* of_topic(const RecordsSeen& field) { return get(usages_.of_topic(field)); }
+  T* of_topic(const TopicRef& topic) { return get(usages_.of_topic(topic)); }
   T* of_pair(const RecordsSeen& field) { return get(usages_.of_pair(field)); }
   T* of_pair(const TopicRef& topic) { return get(usages_.of_pair(topic)); }
 

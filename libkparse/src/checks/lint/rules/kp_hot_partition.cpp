@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "checks/lint/records/batch_rule.h"
-#include "model/cluster/partitions.h"
+#include "model/producers/sequences.h"
 
 namespace kparse::lint::kp_hot_partition {
 namespace {
@@ -16,21 +16,10 @@ constexpr RuleOption options[] = {
 
 class HotPartition final : public BatchRule {
  public:
-  using BatchRule::BatchRule;
-
-  Hooks skips(Routine r) const noexcept override { return all_if(r == Routine::fetch); }
-
-  void on_records(const RecordsSeen& r) override {
-    if (!produced(r) || r.records.empty() || r.partition < 0) return;
-    auto* const t = topics_.of_topic(r);
-    if (!t) return;
-    const auto known = t->bytes.find(r.partition);
-    if (known != t->bytes.end()) {
-      known->second += r.records.size();
-    } else if (partitions_.of(r.topic, r.partition)) {  // The model's limit also bounds this table.
-      t->bytes[r.partition] = r.records.size();
-    }
+  HotPartition(Desk& desk, const RuleInfo& info, const double* values) : BatchRule(desk, info, values) {
+    model().listen<&HotPartition::on_stored>(this);
   }
+
   void on_finish(const Stamp&) override {
     topics_.each([&](const Usage& n, const Topic& it) {
       std::vector<std::uint64_t> sizes;
@@ -62,7 +51,13 @@ class HotPartition final : public BatchRule {
       for (const auto& [partition, more] : other.bytes) bytes[partition] += more;
     }
   };
-  model::Partitions& partitions_ = model().part<model::Partitions>();
+
+  // The model's limit on partitions also bounds this table.
+  void on_stored(const model::Stored& stored) {
+    if (auto* const topic = topics_.of_topic(stored.partition.topic->ref()))
+      topic->bytes[stored.partition.number] += stored.bytes;
+  }
+
   Tallies<Topic> topics_{*this};
 };
 
@@ -72,7 +67,7 @@ KPARSE_RULE(HotPartition, Needs::traffic, .id = "KP-HOT-PARTITION", .severity = 
             .scope = RuleScope::topic,
             .condition =
                 "At least 3 partitions of a topic are produced to, and one receives more than hot-min-bytes and more "
-                "than hot-factor times the median.",
+                "than hot-factor times the median. A batch counts once, when it is acknowledged or sent with acks=0.",
             .why = "One broker and one consumer carry most of the load.",
             .fix = "Choose keys that spread evenly across the partitions.",
             .example = "orders-0 receives 6.5 times as many bytes as the median partition.",
