@@ -6,7 +6,7 @@
 set(quick conformance_.* cli_overview cli_search cli_typed_headers lint_command report_wording docs_references
           sample_readme_example sample_report_pcap wireshark_loads wireshark_header_fields wireshark_record_links
           wireshark_secrets lua_is_current build_jobs demo_screen agreement_lua_real agreement_record_calls_golden
-          agreement_capture_methods macos_scripts sample_facts .*_needs_linux)
+          agreement_capture_methods macos_scripts sample_facts transactions_histories .*_needs_linux)
 set(not_quick conformance_plugin_cases conformance_released_python_tables)
 foreach(target kparse_command kparse_plugin sample_readme_example sample_report_pcap)
   if(TARGET ${target})
@@ -19,7 +19,7 @@ set(slow agreement_lua_mangled agreement_plugin_odd wireshark_order_of_visits
          craft_round_trip diff_real_captures extract_real extract_whole_real hostile_limits hostile_many_ids
          incidents_browser incidents_bursty_groups incidents_real_captures
          interop_kafka_clients lint_real_advice lint_real_brokers networks_copies
-         pipeline_extracts_outages pipeline_extracts_real stand_ins transactions_all_real_captures
+         pipeline_extracts_outages pipeline_extracts_real stand_ins transactions_all_real_captures transactions_many_histories
          wireshark_big_batches wireshark_comparison_can_fail wireshark_damaged_copies
          wireshark_expert_list wireshark_finding wireshark_lint wireshark_lua_each_field wireshark_odd_captures wireshark_one_pass_of_real_captures)
 

@@ -49,7 +49,7 @@ ChangeRecorder::ChangeRecorder(model::Model& model, std::uint64_t max_bytes, std
                &Self::on_group_request, &Self::on_group_response, &Self::on_described, &Self::on_sent, &Self::on_stored,
                &Self::on_appended, &Self::on_fetched, &Self::on_end_moved, &Self::on_committed, &Self::on_settled,
                &Self::on_doubted, &Self::on_missed, &Self::on_txn_writing, &Self::on_txn_request,
-               &Self::on_txn_response>(this);
+               &Self::on_txn_response, &Self::on_txn_ended>(this);
   model.events().add(*this);
 }
 
@@ -262,9 +262,10 @@ void ChangeRecorder::on_doubted(const model::OffsetDoubted& doubted) {
 
 void ChangeRecorder::on_settled(const model::OffsetSettled& settled) {
   OfProgress& known = progress_[settled.progress];
-  if (const TxnCall* const call = settled.ending) {
+  if (const model::TxnEnded* const ended = settled.ending) {
     // The capture may lack the transaction's coordinator.
-    if (call->kind == TxnCall::Kind::write_markers) add_finished(known.settled, *call, call->producer_id);
+    if (ended->evidence != model::TxnEnded::Evidence::end_txn)
+      add_finished(known.settled, ended->producer.id, ended->committed, traffic_.at.time_ns);
     return;
   }
   const std::int64_t offset = settled.progress.committed.offset;
@@ -282,11 +283,11 @@ void ChangeRecorder::add_with_first(Series& series, const Point& point) {
   series_.add(series, point);
 }
 
-void ChangeRecorder::add_finished(Series& series, const TxnCall& call, std::int64_t producer_id) {
+void ChangeRecorder::add_finished(Series& series, std::int64_t producer_id, bool committed, std::int64_t asked_ns) {
   add_with_first(series, {.kind = Kind::txn_finished,
                           .producer_id = producer_id,
-                          .waited_ns = std::max<std::int64_t>(traffic_.now.time_ns - call.at.time_ns, 0),
-                          .aborted = !call.committed});
+                          .waited_ns = std::max<std::int64_t>(traffic_.now.time_ns - asked_ns, 0),
+                          .aborted = !committed});
 }
 
 void ChangeRecorder::on_txn_writing(const model::TxnWriting& writing) {
@@ -306,8 +307,15 @@ void ChangeRecorder::on_txn_response(const model::TxnResponded& response) {
   const bool restarts = call.kind == TxnCall::Kind::init;
   if (response.transactional_id != nullptr && (restarts || call.kind == TxnCall::Kind::end) && call.whole &&
       response.answer.error == 0)
-    add_finished(transactions_[*response.transactional_id].finished, call,
-                 restarts ? response.answer.producer_id : call.producer_id);
+    add_finished(transactions_[*response.transactional_id].finished,
+                 restarts ? response.answer.producer_id : call.producer_id, call.committed, call.at.time_ns);
+}
+
+// The offsets of the transaction may be in another part.
+void ChangeRecorder::on_txn_ended(const model::TxnEnded& ended) {
+  const model::TransactionalId* const id = ended.producer.transactional_id;
+  if (id != nullptr && ended.evidence == model::TxnEnded::Evidence::fenced)
+    add_finished(transactions_[*id].finished, ended.producer.id, false, traffic_.at.time_ns);
 }
 
 }  // namespace kparse::analysis::parts

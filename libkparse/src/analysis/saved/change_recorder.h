@@ -67,7 +67,7 @@ class ChangeRecorder final : public Observer {
   bool follow(Offsets& series, std::int64_t from, std::int64_t to);
   [[nodiscard]] std::int64_t waited_if_behind(const model::Partition& partition, std::int64_t offset) const noexcept;
   void add_with_first(Series& series, const Point& point);
-  void add_finished(Series& series, const TxnCall& call, std::int64_t producer_id);
+  void add_finished(Series& series, std::int64_t producer_id, bool committed, std::int64_t asked_ns);
 
   void on_clue(const model::NameClue& clue);
   void on_inferred(const model::TopicInferred& inferred);
@@ -89,6 +89,7 @@ class ChangeRecorder final : public Observer {
   void on_txn_writing(const model::TxnWriting& writing);
   void on_txn_request(const model::TxnRequested& request);
   void on_txn_response(const model::TxnResponded& response);
+  void on_txn_ended(const model::TxnEnded& ended);
 
   const model::Connections& traffic_;
   model::Topics& topics_;

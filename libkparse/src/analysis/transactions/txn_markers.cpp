@@ -12,66 +12,24 @@ namespace kparse::analysis::txns {
 
 namespace {
 
-/// Whether it can be the marker of this transaction in this partition. Its offset is -1 for WriteTxnMarkers.
+/// Whether it can be the marker of this transaction in this partition.
 bool belongs_to(const Txn& t, const TxnPartition& part, const Marker& m) {
   const bool aborted = t.outcome == Outcome::aborted || t.outcome == Outcome::fenced;
-  if (m.epoch < t.epoch || !(m.type == model::commit_marker ? t.outcome == Outcome::committed : aborted)) return false;
-  return m.offset < 0 ||
-         (part.marker_offset < 0 && part.last_offset < m.offset && (part.last_offset >= 0 || part.records == 0));
-}
-
-void attach(Producer& p, Txn& t, TxnPartition& part, const Marker& m) {
-  part.marker = m.type;
-  part.marker_offset = std::max(part.marker_offset, m.offset);
-  if (t.outcome != Outcome::fenced) return;
-  t.outcome = Outcome::aborted;
-  t.by_marker = true;
-  t.told = m.first.time_ns;
-  --p.others;
-  ++p.aborted;
+  return m.epoch >= t.epoch && part.marker_offset < 0 &&
+         (m.type == model::commit_marker ? t.outcome == Outcome::committed : aborted);
 }
 
 }  // namespace
 
-void TxnObserver::merge(TxnPartition& into, const TxnPartition& from) {
-  into.added = into.added || from.added;
-  into.batches += from.batches;
-  into.bytes += from.bytes;
-  into.records += from.records;
-  if (into.first_offset < 0 || (from.first_offset >= 0 && from.first_offset < into.first_offset))
-    into.first_offset = from.first_offset;
-  into.last_offset = std::max(into.last_offset, from.last_offset);
-  if (from.batches > 0) into.error = from.error;
-  into.marker = std::max(into.marker, from.marker);
-  into.marker_offset = std::max(into.marker_offset, from.marker_offset);
-}
-
-// A marker belongs to the newest transaction that began before it in that partition and has none yet.
-void TxnObserver::marker(std::int64_t id, std::int16_t epoch, std::int16_t type, const PartitionKey& key,
-                         std::int64_t offset) {
-  if (offset >= 0) {
-    if (!budget_.markers.has_room(markers_.size())) return;
-    if (markers_.contains({id, former(key), offset})) return;
-    if (!markers_.emplace(std::tuple{id, key, offset}, true).second) return;
-  }
-  const Marker seen{.partition = key, .offset = offset, .type = type, .epoch = epoch, .first = context_.first};
-  const model::Producer* const writer = identities_.of_marker(id);
-  Producer* p = writer && histories_.find(*writer) ? producer(writer) : nullptr;
-  if (p) {
-    std::size_t patience = 10'000;
-    const auto [oldest, after_newest] = transactions_with(*p, key);
-    for (std::size_t i = after_newest; i > oldest && patience > 0; --i, --patience) {
-      Txn& t = p->transactions[i - 1];
-      const auto part = find_partition(t.partitions, key);
-      if (part != t.partitions.end() && belongs_to(t, part->second, seen)) return attach(*p, t, part->second, seen);
-    }
-  }
-  if (offset < 0) return;
-  if (!p) p = producer(writer);
+void TxnObserver::on_batch(const BatchSeen& b) {
+  if (b.via != Via::fetch || !b.batch.control || (b.control_type != 0 && b.control_type != 1)) return;
+  const PartitionKey key = key_for(b.topic, b.partition);
+  const std::tuple place(b.batch.producer_id, key, b.batch.base_offset);
+  Producer* p = markers_.contains(place) ? nullptr : producer(identities_.of_marker(b.batch.producer_id));
   if (!p || !budget_.markers.take()) return;
+  markers_.insert(place);
   p->transactional = true;
-  note(p->epochs, epoch);
-  p->markers.push_back(seen);
+  p->markers.push_back({key, b.batch.base_offset, b.control_type, b.batch.producer_epoch, context_.first});
 }
 
 // Those that have not been released matter most, and the model bounds them.
@@ -110,27 +68,36 @@ void TxnObserver::merge_partitions(Producer& p, const TopicLabels& topics) {
   }
 }
 
-// These markers were fetched before their topic had a name, or before the Produce response gave the offsets. The first
-// marker of a producer after a transaction's records is the one that ends it.
-void TxnObserver::match_remaining_markers(Producer& p, const TopicLabels& topics) {
+// The first marker of a producer after a transaction's records is the one that ends it. Where the capture lacks the
+// records, it is that of the newest transaction that had added the partition.
+void TxnObserver::match_markers(Producer& p, const TopicLabels& topics) {
   if (p.markers.empty()) return;
-  std::map<std::pair<PartitionKey, std::int64_t>, Txn*> by_last_offset;
+  using Index = std::map<std::pair<PartitionKey, std::int64_t>, Txn*>;
+  Index by_last_offset, by_begin;
   for (Txn& t : p.transactions) {
-    for (const auto& [key, part] : t.partitions)
+    for (const auto& [key, part] : t.partitions) {
       if (part.last_offset >= 0) by_last_offset[{key, part.last_offset}] = &t;
+      else if (part.records == 0) by_begin[{key, t.begin.time_ns}] = &t;
+    }
   }
   sort_rows(p.markers, {}, &Marker::offset);
   std::set<std::pair<PartitionKey, std::int64_t>> met;
   std::erase_if(p.markers, [&](const Marker& m) {
     const PartitionKey key = topics.same(m.partition);
-    if (!met.emplace(key, m.offset).second) return true;
-    auto before = by_last_offset.lower_bound({key, m.offset});
-    if (before == by_last_offset.begin() || (--before)->first.first != key) return false;
-    Txn& t = *before->second;
-    TxnPartition& part = t.partitions.at(key);
-    if (!belongs_to(t, part, m)) return part.marker_offset == m.offset;
-    attach(p, t, part, m);
-    return true;
+    const auto attach = [&](const Index& index, std::int64_t position) {
+      auto before = index.lower_bound({key, position});
+      if (before == index.begin() || (--before)->first.first != key) return false;
+      Txn& t = *before->second;
+      TxnPartition& part = t.partitions.at(key);
+      if (!belongs_to(t, part, m)) return false;
+      part.marker = m.type;
+      part.marker_offset = m.offset;
+      if (t.outcome != Outcome::fenced) return true;
+      t.outcome = Outcome::aborted;  // `fenced` means an abort whose marker the capture lacks.
+      t.told = m.first.time_ns;
+      return t.by_marker = true;
+    };
+    return !met.emplace(key, m.offset).second || attach(by_last_offset, m.offset) || attach(by_begin, m.first.time_ns);
   });
 }
 
@@ -142,12 +109,16 @@ void TxnObserver::finish(Summary& summary) {
   out.held = std::move(held_);
   if (!producers_.empty() || !out.held.empty()) out.topics = labels_of(topics_);
   sort_gaps();
-  for (Producer& p : producers_) merge_partitions(p, out.topics);
-  split_rows(out.topics);
+  list_rows();
   for (Producer& p : producers_) {
     if (p.cluster_id.empty()) p.cluster_id = context_.brokers().id_of(0);  // That id came after the producer.
+    merge_partitions(p, out.topics);
+    match_markers(p, out.topics);
     doubt(p);
-    match_remaining_markers(p, out.topics);
+    for (const Marker& m : p.markers) note(p.epochs, m.epoch);
+    for (const Txn& t : p.transactions)
+      if (t.outcome != Outcome::open)
+        ++(t.outcome == Outcome::committed ? p.committed : t.outcome == Outcome::aborted ? p.aborted : p.others);
   }
   out.producers.assign(std::make_move_iterator(producers_.begin()), std::make_move_iterator(producers_.end()));
   sort_rows(out.producers, [](const Producer& a, const Producer& b) {

@@ -5,21 +5,10 @@
 #include <limits>
 
 #include "kparse/saturate.h"
-#include "model/error_code.h"
 #include "base/wire/batch_header.h"
 
 namespace kparse::analysis::txns {
 namespace {
-
-/// Refusals of an EndTxn that say that the transaction isn't open any more: INVALID_TXN_STATE; INVALID_PRODUCER_ID_MAPPING,
-/// since transactional ids expire only without one. (TransactionCoordinator.endTransaction)
-constexpr bool is_over(std::int16_t error) noexcept {
-  return error == error_code::invalid_txn_state || error == error_code::invalid_producer_id_mapping;
-}
-
-constexpr bool is_fenced(const Txn& t) noexcept {
-  return t.outcome == Outcome::fenced || (t.outcome == Outcome::unknown && t.end_known);
-}
 
 Budget budget_of(const model::Budget& memory) {
   const auto rows = [&memory](std::size_t n) { return Quota(memory.rows(n)); };
@@ -68,18 +57,6 @@ Producer* TxnObserver::producer(const model::Producer* of) {
   return p;
 }
 
-std::uint64_t TxnObserver::gaps_of(const Producer& p) const {
-  std::uint64_t n = 0;
-  for (const std::uint64_t c : p.conversations)
-    if (const auto it = gaps_.find(c); it != gaps_.end()) n += it->second.size();
-  return n;
-}
-
-void TxnObserver::idle(Producer& p) {
-  p.idle = true;
-  p.idle_since = context_.at.time_ns;
-}
-
 // The last that was seen before it in its direction is the earliest that it can have been there. What is told is in the
 // order of each direction's stream, not of time: so whether a begin can be believed is settled at the end.
 void TxnObserver::lost(const ConversationInfo& c, Side side, std::int64_t shown_ns) {
@@ -123,10 +100,10 @@ bool TxnObserver::may_lack(const Producer& p, std::int64_t from_ns, std::int64_t
 // it only if nothing can have been lost since the one before it ended.
 void TxnObserver::doubt(Producer& p) const {
   for (Txn& t : p.transactions) {
-    if (t.by_marker) {  // no answer to its EndTxn was seen; and nobody commits without one
-      const bool lacks = may_lack(p, t.begin.time_ns, t.told);
-      if (lacks || (t.outcome == Outcome::committed && !t.end_asked)) t.whole = false;
-    }
+    // Nobody commits without EndTxn.
+    const bool lacks_request = t.by_marker && t.outcome == Outcome::committed && !t.end_asked;
+    const std::int64_t end_ns = t.by_marker ? t.told : t.end_known ? t.end.time_ns : INT64_MAX;
+    t.whole = !lacks_request && !may_lack(p, t.begin.packet != 0 ? t.begin.time_ns : end_ns, end_ns);
     if (!t.begin_known) continue;
     t.begin_known = !t.by_broker && !may_lack(p, saturated_difference(t.idle_since, std::int64_t{1}), t.begin.time_ns);
   }
@@ -144,67 +121,52 @@ void TxnObserver::met(Producer& p) {
   p.people.insert_or_assign(std::move(key), std::move(who));
 }
 
-Txn* TxnObserver::current(Producer& p) noexcept {
-  return !p.transactions.empty() && p.transactions.back().outcome == Outcome::open ? &p.transactions.back() : nullptr;
+TxnObserver::Row* TxnObserver::find_row(const Shared& of) {
+  const auto found = of ? rows_.find(of->is_decided() ? of->decided_as : of->number) : rows_.end();
+  return found != rows_.end() ? &found->second : nullptr;
 }
 
-// Connections that were under way when the capture began are told a little late: what belongs to a transaction may come
-// after its end, or after the next one has begun.
-Txn* TxnObserver::open(Producer& p, std::int16_t epoch, const Stamp& first, const Stamp& at, bool by_broker) {
-  Txn* found = nullptr;
-  for (std::size_t i = p.transactions.size(); i > 0 && i + 16 > p.transactions.size(); --i) {
-    Txn& t = p.transactions[i - 1];
-    if (t.epoch != epoch) continue;
-    const bool goes_on = t.outcome == Outcome::open || is_fenced(t);  // a fenced one goes on trying
-    if (!goes_on && earlier(t.end, at)) break;
-    found = &t;
-    if (!earlier(at, t.begin)) break;
-  }
-  if (found) {
-    if (earlier(at, found->begin)) {
-      found->begin = at;
-      found->begin_first = first;
-      found->by_broker = by_broker;
-    }
-    return found;
-  }
-  if (Txn* before = current(p)) {
-    if (earlier(at, before->begin)) return nullptr;  // of one before it: too late to say
-    close(p, *before, Outcome::unknown);                    // another epoch: what ended it wasn't seen
-  }
+TxnObserver::Row* TxnObserver::row_of(std::size_t producer, std::uint64_t number, const model::Transaction& of) {
+  if (const auto found = rows_.find(number); found != rows_.end()) return &found->second;
   if (!budget_.transactions.take()) return nullptr;
-  Txn& t = p.transactions.emplace_back();
-  t.begin_known = p.idle;
-  t.idle_since = p.idle_since;
-  t.by_broker = by_broker;
-  p.idle = false;
-  t.gaps = gaps_of(p);
-  t.begin_first = first;
-  t.begin = at;
-  t.epoch = epoch;
+  Row& row = rows_[number];
+  row.producer = producer;
+  row.series = of.series;
+  row.txn.epoch = of.epoch;
+  return &row;
+}
+
+Txn* TxnObserver::add_step(const model::Producer& by, const Stamp& first, const Stamp& at, bool by_broker) {
+  const Shared& of = outcomes_.step().transaction;
+  Row* const row = of && !of->is_decided() ? row_of(histories_[by], of->number, *of) : find_row(of);
+  if (!row) return nullptr;
+  Txn& t = row->txn;
+  if (!of->is_decided() && !std::exchange(row->undecided, of)) {
+    t.begin_known = of->idle_ns != model::never_ns && at.packet != 0;
+    t.idle_since = t.begin_known ? of->idle_ns : 0;
+  }
+  if (at.packet != 0 && (t.begin.packet == 0 || earlier(at, t.begin))) {
+    t.begin_first = first;
+    t.begin = at;
+    t.by_broker = by_broker;
+  }
   return &t;
 }
 
-TxnPartition* TxnObserver::part(Producer& p, Txn& t, const PartitionKey& key) {
-  const auto it = find_partition(t.partitions, key);
-  if (it != t.partitions.end()) return &it->second;
-  if (!budget_.rows.take()) return nullptr;
-  const auto index = static_cast<std::size_t>(&t - p.transactions.data());
-  auto& [first, end] = spans_.try_emplace({&p, key}, index, index).first->second;
-  first = std::min(first, index);
-  end = std::max(end, index + 1);
-  return &t.partitions[key];
+TxnObserver::Piece* TxnObserver::piece_of(const PartitionKey& key, const Stamp& first, const Stamp& at) {
+  const model::TxnStep& step = outcomes_.step();
+  if (const auto found = pieces_.find(step.serial); found != pieces_.end()) return &found->second;
+  Row* const row = step.serial != 0 ? find_row(step.transaction) : nullptr;
+  if (!row || !budget_.rows.take()) return nullptr;
+  if (row->first_serial == 0) row->first_serial = step.serial;
+  const std::uint64_t number = step.transaction->is_decided() ? step.transaction->decided_as : step.transaction->number;
+  return &(pieces_[step.serial] = {number, key, {}, {}, first, at});
 }
 
-std::pair<std::size_t, std::size_t> TxnObserver::transactions_with(const Producer& p, const PartitionKey& key) const {
-  std::size_t first = SIZE_MAX, end = 0;
-  for (const PartitionKey& form : {key, former(key)}) {
-    const auto span = spans_.find({&p, form});
-    if (span == spans_.end()) continue;
-    first = std::min(first, span->second.first);
-    end = std::max(end, span->second.second);
-  }
-  return {first, end};
+TxnPartition* TxnObserver::part(Txn& t, const PartitionKey& key) {
+  const auto it = find_partition(t.partitions, key);
+  if (it != t.partitions.end()) return &it->second;
+  return budget_.rows.take() ? &t.partitions[key] : nullptr;
 }
 
 void TxnObserver::fault(Producer& p, Txn* t, std::string_view call, std::int16_t error) {
@@ -218,141 +180,47 @@ void TxnObserver::fault(Producer& p, Txn* t, std::string_view call, std::int16_t
     faults.push_back({.call = std::string(call), .error = error, .count = 1, .first = context_.first, .at = context_.at});
 }
 
-std::uint64_t& TxnObserver::counter(Producer& p, Outcome outcome) noexcept {
-  return outcome == Outcome::committed ? p.committed : outcome == Outcome::aborted ? p.aborted : p.others;
-}
-
-void TxnObserver::close(Producer& p, Txn& t, Outcome outcome) {
-  if (t.outcome != Outcome::open) --counter(p, t.outcome);
-  t.by_marker = false;
-  t.outcome = outcome;
-  t.whole = t.gaps == gaps_of(p);
-  t.end_known = outcome != Outcome::unknown;
-  t.end_first = context_.first;
-  t.end = context_.at;
-  ++counter(p, outcome);
-}
-
-void TxnObserver::fence(Producer& p, Txn& t) {
-  close(p, t, Outcome::unknown);
-  t.end_known = true;
-}
-
 void TxnObserver::on_request(const model::TxnRequested& request) {
   const TxnCall& c = request.call;
   Producer* p = producer(request.producer);
   if (!p) return;
   if (!request.is_by_broker()) met(*p);
   if (c.producer_epoch >= 0) note(p->epochs, c.producer_epoch);
-  if (c.kind != TxnCall::Kind::end) return;
-  if (Txn* t = current(*p); t && (c.producer_epoch < 0 || t->epoch == c.producer_epoch)) t->end_asked = true;
-  if (context_.exchange) ends_[*context_.exchange] = p;
-}
-
-void TxnObserver::init(const model::TxnResponded& response) {
-  const TxnCall& c = response.call;
-  const TxnAnswer& a = response.answer;
-  if (Producer* before = producer(response.producer)) {
-    if (a.error != 0) return fault(*before, nullptr, name_of(c.kind), a.error);
-    if (Txn* t = current(*before)) fence(*before, *t);
-  }
-  Producer* p = producer(response.granted);
-  if (!p) return;
-  met(*p);
-  note(p->epochs, a.producer_epoch);
-  if (p->transactional) p->timeout_ms = c.timeout_ms;
-  idle(*p);
-}
-
-Txn* TxnObserver::ended_by(Producer& p, const model::TxnResponded& response) {
-  const TxnCall& c = response.call;
-  const TxnAnswer& a = response.answer;
-  Txn* t = nullptr;
-  for (std::size_t i = p.transactions.size(); i > 0 && i + 16 > p.transactions.size() && !t; --i) {
-    Txn& x = p.transactions[i - 1];
-    if (c.producer_epoch >= 0 && x.epoch != c.producer_epoch) continue;
-    if (x.outcome == Outcome::open || (a.error != 0 && is_fenced(x))) t = &x;
-    if (x.outcome == Outcome::unknown && !earlier(context_.at, x.begin)) {  // its end comes late
-      t = &x;
-    }
-    if (x.by_marker && a.error == 0 && c.at.time_ns <= x.told && !earlier(context_.at, x.begin) &&
-        x.outcome == (c.committed ? Outcome::committed : Outcome::aborted)) {  // a consumer's connection was told first
-      t = &x;
-    }
-    break;
-  }
-  return t;
-}
-
-Txn* TxnObserver::end(Producer& p, const model::TxnResponded& response) {
-  const TxnCall& c = response.call;
-  const TxnAnswer& a = response.answer;
-  Txn* t = ended_by(p, response);
-  if (a.producer_epoch >= 0) note(p.epochs, a.producer_epoch);
-  if (!t) {
-    if (!budget_.transactions.take()) {
-      ++(c.committed ? p.committed : p.aborted);
-      return nullptr;
-    }
-    t = &p.transactions.emplace_back();
-    t->epoch = c.producer_epoch;
-    t->gaps = gaps_of(p);
-  }
-  close(p, *t, c.committed ? Outcome::committed : Outcome::aborted);
-  idle(p);
-  // KIP-890: the next transaction may have another producer id.
-  if (response.granted != response.producer)
-    if (Producer* next = producer(response.granted)) {
-      met(*next);
-      next->timeout_ms = p.timeout_ms;
-      idle(*next);
-      if (a.producer_epoch >= 0) note(next->epochs, a.producer_epoch);
-    }
-  return t;
+  // On its own, an EndTxn gets a row only if it succeeds.
+  const Shared& of = outcomes_.step().transaction;
+  if (c.kind != TxnCall::Kind::end || !of || (of->series == of->number && !find_row(of))) return;
+  if (Txn* t = add_step(*request.producer, {}, {})) t->end_asked = true;
 }
 
 void TxnObserver::on_response(const model::TxnResponded& response) {
   const TxnCall& c = response.call;
   const TxnAnswer& a = response.answer;
   answered();
-  if (c.kind == TxnCall::Kind::init) return init(response);
-  if (c.kind == TxnCall::Kind::write_markers) {
-    for (const PartitionResult& r : a.partitions)
-      if (r.error == 0)
-        marker(c.producer_id, c.producer_epoch, c.committed ? 1 : 0, key_for(r.topic, r.partition), -1);
-    return;
-  }
+  const bool init = c.kind == TxnCall::Kind::init;
   Producer* p = producer(response.producer);
-  if (!p) return;
-  if (c.kind == TxnCall::Kind::end) {
-    if (a.error == 0) return;  // See on_ended().
-    Txn* t = ended_by(*p, response);
-    fault(*p, t, name_of(c.kind), a.error);
-    if (!t || is_fenced(*t)) return;
-    if (model::fences_producer(a.error)) fence(*p, *t);
-    if (is_over(a.error)) close(*p, *t, Outcome::unknown);  // by whom, how and when isn't known
-    return;
+  if (Producer* next = producer(response.granted)) {
+    met(*next);
+    if (a.producer_epoch >= 0) note(next->epochs, a.producer_epoch);
+    // KIP-890: the next transaction may have another producer id.
+    if (next->transactional && (init || p)) next->timeout_ms = init ? c.timeout_ms : p->timeout_ms;
   }
+  if (!p || c.kind == TxnCall::Kind::write_markers) return;
+  if (a.error != 0) {
+    Row* const row = init ? nullptr : find_row(outcomes_.step().transaction);
+    fault(*p, row ? &row->txn : nullptr, name_of(c.kind), a.error);
+  }
+  if (init || c.kind == TxnCall::Kind::end) return;
   const bool by_broker = response.is_by_broker();
   if (c.kind != TxnCall::Kind::commit_offsets && !by_broker) p->own_adds = true;
-  if (a.error != 0) {
-    const bool just_fenced = !p->transactions.empty() && p->transactions.back().end == context_.at;
-    fault(*p, just_fenced ? &p->transactions.back() : current(*p), name_of(c.kind), a.error);
-  }
-  const bool any = a.error == 0 || std::any_of(a.partitions.begin(), a.partitions.end(),
-                                               [](const PartitionResult& r) { return r.error == 0; });
-  if (!any) {
-    if (Txn* t = current(*p); t && model::fences_producer(a.error)) fence(*p, *t);
-    return;
-  }
-  Txn* t = open(*p, c.producer_epoch, c.first, c.at, by_broker);
+  const bool any = a.error == 0 || std::ranges::count(a.partitions, 0, &PartitionResult::error) > 0;
+  Txn* t = any ? add_step(*response.producer, c.first, c.at, by_broker) : nullptr;
   if (!t) return;
-  if (!c.group.empty() && t->groups.size() < 64) t->groups.insert(clipped(c.group));
+  if (!c.group.empty() && t->groups.size() < max_groups) t->groups.insert(clipped(c.group));
   if (c.kind != TxnCall::Kind::add_partitions) return;
   for (const PartitionResult& r : a.partitions) {
     const PartitionKey key = key_for(r.topic, r.partition);
     note(p->partitions, key);
-    if (TxnPartition* row = part(*p, *t, key)) {
+    if (TxnPartition* row = part(*t, key)) {
       row->added = row->added || r.error == 0;
       row->error = r.error;
     }
@@ -360,34 +228,20 @@ void TxnObserver::on_response(const model::TxnResponded& response) {
 }
 
 void TxnObserver::on_offset_commit(const OffsetCommit& o) {
-  if (!o.transactional || o.producer_id < 0) return;
-  Producer* p = producer(identities_.of(o.transactional_id, o.producer_id));
-  if (!p) return;
-  if (!o.answered) {
-    met(*p);
-    // It may have begun a transaction.
-    p->idle = false;
-    for (std::size_t i = p->transactions.size(); i > 0 && i + 16 > p->transactions.size(); --i) {
-      Txn& later = p->transactions[i - 1];
-      if (o.at.time_ns < later.idle_since) break;
-      if (earlier(o.at, later.begin)) later.begin_known = false;
-    }
-  }
-  Txn* t = o.answered && o.error == 0 ? open(*p, o.producer_epoch, o.first, o.at) : current(*p);
-  if (!t || t->epoch != o.producer_epoch) return;
-  if (t->groups.size() < 64) t->groups.insert(clipped(o.group));
-  if (!budget_.rows.take()) return;
-  t->offsets.push_back({.group = clipped(o.group),
-                        .partition = key_for(o.topic, o.partition),
-                        .offset = o.offset,
-                        .answered = o.answered,
-                        .error = o.error});
-}
-
-void TxnObserver::on_batch(const BatchSeen& b) {
-  if (b.via != Via::fetch || !b.batch.control || (b.control_type != 0 && b.control_type != 1)) return;
-  marker(b.batch.producer_id, b.batch.producer_epoch, b.control_type, key_for(b.topic, b.partition),
-         b.batch.base_offset);
+  if (!outcomes_.step().transaction) return;
+  // It may have begun the transaction.
+  const model::Producer* const by = identities_.of(o.transactional_id, o.producer_id);
+  if (!o.answered && producer(by)) add_step(*by, o.first, o.at);
+  Row* const row = find_row(outcomes_.step().transaction);
+  if (!row || !budget_.rows.take()) return;
+  if (row->txn.groups.size() < max_groups) row->txn.groups.insert(clipped(o.group));
+  Piece* const piece = piece_of({}, o.first, o.at);
+  (piece ? piece->offsets : row->txn.offsets)
+      .push_back({.group = clipped(o.group),
+                  .partition = key_for(o.topic, o.partition),
+                  .offset = o.offset,
+                  .answered = o.answered,
+                  .error = o.error});
 }
 
 void TxnObserver::on_sent(const model::ProducerSent& b) {
@@ -402,13 +256,13 @@ void TxnObserver::on_sent(const model::ProducerSent& b) {
   p->records += records;
   note(p->partitions, key);
   if (b.sequence == Sequence::repeated) ++p->repeated;
-  if (b.sequence == Sequence::gap) ++p->gaps;
+  if (b.skips) ++p->gaps;
   if (b.sequence == Sequence::old_epoch) ++p->old_epochs;
   p->transactional = p->transactional || batch.transactional;
-  Txn* t = batch.transactional ? open(*p, batch.producer_epoch, context_.first, context_.at) : nullptr;
+  Txn* t = add_step(b.producer, context_.first, context_.at);
   const std::uint64_t bytes = static_cast<std::uint64_t>(std::max(batch.batch_length, 0)) + log_overhead;
-  if (b.write) sent_[*b.write] = {histories_[b.producer], t ? t - p->transactions.data() : -1, bytes};
-  TxnPartition* row = t ? part(*p, *t, key) : nullptr;
+  if (b.write) sent_[*b.write] = {histories_[b.producer], key, outcomes_.step().transaction, bytes};
+  TxnPartition* row = t ? part(*t, key) : nullptr;
   if (!row) return;
   if (!p->own_adds) p->implied_adds = true;
   ++row->batches;
@@ -418,30 +272,32 @@ void TxnObserver::on_sent(const model::ProducerSent& b) {
 
 void TxnObserver::on_rejected(const model::BatchRejected& a) {
   const Sent* const s = sent_.find(*a.write);
-  if (!s || s->transaction < 0) return;
-  Producer& p = producers_[s->producer];
-  if (TxnPartition* row = part(p, p.transactions[static_cast<std::size_t>(s->transaction)], key_of(a.partition)))
-    row->records -= std::min(row->records, static_cast<std::uint64_t>(a.records));
+  Row* const row = s ? find_row(s->transaction) : nullptr;
+  if (TxnPartition* sent = row ? part(row->txn, s->key) : nullptr)
+    sent->records -= std::min(sent->records, static_cast<std::uint64_t>(a.records));
 }
 
 void TxnObserver::on_appended(const model::Appended& a) {
   const Sent* const s = a.write ? sent_.find(*a.write) : nullptr;
   if (!s) return;
   answered();
-  Producer& p = producers_[s->producer];
-  Txn* t = s->transaction >= 0 ? &p.transactions[static_cast<std::size_t>(s->transaction)] : nullptr;
-  if (a.error != 0) fault(p, t, "produce", a.error);
-  if (!t) return;
-  if (TxnPartition* row = part(p, *t, key_of(a.partition))) {
-    row->error = a.error;
-    if (a.error == 0 && a.base_offset >= 0) add_write(*s, a, *row);
-  }
-  if (t->outcome == Outcome::open && model::fences_producer(a.error)) fence(p, *t);
-}
-
-void TxnObserver::on_unanswered(const ConversationInfo&, std::uint64_t) {
-  Producer* const* const ending = context_.exchange ? ends_.find(*context_.exchange) : nullptr;
-  if (Txn* t = ending ? current(**ending) : nullptr) close(**ending, *t, Outcome::unknown);
+  Row* const row = find_row(s->transaction);
+  if (a.error != 0) fault(producers_[s->producer], row ? &row->txn : nullptr, "produce", a.error);
+  TxnPartition* const sent = row ? part(row->txn, s->key) : nullptr;
+  if (!sent) return;
+  sent->error = a.error;
+  Piece* const piece = piece_of(s->key, a.exchange->first, a.exchange->completed);
+  if (!piece) return;
+  TxnPartition write;
+  write.batches = 1;
+  write.bytes = s->bytes;
+  write.records = static_cast<std::uint64_t>(a.records);
+  write.first_offset = a.base_offset;
+  write.last_offset = saturated_sum(a.base_offset, a.records - 1);
+  merge(piece->writes, write);
+  sent->batches -= std::min(sent->batches, write.batches);
+  sent->bytes -= std::min(sent->bytes, write.bytes);
+  sent->records -= std::min(sent->records, write.records);
 }
 
 }  // namespace kparse::analysis::txns

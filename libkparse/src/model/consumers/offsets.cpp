@@ -32,14 +32,14 @@ Offsets::Offsets(Model& model)
       groups_(model.part<Groups>()),
       partitions_(model.part<Partitions>()),
       missed_(model.part<MissedOffsets>()),
+      transactions_(model.part<Transactions>()),
       progress_(model, "partitions of groups", 200'000),
       sweeps_(model, "groups that read one partition"),
       doubts_(model, "partitions of a group with missed offsets"),
       by_group_(model),
       by_partition_(model) {
-  model
-      .listen<&Offsets::on_group_response, &Offsets::on_missed, &Offsets::on_end_moved, &Offsets::on_partitions_joined>(
-          this);
+  model.listen<&Offsets::on_group_response, &Offsets::on_missed, &Offsets::on_end_moved, &Offsets::on_partitions_joined,
+               &Offsets::on_ended>(this);
 }
 
 std::optional<std::int64_t> Offsets::lag_of(const Group& group) const noexcept {
@@ -79,6 +79,8 @@ std::string Offsets::new_label(const Group& group, bool has_offset) const {
 }
 
 bool Offsets::is_current(const Progress& progress) const noexcept {
+  const Transaction* const pending = progress.transaction.get();
+  if (pending != nullptr && (pending->is_in_doubt() || pending->abort_ns > progress.committed.at.time_ns)) return false;
   return !progress.outdated && !by_group_.find(*progress.group)->moved_ns;
 }
 
@@ -165,11 +167,13 @@ void Offsets::on_missed(const OffsetsMissed& missed) {
   });
 }
 
-void Offsets::set_producer(Progress& progress, std::int64_t producer_id) {
-  if (producer_id == progress.producer_id) return;
-  in_transactions_.erase({std::exchange(progress.producer_id, producer_id), progress.index});
-  if (producer_id >= 0) in_transactions_[{producer_id, progress.index}] = &progress;
-  progress.if_aborted = progress.committed.offset;
+void Offsets::set_transaction(Progress& progress, const TxnStep& step) {
+  if (step.serial == progress.serial) return;
+  const bool is_certain = progress.serial == 0 && (!progress.outdated || progress.committed.offset < 0);
+  progress.if_aborted = is_certain ? std::optional(progress.committed.offset) : std::nullopt;
+  in_transactions_.erase({std::exchange(progress.serial, step.serial), progress.index});
+  progress.transaction = step.serial != 0 ? step.transaction : nullptr;
+  if (step.serial != 0) in_transactions_[{step.serial, progress.index}] = &progress;
 }
 
 // A client may fetch offsets by topic name and commit them by id, or the reverse, with nothing to pair the two.
@@ -196,11 +200,14 @@ void Offsets::on_offset_commit(const OffsetCommit& commit) {
   missed_.add(*progress->group, true);
   ++progress->commits;
   if (commit.error != 0) ++progress->failed;
-  if (commit.answered && commit.error == 0) {
+  // The response to an attempt that timed out may come after its retry, and after the end of its transaction.
+  const bool repeated =
+      commit.transactional && commit.first.time_ns < progress->committed.at.time_ns && progress->by_commit;
+  if (commit.answered && commit.error == 0 && !repeated) {
     confirm_coordinator(*progress->group);
     doubt_unpaired(*progress);
     // A transaction's offset counts at once, because the capture may lack its coordinator, and so its end.
-    set_producer(*progress, commit.transactional ? commit.producer_id : -1);
+    set_transaction(*progress, transactions_.step());
     progress->if_committed = commit.offset;
     progress->client = consumer;
     progress->by_commit = true;
@@ -223,23 +230,28 @@ void Offsets::on_offset_fetched(const OffsetFetched& fetched) {
   if (!progress->by_commit) progress->committed.at = traffic_.at;
   if (const Topic& topic = *progress->partition->topic; !is_paired(topic))
     by_group_[*progress->group].unpaired[{topic.has_id, fetched.partition, progress->index}] = progress;
+  // The coordinator returns no offset of an open transaction.
+  if (progress->serial != 0 && (fetched.offset == progress->if_committed || progress->transaction->is_in_doubt()))
+    set_transaction(*progress);
   progress->if_aborted = fetched.offset;
   set(*progress, fetched.offset);
   emit(OffsetSettled{traffic_.origin(), *progress, nullptr});
 }
 
-void Offsets::on_txn_answer(const TxnCall& call, const TxnAnswer& answer) {
-  // A producer that restarts aborts its open transaction.
-  const bool restarts = call.kind == TxnCall::Kind::init;
-  const std::int64_t id = restarts ? answer.producer_id : call.producer_id;
-  const bool ends = restarts || call.kind == TxnCall::Kind::end || call.kind == TxnCall::Kind::write_markers;
-  if (!ends || !call.whole || answer.error != 0) return;
-  for (auto next = in_transactions_.lower_bound({id, 0}); next != in_transactions_.end() && next->first.first == id;) {
-    Progress& progress = *(next++)->second;
-    if (progress.group->cluster != traffic_.cluster() || progress.committed.at.time_ns > call.at.time_ns) continue;
-    set(progress, call.committed ? progress.if_committed : progress.if_aborted);
-    set_producer(progress, -1);
-    emit(OffsetSettled{traffic_.origin(), progress, &call});
+void Offsets::on_ended(const TxnEnded& ended) {
+  for (const TxnWrites& writes : ended.writes) {
+    for (auto next = in_transactions_.lower_bound({writes.serial, 0});
+         next != in_transactions_.end() && next->first.first == writes.serial;) {
+      Progress& progress = *(next++)->second;
+      const std::optional<std::int64_t> offset = ended.committed ? progress.if_committed : progress.if_aborted;
+      set_transaction(progress);
+      if (progress.outdated) continue;
+      set(progress, offset.value_or(-1));
+      emit(OffsetSettled{traffic_.origin(), progress, &ended});
+      if (offset) continue;
+      outdate(progress);
+      emit(OffsetDoubted{progress});
+    }
   }
 }
 
@@ -278,7 +290,7 @@ void Offsets::on_partitions_joined(const PartitionsJoined& joined) {
     Progress*& kept = by_partition_[joined.kept].readers.try_emplace(group, other).first->second;
     if (kept == other) continue;
     if (other->committed.at.time_ns > kept->committed.at.time_ns) std::swap(kept, other);
-    set_producer(*other, -1);
+    set_transaction(*other);
     outdate(*other);
   }
   by_partition_[joined.kept].debt = 0;
@@ -286,7 +298,7 @@ void Offsets::on_partitions_joined(const PartitionsJoined& joined) {
 }
 
 void Offsets::unlink(Progress& progress) {
-  set_producer(progress, -1);
+  set_transaction(progress);
   outdate(progress);
   for (const bool by_id : {false, true})
     by_group_[*progress.group].unpaired.erase({by_id, progress.partition->number, progress.index});

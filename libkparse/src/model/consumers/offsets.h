@@ -12,6 +12,7 @@
 #include "model/cluster/partitions.h"
 #include "model/consumers/missed_offsets.h"
 #include "model/core/sweeps.h"
+#include "model/producers/transactions.h"
 
 namespace kparse::model {
 
@@ -34,9 +35,11 @@ struct Progress : Entity {
   bool unsampled = false;  ///< Its lag waits for Offsets::sample().
   std::int64_t lag = -1;   ///< -1 if it is not known. If very many groups read the partition, it may be old.
   std::uint64_t commits = 0, failed = 0;
-  // While a transaction that has committed an offset is open.
-  std::int64_t producer_id = -1;
-  std::int64_t if_committed = -1, if_aborted = -1;
+  // While the transaction that has committed the newest offset has no outcome.
+  std::shared_ptr<const Transaction> transaction;
+  std::uint64_t serial = 0;  ///< See TxnWrites.
+  std::int64_t if_committed = -1;
+  std::optional<std::int64_t> if_aborted;  ///< Nothing if the offset before that is in doubt too.
 };
 
 /// A partition in an OffsetCommit or TxnOffsetCommit, whatever its outcome.
@@ -53,7 +56,7 @@ struct Committed : Origin {
 struct OffsetSettled : Origin {
   using Source = Offsets;
   const Progress& progress;
-  const TxnCall* ending;  ///< Null for OffsetFetch.
+  const TxnEnded* ending;  ///< Null for OffsetFetch.
 };
 
 /// The capture may lack a newer committed offset, so the lag is not known until the next one.
@@ -79,7 +82,7 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Off
   /// Its name, or "billing (cluster 2)" if a group of that name in another cluster had an offset first. Among groups
   /// without offsets, that of the first cluster has the plain name.
   [[nodiscard]] std::string label_of(const Group& group) const;
-  /// False if the capture may lack later commits.
+  /// False if the capture may lack later commits, or the abort of the newest one.
   [[nodiscard]] bool is_current(const Progress& progress) const noexcept;
   /// Null if the group has none for this partition of the current message.
   [[nodiscard]] const Progress* find(const Group& group, const TopicRef& topic, std::int32_t number);
@@ -89,11 +92,10 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Off
   /// For saved series. See OffsetDoubted.
   void doubt(std::string_view group, const TopicRef& topic, std::int32_t number);
 
-  [[nodiscard]] Wants wants() const noexcept override { return Wants::offsets | Wants::transactions; }
+  [[nodiscard]] Wants wants() const noexcept override { return Wants::offsets; }
   void expire(std::int64_t before_ns) override;
   void on_offset_commit(const OffsetCommit& commit) override;
   void on_offset_fetched(const OffsetFetched& fetched) override;
-  void on_txn_answer(const TxnCall& call, const TxnAnswer& answer) override;
   void on_error(const ErrorSeen& error) override;
 
  private:
@@ -122,7 +124,8 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Off
   [[nodiscard]] std::string new_label(const Group& group, bool has_offset) const;
   void outdate(Progress& progress);
   void measure(Progress& progress);
-  void set_producer(Progress& progress, std::int64_t producer_id);
+  void set_transaction(Progress& progress, const TxnStep& step = {});
+  void on_ended(const TxnEnded& ended);
   void doubt_unpaired(const Progress& committed);
   void confirm_coordinator(const Group& group);
   void unlink(Progress& progress);
@@ -135,6 +138,7 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Off
   Groups& groups_;
   Partitions& partitions_;
   MissedOffsets& missed_;
+  const Transactions& transactions_;
   Pool<Progress> progress_;
   std::vector<Progress*> unsampled_;
   /// Monitoring tools ask every group for every partition, and must not fill the table with empty rows.
@@ -142,7 +146,7 @@ class Offsets final : public Part, public Channels<Committed, OffsetSettled, Off
   Sweeps sweeps_, doubts_;
   Slot<Group, OfGroup> by_group_;
   Slot<Partition, OfPartition> by_partition_;
-  std::map<std::pair<std::int64_t, std::uint32_t>, Progress*> in_transactions_;  ///< By producer id and index.
+  std::map<std::pair<std::uint64_t, std::uint32_t>, Progress*> in_transactions_;  ///< By serial and index.
 };
 
 }  // namespace kparse::model

@@ -20,9 +20,10 @@ Registry& Hold::registry(Model& model) { return model.part<Holds>().holds_; }
 Holds::Holds(Model& model)
     : traffic_(model.part<Connections>()),
       holds_(model, "partitions with open transactions", 100'000),
-      by_partition_(model) {
+      by_partition_(model),
+      fetchers_(model) {
   model.add_limit("servers that hold back one partition", server_quota_);
-  model.listen<&Holds::on_fetched, &Holds::join>(this);
+  model.listen<&Holds::on_fetched, &Holds::on_responded, &Holds::join>(this);
 }
 
 const Hold* Holds::find(const Partition& partition, std::int64_t offset) const noexcept {
@@ -40,10 +41,34 @@ void Holds::on_fetched(const Fetched& fetched) {
   if (known != nullptr && release(*known, fetched) && is_held(result)) show(*known, fetched);
 }
 
+void Holds::on_responded(const Responded& response) {
+  if (response.api_key != api_key::fetch) return;
+  if (Fetcher* const from = fetchers_.find(response.connection)) from->responded = response.first;
+}
+
+void Holds::on_gap(const ConversationInfo& /*c*/, const Gap& /*gap*/) {
+  if (Fetcher* const from = fetchers_.find(*traffic_.connection)) from->lost_ns = traffic_.now.time_ns;
+}
+
+// A response shows the log as it was before its first packet, however long the rest is in transit. A fetch session
+// leaves out a partition in which nothing changes, so its later responses confirm the hold unless they lack bytes.
+Stamp Holds::end_of(const Hold& hold) const {
+  Stamp confirmed = hold.shown;
+  for (const std::uint64_t number : hold.shown_on) {
+    const Connection* const on = number != 0 ? traffic_.find(number - 1) : nullptr;
+    const Fetcher* const from = on != nullptr ? fetchers_.find(*on) : nullptr;
+    if (from != nullptr && from->lost_ns < hold.shown.time_ns && from->responded.time_ns > confirmed.time_ns)
+      confirmed = from->responded;
+  }
+  const std::int64_t poll_ns = traffic_.exchange != nullptr ? traffic_.exchange->wait_ns : 0;
+  const auto is_near = [&](const Stamp& at) { return at.time_ns - confirmed.time_ns <= poll_ns + overtaking_ns; };
+  return is_near(traffic_.at) ? traffic_.at : is_near(traffic_.first) ? traffic_.first : confirmed;
+}
+
 bool Holds::release(OfPartition& known, const Fetched& fetched) {
   const PartitionFetched& result = fetched.result;
   const auto leave = [this](Hold& hold, Hold::State state) {
-    if (hold.state == Hold::State::held) hold.until = traffic_.at;
+    if (hold.state == Hold::State::held) hold.until = end_of(hold);
     hold.state = std::max(hold.state, state);
   };
   Hold* own = nullptr;
@@ -80,7 +105,7 @@ void Holds::show(OfPartition& known, const Fetched& fetched) {
     hold->offset = offset;
     hold->begin_seen = known.ended.offset >= 0 || fetched.growth > 0;
     hold->first = traffic_.first;
-    hold->since = traffic_.at;
+    hold->since = traffic_.at.time_ns - traffic_.first.time_ns > overtaking_ns ? traffic_.first : traffic_.at;
     known.holds.push_back(hold);
   }
   hold->server = fetched.server;
@@ -90,6 +115,11 @@ void Holds::show(OfPartition& known, const Fetched& fetched) {
   // A response with missing bytes ends only when the gap is given up, which may be seconds later.
   hold->shown = traffic_.at.time_ns - traffic_.first.time_ns > overtaking_ns ? traffic_.first : traffic_.at;
   hold->seen_ns = fetched.at.time_ns;
+  (void)fetchers_[fetched.connection];
+  if (auto& numbers = hold->shown_on; std::ranges::count(numbers, fetched.connection.number + 1) == 0) {
+    std::shift_right(numbers.begin(), numbers.end(), 1);
+    numbers[0] = fetched.connection.number + 1;
+  }
   emit(HoldSeen{*hold});
 }
 

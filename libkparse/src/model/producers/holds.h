@@ -2,6 +2,7 @@
 // The part of the model that knows where an open transaction keeps the last stable offset below the high watermark.
 #pragma once
 
+#include <array>
 #include <vector>
 
 #include "model/cluster/partitions.h"
@@ -28,7 +29,8 @@ struct Hold : Entity {
   std::int64_t most = 0;  ///< Of the records behind it.
   Stamp first, since;     ///< Where the first response that showed it begins and ends.
   Stamp shown;            ///< The newest one.
-  Stamp until;            ///< When it left State::held.
+  Stamp until;            ///< When it left State::held. After a time without evidence, when that time began.
+  std::array<std::uint64_t, 4> shown_on{};  ///< The newest connections that have shown it, as their number plus 1.
 };
 
 /// A Fetch response has shown it.
@@ -53,6 +55,7 @@ class Holds final : public Part, public Channels<HoldSeen, HoldEnded> {
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::fetches; }
   void expire(std::int64_t before_ns) override;
+  void on_gap(const ConversationInfo& c, const Gap& gap) override;
 
  private:
   friend Hold;
@@ -61,7 +64,16 @@ class Holds final : public Part, public Channels<HoldSeen, HoldEnded> {
     SeenOffset ended;  ///< The newest hold that has ended.
   };
 
+  /// A connection that has shown a hold.
+  struct Fetcher {
+    Stamp responded;                  ///< Where its newest Fetch response begins.
+    std::int64_t lost_ns = never_ns;  ///< When it last lacked bytes.
+  };
+
   void on_fetched(const Fetched& fetched);
+  void on_responded(const Responded& response);
+  /// For a hold that the current response ends.
+  [[nodiscard]] Stamp end_of(const Hold& hold) const;
   /// Applies a response to the holds that it does not show. False if it is older than what is known.
   bool release(OfPartition& known, const Fetched& fetched);
   void show(OfPartition& known, const Fetched& fetched);
@@ -70,6 +82,7 @@ class Holds final : public Part, public Channels<HoldSeen, HoldEnded> {
   const Connections& traffic_;
   Pool<Hold> holds_;
   Slot<Partition, OfPartition> by_partition_;
+  PerConnection<Fetcher> fetchers_;
   Quota server_quota_{64};
 };
 

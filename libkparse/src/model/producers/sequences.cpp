@@ -110,7 +110,7 @@ void Sequences::on_sent(const BatchSent& sent) {
                   .duplicate = sent.sequence == Sequence::repeated || sent.sequence == Sequence::changed};
   if (flight.stream != nullptr) add_attempt(flight, sent);
   if (sent.write != nullptr) in_flight_[*sent.write] = flight;
-  emit(ProducerSent{sent, *producer, flight.duplicate});
+  emit(ProducerSent{sent, *producer, flight.duplicate, flight.complete && sent.sequence == Sequence::gap});
 }
 
 void Sequences::add_attempt(InFlight& flight, const BatchSent& sent) {
@@ -134,7 +134,7 @@ void Sequences::add_attempt(InFlight& flight, const BatchSent& sent) {
   }
 }
 
-void Sequences::check(const InFlight& flight, const BatchSent& sent, Unacknowledged& batch, bool acknowledged) {
+void Sequences::check(InFlight& flight, const BatchSent& sent, Unacknowledged& batch, bool acknowledged) {
   constexpr std::int64_t long_pause_ns = 10'000'000'000;
   Stream& s = *flight.stream;
   const auto& [epoch, range] = flight.key;
@@ -144,7 +144,7 @@ void Sequences::check(const InFlight& flight, const BatchSent& sent, Unacknowled
   // The messages of a connection that began before the capture may be reported late.
   if (epoch < s.epoch || (elsewhere && at.time_ns < s.at_ns && !known)) return;
   const bool moved = s.server != sent.server, after_error = s.unsettled > 0;
-  const bool complete = std::exchange(s.losses, losses()) == losses() && !moved;
+  const bool complete = flight.complete = std::exchange(s.losses, losses()) == losses() && !moved;
   const bool repeated = sent.sequence == Sequence::repeated, freed = is_final_rejection(batch.error);
   const bool changed =
       sent.sequence == Sequence::changed && known && range.base != s.next && !freed && !(moved && acknowledged);

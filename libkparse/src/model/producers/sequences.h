@@ -24,6 +24,7 @@ struct ProducerSent : BatchSent {
   using Source = Sequences;
   const Producer& producer;
   bool duplicate;  ///< The broker may already have a batch with these sequence numbers.
+  bool skips;      ///< It leaves a gap in the sequence, and the capture lacks nothing since the previous batch.
 };
 
 /// Records that a broker has acknowledged for the first time, or that were sent with acks=0 and so are never retried.
@@ -127,6 +128,7 @@ class Sequences final : public Part, public Channels<ProducerSent, Stored, Batch
     Key key;
     std::uint64_t order = 0;
     bool duplicate = false;
+    bool complete = false;  ///< No earlier batch can have been lost by the capture, or sent to another leader.
   };
   /// A sequence that is wrong unless the broker accepts it.
   struct Doubt {
@@ -140,7 +142,7 @@ class Sequences final : public Part, public Channels<ProducerSent, Stored, Batch
   void settle(const Appended& appended);
   Stream* stream_of(const Producer& producer, const BatchSent& sent);
   void add_attempt(InFlight& flight, const BatchSent& sent);
-  void check(const InFlight& flight, const BatchSent& sent, Unacknowledged& batch, bool acknowledged);
+  void check(InFlight& flight, const BatchSent& sent, Unacknowledged& batch, bool acknowledged);
   /// These two return the sequence that the batch should have had, or -1 if it is plausible.
   std::int32_t begin_epoch(Stream& stream, const Sender& sender, const BatchSent& sent, bool complete);
   static std::int32_t advance(Stream& stream, const Range& range, bool known, bool complete);

@@ -1,9 +1,19 @@
 // SPDX-License-Identifier: MIT
 #include "model/producers/transactions.h"
 
+#include "kparse/api_key.h"
 #include "model/error_code.h"
 
 namespace kparse::model {
+namespace {
+
+Transaction::Request request_of(const TxnCall& call) noexcept {
+  using enum Transaction::Request;
+  if (call.kind == TxnCall::Kind::end) return call.committed ? commit : abort;
+  return call.kind == TxnCall::Kind::add_offsets ? add_offsets : add_partitions;
+}
+
+}  // namespace
 
 Transactions::Transactions(Model& model)
     : traffic_(model.part<Connections>()),
@@ -27,29 +37,69 @@ Transactions::Transactions(Model& model)
 
 // Undecided writes would keep their partitions and clients from expiring.
 void Transactions::expire(std::int64_t before_ns) {
-  open_count_ = loose_count_ = unpaired_count_ = 0;
+  open_count_ = loose_count_ = unpaired_count_ = decided_count_ = 0;
   unpaired_.each([](const Partition& /*partition*/, auto& evidence) { evidence.clear(); });
   states_.each([&](const Producer& producer, State& state) {
     if (producer.seen_ns < before_ns) state = {};
     std::erase_if(state.loose, [&](const auto& entry) { return entry.second.sent_ns < before_ns; });
     open_count_ += state.open.size();
     loose_count_ += state.loose.size();
+    decided_count_ += state.decided.size();
   });
 }
 
-const std::shared_ptr<Transactions::Witness>& Transactions::witness() {
+Transactions::Shared Transactions::State::find(std::int16_t epoch, std::int64_t sent_ns) const {
+  for (const Shared* const one : {&current, &previous})
+    if (*one && (*one)->epoch == epoch && (*one)->since_ns <= sent_ns) return *one;
+  return nullptr;
+}
+
+bool Transactions::is_open(const Transaction& transaction) const noexcept {
+  constexpr std::int64_t short_timeout_ns = 10'000'000'000;  // Kafka Streams' transaction.timeout.ms.
+  if (transaction.state != Transaction::State::open || transaction.is_in_doubt()) return false;
+  // While the capture has the coordinator, only a timeout can have ended it unseen.
+  return lost_ns_ < transaction.active_ns ||
+         (transaction.is_unbroken(traffic_.now.time_ns) && lost_ns_ < transaction.since_ns + short_timeout_ns);
+}
+
+// Beyond the limit, all share one entry.
+std::int64_t& Transactions::lossy_opened_ns() {
   const Connection& on = *traffic_.connection;
-  std::shared_ptr<Witness>& known = witnesses_[on];
+  const std::hash<std::string_view> hash;
+  std::size_t key = 31 * hash(on.client_host()) + hash(on.server());
+  if (lossy_opened_ns_.size() >= max_kept_ && !lossy_opened_ns_.contains(key)) key = 0;
+  return lossy_opened_ns_.try_emplace(key, never_ns).first->second;
+}
+
+const std::shared_ptr<TxnWitness>& Transactions::witness() {
+  const Connection& on = *traffic_.connection;
+  std::shared_ptr<TxnWitness>& known = witnesses_[on];
   if (!known)
-    known = std::make_shared<Witness>(Witness{on.listener, on.any_syn ? on.opened.time_ns : never_ns, on.any_syn});
+    known = std::make_shared<TxnWitness>(TxnWitness{
+        .server = on.listener, .since_ns = on.any_syn ? on.opened.time_ns : never_ns, .from_syn = on.any_syn});
+  if (known->lossy_opened_ns == nullptr) known->lossy_opened_ns = &lossy_opened_ns();
   return known;
+}
+
+// A request that is cut may not even show its producer.
+void Transactions::end_request(const ConversationInfo& /*c*/, const Request& request, const Error& /*error*/) {
+  if (!traffic_.whole && request.api_key >= api_key::init_producer_id && request.api_key <= api_key::end_txn &&
+      request.api_key != api_key::offset_for_leader_epoch)
+    lose_requests();
+}
+
+void Transactions::on_gap(const ConversationInfo& /*c*/, const Gap& gap) {
+  lost_ns_ = std::max(traffic_.now.time_ns, gap.at.time_ns);
+  if (!gap.cut) lose_requests();
 }
 
 void Transactions::lose_requests() {
   const Connection& on = *traffic_.connection;
-  std::shared_ptr<Witness>& known = witnesses_[on];
-  if (known) known->broken = true;
-  known = std::make_shared<Witness>(Witness{on.listener, traffic_.now.time_ns});
+  lost_ns_ = std::max(lost_ns_, traffic_.now.time_ns);
+  std::shared_ptr<TxnWitness>& known = witnesses_[on];
+  if (known) known->state = TxnWitness::State::lossy;
+  if (on.any_syn) lossy_opened_ns() = std::max(lossy_opened_ns(), on.opened.time_ns);
+  known = std::make_shared<TxnWitness>(TxnWitness{.server = on.listener, .since_ns = traffic_.now.time_ns});
 }
 
 void Transactions::on_closed(const Closed& closed) {
@@ -60,236 +110,212 @@ void Transactions::on_closed(const Closed& closed) {
   if (known == nullptr) return;
   const bool may_return = on.is_ended() && (on.closer == on.direction_of(Side::server) || on.responses < on.requests ||
                                             on.ended[on.closer].time_ns - on.active_ns >= idle_close_ns);
-  (may_return ? (*known)->broken : (*known)->closed) = true;
+  (*known)->state = may_return ? TxnWitness::State::interrupted : TxnWitness::State::closed;
+  // Saved events may have no segments.
+  (*known)->closed_ns = on.is_ended() ? on.ended[on.closer].time_ns : closed.at.time_ns;
 }
 
-std::uint32_t Transactions::key_of(const Partition& partition) const noexcept {
-  const Ref<Partition>* const written = written_as_.find(partition);
-  return written != nullptr && *written != nullptr ? (*written)->index : partition.index;
-}
-
-TxnWrites* Transactions::open_writes(State& state, const Place& place, const TxnWrites& first) {
-  if (const auto found = state.open.find(place); found != state.open.end()) return &found->second;
-  if (!open_quota_.has_room(open_count_)) return nullptr;
-  ++open_count_;
-  return &state.open.emplace(place, first).first->second;
-}
-
-// Without room, a producer's lowest writes stay unknown.
-void Transactions::add_loose(State& state, TxnWrites writes) {
-  const bool has_room = loose_quota_.has_room(loose_count_);
-  loose_count_ -= state.loose.size();
-  if (!has_room && !state.loose.empty()) state.loose.erase(state.loose.begin());
-  const std::tuple key(writes.epoch, key_of(*writes.partition), writes.last_offset, writes.client->number);
-  state.loose.emplace(key, std::move(writes));
-  loose_count_ += state.loose.size();
-}
-
-void Transactions::separate(State& state) {
-  if (state.witness) state.missed_epoch = state.epoch;
-  open_count_ -= state.open.size();
-  for (auto& [place, writes] : std::exchange(state.open, {})) {
-    // The newest of them may have been sent in a later transaction, and refused.
-    writes.last_sequence = writes.first_sequence;
-    if (writes.last_offset >= 0) add_loose(state, std::move(writes));
+Transaction& Transactions::begin(State& state, std::int16_t epoch, std::int64_t since_ns, bool after_end) {
+  using enum Transaction::State;
+  const Shared next = std::make_shared<Transaction>();
+  next->series = next->number = ++numbers_;
+  next->epoch = epoch;
+  next->active_ns = next->since_ns = since_ns;
+  if (const Shared last = state.current) {
+    set_aside(state);
+    if (last->epoch == epoch) {
+      const bool was_idle = last->is_decided() && last->asked_to_end();
+      if (last->state == empty || was_idle)
+        next->idle_ns = was_idle ? last->active_ns : last->idle_ns;
+      else if (!after_end)
+        next->series = last->series;
+    }
+    if (last->state != empty) state.previous = last;
+    if (!last->is_over()) last->state = unknown;
   }
-  state.witness.reset();
-  state.begun_ns = INT64_MAX;
-  state.commits = 0;
-  state.unconfirmed.reset();
+  state.offsets_serial = 0;
+  return *(state.current = next);
 }
 
-void Transactions::take_open(State& state, TxnEnded& ended) {
-  if (std::exchange(state.begun_ns, INT64_MAX) != INT64_MAX) ended.open_epoch = state.epoch;
-  open_count_ -= state.open.size();
-  for (auto& [place, writes] : std::exchange(state.open, {})) ended.writes.push_back(std::move(writes));
-  state.commits = 0;
-}
-
-void Transactions::take_epoch(State& state, std::int16_t epoch, std::vector<TxnWrites>* taken) {
-  for (auto next = state.loose.lower_bound({epoch, 0, 0, 0}); next != state.loose.end() && next->second.epoch == epoch;
-       --loose_count_) {
-    auto node = state.loose.extract(next++);
-    if (taken != nullptr) taken->push_back(std::move(node.mapped()));
+Transactions::Shared Transactions::enter(State& state, std::int16_t epoch, std::int64_t sent_ns, bool adds_itself) {
+  using enum Transaction::State;
+  const Shared last = state.current;
+  if (!last || epoch > last->epoch) {
+    begin(state, epoch, last ? sent_ns : never_ns).witness = last && last->is_lossy() ? last->witness : nullptr;
+  } else if (epoch < last->epoch || sent_ns < last->since_ns) {
+    return state.find(epoch, sent_ns);
+  } else if (last->fenced_at.packet != 0 || (last->is_over() && sent_ns < last->active_ns)) {
+    return last;
+  } else if (last->state == empty) {
+    // AddPartitionsToTxn comes first unless the step adds itself. So it went over a connection that the capture lacks.
+    if (adds_itself && last->is_watched(sent_ns))
+      last->state = open;
+    else
+      begin(state, epoch, sent_ns);
+  } else if (last->is_decided() && last->is_watched(sent_ns)) {
+    begin(state, epoch, sent_ns).witness = last->witness;
+    state.current->witnessed_ns = last->witnessed_ns;
+    state.current->indivisible = true;
+  } else if (last->is_over() || last->asked_to_end() || (last->indivisible && !last->is_watched(sent_ns))) {
+    // After a loss, it stays in doubt until the coordinator hears from the producer.
+    begin(state, epoch, sent_ns).witness = last->is_lossy() ? last->witness : nullptr;
   }
+  state.current->active_ns = std::max(state.current->active_ns, sent_ns);
+  return state.current;
+}
+
+// Whether a request to the coordinator belongs to the current transaction, whose epoch it has.
+bool Transactions::continues(State& state, Transaction::Request request) {
+  using enum Transaction::State;
+  const Transaction& current = *state.current;
+  const bool ends = request >= Transaction::Request::commit;
+  if (current.fenced_at.packet != 0) return true;
+  // A request is not sent again on a connection that has had its response.
+  const bool answered_here =
+      current.asked_to_end() && current.witness == witness() && current.active_ns > current.witnessed_ns;
+  if (current.is_over())
+    return ends && !answered_here && current.state == (request == Transaction::Request::abort ? aborted : committed);
+  if (!current.indivisible || !current.witness) return !current.witness && adopt_writes(state);
+  if (current.asked_to_end() && !ends) return false;
+  if (current.unconfirmed == request && (ends || !current.is_lossy())) return true;
+  if (current.is_lossy()) return false;
+  return current.witness->state == TxnWitness::State::open ||
+         (current.is_unbroken(traffic_.now.time_ns) && current.witness->server == traffic_.connection->listener);
 }
 
 void Transactions::on_requested(const TxnRequested& request) {
   using Kind = TxnCall::Kind;
+  constexpr std::int16_t first_that_adds_offsets = 5;
   const TxnCall& call = request.call;
+  const std::int64_t sent_ns = call.first.time_ns;
+  step_ = {};
   if (!call.whole) return lose_requests();
   if (request.producer == nullptr || request.connection.info->proxy_leg || request.is_by_broker() ||
-      call.kind == Kind::init || call.kind == Kind::commit_offsets)
+      call.kind == Kind::init)
     return;
   State& state = states_[*request.producer];
-  if (call.producer_epoch < state.epoch) return;
-  const std::pair step(call.kind, call.kind == Kind::end && call.committed);
-  // A producer adds a partition once in each transaction.
-  const auto is_written = [&](const PartitionRef& added) {
-    const Partition* const partition = state.open.empty() ? nullptr : partitions_.of(added.topic, added.partition);
-    if (partition == nullptr) return false;
-    const auto found = state.open.lower_bound({key_of(*partition), 0});
-    return found != state.open.end() && found->first.first == key_of(*partition) && found->second.last_offset >= 0;
-  };
-  const bool continues = call.producer_epoch == state.epoch && state.witness &&
-                         (!state.is_ending() || call.kind == Kind::end) &&
-                         (state.is_watched() || state.unconfirmed == step ||
-                          (state.is_unbroken() && state.witness->server == request.connection.listener));
-  if (!continues) {
-    separate(state);
-    state.epoch = call.producer_epoch;
-    state.witness = witness();
-    state.since_ns = call.first.time_ns;
-    adopt_writes(state);
+  if (call.kind == Kind::commit_offsets || (state.current && call.producer_epoch < state.current->epoch)) {
+    step_.transaction = enter(state, call.producer_epoch, sent_ns, call.version >= first_that_adds_offsets);
+    return;
   }
-  if (std::ranges::any_of(call.partitions, is_written)) {
-    separate(state);
-    state.since_ns = call.first.time_ns;
-  }
-  if (std::exchange(state.only_granted, false) || !state.is_watched()) state.witness = witness();
-  state.moved = false;
-  state.unconfirmed = step;
-  if (step.second) ++state.commits;
-}
-
-// A capture that begins within a transaction has this connection from the start, and so would have an earlier EndTxn.
-// But the coordinator may also have moved to it, so nothing may suggest several transactions.
-void Transactions::adopt_writes(State& state) {
-  constexpr std::int64_t usual_timeout_ns = 60'000'000'000;
-  // A connection that was seen to open would have had the request that added their partitions.
-  if (state.missed_epoch == state.epoch || state.witness->from_syn) return;
-  const std::int64_t since_ns = std::max(state.witness->since_ns, traffic_.now.time_ns - usual_timeout_ns);
-  std::map<Place, TxnWrites> open;
-  for (auto next = state.loose.lower_bound({state.epoch, 0, 0, 0});
-       next != state.loose.end() && next->second.epoch == state.epoch; ++next) {
-    const TxnWrites& writes = next->second;
-    if (writes.sent_ns < since_ns ||
-        !open.try_emplace({std::get<1>(next->first), writes.client->number}, writes).second)
-      return;
-  }
-  take_epoch(state, state.epoch);
-  if (!open.empty()) state.begun_ns = traffic_.now.time_ns;
-  open_count_ += open.size();
-  state.open = std::move(open);
-  state.since_ns = since_ns;
+  const Transaction::Request step = request_of(call);
+  const bool same_epoch = state.current && state.current->epoch == call.producer_epoch;
+  // A producer adds nothing once it has asked for the end, and adds a partition once in each transaction.
+  const bool adds = same_epoch && call.kind != Kind::end && state.current->fenced_at.packet == 0;
+  const bool after_end = adds && state.current->asked_to_end();
+  const auto is_written = [&](const PartitionRef& added) { return has_written(state, added); };
+  const bool missed_end = adds && !after_end && std::ranges::any_of(call.partitions, is_written);
+  if (missed_end) set_aside(state, true);
+  if (!same_epoch || after_end || missed_end || !continues(state, step))
+    begin(state, call.producer_epoch, sent_ns, after_end).indivisible = true;
+  step_.transaction = state.current;
+  Transaction& current = *state.current;
+  current.witness = witness();
+  current.witnessed_ns = sent_ns;
+  if (current.is_over()) return;
+  current.state = call.kind == Kind::end ? Transaction::State::ending : Transaction::State::open;
+  current.active_ns = sent_ns;
+  current.unconfirmed = step;
+  if (step == Transaction::Request::commit) ++current.commits;
 }
 
 void Transactions::on_responded(const TxnResponded& response) {
   using Kind = TxnCall::Kind;
+  const TxnCall& call = response.call;
+  const bool succeeded = response.answer.error == 0;
+  step_ = {};
+  // The part of a response that was cut off may have had an error code.
+  if (!call.whole || !traffic_.whole) return;
+  if (call.kind == Kind::write_markers) return on_markers(response);
+  if (response.connection.info->proxy_leg || (call.kind == Kind::init && response.transactional_id == nullptr)) return;
+  if (response.producer != nullptr) {
+    State& state = states_[*response.producer];
+    // The response to a request that timed out may come after its retry has ended that transaction.
+    const Shared found = call.kind == Kind::init ? state.current
+                         : response.is_by_broker() && succeeded
+                             ? enter(state, call.producer_epoch, call.first.time_ns, true)
+                             : state.find(call.producer_epoch, call.first.time_ns);
+    const bool is_own = found && !response.is_by_broker() && call.kind != Kind::commit_offsets;
+    if (call.kind == Kind::init) {
+      const bool only_offsets = !state.loose.empty() && state.loose.begin()->second.partition == nullptr;
+      if (succeeded && found && !found->witness && only_offsets && adopt_writes(state)) {
+        found->witness = witness();
+        found->witnessed_ns = call.first.time_ns;
+      }
+      if (succeeded && found && found->witness && found->witness->server != response.connection.listener)
+        found->witness = std::make_shared<TxnWitness>(TxnWitness{TxnWitness::State::interrupted});
+      if (succeeded && found) fence(*response.producer, state);
+    } else if (!succeeded) {
+      if (found && found == state.current && !response.is_by_broker()) on_refused(state, response);
+    } else if (call.kind == Kind::end) {
+      on_ended(state, found, response);
+    } else if (found) {
+      if (is_own && found->unconfirmed == request_of(call)) found->unconfirmed = Transaction::Request::none;
+      found->begun_ns = std::min(found->begun_ns, response.at.time_ns);
+    }
+    step_.transaction = found;
+  }
+  if (response.granted == nullptr) return;
+  State& state = states_[*response.granted];
+  if (call.kind == Kind::end && state.current && response.answer.producer_epoch <= state.current->epoch) return;
+  Transaction& next = begin(state, response.answer.producer_epoch, call.first.time_ns, true);
+  next.state = Transaction::State::empty;
+  next.idle_ns = traffic_.at.time_ns;
+  next.witness = witness();
+  next.witnessed_ns = call.first.time_ns;
+  next.indivisible = true;
+}
+
+void Transactions::on_ended(State& state, const Shared& transaction, const TxnResponded& response) {
   constexpr std::int16_t first_with_new_epochs = 5;
   const TxnCall& call = response.call;
-  if (!call.whole || response.is_by_broker() || call.kind == Kind::commit_offsets) return;
-  if (call.kind == Kind::write_markers) return on_markers(response);
-  if (response.transactional_id == nullptr) return;
-  State* const state =
-      response.producer != nullptr && !response.connection.info->proxy_leg ? states_.find(*response.producer) : nullptr;
-  // The response to a request that timed out may come after its retry has ended that transaction.
-  const bool current = state != nullptr && call.kind != Kind::init && call.producer_epoch == state->epoch &&
-                       call.first.time_ns >= state->since_ns;
-  if (response.answer.error != 0) {
-    if (current) on_refused(*state, response);
-    return;
+  TxnEnded ended{*response.producer, TxnEnded::Evidence::end_txn, call.committed, &response};
+  if (transaction && transaction->is_decided()) {
+    if (call.committed == (transaction->state == Transaction::State::committed)) ended.number = transaction->decided_as;
+  } else if (transaction && transaction->indivisible) {
+    take_whole(state, transaction, ended);
   }
-  if (current) state->unconfirmed.reset();
-  if (call.kind == Kind::init) {
-    if (state != nullptr && state->witness && state->witness->server != response.connection.listener) separate(*state);
-    if (state != nullptr) fence(*response.producer, *state);
-  } else if (call.kind != Kind::end) {
-    if (current) state->begun_ns = std::min(state->begun_ns, response.at.time_ns);
-  } else if (response.producer != nullptr) {
-    TxnEnded ended{*response.producer, TxnEnded::Evidence::end_txn, call.committed, &response};
-    if (current) {
-      take_open(*state, ended);
-      state->since_ns = call.first.time_ns;
-    }
-    if (state != nullptr && call.version >= first_with_new_epochs)
-      take_epoch(*state, call.producer_epoch, &ended.writes);
-    emit(ended);
+  if (transaction) {
+    transaction->unconfirmed = request_of(call);
+    if (transaction->witness == witness()) transaction->active_ns = traffic_.at.time_ns;
   }
-  if (response.granted == nullptr || response.connection.info->proxy_leg) return;
-  State& next = states_[*response.granted];
-  if (call.kind == Kind::end && response.answer.producer_epoch <= next.epoch) return;
-  separate(next);
-  next.epoch = response.answer.producer_epoch;
-  next.witness = witness();
-  next.since_ns = call.first.time_ns;
-  next.moved = false;
-  next.only_granted = call.kind == Kind::init;
+  if (call.version >= first_with_new_epochs) take_epoch(state, call.producer_epoch, ended);
+  conclude(state, ended);
+  emit(ended);
 }
 
 void Transactions::on_refused(State& state, const TxnResponded& response) {
   using namespace error_code;
   const std::int16_t error = response.answer.error;
-  const bool commit = response.call.kind == TxnCall::Kind::end && response.call.committed;
-  if (commit && state.commits > 0 && (fences_producer(error) || error == concurrent_transactions)) --state.commits;
-  if (fences_producer(error)) fence(*response.producer, state);
-  if (error == not_coordinator || error == coordinator_not_available) state.moved = true;
+  Transaction& current = *state.current;
+  const bool ends = response.call.kind == TxnCall::Kind::end;
+  if (ends && response.call.committed && current.commits > 0 &&
+      (fences_producer(error) || error == concurrent_transactions))
+    --current.commits;
+  if (fences_producer(error)) return fence(*response.producer, state);
+  if (current.is_over() || response.call.kind == TxnCall::Kind::commit_offsets) return;
+  if (error == not_coordinator || error == coordinator_not_available)
+    current.witness = std::make_shared<TxnWitness>(TxnWitness{TxnWitness::State::interrupted});
+  // A transactional id expires only without an open transaction. (TransactionCoordinator.endTransaction)
+  const bool is_over = error == invalid_txn_state || error == invalid_producer_id_mapping;
+  if (ends) current.state = is_over ? Transaction::State::unknown : Transaction::State::open;
 }
 
 void Transactions::fence(const Producer& producer, State& state) {
-  if (!state.is_unbroken() || state.commits > 0) return separate(state);
-  TxnEnded ended{producer, TxnEnded::Evidence::fenced, false};
-  take_open(state, ended);
-  if (ended.open_epoch >= 0 || !ended.writes.empty()) emit(ended);
-}
-
-void Transactions::on_sent(const ProducerSent& sent) {
-  if (!sent.batch.transactional || sent.client == nullptr || sent.connection.info->proxy_leg) return;
-  TxnSpan batch = TxnSpan::of(sent.batch, 0);
-  batch.first_offset = batch.last_offset = -1;
-  if (sent.write != nullptr) in_flight_[*sent.write] = {&sent.producer, batch};
-  State& state = states_[sent.producer];
-  state.unnamed = sent.partition.topic->name.empty();
-  (void)written_as_[sent.partition];
-  constexpr std::int16_t first_that_adds = 12;
-  state.adds_itself = sent.exchange.version >= first_that_adds;
-  // Otherwise AddPartitionsToTxn comes first. So it went over a connection that the capture lacks.
-  if (batch.epoch == state.epoch && !state.adds_itself && std::exchange(state.only_granted, false)) separate(state);
-  if (batch.epoch != state.epoch || !state.is_watched() || state.is_ending() || sent.duplicate ||
-      sent.exchange.first.time_ns < state.since_ns)
+  Transaction& current = *state.current;
+  if (current.fenced_at.packet != 0 || current.is_decided() || current.state == Transaction::State::empty) return;
+  current.fenced_first = traffic_.first;
+  current.fenced_at = traffic_.at;
+  const bool cannot_be_committed =
+      current.indivisible && current.commits == 0 && !current.is_over() && current.is_unbroken(traffic_.now.time_ns);
+  if (!cannot_be_committed || current.begun_ns == INT64_MAX) {
+    current.state = Transaction::State::unknown;
     return;
-  const Place place(key_of(sent.partition), sent.client->number);
-  if (TxnWrites* const all = open_writes(state, place, {batch, &sent.partition, sent.client, sent.server, ++serials_}))
-    all->last_sequence = std::max(all->last_sequence, batch.last_sequence);
-}
-
-void Transactions::on_appended(const Appended& appended) {
-  appended_serial_ = 0;
-  const InFlight* const flight = appended.write != nullptr ? in_flight_.find(*appended.write) : nullptr;
-  if (flight == nullptr || appended.client == nullptr) return;
-  State& state = states_[*flight->producer];
-  const std::int16_t epoch = flight->batch.epoch;
-  if (fences_producer(appended.error) && epoch == state.epoch) return fence(*flight->producer, state);
-  if (appended.error != 0 || appended.base_offset < 0 || sequences_.acknowledged_before()) return;
-
-  const std::int64_t sent_ns = appended.exchange->first.time_ns;
-  const Place place(key_of(appended.partition), appended.client->number);
-  const auto open = state.open.find(place);
-  const bool is_late =
-      state.is_ending() && (open == state.open.end() || open->second.last_sequence < flight->batch.last_sequence);
-  if (epoch > state.epoch || (epoch == state.epoch && (!state.is_watched() || is_late))) separate(state);
-  TxnWrites writes{flight->batch, &appended.partition, appended.client, appended.server, ++serials_};
-  TxnWrites* const watched =
-      epoch == state.epoch && state.witness && sent_ns >= state.since_ns ? open_writes(state, place, writes) : nullptr;
-  if (watched != nullptr) {
-    state.begun_ns = std::min(state.begun_ns, appended.at.time_ns);
-  } else if (auto before = state.loose.extract({epoch, place.first, appended.base_offset - 1, place.second})) {
-    writes = std::move(before.mapped());
-    --loose_count_;
   }
-  TxnWrites& all = watched != nullptr ? *watched : writes;
-  if (all.last_offset < 0) {
-    all.first_offset = appended.base_offset;
-    all.sent_ns = sent_ns;
-  } else {
-    all.adjacent = all.adjacent && appended.base_offset - 1 == all.last_offset;
-    all.first_offset = std::min(all.first_offset, appended.base_offset);
-  }
-  all.last_offset = std::max(all.last_offset, saturated_sum(appended.base_offset, appended.records - 1));
-  all.last_sequence = std::max(all.last_sequence, flight->batch.last_sequence);
-  all.records = saturated_sum(all.records, appended.records);
-  appended_serial_ = all.serial;
-  if (watched == nullptr) add_loose(state, std::move(writes));
+  TxnEnded ended{producer, TxnEnded::Evidence::fenced, false};
+  take_whole(state, state.current, ended);
+  conclude(state, ended);
+  emit(ended);
 }
 
 }  // namespace kparse::model

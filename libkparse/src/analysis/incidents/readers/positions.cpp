@@ -74,7 +74,7 @@ void Positions::confirm(const model::Progress& progress, bool maybe_reset) {
     position.moved = true;
   }
   if (std::exchange(position.offset, offset) != offset) position.waiting = {};
-  if (progress.producer_id < 0) {
+  if (!progress.transaction) {
     const std::int64_t step = std::max<std::int64_t>(offset - std::exchange(position.settled, offset), 0);
     if (maybe_reset && step > 0) position.skipped = true;
     if (!maybe_reset) position.advance = saturated_sum(position.advance, step);

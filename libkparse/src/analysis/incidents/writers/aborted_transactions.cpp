@@ -49,8 +49,10 @@ class Watcher final : public Tracker {
     } else if (ended.evidence == Evidence::written_marker) {
       if (ended.response->answer.error != 0) return;
       source = seen_.connection->number + 1;
-    } else if (seen_.connection->from == nullptr || (ended.evidence == Evidence::fenced && ended.open_epoch < 0)) {
+    } else if (seen_.connection->from == nullptr || ended.number <= counted_[ended.producer]) {
       return;
+    } else {
+      counted_[ended.producer] = ended.number;
     }
     const Key key(&ended.producer, source);
     const auto known = producers_.find(key);
@@ -65,8 +67,8 @@ class Watcher final : public Tracker {
       subject.topic = ended.fetched->partition->topic->kept();
       subject.number = ended.fetched->partition->number;
     } else if (source == 0) {
-      subject = about(ended.writes.empty() || ended.evidence == Evidence::end_txn ? *seen_.connection->from
-                                                                                  : *ended.writes.front().client);
+      const Client* const writer = ended.writes.empty() ? nullptr : ended.writes.front().client;
+      subject = about(writer == nullptr || ended.evidence == Evidence::end_txn ? *seen_.connection->from : *writer);
       if (const model::TransactionalId* const id = ended.producer.transactional_id) subject.name = id->name;
     }
     subject.cluster = here();
@@ -102,6 +104,7 @@ class Watcher final : public Tracker {
   model::Producers& identities_ = model_.part<model::Producers>();
   Quota quota_{model_.budget().rows(Signal::max_tracks)};
   std::map<Key, Producer> producers_;
+  model::Slot<model::Producer, std::uint64_t> counted_{model_};  ///< The newest transaction, by its own requests.
   model::Slot<model::Partition, std::optional<std::int64_t>> next_markers_{model_};
 };
 
