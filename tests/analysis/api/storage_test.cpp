@@ -213,6 +213,12 @@ TEST(Storage, Version12HasTheUnselectedTraffic) {
   EXPECT_EQ(incidents.list.front().cause, "consumer-stopped");
 }
 
+// The file is the summary of `kparse report --save FILE` on the packets of b-txn-tv1.pcap that have data.
+TEST(Storage, Version13HasTheFilteredPackets) {
+  const Summary summary = restored(read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v13.json"));
+  EXPECT_EQ(summary.run.tcp.filtered, (kparse::FilteredPackets{.acks = true, .handshakes = true}));
+}
+
 TEST(Storage, UnselectedSummariesDoNotNest) {
   Summary summary;
   EXPECT_TRUE(summary.deserialize(R"({"kparseSummary":12,"summary":{"unselected":[{}]}})").ok());

@@ -176,7 +176,7 @@ class Files(PartsCase):
     def test_damage_is_named(self):
         good = (self.folder / self.save("a.kps", JAVA)).read_bytes()
         self.assertIn(
-            "format version 6, and this kparse reads up to 5", self.refusal(good.replace(b" 5\n", b" 6\n", 1))
+            "format version 7, and this kparse reads up to 6", self.refusal(good.replace(b" 6\n", b" 7\n", 1))
         )
         self.assertIn("line ends", self.refusal(good.replace(b"\n", b"\r\n")))
         self.assertIn("followed by another", self.refusal(good + good))
