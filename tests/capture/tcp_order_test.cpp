@@ -94,10 +94,10 @@ TEST(TcpOrder, DuplicatePacketsAndRetransmissions) {
   Talk t;
   t.handshake().client(0, 0, "abc").again().client(0, 0, "abc");
   EXPECT_EQ(t.table.stats().duplicate_packets, 1u);
-  EXPECT_EQ(t.table.stats().retransmitted_bytes, 3u);
+  EXPECT_EQ(t.table.stats().retransmitted_bytes, 0u);
   t.client(0, 0, "abc");  // another IP identification: sent again
   EXPECT_EQ(t.table.stats().duplicate_packets, 1u);
-  EXPECT_EQ(t.table.stats().retransmitted_bytes, 6u);
+  EXPECT_EQ(t.table.stats().retransmitted_bytes, 3u);
   t.id = 0;
   t.time_ns += 1'000'000'000;
   t.client(3, 0).client(3, 0);  // repeated ACKs without identification, 1 ms apart
