@@ -26,9 +26,10 @@ FEW = (
     "real/kafka4/b-txn-tv1.pcap",
 )
 # Without a SYN, nothing shows that a request of an unknown API begins a connection, or that it is Kafka.
-UNKNOWABLE = {("b-err-raw-versions.pcap", "no SYN or FIN"), ("b-err-raw-versions.pcap", "only data")}
+UNKNOWABLE = {("b-err-raw-versions.pcap", title) for title in ("no SYN", "no SYN or FIN", "only data")}
 # These count TCP segments, so offload changes what they can show.
 OF_SEGMENTS = {"packet-loss", "mtu-black-hole", "slow-network", "unreachable", "KP-MTU", "KP-NAGLE", "KP-RETRANS"}
+OF_TCP = {"acks", "syns", "fins", "clocks"}
 MILLISECOND = 10**6
 
 
@@ -78,9 +79,10 @@ METHODS = {
     "drops": Method(with_drops, frozenset({"lost"}), all_messages=False),
     "no ACK": Method(lambda c: keeping(c, lambda s: s.wire or s.flags & (SYN | FIN | RST)), frozenset({"acks"})),
     "no SYN or FIN": Method(
-        lambda c: keeping(c, lambda s: s.wire or not s.flags & (SYN | FIN)), frozenset({"handshakes"})
+        lambda c: keeping(c, lambda s: s.wire or not s.flags & (SYN | FIN)), frozenset({"syns", "fins"})
     ),
-    "only data": Method(lambda c: keeping(c, lambda s: s.wire), frozenset({"acks", "handshakes"})),
+    "no SYN": Method(lambda c: keeping(c, lambda s: not s.flags & SYN), frozenset({"syns"})),
+    "only data": Method(lambda c: keeping(c, lambda s: s.wire), frozenset({"acks", "syns", "fins"})),
     "server's clock ahead": Method(lambda c: with_two_clocks(c, 5 * MILLISECOND), frozenset({"clocks"}), False),
     "server's clock behind": Method(lambda c: with_two_clocks(c, -5 * MILLISECOND), frozenset({"clocks"}), False),
     "two interfaces": Method(lambda c: on_two_interfaces(c, c)),
@@ -104,6 +106,11 @@ class Result:
             self.counts[name] = details["transactions"][name] or 0
         self.lags = {("groups", g["group"]): (g["lag"], g["partial"]) for g in groups}
         self.lags |= {("report", r["group"]): (r["lag"], r["partial"]) for r in report["readers"] if r.get("group")}
+        members = [(g["group"], m) for g in groups for m in g["members"] if m["assignment"] is not None]
+        self.assignments = {
+            (name, m["member"]): sum(len(t["partitions"]) for t in m["assignment"]) for name, m in members
+        }
+        self.closed = sum(a["failed"].get("closed") or 0 for a in report["applications"])
         sides = [broker[side] for broker in details["network"]["brokers"] for side in ("fromClients", "fromBroker")]
         self.retransmitted = seen["retransmittedBytes"], sum(side["sentAgain"] for side in sides)
         self.not_seen = {entry["what"] for entry in seen["notSeen"]}
@@ -129,6 +136,10 @@ def compare(name, method, whole, copy):
         if lag is not None and true_lag is not None and not bound:
             right = lag <= true_lag if partial else lag == true_lag
             run.expect(f"{name}: the lag of {reader} is {true_lag}, or a lower bound", right, (lag, partial))
+    if "snaplen" in method.not_seen:
+        wrong = {key: n for key, n in copy.assignments.items() if n != whole.assignments.get(key, n)}
+        run.expect(f"{name}: each assignment is the same or unknown", not wrong, wrong)
+    run.expect(f"{name}: no further connection has failed", copy.closed <= whole.closed, copy.closed)
     free = set() if method.same_segments else OF_SEGMENTS
     run.expect(f"{name}: no new warning", copy.warnings <= whole.rules | free, copy.warnings - whole.rules)
     run.expect(f"{name}: healthy traffic has no proven incident", whole.causes or copy.proven <= free, copy.proven)
@@ -139,7 +150,7 @@ def compare(name, method, whole, copy):
         run.expect(
             f"{name}: a copy is no retransmission", copy.retransmitted == whole.retransmitted, copy.retransmitted
         )
-    invented = copy.not_seen & {"acks", "handshakes", "clocks"} - method.not_seen - whole.not_seen
+    invented = copy.not_seen & OF_TCP - method.not_seen - whole.not_seen
     run.expect(f"{name}: no defect is invented", not invented, invented)
 
 
@@ -151,7 +162,7 @@ def check(path):
     if capture is None or any(len(p.data) < p.wire for p in capture.packets):
         return set()
     whole, named = Result([capture]), set()
-    invented = whole.not_seen & {"acks", "handshakes", "clocks"}
+    invented = whole.not_seen & OF_TCP
     run.expect(f"{path.name} was captured on one host without such a filter", not invented, invented)
     for title, method in METHODS.items():
         if (path.name, title) in UNKNOWABLE:

@@ -62,7 +62,7 @@ FilteredPackets filtered_in_slow_exchanges(bool with_acks, bool windows_vary) {
 }
 
 TEST(TcpSegments, AFilterIsRecognisedWithoutTimestampsButNotInGeneratedTraffic) {
-  EXPECT_EQ(filtered_in_slow_exchanges(false, true), (FilteredPackets{.acks = true, .handshakes = true}));
+  EXPECT_EQ(filtered_in_slow_exchanges(false, true), (FilteredPackets{.acks = true, .syns = true, .fins = true}));
   EXPECT_EQ(filtered_in_slow_exchanges(true, true), FilteredPackets{});
   EXPECT_EQ(filtered_in_slow_exchanges(false, false), FilteredPackets{});
 }

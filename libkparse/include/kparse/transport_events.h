@@ -12,8 +12,9 @@ namespace kparse {
 
 /// The kinds of packets that a capture filter has evidently removed. Their absence then shows nothing.
 struct FilteredPackets {
-  bool acks = false;        ///< Acknowledgements without data.
-  bool handshakes = false;  ///< SYNs and FINs without data, so that connections open and close unseen.
+  bool acks = false;  ///< Acknowledgements without data.
+  bool syns = false;  ///< Connections open unseen.
+  bool fins = false;  ///< FINs without data, so that connections close unseen.
   bool operator==(const FilteredPackets&) const = default;
 };
 

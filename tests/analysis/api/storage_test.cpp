@@ -216,7 +216,7 @@ TEST(Storage, Version12HasTheUnselectedTraffic) {
 // The file is the summary of `kparse report --save FILE` on the packets of b-txn-tv1.pcap that have data.
 TEST(Storage, Version13HasTheFilteredPackets) {
   const Summary summary = restored(read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v13.json"));
-  EXPECT_EQ(summary.run.tcp.filtered, (kparse::FilteredPackets{.acks = true, .handshakes = true}));
+  EXPECT_EQ(summary.run.tcp.filtered, (kparse::FilteredPackets{.acks = true, .syns = true, .fins = true}));
 }
 
 TEST(Storage, UnselectedSummariesDoNotNest) {

@@ -3,7 +3,7 @@
 """Bytes that the capture lacks, or that are slow to arrive, cause no sequence gap, open transaction or wait."""
 
 from kit.incident_run import Run
-from steps import add, batch, connection, end, fetch, init, produce, script
+from steps import add, batch, connection, end, fetch, init, produce, script, step
 
 run = Run()
 
@@ -34,6 +34,36 @@ run.equal(
 # The client id makes EndTxn longer than the snapshot length.
 cut = connection("app", [*begun, end(2, True, clientId="a" * 300)])
 run.equal("a cut end", outcomes("cut", cut, writer, snaplen=300), ["unknown"])
+
+
+def lags(report):
+    return [reader["lag"] for reader in report["readers"] if reader.get("group")]
+
+
+# The group moves from offset 100 to 900 of 1,000, unless the transaction was aborted: its EndTxn has no response.
+owner = {"transactionalId": "tx", "producerId": 7, "producerEpoch": 0, "groupId": "g"}
+offsets = {n: {"topics": [{"name": "t", "partitions": [{"committedOffset": n}]}]} for n in (100, 900)}
+accepted = {"topics": [{"name": "t", "partitions": [{}]}]}
+unanswered = {name: value for name, value in end(3, True).items() if name != "answer"}
+in_doubt = script(
+    connection("app", [init(0.1), step(1, "AddOffsetsToTxn", 3, owner, {}), unanswered]),
+    connection("app", [init(8, 1)]),
+    connection(
+        "app",
+        [
+            step(0.5, "OffsetFetch", 7, {"groupId": "g"}, offsets[100]),
+            step(2, "TxnOffsetCommit", 3, owner | offsets[900], accepted),
+        ],
+    ),
+    connection("reader", [fetch(12, 1000, [], 1000)]),
+)
+single = run.json("report", run.craft("doubt", in_doubt), "--save", run.folder / "a.kps")
+run.json("report", run.craft("other", script(connection("x", [later], "10.0.0.7"))), "--save", run.folder / "b.kps")
+merged = run.json("merge", run.folder / "a.kps", run.folder / "b.kps")
+run.equal("no lag without the outcome, also after a merge", set(lags(single) + lags(merged)) - {None}, set())
+
+old, new = (producer(f"v{n}", connection("app", [produce(1, 0, batch(0, "a"), version=n)])) for n in (11, 12))
+run.equal("only version 12 adds its partitions", (old["partitionsAddedBy"], new["partitionsAddedBy"]), (None, "broker"))
 
 
 def waits(name, steps, **settings):

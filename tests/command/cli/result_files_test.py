@@ -286,7 +286,7 @@ class Results(KparseCase):
         for selection in "--client c", "--topic absent", "--group h", "--from +1h", "--client b --api Heartbeat":
             with self.subTest(selection):
                 self.expect(3, [*refresh, *selection.split()])
-                self.assert_kept(Writer(""), "selected nothing")
+                self.assert_kept(Writer(""), "no request was selected")
 
     def test_missing_input(self):
         calls = [(writer, "missing.file") for writer in FROM_FILES if writer.reads]

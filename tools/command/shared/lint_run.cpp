@@ -15,10 +15,8 @@
 namespace kparse::cli {
 namespace {
 
-/// Each filter may match some request, and yet no request match all of them.
-bool selected_nothing(const RunStats& run) {
-  return !run.unmatched.empty() || (run.selected.filter.any() && run.judged_requests == 0U);
-}
+/// Each filter may match some request, and yet no request match all of them. A capture may also have only responses.
+bool selected_nothing(const RunStats& run) { return !run.unmatched.empty() || run.judged_requests == 0U; }
 
 }  // namespace
 
@@ -137,7 +135,7 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
     baseline->write(findings::baseline_text(accepted));
     if (ended_by_output) context.files->mark_incomplete("the output was closed before the end of the input");
     if (baseline->would_replace() && !live && selected_nothing(summary.run))
-      context.files->mark_incomplete("the filters selected nothing");
+      context.files->mark_incomplete("no request was selected");
   }
   show(context, summary);
   // A finding that was printed counts even if it has expired since.

@@ -60,7 +60,10 @@ void GroupObserver::on_request(const model::GroupRequest& r) {
 }
 
 void GroupObserver::on_response(const model::GroupResponse& r) {
-  if (GroupState* g = group(&r.group)) g->answer(r.call, r.answer, speaker());
+  GroupState* g = group(&r.group);
+  if (!g) return;
+  g->answer(r.call, r.answer, speaker());
+  if (!context_.whole && r.member) g->forget_assignment(r.member->id, speaker());
 }
 
 void GroupObserver::on_departed(const model::Departed& d) {

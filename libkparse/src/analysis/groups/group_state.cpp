@@ -296,6 +296,10 @@ void GroupState::add_progress(const model::Progress& from, bool current) {
   p.told_none = !from.by_commit && from.committed.offset < 0;
 }
 
+void GroupState::forget_assignment(std::string_view id, const Speaker& s) {
+  if (Member* m = row(member(id, {}, &s, s.at))) m->assigned_known = false;
+}
+
 void GroupState::acquired(const ShareAcquired& a, const Speaker& s) {
   const auto records = offsets_in(a.first_offset, a.last_offset);
   if (Member* m = row(member(a.member, {}, &s, s.at))) m->acquired += records;

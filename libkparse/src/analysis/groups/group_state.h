@@ -41,6 +41,7 @@ class GroupState {
   void listed(const model::AssignmentListed&, const Stamp& at);
   void add_owned(const model::Member&, const PartitionKey&);
   void add_progress(const model::Progress&, bool current);
+  void forget_assignment(std::string_view id, const Speaker&);  ///< after a response that lacks bytes
   void acquired(const ShareAcquired&, const Speaker&);
   void acknowledged(const ShareAcknowledged&, const Speaker&);
   void coordinator(std::string_view server) {

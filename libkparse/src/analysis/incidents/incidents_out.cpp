@@ -10,6 +10,7 @@
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/applications_out.h"
 #include "analysis/incidents/signals.h"
+#include "analysis/pipeline/not_seen.h"
 #include "analysis/render/human.h"
 #include "analysis/render/text.h"
 #include "analysis/report/text_parts.h"
@@ -177,6 +178,7 @@ std::string blind_spot(const Summary& summary) {
     return "only the selected messages were analysed";
   if (judged.observations && coverage_count(judged, "summaries") < std::max<std::uint64_t>(run.merged.parts, 1))
     return "summaries saved by 0.2.0 show only the causes that it knew";
+  if (clocks_differ_much(run.tcp)) return "the capture's two directions are out of order";
   if (!judged.traffic) return {};
   if (const report::EncryptedShare share = report::encrypted_share(*judged.traffic); share.bytes > share.read_bytes)
     return "most of the traffic stayed encrypted";

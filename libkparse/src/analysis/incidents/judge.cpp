@@ -16,7 +16,6 @@
 #include "base/support/extract_inputs.h"
 #include "model/consumers/offsets.h"
 #include "model/error_code.h"
-#include "model/network/tcp.h"
 
 namespace kparse::analysis {
 namespace incidents {
@@ -24,7 +23,6 @@ namespace {
 
 constexpr std::size_t most_with_findings = 20;       ///< Each of these incidents is compared with every finding.
 constexpr std::int64_t shutdown_time = 30 * second;  ///< A broker hands over its partitions before it stops.
-constexpr Faults rest_on_times = faults::waits | Fault::broker_stall | Fault::slow_follower | Fault::slow_path;
 
 /// A controlled shutdown is an operation, and an incident only if clients suffered more than the usual retry.
 void excuse_restarts(Facts& facts, std::vector<Candidate>& all) {
@@ -176,10 +174,10 @@ std::vector<Candidate> judge_cluster(Facts& facts, const Summary& summary, const
   work::add_wasted_work(facts, all);
   for (Candidate& c : all) {
     mark_if_estimated(facts, summary, c);
-    if (clock_difference_ns(summary.run.tcp) >= model::Tcp::least_distant_ns && rest_on_times.has(c.fault))
-      c.leave_open("Segments are acknowledged before they are captured, so the capture's times are not exact.");
     // A selection hides nothing that could disprove an error code or a throttle time.
     const bool stated = c.reason == Proof::error_code || c.reason == Proof::throttle_time;
+    if (clocks_differ_much(summary.run.tcp) && !stated)
+      c.leave_open("Segments are acknowledged before they are captured, so the capture's times and order are wrong.");
     if (summary.observations.value().filtered && !stated)
       c.leave_open(summary.run.merged.parts > 0
                        ? "The saved summaries have only a selection of the messages, or lack shards or events."

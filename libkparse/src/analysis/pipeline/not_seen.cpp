@@ -49,19 +49,26 @@ void add_packets(const RunStats& s, std::vector<NotSeen>& list) {
     list.push_back({"fragments", n, plural(n, "IP datagram") + " with missing fragments"});
 }
 
+/// The least by which the clocks of the two directions differ, or 0 if nothing shows that they do.
+std::int64_t clock_difference_ns(const capture::TcpStats& tcp) noexcept {
+  constexpr std::uint64_t least_early_acks = 4;  // A needless retransmission of a dropped packet looks like one.
+  return tcp.early_acks < least_early_acks ? 0 : static_cast<std::int64_t>(tcp.early_ack_ns / tcp.early_acks);
+}
+
 void add_tcp(const capture::TcpStats& tcp, std::vector<NotSeen>& list) {
   if (tcp.filtered.acks)
     list.push_back({"acks", 0,
                     "TCP acknowledgements without data (check the capture filter), and so round trips, full windows "
                     "and most packet loss"});
-  if (tcp.filtered.handshakes)
-    list.push_back({"handshakes", 0,
-                    "SYN and FIN packets (check the capture filter), and so connections that opened, closed or were "
-                    "refused"});
+  if (tcp.filtered.syns)
+    list.push_back({"syns", 0, "SYN packets (check the capture filter), and so new and refused connections"});
+  if (tcp.filtered.fins)
+    list.push_back({"fins", 0, "FIN packets (check the capture filter), and so the ends of connections"});
   if (const std::int64_t lead_ns = clock_difference_ns(tcp); lead_ns > 0)
     list.push_back({"clocks", tcp.early_acks,
-                    fmt::format("exact latencies: {} acknowledged about {} before being captured, as happens when "
-                                "the clocks of the two directions differ (capture both on one interface)",
+                    fmt::format("the true times and order of packets: {} acknowledged before being captured, by {} "
+                                "or more on average, as when the clocks of the two directions differ. Latencies, gaps "
+                                "and closes can be wrong (capture both directions on one interface)",
                                 plural(tcp.early_acks, "segment was", "segments were"), human_duration(lead_ns))});
 }
 
@@ -178,9 +185,9 @@ bool hides_data(TlsSealed reason) noexcept {
          reason != TlsSealed::refused;
 }
 
-std::int64_t clock_difference_ns(const capture::TcpStats& tcp) noexcept {
-  constexpr std::uint64_t least_early_acks = 4;  // A needless retransmission of a dropped packet looks like one.
-  return tcp.early_acks < least_early_acks ? 0 : static_cast<std::int64_t>(tcp.early_ack_ns / tcp.early_acks);
+bool clocks_differ_much(const capture::TcpStats& tcp) noexcept {
+  constexpr std::int64_t least_judged_delay_ns = 75'000'000;
+  return clock_difference_ns(tcp) >= least_judged_delay_ns;
 }
 
 void explain(RunStats& stats) {

@@ -33,9 +33,10 @@ bool slow_to_finish(const ApiRow& a) {
   return last - first > last / 10 && last - first > 1'000'000;
 }
 
-std::vector<std::string> remarks(const ApiRow& a, bool of_clients) {
+std::vector<std::string> remarks(const ApiRow& a, bool of_clients, bool cut) {
   std::vector<std::string> out;
-  if (a.long_polls > 0) out.push_back(fmt::format("* excludes {}", plural(a.long_polls, "empty long poll")));
+  // A cut response does not show whether it has records.
+  if (a.long_polls > 0) out.push_back("* excludes " + plural(a.long_polls, cut ? "long poll" : "empty long poll"));
   // In summaries up to 0.6.0, responses that could not be timed share that histogram.
   if (a.long_polls > a.other_latency.count() / 2)
     out.back() += fmt::format(", p50 {}{}", brief_percentile(a.other_latency, 50),
@@ -74,7 +75,7 @@ void describe_apis(Fields& f, const Report& r) {
 
 namespace {
 
-void text_api_table(Page& page, const char* title, std::vector<const ApiRow*> rows, bool of_clients = false) {
+void text_api_table(Page& page, const char* title, std::vector<const ApiRow*> rows, bool cut, bool of_clients = false) {
   if (rows.empty()) return;
   sort_rows(rows, [](const ApiRow* a, const ApiRow* b) { return a->requests > b->requests; });
   const bool silence = std::any_of(rows.begin(), rows.end(), [](const ApiRow* a) { return a->unanswered() > 0; });
@@ -93,7 +94,7 @@ void text_api_table(Page& page, const char* title, std::vector<const ApiRow*> ro
   page.blank();
   page.table(table, 0);
   for (const ApiRow* a : rows) {
-    const std::vector<std::string> words = remarks(*a, of_clients);
+    const std::vector<std::string> words = remarks(*a, of_clients, cut);
     if (!words.empty()) page.items(0, api_name(a->key) + ": ", words);
   }
 }
@@ -108,10 +109,11 @@ void text_apis(Page& page, const Report& r) {
   } else {
     for (const auto& [key, row] : r.data.apis) rows[Role::application].push_back(&row);
   }
-  text_api_table(page, "API", rows[Role::application], r.timeline != nullptr);
+  const bool cut = r.data.seen.cut_bytes > 0;
+  text_api_table(page, "API", rows[Role::application], cut, r.timeline != nullptr);
   if (!r.shows_brokers_traffic()) return;
-  text_api_table(page, "Replication API", rows[Role::replication]);
-  text_api_table(page, "Controller API", rows[Role::controller]);
+  text_api_table(page, "Replication API", rows[Role::replication], cut);
+  text_api_table(page, "Controller API", rows[Role::controller], cut);
 }
 
 }  // namespace kparse::analysis::report

@@ -24,6 +24,12 @@ Point point_of(Kind kind, const model::Partition& partition, std::int64_t value)
   return {.kind = kind, .topic = partition.topic->ref(), .partition = partition.number, .value = value};
 }
 
+Point doubt_of(const model::Progress& progress) {
+  Point point = point_of(Kind::doubted, *progress.partition, 0);
+  point.name = progress.group->name;
+  return point;
+}
+
 bool is_heartbeat(const GroupCall& call) noexcept {
   return call.kind == GroupCall::Kind::heartbeat && !model::joins(call) && !model::leaves(call);
 }
@@ -33,6 +39,7 @@ bool is_heartbeat(const GroupCall& call) noexcept {
 ChangeRecorder::ChangeRecorder(model::Model& model, std::uint64_t max_bytes, std::uint64_t exact_points)
     : traffic_(model.part<model::Connections>()),
       topics_(model.part<model::Topics>()),
+      offsets_(model.part<model::Offsets>()),
       events_(max_bytes),
       series_(model, exact_points),
       logged_(model),
@@ -55,6 +62,11 @@ ChangeRecorder::ChangeRecorder(model::Model& model, std::uint64_t max_bytes, std
 
 bool ChangeRecorder::move_to(std::vector<std::string>& blocks) {
   if (!events_.move_to(blocks)) return false;
+  // The series do not show that the capture may have missed the outcome of a transaction.
+  progress_.each([this](const model::Progress& progress, const OfProgress& known) {
+    if (progress.by_commit && progress.transaction && !offsets_.is_current(progress))
+      series_.add_last(known.committed, doubt_of(progress));
+  });
   series_.move_to(blocks);
   return true;
 }
@@ -254,10 +266,8 @@ void ChangeRecorder::on_committed(const model::Committed& committed) {
 }
 
 void ChangeRecorder::on_doubted(const model::OffsetDoubted& doubted) {
-  Point point = point_of(Kind::doubted, *doubted.progress.partition, 0);
-  point.name = doubted.progress.group->name;
   OfProgress& known = progress_[doubted.progress];
-  series_.add(doubted.progress.by_commit ? known.committed : known.settled, point);
+  series_.add(doubted.progress.by_commit ? known.committed : known.settled, doubt_of(doubted.progress));
 }
 
 void ChangeRecorder::on_settled(const model::OffsetSettled& settled) {

@@ -93,6 +93,7 @@ class ChangeRecorder final : public Observer {
 
   const model::Connections& traffic_;
   model::Topics& topics_;
+  const model::Offsets& offsets_;
   LogWriter events_;
   SeriesLog series_;
   std::int64_t missed_s_ = model::never_ns;

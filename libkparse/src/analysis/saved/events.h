@@ -204,7 +204,7 @@ struct Members<SegmentSeen> {
              e.offset, e.length, e.captured, e.missing, e.stored, e.acknowledged, e.window, e.mss, e.reset_ignored);
   }
 };
-KPARSE_MEMBERS(FilteredPackets, acks, handshakes);
+KPARSE_MEMBERS(FilteredPackets, acks, syns, fins);
 KPARSE_MEMBERS(TlsRecordSeen, first, at, direction, size, type, after_gap);
 KPARSE_MEMBERS(Acks, acks);
 KPARSE_MEMBERS(LongPoll, max_wait_ms);

@@ -86,8 +86,9 @@ void SeriesLog::count_point() {
 void SeriesLog::add(Series& series, const Point& point) {
   count_point();
   Entry entry{point, traffic_.now, current_peer(), points_};
+  series.peer = static_cast<std::uint32_t>(entry.peer);
   if (interval_ns_ == 0) return write(entry);
-  if (age(series) > 0) series = {interval_, 0, series.to_keep};
+  if (age(series) > 0) series = {interval_, 0, series.to_keep, series.peer};
   if (series.place == 0) {
     entries_.push_back(entry);
     series.place = series.to_keep > 0 ? 0 : entries_.size();

@@ -24,6 +24,7 @@ class SeriesLog {
     std::uint64_t interval = 0;  ///< The number of the one in which it last had a point. They count from 1.
     std::size_t place = 0;       ///< Of its point that a later one replaces, plus 1.
     std::uint32_t to_keep = 0;   ///< So many of its next points are kept in any case.
+    std::uint32_t peer = 0;      ///< Of its newest point.
   };
 
   SeriesLog(model::Model& model, std::uint64_t exact_points);
@@ -33,9 +34,13 @@ class SeriesLog {
   /// How many intervals ago the series had its newest point.
   [[nodiscard]] std::uint64_t age(const Series& series);
   /// Keeps the newest point of the series, and so many more.
-  static void keep(Series& series, std::uint32_t more) noexcept { series = {series.interval, 0, more}; }
+  static void keep(Series& series, std::uint32_t more) noexcept { series = {series.interval, 0, more, series.peer}; }
   /// For the current message. The texts of `point` must live as long as this object.
   void add(Series& series, const Point& point);
+  /// After the last message, for a series that has a point.
+  void add_last(const Series& series, const Point& point) {
+    entries_.push_back({point, traffic_.now, series.peer, ++points_});
+  }
   /// Counts something that is saved elsewhere, and is thinned out with the series.
   void count_point();
   /// After the last point.

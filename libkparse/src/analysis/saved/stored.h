@@ -57,7 +57,7 @@ KPARSE_STORED(capture::TcpStats, packets, duplicate_packets, late_copies, retran
               conflicting_bytes, late_bytes, lost_bytes, cut_bytes, stray_packets, evicted, silent_evicted, maybe_old,
               held_limit, held_direction_limit, order_limit, ignored_resets, conversations, filtered, early_acks,
               early_ack_ns);
-KPARSE_STORED(FilteredPackets, acks, handshakes);
+KPARSE_STORED(FilteredPackets, acks, syns, fins);
 KPARSE_STORED(capture::CapturePoint, file, interface);
 KPARSE_STORED(capture::ClockOffset, point, series, reference, offset_ns);
 KPARSE_STORED(capture::Encapsulation, kind, number);

@@ -264,7 +264,8 @@ void TxnObserver::on_sent(const model::ProducerSent& b) {
   if (b.write) sent_[*b.write] = {histories_[b.producer], key, outcomes_.step().transaction, bytes};
   TxnPartition* row = t ? part(*t, key) : nullptr;
   if (!row) return;
-  if (!p->own_adds) p->implied_adds = true;
+  constexpr std::int16_t first_that_adds_partitions = 12;  // KIP-890
+  if (!p->own_adds && b.exchange.version >= first_that_adds_partitions) p->implied_adds = true;
   ++row->batches;
   row->bytes += bytes;
   if (!b.duplicate) row->records += records;

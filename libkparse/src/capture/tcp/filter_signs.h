@@ -22,12 +22,12 @@ class FilterSigns {
   void look_for_real_stack(const Segment& segment) noexcept;
 
   bool wants_packets_ = true;
-  bool real_stack_ = false;  ///< Generated captures leave such packets out although nothing is missing.
+  bool real_stack_ = false;                 ///< Generated captures leave such packets out although nothing is missing.
   std::array<std::uint16_t, 8> windows_{};  ///< The first distinct ones.
   std::size_t window_count_ = 0;
   std::uint64_t packets_ = 0;
   std::int64_t start_ns_ = 0;
-  std::uint64_t acks_ = 0, missing_acks_ = 0, handshakes_ = 0, missing_handshakes_ = 0;
+  std::uint64_t acks_ = 0, missing_acks_ = 0, syns_ = 0, missing_syns_ = 0, fins_ = 0, missing_fins_ = 0;
 };
 
 }  // namespace kparse::capture

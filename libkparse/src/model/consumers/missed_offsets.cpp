@@ -22,6 +22,15 @@ void MissedOffsets::add(const Group& group, bool commits) {
   (commits ? carried.committing : carried.looked_up).try_emplace(group.index, &group);
 }
 
+// A monitoring tool's connection would keep every group that it has ever looked up.
+void MissedOffsets::expire(std::int64_t before_ns) {
+  const auto is_idle = [before_ns](const auto& entry) { return entry.second->seen_ns < before_ns; };
+  carried_.each([&](const Connection& /*on*/, Carried& carried) {
+    std::erase_if(carried.committing, is_idle);
+    std::erase_if(carried.looked_up, is_idle);
+  });
+}
+
 // The request still names the group if none of its offsets can be read.
 void MissedOffsets::on_group(const GroupSeen& seen) {
   if (traffic_.response_key >= 0 || traffic_.exchange == nullptr) return;

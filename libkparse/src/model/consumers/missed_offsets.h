@@ -24,6 +24,7 @@ class MissedOffsets final : public Part, public Channels<OffsetsMissed> {
   /// The current connection carries this group's commits, or else looks up its offsets.
   void add(const Group& group, bool commits);
 
+  void expire(std::int64_t before_ns) override;
   void on_group(const GroupSeen& seen) override;
   void begin_response(const ConversationInfo& c, const Response& response) override;
   void on_unanswered(const ConversationInfo& c, std::uint64_t serial) override;

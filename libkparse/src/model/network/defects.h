@@ -16,7 +16,7 @@ struct Defects {
   [[nodiscard]] bool may_lack_newer(const Stamp& seen) const noexcept { return second_of(seen) <= missed_s + 1; }
   /// Whether the connection may have been closed unseen since its newest packet.
   [[nodiscard]] bool may_have_closed(const Connection& on, const Stamp& now) const noexcept {
-    return filtered.handshakes && on.last.time_ns < now.time_ns;
+    return filtered.fins && on.last.time_ns < now.time_ns;
   }
 };
 

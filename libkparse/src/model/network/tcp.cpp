@@ -323,7 +323,10 @@ void Tcp::follow_flags(const Step& step) const {
   if (!on.is_ended()) on.closer = static_cast<std::int8_t>(s.direction);
   // Sequence numbers give the order of two FINs even if the clocks of the directions differ.
   const bool was_acknowledged = !rst && s.placed && on.closing_ack > s.offset + s.length;
-  if (was_acknowledged) on.closer = static_cast<std::int8_t>(s.direction);
+  if (was_acknowledged) {
+    on.closer = static_cast<std::int8_t>(s.direction);
+    on.closing_ack = 0;
+  }
   if (!on.is_ended()) on.closing_ack = theirs.placed ? s.acknowledged : 0;
   const bool first = was_acknowledged || (!on.is_ended() && !on.may_lack_earlier_close());
   on.end[s.direction] = rst ? End::rst : End::fin;

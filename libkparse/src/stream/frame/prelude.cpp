@@ -307,6 +307,7 @@ Prelude::Echo Prelude::echo(int client) const noexcept {
   const Bytes request = beginning(client), response = side_[1 - client].front();
   if (!side_[client].from_syn || !side_[1 - client].from_syn || request.size() < least_header || response.size() < 8)
     return Echo::unknown;
+  if (load_be<std::uint32_t>(request.data()) > largest_request) return Echo::unknown;  // Such as a cut PROXY header.
   return std::ranges::equal(request.subspan(8, 4), response.subspan(4, 4)) ? Echo::yes : Echo::no;
 }
 

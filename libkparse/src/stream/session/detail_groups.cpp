@@ -101,6 +101,13 @@ void DetailReader::group_answer(const Response& r, const KeptRequest* asked) {
   (void)walk_body(*r.api->response, r.version, r.body, sink);
   sink.finish();
   GroupAnswer& answer = p_.answered_group.answer;
+  if (!r.frame.whole()) answer.assignment_told = false;  // A part of it would pass for all.
+  // The response repeats the epoch with which a member leaves, and nothing else in such a request matters.
+  if (asked && !asked->whole && r.frame.whole() && call.group_kind != GroupKind::classic && answer.error == 0 &&
+      answer.generation < 0) {
+    call.whole = true;
+    call.generation = answer.generation;
+  }
   if (call.kind == GroupCall::Kind::sync) {
     std::string_view type = !answer.protocol_type.empty() ? answer.protocol_type : call.protocol_type;
     if (type.empty() && call.group == group_) type = protocol_type_;

@@ -26,7 +26,7 @@ class Watcher final : public Tracker {
   }
 
   void add_unfinished(Log& copy) const override {
-    if (seen_.defects.filtered.handshakes) return;  // The follower may have closed its connection.
+    if (seen_.defects.filtered.fins) return;  // The follower may have closed its connection.
     fetchers_.each([&](const Client& /*client*/, const Fetchers& fetchers) {
       for (const auto& [key, fetcher] : fetchers)
         if (fetcher.response.packet != 0 && seen_.now.time_ns - fetcher.response.time_ns >= least_pause)

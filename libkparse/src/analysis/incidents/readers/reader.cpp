@@ -241,8 +241,13 @@ void add_state(const Facts& facts, Reader& reader) {
     // After a lookup of its offsets or a rebalance, a group may go on to commit out of sight.
     const bool commits_seen = reader.member_seen || lag.evidence == GroupLag::committing || !reader.unread.empty();
     const bool commits_in_sight = reader.all_commits_seen || (commits_seen && !reader.rebalanced);
-    state.lag_uncertain = lag.records > 0 && !commits_in_sight;
-    state.partial = state.measured < state.partitions || !all_known || lag.evidence == GroupLag::stale;
+    // Summaries up to 0.6.0 do not say which offsets the capture may have missed.
+    const bool doubts_unknown =
+        (facts.drops_packets() || facts.cuts_packets()) &&
+        coverage_count(facts.summary(), "summaries with missed offsets") < coverage_count(facts.summary(), "summaries");
+    state.lag_uncertain = lag.records > 0 && (!commits_in_sight || doubts_unknown);
+    state.partial =
+        state.measured < state.partitions || !all_known || lag.evidence == GroupLag::stale || doubts_unknown;
     if (lag.measured > 0) state.lag = std::max<std::int64_t>(lag.records, 0);
     if (lag.measured > 0 && lag.evidence == GroupLag::committing) state.behind_ns = 0;
   }

@@ -56,7 +56,7 @@ class Watcher final : public Tracker {
     // the allowed wait ends when the response begins.
     const Period wait = r.api_key == api_key::produce
                             ? Period{r.exchange->first.time_ns, seen_.at.time_ns}
-                            : Period{std::min(r.at.time_ns - r.overdue_ns, r.first.time_ns), r.at.time_ns};
+                            : Period{std::min(seen_.at.time_ns - r.overdue_ns, r.first.time_ns), seen_.at.time_ns};
     if (wait.to - wait.from < Account::long_wait) return account->wait_briefly();
     const std::int64_t overdue_ns = wait.to - std::max(wait.from, r.exchange->sent_ns);
     const auto split = model::split_time(r.connection, *r.exchange, {r.first.time_ns, seen_.at.time_ns, overdue_ns});

@@ -26,7 +26,7 @@ class Trunc final : public Rule {
       if (c.closer < 0) {
         t << "the capture ended.";
       } else {
-        t << close_text(c, ended_first(c, Side::client) ? Side::client : Side::server) << ".";
+        t << close_text(c, c.closer == c.direction_of(Side::client) ? Side::client : Side::server) << ".";
       }
     });
   }
