@@ -110,7 +110,6 @@ class Result:
         self.assignments = {
             (name, m["member"]): sum(len(t["partitions"]) for t in m["assignment"]) for name, m in members
         }
-        self.closed = sum(a["failed"].get("closed") or 0 for a in report["applications"])
         sides = [broker[side] for broker in details["network"]["brokers"] for side in ("fromClients", "fromBroker")]
         self.retransmitted = seen["retransmittedBytes"], sum(side["sentAgain"] for side in sides)
         self.not_seen = {entry["what"] for entry in seen["notSeen"]}
@@ -139,7 +138,7 @@ def compare(name, method, whole, copy):
     if "snaplen" in method.not_seen:
         wrong = {key: n for key, n in copy.assignments.items() if n != whole.assignments.get(key, n)}
         run.expect(f"{name}: each assignment is the same or unknown", not wrong, wrong)
-    run.expect(f"{name}: no further connection has failed", copy.closed <= whole.closed, copy.closed)
+    run.expect(f"{name}: no close is put down to the server", "connections-rejected" not in copy.causes - whole.causes)
     free = set() if method.same_segments else OF_SEGMENTS
     run.expect(f"{name}: no new warning", copy.warnings <= whole.rules | free, copy.warnings - whole.rules)
     run.expect(f"{name}: healthy traffic has no proven incident", whole.causes or copy.proven <= free, copy.proven)

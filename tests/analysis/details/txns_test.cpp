@@ -123,7 +123,6 @@ TEST(Txns, BeginIsUnknownWithoutWhatWasBefore) {
   EXPECT_EQ(seen.producers[0].transactions[0].outcome, Outcome::aborted);
   EXPECT_TRUE(seen.producers[0].transactions[1].begin_known);
   EXPECT_EQ(seen.producers[0].transactions[1].outcome, Outcome::open);
-  EXPECT_TRUE(seen.producers[0].implied_adds);
 }
 
 TEST(Txns, LossMakesItIncomplete) {

@@ -115,14 +115,12 @@ bool ConnectionSplit::keeps(const capture::Segment& segment) {
   count(volumes, {client, roles.second}, segment);
   if (volumes != &left_) return true;
   ++packets_left_;
-  bytes_left_ += segment.wire_payload;
   return false;
 }
 
 void ConnectionSplit::add_to(RunStats& stats) const {
   stats.tcp.packets += packets_left_;
   stats.tcp.duplicate_packets += packets_left_;
-  stats.tcp.retransmitted_bytes += bytes_left_;
   const auto as_text = [](const Volumes& volumes) {
     SharedTraffic::Volumes named;
     for (const auto& [ends, bytes] : volumes)

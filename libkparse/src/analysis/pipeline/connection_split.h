@@ -51,7 +51,7 @@ class ConnectionSplit {
   Volumes left_, kept_, foreign_;
   std::array<Recent, 8> recent_{};
   std::size_t counted_ = 0;
-  std::uint64_t packets_left_ = 0, bytes_left_ = 0, left_out_ = 0;
+  std::uint64_t packets_left_ = 0, left_out_ = 0;
 };
 
 }  // namespace kparse::analysis

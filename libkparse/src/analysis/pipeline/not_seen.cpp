@@ -66,9 +66,8 @@ void add_tcp(const capture::TcpStats& tcp, std::vector<NotSeen>& list) {
     list.push_back({"fins", 0, "FIN packets (check the capture filter), and so the ends of connections"});
   if (const std::int64_t lead_ns = clock_difference_ns(tcp); lead_ns > 0)
     list.push_back({"clocks", tcp.early_acks,
-                    fmt::format("the true times and order of packets: {} acknowledged before being captured, by {} "
-                                "or more on average, as when the clocks of the two directions differ. Latencies, gaps "
-                                "and closes can be wrong (capture both directions on one interface)",
+                    fmt::format("true latencies and order: {} acknowledged {} or more before being captured, on "
+                                "average (check whether the two directions have different clocks)",
                                 plural(tcp.early_acks, "segment was", "segments were"), human_duration(lead_ns))});
 }
 

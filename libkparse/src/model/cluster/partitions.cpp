@@ -207,11 +207,12 @@ void Partitions::on_offset_listed(const OffsetListed& listed) {
   if (Partition* const partition = get(listed.topic, listed.partition)) set_high_watermark(*partition, listed.offset);
 }
 
-// A lower epoch is usually from a broker that is behind. But no broker forgets an epoch that it has named itself.
+// A lower epoch is usually from a broker that is behind. But no broker's Metadata goes back. Its other responses
+// take the epoch from its replicas, which may be ahead of its Metadata or behind.
 bool Partitions::shows_new_topic(const Partition& partition, const LeaderTold& leader) const noexcept {
   const bool same_id = leader.topic.id != nullptr && partition.topic->id_ns <= partition.epoch_ns;
   const bool asked_later = traffic_.exchange != nullptr && traffic_.exchange->first.time_ns > partition.epoch_ns;
-  if (same_id || !asked_later) return false;
+  if (same_id || !asked_later || leader.source != LeaderTold::Source::metadata) return false;
   const Server* const server = traffic_.connection->to;
   return begins_anew(leader.leader_epoch, partition.leader_epoch) ||
          (server != nullptr && partition.epoch_server == server);
@@ -226,7 +227,8 @@ void Partitions::on_leader(const LeaderTold& leader) {
   if (current) partition->leader = leader.leader;
   if (current && leader.leader_epoch >= 0 && leader.leader_epoch != partition->leader_epoch) {
     partition->leader_epoch = leader.leader_epoch;
-    partition->epoch_server = traffic_.connection != nullptr ? traffic_.connection->to : nullptr;
+    const bool in_metadata = leader.source == LeaderTold::Source::metadata && traffic_.connection != nullptr;
+    partition->epoch_server = in_metadata ? traffic_.connection->to : nullptr;
     partition->epoch_ns = traffic_.now.time_ns;
   }
   emit(LeaderSeen{traffic_.origin(), *partition, leader.leader, leader.leader_epoch, leader.error, leader.source,

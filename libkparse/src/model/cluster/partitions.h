@@ -23,7 +23,7 @@ struct Partition : Entity {
   Ref<Topic> topic;  ///< It changes when topics are joined.
   std::int32_t number = -1;
   std::int32_t leader = -1, leader_epoch = -1;  ///< The newest leader that was seen. -1 if unknown.
-  Ref<Server> epoch_server;                     ///< The first one that named that epoch,
+  Ref<Server> epoch_server;                     ///< The first one that named that epoch, if it did so in Metadata,
   std::int64_t epoch_ns = 0;                    ///< and when.
   SeenOffset high_watermark;
   Ref<Server> watermark_server;

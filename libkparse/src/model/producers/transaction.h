@@ -23,7 +23,6 @@ struct TxnWitness {
   State state = State::open;
   Ref<Server> server = {};
   std::int64_t since_ns = never_ns, closed_ns = never_ns;
-  bool from_syn = false;
   /// When the newest connection between the same host and server that lacks messages was opened.
   const std::int64_t* lossy_opened_ns = nullptr;
   std::map<std::int64_t, std::int64_t> markers_since_ns = {};  ///< By producer id: it has had all since then.

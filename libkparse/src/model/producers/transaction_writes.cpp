@@ -94,9 +94,7 @@ bool Transactions::adopt_writes(State& state) {
   Transaction& current = *state.current;
   const std::int64_t since_ns = std::max(witness()->since_ns, traffic_.now.time_ns - usual_timeout_ns);
   const auto first = state.loose.lower_bound({current.epoch, 0, 0, 0});
-  // A connection that was seen to open would have had the request that added their partitions.
-  const bool only_offsets = first != state.loose.end() && first->second.partition == nullptr;
-  if (state.missed_epoch == current.epoch || (witness()->from_syn && !only_offsets)) return false;
+  if (state.missed_epoch == current.epoch) return false;
   auto next = first;
   std::map<Place, TxnWrites> open;
   for (; next != state.loose.end() && next->second.epoch == current.epoch; ++next) {

@@ -75,8 +75,8 @@ const std::shared_ptr<TxnWitness>& Transactions::witness() {
   const Connection& on = *traffic_.connection;
   std::shared_ptr<TxnWitness>& known = witnesses_[on];
   if (!known)
-    known = std::make_shared<TxnWitness>(TxnWitness{
-        .server = on.listener, .since_ns = on.any_syn ? on.opened.time_ns : never_ns, .from_syn = on.any_syn});
+    known = std::make_shared<TxnWitness>(
+        TxnWitness{.server = on.listener, .since_ns = on.any_syn ? on.opened.time_ns : never_ns});
   if (known->lossy_opened_ns == nullptr) known->lossy_opened_ns = &lossy_opened_ns();
   return known;
 }
@@ -139,7 +139,7 @@ Transaction& Transactions::begin(State& state, std::int16_t epoch, std::int64_t 
 
 Transactions::Shared Transactions::enter(State& state, std::int16_t epoch, std::int64_t sent_ns, bool adds_itself) {
   using enum Transaction::State;
-  const Shared last = state.current;
+  Shared last = state.current;
   if (!last || epoch > last->epoch) {
     begin(state, epoch, last ? sent_ns : never_ns).witness = last && last->is_lossy() ? last->witness : nullptr;
   } else if (epoch < last->epoch || sent_ns < last->since_ns) {
