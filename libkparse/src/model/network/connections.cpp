@@ -29,6 +29,10 @@ bool rejects_login(const Exchange& request, std::int16_t error) noexcept {
           error == error_code::sasl_authentication_failed);
 }
 
+bool is_interrupted(const Connection& on, const Response& response) noexcept {
+  return !response.frame.whole() && response.matched && response.first_byte_ns >= 0 && !on.lost[0] && !on.lost[1];
+}
+
 void count_request(Connection& on, const Request& request) noexcept {
   ++on.requests;
   const std::int64_t idle_since_ns = std::max(on.last_request.time_ns, on.last_response_ns);
@@ -345,7 +349,8 @@ void Connections::begin_response(const ConversationInfo& c, const Response& resp
   purpose = on.purpose;
   if (response.matched) take(on, response.serial, true);
   // When a response with missing packets ended is not known, and one that is reported late did not end now.
-  if (!response.timed() || now.time_ns - at.time_ns > 100 * ns_per_ms) begun_ns_ = now.time_ns;
+  if (!(response.timed() || is_interrupted(on, response)) || now.time_ns - at.time_ns > 100 * ns_per_ms)
+    begun_ns_ = now.time_ns;
   if (whole) on.last_whole[static_cast<std::size_t>(Side::server)] = first.packet;
   ++on.responses;
   on.served = on.served || purpose != Purpose::setup;
@@ -379,7 +384,8 @@ void Connections::on_throttle(std::int32_t ms) {
 
 void Connections::end_response(const ConversationInfo& /*c*/, const Response& response, const Error& error) {
   if (!Channel<Responded>::has_listeners()) return;
-  emit(Responded{origin(), outcome, exchange, first, overdue_ns(), response.api_key, response.timed(), !error});
+  emit(Responded{origin(), outcome, exchange, first, overdue_ns(), response.api_key, response.timed(), !error,
+                 is_interrupted(*connection, response)});
 }
 
 void Connections::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {

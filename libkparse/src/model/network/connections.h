@@ -39,6 +39,7 @@ struct Responded : Origin, Outcome {
   std::int16_t api_key;      ///< -1 if it is not known.
   bool timed;                ///< See Response::timed().
   bool decoded;
+  bool interrupted = false;  ///< The connection or the capture ends inside it, so its time is only a lower bound.
 };
 
 /// A request will get no response in this capture.

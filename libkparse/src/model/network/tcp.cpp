@@ -327,7 +327,7 @@ void Tcp::follow_flags(const Step& step) const {
     on.closer = static_cast<std::int8_t>(s.direction);
     on.closing_ack = 0;
   }
-  if (!on.is_ended()) on.closing_ack = s.acknowledges ? s.acknowledged : 0;
+  if (!on.is_ended()) on.closing_ack = theirs.placed ? s.acknowledged : 0;
   const bool first = was_acknowledged || (!on.is_ended() && !on.may_lack_earlier_close());
   on.end[s.direction] = rst ? End::rst : End::fin;
   on.ended[s.direction] = s.at;

@@ -51,7 +51,7 @@ class Watcher final : public Tracker {
       account->wait(Waiting::throttle, pause, r.api_key);
       throttled_until_[r.connection] = pause.to;
     }
-    if (!r.timed) return;
+    if (!r.timed && !r.interrupted) return;
     // A write also waits behind the earlier requests of its connection. Other requests may be behind a long poll, but
     // the allowed wait ends when the response begins.
     const Period wait = r.api_key == api_key::produce

@@ -28,7 +28,9 @@ class FetchHeld final : public Rule {
  private:
   [[gnu::noinline]] void judge(const model::Responded& response, std::uint32_t min_bytes) {
     const Conn& on = response.connection;
-    if (!response.timed || response.error != 0 || response.throttle_ms > 0 || on.response_size >= min_bytes) return;
+    if ((!response.timed && !response.interrupted) || response.error != 0 || response.throttle_ms > 0 ||
+        on.response_size >= min_bytes)
+      return;
     const std::int64_t wait_ns = response.exchange->wait_ns;
     // The broker's timer is coarse, and may fire a little early.
     if (response.first.time_ns - response.exchange->sent_ns < wait_ns - wait_ns / 20) return;
