@@ -27,6 +27,7 @@ FEW = (
 )
 # Without a SYN, nothing shows that a request of an unknown API begins a connection, or that it is Kafka.
 UNKNOWABLE = {("b-err-raw-versions.pcap", title) for title in ("no SYN", "no SYN or FIN", "only data")}
+UNKNOWABLE.add(("b-err-raw-versions.pcap", "server's clock ahead"))  # Too few segments show that the clocks differ.
 # These count TCP segments, so offload changes what they can show.
 OF_SEGMENTS = {"packet-loss", "mtu-black-hole", "slow-network", "unreachable", "KP-MTU", "KP-NAGLE", "KP-RETRANS"}
 OF_TCP = {"acks", "syns", "fins", "clocks"}
@@ -40,10 +41,16 @@ def keeping(capture, wanted):
 def with_drops(capture):
     """Later data of the same direction shows each loss."""
     chance, last, first, droppable = random.Random(1), {}, set(), []
-    for number, packet in enumerate(capture.packets):
-        segment = segment_of(capture.link, packet)
+    segments = [segment_of(capture.link, packet) for packet in capture.packets]
+    # Nothing tells a dropped packet that was retransmitted from one that the network lost.
+    sent, repeated = {}, set()
+    for segment in (s for s in segments if s.wire):
         flow = segment.source, segment.target
-        if segment.wire and flow in last:
+        repeated |= {flow} if sent.setdefault(flow, segment.seq) != segment.seq else set()
+        sent[flow] = (segment.seq + segment.wire) % 2**32
+    for number, segment in enumerate(segments):
+        flow = segment.source, segment.target
+        if segment.wire and flow in last and flow not in repeated:
             droppable += [last[flow]] if flow in first else []
             first.add(flow)
         if segment.wire:
@@ -100,13 +107,15 @@ class Result:
         keys = [(f["client"], f["server"], f["correlationId"]) for f in responses]
         uses = Counter(keys)
         self.latencies = {key: f.get("latencyNs") for key, f in zip(keys, responses, strict=True) if uses[key] == 1}
+        flags = {segment_of(c.link, p).flags & (SYN | FIN) for c in captures for p in c.packets}
+        self.absent = {name for name, flag in (("syns", SYN), ("fins", FIN)) if flag not in flags}
         seen, details = report["seen"], report["details"]
         self.counts = {name: seen[name] for name in ("requests", "responses", "recordsProduced", "recordsFetched")}
         for name in ("committed", "aborted", "repeatedBatches", "sequenceGaps"):
             self.counts[name] = details["transactions"][name] or 0
         self.lags = {("groups", g["group"]): (g["lag"], g["partial"]) for g in groups}
         self.lags |= {("report", r["group"]): (r["lag"], r["partial"]) for r in report["readers"] if r.get("group")}
-        members = [(g["group"], m) for g in groups for m in g["members"] if m["assignment"] is not None]
+        members = [(g["group"], m) for g in groups for m in g["members"] if m["assignment"] and not m["gone"]]
         self.assignments = {
             (name, m["member"]): sum(len(t["partitions"]) for t in m["assignment"]) for name, m in members
         }
@@ -150,6 +159,7 @@ def compare(name, method, whole, copy):
             f"{name}: a copy is no retransmission", copy.retransmitted == whole.retransmitted, copy.retransmitted
         )
     invented = copy.not_seen & OF_TCP - method.not_seen - whole.not_seen
+    invented -= copy.absent if method.not_seen & OF_TCP else set()  # Beside one such defect, their absence is suspect.
     run.expect(f"{name}: no defect is invented", not invented, invented)
 
 

@@ -51,7 +51,8 @@ bool TcpTable::ready(Conn& c, int d) {
 /// Has everything that the sender of `h` had acknowledged come out?
 bool TcpTable::causal(const Conn& c, int d, const Held& h) const {
   const Direction& peer = c.directions_[1 - d];
-  if (h.acknowledged == 0 || peer.packets == 0 || peer.ended) return true;
+  // A direction without packets is usually not captured. With two clocks, they may still come.
+  if (h.acknowledged == 0 || (peer.packets == 0 && !(stats_.early_acks > 0 && peer.based)) || peer.ended) return true;
   const std::uint64_t need = std::min(h.acknowledged, peer.fin);
   // One more may be the place of a FIN that wasn't captured.
   if (peer.based) return need <= peer.next + 1;

@@ -258,6 +258,7 @@ void Connections::on_acks(std::int16_t acks) {
   if (exchange == nullptr) return;
   Exchange& sent = exchanges_.edit(*exchange);
   sent.acks = acks;
+  sent.acks_known = true;
   if (acks == 1) sent.needs = Needs::nothing;
 }
 

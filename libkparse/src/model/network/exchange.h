@@ -42,6 +42,7 @@ struct Exchange : Entity, SentRequest {
   std::int64_t wait_ns = 0;      ///< How long it allows the broker to wait for data.
   std::int32_t timeout_ms = -1;  ///< Of a Produce request.
   std::int16_t acks = 1;
+  bool acks_known = false;     ///< Otherwise a cut Produce request may have a transactional id too.
   bool transactional = false;  ///< It has a transactional id.
   bool read_committed = false;
   bool estimated = false;  ///< See Estimates.

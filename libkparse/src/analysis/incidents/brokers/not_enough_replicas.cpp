@@ -28,8 +28,8 @@ class Watcher final : public Tracker {
   void on_failed(const model::Failed& f) {
     if (f.code != error_code::not_enough_replicas && f.code != error_code::not_enough_replicas_after_append) return;
     if (producers_.is_excused(f.code)) return;
-    const bool in_transaction =
-        f.code == error_code::not_enough_replicas && f.exchange != nullptr && f.exchange->transactional;
+    const bool in_transaction = f.code == error_code::not_enough_replicas && f.exchange != nullptr &&
+                                (f.exchange->transactional || (!f.exchange->whole && !f.exchange->acks_known));
     auto e = log_.extend(rejecting,
                          {.name = error_text(f.code),
                           .topic = f.topic != nullptr ? f.topic->kept() : TopicKept(),
@@ -66,7 +66,7 @@ void judge(Facts& facts, std::vector<Candidate>& found) {
       incident.fault = Fault::retries;
       incident.next = "Read the error message in the response (kparse dump).";
       incident.leave_open(
-          "All were in transactions, which also get this error while their coordinator is unavailable.");
+          "All may have been in transactions, which also get this error while their coordinator is unavailable.");
     } else {
       incident.proof = incident.reason = Proof::error_code;
       incident.summary += " Fewer replicas were in sync than min.insync.replicas.";

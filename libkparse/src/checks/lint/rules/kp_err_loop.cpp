@@ -10,6 +10,7 @@
 #include "checks/lint/engine/rule.h"
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
+#include "model/cluster/metadata_log.h"
 #include "model/core/instances.h"
 #include "model/producers/producers.h"
 #include "model/error_code.h"
@@ -47,6 +48,7 @@ class ErrLoop final : public Rule {
   void on_error(const ErrorSeen& e) override {
     const Response* const r = frames().response;
     if (!r || !r->matched || !r->api || !by_client(r->api_key) || conn().inter_broker) return;
+    if (model::is_metadata_log(e.topic)) return;  // A cut request may not show that it is a broker's.
     if (e.code == error_code::rebalance_in_progress && r->api_key == api_key::heartbeat) return;  // on_group_answer
     const bool has_topic = !e.topic.name.empty() || e.topic.id;
     count(e, has_topic ? topic(e.topic) : std::string(), *r);
