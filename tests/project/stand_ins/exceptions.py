@@ -26,6 +26,7 @@ EXCEPTIONS = {
     "conformance_released_python_tables": "It tests the Python package.",
     "conformance_released_wireshark": "It tests the Wireshark plugin.",
     "hostile_hardening": "It reads the command's file.",
+    "conformance_cases_need_output": "It runs the checks of the cases on empty output.",
     "incidents_conventions": "It reads the detectors' source files.",
     "lint_real_advice": "It checks the advice in the source files against Kafka's tools.",
     "wireshark_lua_fuzz": "It fuzzes the Lua dissector.",

@@ -320,7 +320,8 @@ bool Prelude::believes_header(int client, bool last) const noexcept {
   if (const Echo reply = echo(client); reply != Echo::unknown) return reply == Echo::yes;
   const RequestHead h = read_request_head(b.subspan(4), load_be<std::uint32_t>(b.data()));
   const bool early_id = (h.correlation_id >= 0 && h.correlation_id < first_ids) || h.correlation_id >= sasl_ids;
-  if (to_kafka_port[client] && (is_typical(h) || (early_id && has_short_name(h)))) return true;
+  if (to_kafka_port[client] && is_typical(h)) return true;
+  if (h.api == nullptr && early_id && has_short_name(h)) return true;  // No body can confirm an unknown API.
   const bool no_response_follows = last || side_[1 - client].broken;
   return no_response_follows && (to_kafka_port[client] || (early_id && (h.known || has_short_name(h))));
 }
