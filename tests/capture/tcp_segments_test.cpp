@@ -67,6 +67,20 @@ TEST(TcpSegments, AFilterIsRecognisedWithoutTimestampsButNotInGeneratedTraffic) 
   EXPECT_EQ(filtered_in_slow_exchanges(false, false), FilteredPackets{});
 }
 
+TEST(TcpSegments, RefusalsShowThatSynsAreFiltered) {
+  Talk t;
+  for (int i = 0; i < 10; ++i) {
+    ++t.window;
+    t.client(i, 0, "a").server(0, i + 1);
+  }
+  EXPECT_FALSE(t.table.stats().filtered.syns);
+  for (std::uint32_t i = 1; i <= 3; ++i) {
+    ++t.port;
+    t.send(1, 0, i << 28U, "", Talk::R | Talk::A);
+  }
+  EXPECT_TRUE(t.table.stats().filtered.syns);
+}
+
 TEST(TcpSegments, WindowsAreScaledWhereBothSynsOfferIt) {
   Talk t;
   t.options = syn_options(1460, 7);

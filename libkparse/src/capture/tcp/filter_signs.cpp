@@ -53,7 +53,10 @@ FilteredPackets FilterSigns::add(const Direction& sender, const Direction& recei
     ++syns_;
   } else if (segment.has(Segment::fin)) {
     fins_ += empty ? 1 : 0;
-  } else if (segment.has(Segment::ack) && !segment.has(Segment::rst)) {
+  } else if (segment.has(Segment::rst)) {
+    // Only the refusal of a SYN has an acknowledgement and the sequence number 0 (RFC 9293, 3.10.7.1).
+    if (segment.has(Segment::ack) && segment.seq == 0) ++missing_syns_;
+  } else if (segment.has(Segment::ack)) {
     acks_ += empty ? 1 : 0;
     // A connection that was idle or not yet open will soon acknowledge at once, or pause again.
     const bool begins_late = sender.packets == 0 && receiver.packets != 0 && receiver.packets <= Direction::recent &&

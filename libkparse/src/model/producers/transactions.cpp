@@ -157,7 +157,7 @@ Transactions::Shared Transactions::enter(State& state, std::int16_t epoch, std::
     state.current->witnessed_ns = last->witnessed_ns;
     state.current->indivisible = true;
   } else if (last->is_over() || last->asked_to_end() || (last->indivisible && !last->is_watched(sent_ns))) {
-    // After a loss, it stays in doubt until the coordinator hears from the producer.
+    // After a loss, it stays in doubt until the producer's next request to its coordinator.
     begin(state, epoch, sent_ns).witness = last->is_lossy() ? last->witness : nullptr;
   }
   state.current->active_ns = std::max(state.current->active_ns, sent_ns);
