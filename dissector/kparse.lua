@@ -4505,7 +4505,7 @@ local function new_message(packet, step, tvb, data, at, stop, budget)
   return { tvb = tvb, data = data, start = at, at = at, stop = stop, cut = stop > #data, packet = packet.number,
     redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, topics = {}, errors = {},
     sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = statistics.new_tally(packet.number, step),
-    api = false, version = 0, flexible = false }
+    pinfo = packet.pinfo, api = false, version = 0, flexible = false }
 end
 
 -- TCP gives up on a message when the snapshot length has cut one of its segments, and passes that segment alone. So the
