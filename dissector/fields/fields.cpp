@@ -97,6 +97,8 @@ void register_frame_fields(int proto) {
       named(f.error_code, "kparse.error_code", "Error Code", FT_INT16, error_names(),
             "Any error code of a response but 0"),
       text(f.error_name, "kparse.error", "Error", "Name of an error code: NOT_LEADER_OR_FOLLOWER, ..."),
+      text(f.partition_error, "kparse.partition_error", "Partition Error",
+           "An error with its partition or topic, as in \"payments-7: NOT_LEADER_OR_FOLLOWER\""),
       text(f.topic, "kparse.topic", "Topic", "Name of a topic, also where the wire has only its id"),
       text(f.topic_id, "kparse.topic_id", "Topic ID", "Id of a topic, in any message"),
       number(f.partition, "kparse.partition", "Partition", FT_INT32, "Number of a partition, in any message"),

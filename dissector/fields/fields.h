@@ -38,6 +38,7 @@ struct Fields {
   int rule = -1;            // kparse.rule            STRING, id of a note or finding
   int error_code = -1;      // kparse.error_code      INT16, with names: any error code field of a response
   int error_name = -1;      // kparse.error           STRING, "NOT_LEADER_OR_FOLLOWER"
+  int partition_error = -1; // kparse.partition_error STRING, "payments-7: NOT_LEADER_OR_FOLLOWER"
   int topic = -1;           // kparse.topic           STRING, name, also where the wire has only the id
   int topic_id = -1;        // kparse.topic_id        STRING
   int partition = -1;       // kparse.partition       INT32

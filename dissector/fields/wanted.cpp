@@ -36,7 +36,7 @@ struct Asked {
     a.topic_id = a.topic || asked_for(fields.topic_id) || asked_for(old_topic_name_field());
     a.group = asked_for(fields.group);
     a.partition = asked_for(fields.partition);
-    a.error = experts || asked_for(fields.error_code) || asked_for(fields.error_name);
+    a.error = experts || asked_for(fields.error_code) || asked_for(fields.error_name) || asked_for(fields.partition_error);
     a.time = asked_for(fields.time);
     a.payload = asked_for(fields.field_length) || asked_for(fields.payload) || asked_for(fields.payload_value);
     a.records = experts || asked_for(fields.field_length) || records_asked_for();

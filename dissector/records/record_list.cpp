@@ -5,6 +5,7 @@
 #include <cinttypes>
 
 #include "body_records.h"
+#include "link_items.h"
 #include "listed_header_fields.h"
 #include "no_memory.h"
 #include "preferences.h"
@@ -14,7 +15,8 @@ namespace kparse::dissector {
 namespace {
 
 struct ListFields {
-  int root = -1, record = -1, key = -1, header = -1, value = -1, omitted = -1;
+  int root = -1, record = -1, place = -1, key = -1, header = -1, value = -1, omitted = -1;
+  LinkFields links;
   int root_subtree = -1, record_subtree = -1;
 } list_fields;
 
@@ -87,6 +89,42 @@ void open_list_row(const RecordPlace& place, int at, int size, TextLine& label) 
   ++list.listed;
 }
 
+/// Writes below the current record's row. For a record without one, it makes only the items that are asked for.
+ItemWriter row_writer(const RecordPlace& place) noexcept {
+  proto_tree* const row = record_list.row;
+  return {row ? row : place_of_unlisted(), place.tvb, place.pinfo, row != nullptr};
+}
+
+/// For each item of row_writer(), which may be null.
+void count_or_hide(proto_item* item) {
+  if (!item) return;
+  record_list.row ? budget.add_list_item() : proto_item_set_hidden(item);
+}
+
+void list_place(const RecordPlace& place, int at, std::optional<std::int64_t> offset) {
+  const ItemWriter out = row_writer(place);
+  const RecordSet& set = place.set;
+  const bool knows_partition = !set.unmatched() && (!set.name.empty() || set.id);
+  if (!offset || !knows_partition || !out.wants(list_fields.place)) return;
+  const char* const value =
+      wmem_strdup_printf(out.pinfo->pool, "%s-%d@%" PRId64, topic_label(set, out.pinfo), set.partition, *offset);
+  count_or_hide(generated(proto_tree_add_string(out.tree, list_fields.place, out.tvb, at, 0, value)));
+}
+
+void list_links(const RecordPlace& place, const Record& record) {
+  if (!place.linked) return;
+  const ItemWriter out = row_writer(place);
+  const RecordLinks links = wanted_links(out, list_fields.links, *place.linked, record);
+  for (const LinkedBatch* other : std::span(links.batches).first(links.count)) {
+    const LinkItems items = add_link(out, list_fields.links, *place.linked, *other);
+    count_or_hide(items.packet);
+    count_or_hide(items.delay);
+  }
+  if (links.complete || !out.all) return;
+  count_or_hide(generated(proto_tree_add_uint64_format(out.tree, list_fields.omitted, out.tvb, 0, 0, 1,
+                                                       "Only the first %zu links are listed", links.count)));
+}
+
 void say_omitted(std::uint64_t count, const char* what, const char* why, const char* more = "") {
   if (count == 0) return;
   generated(proto_tree_add_uint64_format(record_list.rows, list_fields.omitted, record_list.tvb, 0, 0, count,
@@ -104,6 +142,13 @@ void register_record_list(int proto) {
   static std::array rows{
       row(f.root, "Records", "kparse.list", FT_NONE, "The list of the message's records"),
       row(f.record, "Record", "kparse.list.record", FT_NONE, "A record in the list"),
+      row(f.place, "Place", "kparse.list.place", FT_STRING,
+          "Topic, partition and offset of a produced or fetched record, as in orders-1@703"),
+      row(f.links.produced_in, "Produced In", "kparse.list.produced_in", FT_FRAMENUM,
+          "Packet that produced this record"),
+      row(f.links.fetched_in, "Fetched In", "kparse.list.fetched_in", FT_FRAMENUM, "Packet that fetched this record"),
+      row(f.links.delay, "Produce-to-Fetch Delay", "kparse.list.delay", FT_RELATIVE_TIME,
+          "From the end of the Produce request to the end of the Fetch response"),
       row(f.key, "Key", "kparse.list.key", FT_STRING, "A key that is not null: decoded, as text or in hexadecimal"),
       row(f.header, "Header", "kparse.list.header", FT_STRING, "A header as \"name: value\""),
       row(f.value, "Value", "kparse.list.value", FT_STRING, "A value: decoded, as text or in hexadecimal"),
@@ -118,8 +163,15 @@ bool list_content_asked_for() { return asked_for(list_fields.key) || asked_for(l
 
 int list_record_fields_asked_for() {
   const ListFields& f = list_fields;
-  return asked_for(f.root) + asked_for(f.record) + asked_for(f.key) + asked_for(f.value);
+  return asked_for(f.root) + asked_for(f.record) + asked_for(f.place) + asked_for(f.key) + asked_for(f.value);
 }
+
+int list_link_fields_asked_for() {
+  const LinkFields& f = list_fields.links;
+  return asked_for(f.produced_in) + asked_for(f.fetched_in) + asked_for(f.delay);
+}
+
+bool list_place_asked_for() { return asked_for(list_fields.place); }
 
 int list_header_fields_asked_for() { return asked_for(list_fields.header) + (listed_header_fields_asked_for() > 0); }
 
@@ -152,12 +204,15 @@ void list_incomplete_batch() noexcept { ++record_list.unreadable_batches; }
 
 void list_record(const RecordItems& items, int at, int size, std::optional<std::int64_t> offset) {
   const RecordPlace& place = items.place;
-  if (!is_next_listed(place, at, size)) return;
-  TextLine line = start_of_label(place, offset);
-  if (place.set.cut && is_cut(items.batch)) line.put(" (unverified)");
-  if (place.aborted) line.put(" (aborted)");
-  put_listed_summary(line, items.batch, items.record, items.decoded);
-  open_list_row(place, at, size, line);
+  if (is_next_listed(place, at, size)) {
+    TextLine line = start_of_label(place, offset);
+    if (place.set.cut && is_cut(items.batch)) line.put(" (unverified)");
+    if (place.aborted) line.put(" (aborted)");
+    put_listed_summary(line, items.batch, items.record, items.decoded);
+    open_list_row(place, at, size, line);
+  }
+  list_place(place, at, offset);
+  list_links(place, items.record);
 }
 
 void list_broken_record(const RecordPlace& place, int at, int size) {

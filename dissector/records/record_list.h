@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The list of records at the top of a message: one row for each record, which opens to its key, headers and value.
-// Its fields are its own, so that the fields of the body keep their places and their number. It is filled while the
-// body's records are added. A tree that is not displayed gets only the fields that a filter or a column names.
+// The list of records at the top of a message: one row for each record, which opens to its place, links, key, headers
+// and value. Its fields are its own, so that the fields of the body keep their places and their number. It is filled
+// while the body's records are added. A tree that is not displayed gets only the fields that a filter or a column
+// names.
 #pragma once
 
 #include <cstdint>
@@ -17,6 +18,10 @@ void register_record_list(int proto);
 /// How many of the list's fields are asked for: those that a record has once, and those of each header.
 [[nodiscard]] int list_record_fields_asked_for();
 [[nodiscard]] int list_header_fields_asked_for();
+/// How many of its fields for links are, which a record may have several times.
+[[nodiscard]] int list_link_fields_asked_for();
+/// The place is, which needs the offset that the broker assigned.
+[[nodiscard]] bool list_place_asked_for();
 /// A key or value is, which needs its schema.
 [[nodiscard]] bool list_content_asked_for();
 

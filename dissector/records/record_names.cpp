@@ -116,15 +116,16 @@ RecordWants asked_of_records() {
   const int list_records = list_record_fields_asked_for(), list_headers = list_header_fields_asked_for();
   const int content = list_records + count_asked({r.row, r.json, r.key, r.value, r.key_text, r.value_text, r.control,
                                                   fields.payload, fields.payload_value, o.message_key, o.message_value});
-  const int links = count_asked({r.assigned_offset, r.produced_in, r.fetched_in, r.delay});
+  const int list_links = list_link_fields_asked_for();
+  const int links = list_links + count_asked({r.assigned_offset, r.produced_in, r.fetched_in, r.delay});
   RecordWants w;
   w.subdissect = subdissectors_wanted();
   w.conventions = convention_fields_asked_for();
   w.compression = compression_fields_asked_for();
   w.layout = layout + header_layout > 0;
-  w.list = list_records + list_headers > 0;
+  w.list = list_records + list_links + list_headers > 0;
   w.schemas = decoded_values_asked_for() || asked_for(r.json) || list_content_asked_for();
-  w.links = links > 0 || asked_for(r.json);
+  w.links = links > 0 || asked_for(r.json) || list_place_asked_for();
   w.header_fields = header_layout + list_headers + header_fields_asked_for() + typed_header_fields_asked_for() +
                     count_asked({r.header_range, r.header_map, r.header, r.header_name, r.header_value, r.header_null,
                                  r.header_value_text, r.header_key, r.header_registered, o.header, o.header_key, o.header_value});

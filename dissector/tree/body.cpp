@@ -3,8 +3,10 @@
 
 #include <array>
 #include <cstring>
+#include <utility>
 
 #include "protocol/decode/misread.h"
+#include "error_place.h"
 #include "items.h"
 #include "listeners.h"
 #include "preferences.h"
@@ -50,6 +52,7 @@ class Reading {
     std::string_view text{};
     const std::uint8_t* id = nullptr;  ///< topic without a name
     std::int64_t number = 0;
+    const TreeNode* row = nullptr;  ///< of an error
   };
 
   bool next(Meaning& m) noexcept {
@@ -68,7 +71,7 @@ class Reading {
         return ++at_, true;
       }
       if (row.what == What::integer && mark == Mark::error && row.integer != 0) {
-        m = {.of = Of::error, .number = row.integer};
+        m = {.of = Of::error, .number = row.integer, .row = &row};
         return ++at_, true;
       }
       if (row.what == What::string && mark == Mark::group) {
@@ -116,10 +119,18 @@ const char* topic_of(const Reading::Meaning& m, packet_info* pinfo) {
   return m.id ? uuid_for_item(m.id, pinfo) : text_for_item(m.text, pinfo);
 }
 
-void count_error(BodySummary& s, std::int16_t code) noexcept {
+void count_error(BodySummary& s, const Body& body, const TreeNode& row, packet_info* pinfo) {
+  const auto code = static_cast<std::int16_t>(row.integer);
+  const std::optional<ErrorPlace> place = place_of_error(body, row);
+  if (place) s.has_placed_error = true;
   for (BodySummary::ErrorCount& error : s.errors) {
     if (error.count > 0 && error.code != code) continue;
-    error = {code, error.count + 1};
+    error.code = code;
+    ++error.count;
+    // A partition of ShareFetch has two error codes, which may be equal.
+    const bool is_new_place = place && std::exchange(error.last_struct, row.parent) != row.parent;
+    if (is_new_place && ++error.place_count <= error.places.size())
+      error.places[error.place_count - 1] = text_of_place(*place, pinfo);
     return;
   }
   ++s.other_errors;
@@ -176,7 +187,7 @@ BodySummary summarise(const Body& body, packet_info* pinfo) {
         if (++s.group_count == 1) s.group = text_for_item(m.text, pinfo);
         break;
       case Of::error:
-        if (body.message->kind == Kind::response) count_error(s, static_cast<std::int16_t>(m.number));
+        if (body.message->kind == Kind::response) count_error(s, body, *m.row, pinfo);
         break;
       case Of::records:
         s.has_records = carries_record_sets(body.message->api_key);

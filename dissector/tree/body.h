@@ -25,6 +25,9 @@ struct BodySummary {
   struct ErrorCount {
     std::int16_t code = 0;
     std::uint32_t count = 0;
+    std::array<const char*, 2> places{};  ///< the first ones, in packet scope
+    std::uint32_t place_count = 0;        ///< may exceed the array
+    std::uint32_t last_struct = TreeNode::none;  ///< the row around the latest code
   };
 
   std::array<Topic, 2> topics{};  ///< the first ones
@@ -35,6 +38,7 @@ struct BodySummary {
   std::size_t group_count = 0;
   std::array<ErrorCount, 2> errors{};  ///< the first codes that aren't 0
   std::uint32_t other_errors = 0;
+  bool has_placed_error = false;  ///< an error belongs to a topic or a partition
 };
 
 /// A decoded body: valid until the next decode_body() with the same `depth`. Nothing in it needs a destructor to run.

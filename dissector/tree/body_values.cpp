@@ -4,6 +4,7 @@
 #include <cstring>
 #include <utility>
 
+#include "error_place.h"
 #include "experts.h"
 #include "fields.h"
 #include "items.h"
@@ -85,6 +86,16 @@ void add_length(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
                         t.value_length);
 }
 
+void add_partition_error(const BodyItems& b, const TreeNode& t, proto_tree* tree) {
+  if (!wants_twin(fields.partition_error, tree)) return;
+  const std::optional<ErrorPlace> place = place_of_error(b.body, t);
+  if (!place) return;
+  const char* const value = wmem_strdup_printf(b.pinfo->pool, "%s: %s", text_of_place(*place, b.pinfo),
+                                               text_of_error_code(static_cast<int>(t.integer), b.pinfo));
+  const Place p = place_of(b, t);
+  generated(proto_tree_add_string(tree, fields.partition_error, b.tvb, p.at, p.length, value));
+}
+
 void add_error_code(const BodyItems& b, const TreeNode& t, proto_tree* tree, proto_item* item) {
   if (t.integer == 0 || b.body.message->kind != Kind::response) return;
   const Place p = place_of(b, t);
@@ -93,6 +104,7 @@ void add_error_code(const BodyItems& b, const TreeNode& t, proto_tree* tree, pro
     hidden(proto_tree_add_int(tree, fields.error_code, b.tvb, p.at, p.length, static_cast<gint32>(t.integer)));
   if (!name.empty() && wants_twin(fields.error_name, tree))
     hidden(proto_tree_add_string(tree, fields.error_name, b.tvb, p.at, p.length, text_for_item(name, b.pinfo)));
+  add_partition_error(b, t, tree);
   if (is_misread(p.at + p.length)) return;
   const Api* const api = find_api(b.body.message->api_key);
   expert_field* const expert = expert_of(severity_of_error(static_cast<int>(t.integer), api ? api->name : ""));

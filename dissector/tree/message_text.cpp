@@ -5,6 +5,7 @@
 #include <cinttypes>
 
 #include "body_values.h"
+#include "error_place.h"
 #include "items.h"
 #include "listeners.h"
 #include "record_filter.h"
@@ -40,16 +41,23 @@ void append_topics(wmem_strbuf_t* line, BodySummary& summary) {
     wmem_strbuf_append_printf(line, " and %zu more topic%s", more, plural(more));
 }
 
-void append_errors(wmem_strbuf_t* line, const BodySummary& summary) {
+/// " (payments-7, stock-0 and 3 more)"
+void append_places(wmem_strbuf_t* line, const BodySummary::ErrorCount& error) {
+  const std::size_t named = std::min<std::size_t>(error.place_count, error.places.size());
+  for (std::size_t i = 0; i < named; ++i) wmem_strbuf_append_printf(line, i == 0 ? " (%s" : ", %s", error.places[i]);
+  if (error.place_count > named) wmem_strbuf_append_printf(line, " and %zu more", error.place_count - named);
+  wmem_strbuf_append_c(line, ')');
+}
+
+void append_errors(wmem_strbuf_t* line, const BodySummary& summary, packet_info* pinfo) {
   const char* separator = " · ";
   for (const BodySummary::ErrorCount& error : summary.errors) {
     if (error.count == 0) break;
-    const std::string_view name = error_name(error.code);
-    if (name.empty())
-      wmem_strbuf_append_printf(line, "%serror %d", separator, error.code);
-    else
-      wmem_strbuf_append_printf(line, "%s%.*s", separator, static_cast<int>(name.size()), name.data());
-    if (error.count > 1) wmem_strbuf_append_printf(line, " (%u times)", error.count);
+    wmem_strbuf_append_printf(line, "%s%s", separator, text_of_error_code(error.code, pinfo));
+    if (error.place_count > 0)
+      append_places(line, error);
+    else if (error.count > 1)
+      wmem_strbuf_append_printf(line, " (%u times)", error.count);
     separator = ", ";
   }
   if (summary.other_errors > 0)
@@ -135,12 +143,13 @@ const char* summary_of(const Body& body, packet_info* pinfo) {
   wmem_strbuf_t* const line = wmem_strbuf_new(pinfo->pool, "");
   if (is_malformed(body) || summary.records.malformed || summary.records.bad_crc > 0)
     wmem_strbuf_append(line, " [Malformed]");
-  append_errors(line, summary);
+  append_errors(line, summary, pinfo);
   const Pdu* const request = body.pdu->exchange ? body.pdu->exchange->request : nullptr;
   if (!summary.group && request && request->has_group) summary.group = text_for_item(request->words->group, pinfo);
   if (summary.group && *summary.group) wmem_strbuf_append_printf(line, " · group %s", summary.group);
   if (summary.group_count > 1) wmem_strbuf_append_printf(line, " and %zu more", summary.group_count - 1);
-  append_topics(line, summary);
+  // Beside an error, a healthy topic would look like the one that failed.
+  if (!summary.has_placed_error) append_topics(line, summary);
   if (summary.has_records || summary.records.records > 0) append_records(line, summary.records);
   return wmem_strbuf_get_str(line);
 }

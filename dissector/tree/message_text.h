@@ -12,7 +12,7 @@ namespace kparse::dissector {
 [[nodiscard]] const char* title_of(const Pdu&, packet_info*);
 /// "Produce v9 Response (id 5, 1.20 ms)".
 [[nodiscard]] const char* title_with_id(const Pdu&, packet_info*);
-/// " · NOT_LEADER_OR_FOLLOWER · orders [0-2] · 12 records", or "" if there is nothing to say.
+/// " · orders [0-2] · 12 records", " · NOT_LEADER_OR_FOLLOWER (orders-1)", or "" if there is nothing to say.
 [[nodiscard]] const char* summary_of(const Body&, packet_info*);
 [[nodiscard]] const char* summary_of(std::span<const RecordSet> sets, packet_info* pinfo);
 

@@ -13,7 +13,7 @@ namespace kparse::dissector {
 namespace {
 
 // An expert item has five rows, and a field has up to two hidden twins.
-constexpr std::int64_t message_header_cost = 50, error_code_cost = 9, broken_batch_cost = 16, field_cost = 3;
+constexpr std::int64_t message_header_cost = 50, error_code_cost = 10, broken_batch_cost = 16, field_cost = 3;
 
 struct RecordPlanner : RecordSink {
   TreePlan& plan;

@@ -48,6 +48,11 @@ def shown(node):
     return [child for child in node.children if not child.hidden]
 
 
+def parts(record):
+    """The rows of a listed record's key, headers and value."""
+    return [row for row in shown(record) if row.name != "kparse.list.place"]
+
+
 def all_shown(node):
     for child in shown(node):
         yield child
@@ -69,7 +74,7 @@ def test_records_are_listed_first(c):
         first, second = shown(root)
         contains(first.label, "orders-3@70 · key a1 · tenant=acme, a b=blank, bin=2 bytes · value " + JSON_VALUE[:30])
         equal(second.label, "orders-3@71 · tenant=null · value null")
-        rows = [(row.name.removeprefix("kparse.list."), row.show, bytes.fromhex(row.value)) for row in shown(first)]
+        rows = [(row.name.removeprefix("kparse.list."), row.show, bytes.fromhex(row.value)) for row in parts(first)]
         expected = [
             ("key", "a1", b"a1"),
             ("header.tenant", "acme", b"\x0ctenant\x08acme"),
@@ -79,7 +84,7 @@ def test_records_are_listed_first(c):
         ]
         equal(rows, expected)
         equal(first.size, response.find("kparse.record")[0].size)
-        equal([row.label for row in shown(second)], ["Header tenant: null", "Value: null"])
+        equal([row.label for row in parts(second)], ["Header tenant: null", "Value: null"])
 
 
 @in_both
@@ -147,7 +152,7 @@ def test_listed_header_needs_no_setting(c):
 
     names = [f"h{n}" for n in range(1100)] + ["", ".", "-x", "a..b", "größe", "x" * 300, "\0", "%s%n"]
     path = capture(c, produce([{"records": [{"headers": [[name, "v"] for name in names]}]}]))
-    fields = [row.name for row in shown(shown(shown(trees(c, path)[0])[0])[0])][:-1]
+    fields = [row.name for row in parts(shown(shown(trees(c, path)[0])[0])[0])][:-1]
     equal(len(fields), len(names))
     equal(set(fields[1000:]), {"kparse.list.header"})
     assert all(field == f"kparse.list.header.{name}" for field, name in zip(fields[:990], names, strict=False))

@@ -44,8 +44,8 @@ def test_info_column(c):
     assert rows == [
         ["Produce v9 Request (id 17) · orders [0-2,5], audit [3] and 1 more topic · 6 records"],
         [
-            "Produce v9 Response (id 17, 12.00 ms) · NOT_LEADER_OR_FOLLOWER (2 times), REQUEST_TIMED_OUT "
-            "and 1 other error · orders [0-4]"
+            "Produce v9 Response (id 17, 12.00 ms) · NOT_LEADER_OR_FOLLOWER (orders-0, orders-1), "
+            "REQUEST_TIMED_OUT (orders-3) and 1 other error"
         ],
     ], rows
 

@@ -25,6 +25,7 @@ import link_tests
 import lint_tests
 import list_tests
 import loading_tests
+import place_tests
 import presentation_tests
 import record_tests
 import size_tests
@@ -37,7 +38,7 @@ SKIPPED = 77
 TESTS = {}
 for module in (loading_tests, takeover_tests, damage_tests, record_tests, draft_tests, lint_tests, connection_tests,
                coverage_tests, presentation_tests, value_tests, broken_tests, header_tests, link_tests, size_tests,
-               viewing_tests, list_tests):
+               viewing_tests, list_tests, place_tests):
     TESTS.update({name[5:]: getattr(module, name) for name in dir(module) if name.startswith('test_')})
 
 
