@@ -57,12 +57,21 @@ inline void depend_on(packet_info* pinfo, guint32 packet) {
 #endif
 }
 
+/// Wireshark 4.0 does not tell a plugin which program has loaded it.
+[[nodiscard]] inline bool may_be_tshark() {
+#if KPARSE_WIRESHARK_AT_LEAST(4, 2)
+  static const bool in_tshark = get_appname_and_version() && g_str_has_prefix(get_appname_and_version(), "TShark");
+  return in_tshark;
+#else
+  return true;
+#endif
+}
+
 /// Lets later packets depend on this one. Wireshark does not mark a packet that is flagged as having passed the display
 /// filter. tshark 4.4 and 4.6 leave that flag set on all packets and, unlike the GUI, use it for nothing else.
 inline void allow_as_dependency([[maybe_unused]] packet_info* pinfo) {
 #if KPARSE_WIRESHARK_AT_LEAST(4, 2)
-  static const bool in_tshark = get_appname_and_version() && g_str_has_prefix(get_appname_and_version(), "TShark");
-  if (in_tshark && !PINFO_FD_VISITED(pinfo)) pinfo->fd->passed_dfilter = 0;
+  if (may_be_tshark() && !PINFO_FD_VISITED(pinfo)) pinfo->fd->passed_dfilter = 0;
 #endif
 }
 

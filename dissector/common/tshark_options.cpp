@@ -28,6 +28,11 @@ TsharkOptions parse_tshark_options(std::string_view command_line) {
     std::string_view value = at + 1 < argument.size() ? argument.substr(at + 1) : take_word(command_line, zero);
     if (option == 'e') options.fields.emplace_back(value);
     if (option == 'T') options.format = value;
+    if (constexpr std::string_view follow = "follow,kparse,"; option == 'z' && value.starts_with(follow)) {
+      value.remove_prefix(follow.size());
+      const std::string_view format = take_word(value, ",");
+      (format == "ascii" || format == "utf-8" ? options.follows_text : options.follows_bytes) = true;
+    }
     while ((option == 'O' || option == 'J' || option == 'j') && !value.empty()) {
       const std::string_view protocol = take_word(value, ", ");
       options.names_kafka |= protocol == "kafka";

@@ -9,6 +9,7 @@
 #include "record_list.h"
 #include "record_names.h"
 #include "shorter_tree.h"
+#include "typed_header_items.h"
 #include "value_kind.h"
 
 namespace kparse::dissector {
@@ -66,13 +67,13 @@ struct BrokenItems {
                                   : text(content(parts[1])),
                               content(value)};
     const int begin = at(parts[0]), size = at(value) + static_cast<int>(value.size) - begin;
-    const std::string_view pair = header_pair(header, out.pinfo);
-    const ItemWriter inside =
-        out.below(out.for_content().text(fields.record.header, begin, size, pair), subtrees.record_headers);
-    inside.twin_text(old_record_names().header, begin, size, pair);
+    const TypedHeader typed = type_of_lone_header(header);
+    const Bytes readable = readable_value(header, typed);
+    const ItemWriter inside = out.below(add_header_row(out, header, readable, begin, size), subtrees.record_headers);
+    inside.twin_text(old_record_names().header, begin, size, header_pair(header, out.pinfo));
     for (const Field& part : parts.first(parts.size() - 1)) add_field(inside, part);
     show_header_value_as_text(inside, add_header_value(inside, header, at(value)));
-    list_header(out, header, header.name, begin, size);
+    list_header(out, {header.name, readable}, header.name, begin, size);
     inside.twin_bytes(old_record_names().header_value, at(value), static_cast<int>(value.size), header.value);
   }
 

@@ -13,6 +13,7 @@
 #include "preferences.h"
 #include "record_items.h"
 #include "record_list.h"
+#include "typed_header_items.h"
 #include "value_kind.h"
 
 namespace kparse::dissector {
@@ -46,17 +47,17 @@ void add_int_header(const ItemWriter& out, const IntHeader& h, DraftForm form, i
                                          : wmem_strdup_printf(out.pinfo->pool, "%d (%.*s)", h.key,
                                                               static_cast<int>(name.size()), name.data());
   const int size = value_at + static_cast<int>(h.value.size()) - key_at, key_size = length_at - key_at;
-  ItemWriter one = out;
-  if (out.for_content().wants(f.header))
-    one = out.below(out.for_content().text(f.header, key_at, size, header_pair({shown, h.value}, out.pinfo)), subtrees.record_headers);
+  const RecordHeader header{wmem_strdup_printf(out.pinfo->pool, "%d", h.key), h.value};
+  const TypedHeader typed = type_of_lone_header(header);
+  const Bytes readable = readable_value(header, typed);
+  const ItemWriter one = out.below(add_header_row(out, {shown, h.value}, readable, key_at, size), subtrees.record_headers);
   (void)one.number(f.header_key, key_at, key_size, h.key);
   if (!name.empty()) generated(one.text(f.header_registered, key_at, key_size, name));
   generated(one.text(f.header_range, key_at, key_size, range_of(h.key, scheme_of(h.key, form))));
   (void)one.number(f.header_value_length, length_at, value_at - length_at,
                    h.value.data() ? static_cast<std::int64_t>(h.value.size()) : -1);
-  const RecordHeader header{wmem_strdup_printf(out.pinfo->pool, "%d", h.key), h.value};
   show_header_value_as_text(one, add_header_value(one, header, value_at));
-  if (listed) list_header(out, header, shown, key_at, size);
+  if (listed) list_header(out, {header.name, readable}, shown, key_at, size);
   add_header_field(one, name, h.value, value_at, static_cast<int>(h.value.size()));
 }
 
@@ -94,12 +95,10 @@ void add_map(const ItemWriter& out, Bytes map, Bytes message, int at, bool liste
     const Bytes shown = e.null ? Bytes{} : value.view();
     const int begin = place(e.name), end = e.null ? begin + static_cast<int>(e.name.size())
                                                   : place(e.value) + static_cast<int>(e.value.size());
-    ItemWriter one = out;
-    if (out.for_content().wants(f.header)) {
-      proto_item* const item =
-          out.for_content().text(f.header, begin, end - begin, header_pair({text(name.view()), shown}, out.pinfo));
-      if (out.all) one.tree = proto_item_add_subtree(item, subtrees.record_headers);
-    }
+    const RecordHeader header{text(name.view()), shown};
+    const TypedHeader typed = type_of_lone_header(header);
+    const Bytes readable = readable_value(header, typed);
+    const ItemWriter one = out.below(add_header_row(out, header, readable, begin, end - begin), subtrees.record_headers);
     (void)one.text(f.header_name, begin, static_cast<int>(e.name.size()), text(name.view()));
     const Bytes escaped{reinterpret_cast<const std::uint8_t*>(e.value.data()), e.value.size()};
     proto_item* const bytes = e.null ? nullptr : one.bytes(f.header_value, place(e.value), escaped);
@@ -107,7 +106,7 @@ void add_map(const ItemWriter& out, Bytes map, Bytes message, int at, bool liste
     else if (is_text(shown)) one.twin_text(f.header_value_text, begin, end - begin, text(shown));
     show_header_value_as_text(one, bytes);
     add_header_field(one, text(name.view()), shown, begin, end - begin);
-    if (listed) list_header(out, {text(name.view()), shown}, text(name.view()), begin, end - begin);
+    if (listed) list_header(out, {header.name, readable}, header.name, begin, end - begin);
   }
 }
 

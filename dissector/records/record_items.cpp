@@ -89,22 +89,16 @@ void add_headers(const RecordItems& items, RecordCursor<RecordFields&>& cursor, 
     const RecordFields::Number name_length = in[header_key_length];
     const int name_at = in[header_key].at, name_size = in[header_key].size;
     const int value_at = in[header_value].at, end = value_at + in[header_value].size;
-    ItemWriter one = out;
-    proto_item* row = nullptr;
-    if (out.for_content().wants(f.header) || out.wants_twin(old.header)) {
-      const auto pair = header_pair(h, out.pinfo);
-      row = out.for_content().text(f.header, name_length.at, end - name_length.at, pair);
-      one = out.below(row, subtrees.record_headers);
-      one.twin_text(old.header, name_at, end - name_at, pair);
-    }
+    const TypedHeader read = typed.read(h);
+    const Bytes readable = readable_value(h, read);
+    const ItemWriter one = out.below(add_header_row(out, h, readable, name_length.at, end - name_length.at), subtrees.record_headers);
+    if (one.wants_twin(old.header)) one.twin_text(old.header, name_at, end - name_at, header_pair(h, out.pinfo));
     add_layout(items.wants, one, f.header_key_length, name_length);
     (void)one.text(f.header_name, name_at, name_size, h.name);
     add_layout(items.wants, one, f.header_value_length, in[header_value_length]);
     proto_item* const value = add_header_value(one, h, value_at);
-    const TypedHeader read = typed.read(h);
-    add_typed_header_items(one, row, h, read, value_at);
-    if (items.wants.list)
-      list_header(out, {h.name, read.value ? read.value->bytes() : h.value}, h.name, name_length.at, end - name_length.at);
+    add_typed_header_items(one, h, read, value_at);
+    if (items.wants.list) list_header(out, {h.name, readable}, h.name, name_length.at, end - name_length.at);
     if (items.wants.subdissect) dissect_header_value(one, value, h, value_at);
     show_header_value_as_text(one, value);
     one.twin_text(old.header_key, name_at, name_size, h.name);

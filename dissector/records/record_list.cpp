@@ -10,6 +10,7 @@
 #include "no_memory.h"
 #include "preferences.h"
 #include "record_filter.h"
+#include "typed_header_items.h"
 
 namespace kparse::dissector {
 namespace {
@@ -256,12 +257,7 @@ void list_header(const ItemWriter& out, const RecordHeader& header, std::string_
       continue;
     }
     budget.add_list_item();
-    TextLine line;
-    line.put("Header ");
-    line.put_escaped(text_to_copy(label, out.pinfo), ITEM_LABEL_LENGTH);
-    line.put(": ");
-    put_content(line, header.value, out.pinfo);
-    proto_item_set_text(item, "%s", line.text());
+    label_header(item, "Header ", label, header.value, out.pinfo);
   }
 }
 

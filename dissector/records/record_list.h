@@ -38,7 +38,7 @@ void list_incomplete_batch() noexcept;
 /// For each record, in this order. Positions are in the tvb of the record.
 void list_record(const RecordItems& items, int at, int size, std::optional<std::int64_t> offset);
 void list_key(const RecordItems& items, int at);
-/// `label` is the name for people. The row covers `size` bytes from `at`.
+/// `header` has its readable_value(), and `label` is its name for people. The row covers `size` bytes from `at`.
 void list_header(const ItemWriter& out, const RecordHeader& header, std::string_view label, int at, int size);
 void list_value(const RecordItems& items, int at);
 

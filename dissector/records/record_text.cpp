@@ -21,12 +21,17 @@ Bytes name_bytes(const RecordHeader& header) noexcept {
   return {reinterpret_cast<const std::uint8_t*>(header.name.data()), header.name.size()};
 }
 
+/// What stands for no bytes, or for a text that would look like no bytes. Empty for anything else.
+std::string_view special_label(Bytes bytes) noexcept {
+  if (!bytes.data()) return "null";
+  if (bytes.empty()) return "(empty)";
+  if (text(bytes) == "null") return "\"null\"";
+  return text(bytes) == "(empty)" ? "\"(empty)\"" : "";
+}
+
 void put_short(TextLine& line, Bytes bytes, std::size_t limit, bool secret = false) {
-  if (!bytes.data()) return line.put("null");
-  if (bytes.empty()) return line.put("(empty)");
-  if (secret) return line.put("(redacted)");
-  if (text(bytes) == "null") return line.put("\"null\"");
-  if (text(bytes) == "(empty)") return line.put("\"(empty)\"");
+  if (secret && !bytes.empty()) return line.put("(redacted)");
+  if (const std::string_view special = special_label(bytes); !special.empty()) return line.put(special);
   if (is_text(bytes)) return line.put_escaped(text(bytes), limit);
   line.put(static_cast<std::int64_t>(bytes.size()));
   line.put(bytes.size() == 1 ? " byte" : " bytes");
@@ -40,7 +45,7 @@ void put_headers(TextLine& line, const Record& record, const char* separator) {
     put_short(line, name_bytes(header), label_part_bytes);
     line.put("=");
     const TypedHeader read = typed.read(header);
-    put_short(line, read.value ? read.value->bytes() : header.value, label_header_bytes);
+    put_short(line, readable_value(header, read), label_header_bytes);
   }
 }
 
@@ -129,13 +134,18 @@ std::string_view header_pair(const RecordHeader& header, packet_info* pinfo) {
   return {pair, std::copy(value.begin(), value.end(), std::copy_n(": ", 2, colon))};
 }
 
+std::string_view content_label(Bytes bytes, std::size_t most_bytes, packet_info* pinfo) {
+  if (const std::string_view special = special_label(bytes); !special.empty()) return special;
+  if (is_text(bytes)) return text(bytes);
+  constexpr std::string_view before = "0x", after = " (binary)";
+  const Bytes shown = bytes.first(std::min(bytes.size(), most_bytes));
+  auto* const label = static_cast<char*>(wmem_alloc(pinfo->pool, before.size() + 2 * shown.size() + after.size()));
+  char* const digits = std::copy(before.begin(), before.end(), label);
+  return {label, std::copy(after.begin(), after.end(), write_hex(shown, digits))};
+}
+
 void put_content(TextLine& line, Bytes bytes, packet_info* pinfo) {
-  constexpr std::size_t most_bytes = ITEM_LABEL_LENGTH;
-  if (bytes.empty() || is_text(bytes)) return put_short(line, bytes, most_bytes);
-  line.put("0x");
-  auto* const digits = static_cast<char*>(wmem_alloc(pinfo->pool, 2 * most_bytes));
-  line.put({digits, write_hex(bytes.first(std::min(bytes.size(), most_bytes)), digits)});
-  line.put(" (binary)");
+  line.put_escaped(content_label(bytes, ITEM_LABEL_LENGTH, pinfo), ITEM_LABEL_LENGTH);
 }
 
 void put_record_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& d) {

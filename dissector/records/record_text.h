@@ -25,7 +25,9 @@ struct Decoded {
 /// "name: value", in packet scope.
 [[nodiscard]] std::string_view header_pair(const RecordHeader& header, packet_info* pinfo);
 
-/// For a label, in which null, empty, binary and text all differ.
+/// A key, value or header value for people, in which null, empty, binary and text all differ. Binary data is cut after
+/// `most_bytes`. The result is in packet scope, or is the bytes themselves.
+[[nodiscard]] std::string_view content_label(Bytes bytes, std::size_t most_bytes, packet_info* pinfo);
 void put_content(TextLine& line, Bytes bytes, packet_info* pinfo);
 /// "key = value [name=value, ...]", with each part shortened.
 void put_record_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& decoded);

@@ -64,13 +64,34 @@ void load_header_types() {
 
 const HeaderTypes& header_types() { return loaded_header_types(); }
 
+TypedHeader type_of_lone_header(const RecordHeader& header) {
+  const Record without_headers{};
+  return TypedHeaders(without_headers, &header_types()).read(header);
+}
+
+void label_header(proto_item* item, const char* prefix, std::string_view name, Bytes readable, packet_info* pinfo) {
+  TextLine line;
+  line.put(prefix);
+  line.put_escaped(text_to_copy(name, pinfo), ITEM_LABEL_LENGTH);
+  line.put(": ");
+  put_content(line, readable, pinfo);
+  proto_item_set_text(item, "%s", line.text());
+}
+
+proto_item* add_header_row(const ItemWriter& out, const RecordHeader& header, Bytes readable, int at, int size) {
+  const ItemWriter content = out.for_content();
+  if (!content.wants(fields.record.header)) return nullptr;
+  proto_item* const row = content.text(fields.record.header, at, size, header_pair(header, out.pinfo));
+  if (content.all) label_header(row, "Header: ", header.name, readable, out.pinfo);
+  return row;
+}
+
 int typed_header_fields_asked_for() {
   const std::array ids{decoded_pair_id, decoded_header_id, header_number_id, header_mismatch_id};
   return static_cast<int>(std::ranges::count_if(ids, asked_for));
 }
 
-void add_typed_header_items(const ItemWriter& out, proto_item* row, const RecordHeader& header,
-                            const TypedHeader& typed, int at) {
+void add_typed_header_items(const ItemWriter& out, const RecordHeader& header, const TypedHeader& typed, int at) {
   const int size = static_cast<int>(header.value.size());
   if (!typed.value) {
     if (typed.user_type != nullptr) generated(out.text(header_mismatch_id, at, size, typed.user_type->name));
@@ -83,15 +104,7 @@ void add_typed_header_items(const ItemWriter& out, proto_item* row, const Record
   if (typed.value->has_integer()) out.unseen(header_number_id, at, size, typed.value->integer());
   if (out.wants_twin(decoded_pair_id))
     out.twin_text(decoded_pair_id, at, size, header_pair({header.name, value}, out.pinfo));
-  if (!differs) return;
-  add_header_field(out, header.name, value, at, size);
-  if (row != nullptr && out.for_content().all) {
-    // The field keeps the bytes for filters. Only its label changes.
-    TextLine line;
-    line.put("Header: ");
-    line.put_escaped(header_pair({header.name, value}, out.pinfo), ITEM_LABEL_LENGTH);
-    proto_item_set_text(row, "%s", line.text());
-  }
+  if (differs) add_header_field(out, header.name, value, at, size);
 }
 
 }  // namespace kparse::dissector

@@ -12,9 +12,20 @@ void register_typed_header_fields(module_t* module, int proto);
 void load_header_types();
 [[nodiscard]] const HeaderTypes& header_types();
 
+/// For a header of a malformed record or of a draft. Without a whole record, nothing proves an AMQP encoding.
+[[nodiscard]] TypedHeader type_of_lone_header(const RecordHeader& header);
+/// What every view shows of a header: its decoded value if it has a type. It points into one of the arguments.
+[[nodiscard]] inline Bytes readable_value(const RecordHeader& header, const TypedHeader& typed) noexcept {
+  return typed.value ? typed.value->bytes() : header.value;
+}
+
+/// Sets the item's text to "PREFIXname: value". Its field keeps its value for filters.
+void label_header(proto_item* item, const char* prefix, std::string_view name, Bytes readable, packet_info* pinfo);
+/// Adds kparse.record.header if it is wanted, and returns it or null.
+proto_item* add_header_row(const ItemWriter& out, const RecordHeader& header, Bytes readable, int at, int size);
+
 [[nodiscard]] int typed_header_fields_asked_for();
-/// `row` is the header's item, and may be null. The value is at `at`.
-void add_typed_header_items(const ItemWriter& out, proto_item* row, const RecordHeader& header,
-                            const TypedHeader& typed, int at);
+/// The value is at `at`.
+void add_typed_header_items(const ItemWriter& out, const RecordHeader& header, const TypedHeader& typed, int at);
 
 }  // namespace kparse::dissector

@@ -32,14 +32,11 @@ Body body_of(const Pdu& p, tvbuff_t* frame) {
 }  // namespace
 
 void tap_frame(const Pdu& pdu, Side sender, tvbuff_t* frame, packet_info* pinfo, const char* client_id) {
-  const bool frames = have_tap_listener(frame_tap), objects = have_tap_listener(object_tap);
-  if (frames || objects) {
-    auto* tap = new (wmem_alloc(pinfo->pool, sizeof(FrameTap))) FrameTap{&pdu, body_of(pdu, frame), client_id, sender};
-    if (tap->body.message) note_wait(pdu, tap->body.bytes);
-    if (frames) tap_queue_packet(frame_tap, pinfo, tap);
-    if (objects) tap_queue_packet(object_tap, pinfo, tap);
-  }
-  if (frame && have_tap_listener(follow_tap)) tap_queue_packet(follow_tap, pinfo, frame);
+  if (!anybody_listens()) return;
+  auto* tap = new (wmem_alloc(pinfo->pool, sizeof(FrameTap))) FrameTap{&pdu, body_of(pdu, frame), client_id, sender, frame};
+  if (tap->body.message) note_wait(pdu, tap->body.bytes);
+  for (const int id : {frame_tap, object_tap, follow_tap})
+    if (have_tap_listener(id)) tap_queue_packet(id, pinfo, tap);
 }
 
 bool anybody_listens() noexcept {

@@ -14,11 +14,12 @@ struct FrameTap {
   Body body;              ///< body.message is nullptr where there is none; decoded again by each listener (decode_body)
   const char* client_id;  ///< of requests; nullptr
   Side sender;            ///< of the packet, which on the first pass may not be the frame's
+  tvbuff_t* frame;        ///< from its size field on; nullptr for a gap
 };
 
 extern int frame_tap;   ///< FrameTap
 extern int object_tap;  ///< FrameTap: for File > Export Objects
-extern int follow_tap;  ///< tvbuff_t: the bytes of a frame
+extern int follow_tap;  ///< FrameTap: for Follow Stream
 
 /// Queues what somebody listens to; costs nothing otherwise. `frame` begins with the size field; nullptr where there
 /// are no bytes (gaps).

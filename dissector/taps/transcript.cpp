@@ -17,7 +17,7 @@
 #include "message_text.h"
 #include "no_memory.h"
 #include "record_filter.h"
-#include "value_kind.h"
+#include "typed_header_items.h"
 
 namespace kparse::dissector {
 namespace {
@@ -31,8 +31,9 @@ struct Transcript {
   bool in_window = false;  ///< Otherwise each line is printed at once.
   bool empty = true;
   std::string text;
+  std::size_t earlier_bytes = 0;  ///< That the window has before `text`.
 
-  [[nodiscard]] bool full() const noexcept { return text.size() > max_window_bytes; }
+  [[nodiscard]] bool full() const noexcept { return earlier_bytes + text.size() > max_window_bytes; }
 
   /// Later lines of a value are indented, so that none can pass for a message or a header.
   void line(std::string_view start, std::string_view value = {}) {
@@ -74,8 +75,7 @@ struct TranscriptRecords : RecordSink {
       bytes = {reinterpret_cast<const std::uint8_t*>(json.data()), json.size()};
     else if (secret)
       return out.line(start, "(redacted)");
-    if (bytes.empty()) return out.line(start, bytes.data() ? "(empty)" : "(null)");
-    out.line(is_text(bytes) ? start : start + "0x", text_or_hex(bytes, pinfo));
+    out.line(start, content_label(bytes, bytes.size(), pinfo));
   }
 
   [[nodiscard]] std::string place() const {
@@ -90,8 +90,10 @@ struct TranscriptRecords : RecordSink {
     out.line(title, is_aborted(*set, batch, batch.position) ? " [aborted]" : "");
     const Decoded d = decode_record(batch, record, set->name, true);
     part("key", record.key, d.key.empty() ? d.schema_key.json : d.key, d.key_secret);
+    TypedHeaders typed(record, &header_types());
     HeaderReader headers(record);
-    for (RecordHeader header; headers.next(header);) part("header " + without_controls(header.name), header.value);
+    for (RecordHeader header; headers.next(header);)
+      part("header " + without_controls(header.name), readable_value(header, typed.read(header)));
     part("value", record.value, d.value.empty() ? d.schema_value.json : d.value, d.value_secret);
   }
 
@@ -121,6 +123,10 @@ tap_packet_status transcribe(void* with, packet_info* pinfo, epan_dissect_t*, co
     read_records(set.bytes, record_options(), listener_scratch(), writer);
   });
   return TAP_PACKET_REDRAW;
+}
+
+std::string notice_of_limit(const std::string& stream) {
+  return "Only the first 8 MiB are shown. For all, run: tshark -2 -q -r FILE -z kparse,transcript," + stream + "\n";
 }
 
 void end_transcript(void* with) {
@@ -167,8 +173,7 @@ void show_transcript_window(void*) {
     end_transcript(&out);
     if (out.full()) {
       out.text.resize(out.text.rfind('\n', max_window_bytes) + 1);
-      out.text.insert(0, "Only the first 8 MiB are shown. For all, run: tshark -2 -q -r FILE -z kparse,transcript," +
-                             stream + "\n\n");
+      out.text.insert(0, notice_of_limit(stream) + "\n");
     }
   }
   gui->set_text(gui->new_text_window(gui->ops_id, "Kafka Transcript"), out.text.c_str());
@@ -186,6 +191,14 @@ void register_transcript() {
   register_stat_tap_ui(&ui, nullptr);
   funnel_register_menu("Kafka Transcript", REGISTER_TOOLS_GROUP_UNSORTED, guarded<show_transcript_window>, nullptr,
                        nullptr, FALSE);
+}
+
+std::string_view transcript_of_message(const FrameTap& tap, std::size_t shown_bytes, packet_info* pinfo) {
+  Transcript out{.in_window = true, .text = {}, .earlier_bytes = shown_bytes};
+  if (out.full()) return {};
+  transcribe(&out, pinfo, nullptr, &tap, 0);
+  if (out.full()) out.text += notice_of_limit(std::to_string(stream_of(pinfo)));
+  return {static_cast<const char*>(wmem_memdup(pinfo->pool, out.text.data(), out.text.size())), out.text.size()};
 }
 
 void note_selected_packet(packet_info* pinfo, const proto_tree* tree) {

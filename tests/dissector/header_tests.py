@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Headers as fields, and records as units."""
 
+import base64
 import json
 import subprocess
 
@@ -116,7 +117,7 @@ def test_transcript(c):
         text,
         "->  Produce v7 Request",
         "<-  Produce v7 Response",
-        "header größe.: 0x00ff",
+        "header größe.: 0x00ff (binary)",
         "value: two\n        | lines",
     )
     contains(text, "orders-0@70\n      key: a1\n      header tenant: acme\n")
@@ -143,6 +144,53 @@ def test_typed_headers(c):
     contains(run(c, path, "-V").stdout, "Header: device: pump-17", "[kafka_dlt-original-offset=404269, ")
     for test in ('.decoded == "device: pump-17"', ' == "device: a10770756d702d3137"', ".value.number > 400000"):
         equal(c.count(path, f"kparse.record.header{test}"), 1)
+
+
+def test_headers_read_the_same_in_every_view(c):
+    labels = {
+        "kafka_dlt-original-offset": ({"hex": f"{4711:016x}"}, "4711"),
+        "tries": ({"hex": "0300"}, "3"),
+        "binary": ({"hex": "00ff"}, "0x00ff (binary)"),
+        "absent": (None, "null"),
+        "word": ("null", '"null"'),
+        "blank": ("", "(empty)"),
+        "tenant": ("acme", "acme"),
+    }
+    record = {"value": "v", "headers": [[name, value] for name, (value, _) in labels.items()]}
+    options = "-2", "-okparse.header_types:tries=int-le"
+
+    def shows(prefix, text):
+        contains(text, *(f" {prefix} {name}: {label}\n" for name, (_, label) in labels.items()))
+
+    path = capture(c, produce([{"records": [record]}]))
+    for view in "kparse,transcript,0", "follow,kparse,ascii,0":
+        shows("header", run(c, path, *options, "-q", "-z", view).stdout)
+    for changes in {}, {"wrong": {"headerCount": len(labels) + 1}}:
+        tree = run(c, capture(c, produce([{"records": [{**record, **changes}]}])), *options, "-V").stdout
+        shows("Header", tree)
+        shows("Header:", tree)
+
+
+def test_follow_stream(c):
+    def follow(path, *formats):
+        return run(c, path, "-2", "-q", *(f"-zfollow,kparse,{name},0" for name in formats)).stdout
+
+    path = three_records(c)
+    contains(follow(path, "ascii"), "->  Produce v7 Request", "orders-0@70\n      key: a1\n      header tenant: acme\n")
+    messages = values(c, path, "tcp.payload")
+    for formats in ("raw",), ("raw", "ascii"):
+        contains(follow(path, *formats), *(message.replace(":", "") for message in messages))
+    assert "Produce" not in follow(path, "hex")
+
+    token = base64.b64encode(b"\0ann\0hunter2").decode()
+    login = {"request": "SaslAuthenticate", "version": 1, "body": {"authBytes": token}, "answer": {}}
+    text = follow(capture(c, login), "ascii")
+    assert "SaslAuthenticate" in text and "hunter2" not in text
+
+    # A few compressed bytes can stand for any amount of text.
+    large = produce([{"codec": "gzip", "records": [{"value": "v" * 100_000}] * 30}])
+    text = follow(capture(c, *[large] * 5), "ascii")
+    equal((text.count("Only the first 8 MiB are shown"), len(text) >> 20), (1, 8))
 
 
 def test_datadog_trace_id(c):

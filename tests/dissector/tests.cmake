@@ -41,7 +41,7 @@ if(TARGET kparse_plugin AND TARGET kparse_command AND Python3_FOUND AND NOT KPAR
       many_values_in_one_packet lua_example conventions labels info_column error_codes_and_context draft_details profile
       header_statistics flow_graph
       broken_records broken_messages mutated_records info_marks_malformed_messages whole_records_of_a_cut_batch draft_produce header_fields records_as_json
-      typed_headers datadog_trace_id
+      typed_headers datadog_trace_id headers_read_the_same_in_every_view follow_stream
       record_preferences json_without_content_type builtin_protocol_name transcript record_links offsets_and_delays
       topic_id_names stored_tables tls_on_a_kafka_port ordinary_fetch_is_whole detail_goes_before_records
       wide_message_keeps_its_partitions batches_share_a_byte_tab order_of_visits one_pass one_pass_of_real_captures
