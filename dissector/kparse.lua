@@ -238,6 +238,20 @@ function batches.has_append_time(batch)
   return batch.magic > 0 and batch.attributes % 16 >= 8
 end
 
+local function offset_at(data, at)
+  return Int64.decode(data:sub(at + 1, at + 8), false)
+end
+
+-- The offset that the record has on the wire, as an Int64.
+function batches.offset_of(message, batch, record)
+  batch.offset = batch.offset or offset_at(message.data, batch.start)
+  if batch.magic == 2 then return batch.offset + record.delta end
+  local own = offset_at(batch.data, record.start)
+  -- In magic 1 the inner offsets are relative, and the outer one is that of the last record. Producers may send 0.
+  if batch.magic == 0 or batch.offset == Int64(0) then return own end
+  return own + batch.offset - offset_at(batch.data, batch.last_at)
+end
+
 local function each_message(batch, record, visit, message, tree)
   local data, at = batch.data, batch.from
   repeat
@@ -292,6 +306,7 @@ function modules.body()
 -- of `data` if it is `cut`. It collects `topics`, `errors`, `group`, `acks` and the number of `records`.
 local bytes = require("bytes")
 local cursor = require("cursor")
+local errors = require("errors")
 local fields = require("fields")
 local items = require("items")
 local layouts = require("layouts")
@@ -384,6 +399,7 @@ function read_struct(message, tree, steps, sensitive)
     local step = steps[i]
     if not step.run then
       read_field(message, tree, step, scope)
+      if step.ends_place and scope.errors then errors.place(message, tree, scope, step.ends_place) end
     elseif message.at + step.size <= stop and not (tree and items.wanted[step.fill]) then
       message.at = message.at + step.size
     else
@@ -964,6 +980,85 @@ end
 return decompress
 end
 
+function modules.errors()
+-- The error codes of a message, each with its `place`: the topic or partition that it lies in, if any.
+local bytes = require("bytes")
+local fields = require("fields")
+local items = require("items")
+local schema = require("schema")
+local topics = require("topics")
+local hidden = items.hidden
+local errors = {}
+
+local SEVERITIES = { error = "errorCode.serious", notice = "errorCode.transient", info = "errorCode.normal" }
+local ERRORS_IN_INFO, PLACES_IN_INFO = 2, 2
+
+-- `item` and `alias` are the items of the code at `at`, if it has any. `scope` is the enclosing struct.
+function errors.add(message, tree, row, scope, at, item, alias)
+  local code = bytes.int16(message.data, at)
+  if item then items.show_instead(item, alias) end
+  if code == 0 then return end
+  local name, rule = schema.errors[code] or "Error " .. code, schema.severities[code] or {}
+  local found = { name = name, at = at }
+  scope.error_code, scope.errors = code, scope.errors or {}
+  table.insert(scope.errors, found)
+  table.insert(message.errors, found)
+  tree = item or tree
+  local general = hidden(tree, fields.error_code, message.tvb, at, 2, code)
+  if general and not alias then general:set_hidden(false) end
+  hidden(tree, fields.error, message.tvb, at, 2, name)
+  local kind = SEVERITIES[rule[message.api.name] or rule[1]]
+  items.expert(tree, kind or "errorCode", name)
+  if kind then hidden(tree, fields.errorCode, message.tvb, at, 2) end
+  if alias then items.show_as_details(item, row.label) end
+end
+
+-- A code may precede the name or number of its place. Call this when the `errors` of a struct and its place, whose
+-- `kind` is "topic" or "partition", have been read.
+function errors.place(message, tree, scope, kind)
+  local place = topics.place(message, kind == "partition" and message.partition)
+  if not place then return end
+  message.has_placed_error = true
+  for _, found in ipairs(scope.errors) do
+    found.place = place
+    items.generated(tree, fields.partition_error, message.tvb, found.at, 2, place .. ": " .. found.name)
+  end
+end
+
+-- "a, b and 3 more"
+local function first_of(list, most, describe)
+  local texts = {}
+  for i = 1, math.min(#list, most) do texts[i] = describe(list[i]) end
+  return table.concat(texts, ", ") .. (#list > most and " and " .. #list - most .. " more" or "")
+end
+
+-- The longest name of a topic has 249 bytes, and the partition must not be cut off.
+local function describe_place(place)
+  return bytes.shown(place, 260)
+end
+
+local function describe_error(group)
+  if #group.places == 0 then return group.name end
+  return group.name .. " (" .. first_of(group.places, PLACES_IN_INFO, describe_place) .. ")"
+end
+
+-- For the Info column.
+function errors.summary(message)
+  if #message.errors == 0 then return "" end
+  local groups, by_name = {}, {}
+  for _, found in ipairs(message.errors) do
+    local group = by_name[found.name] or { name = found.name, places = {}, has_place = {} }
+    if not by_name[found.name] then by_name[found.name], groups[#groups + 1] = group, group end
+    if found.place and not group.has_place[found.place] then
+      group.has_place[found.place], group.places[#group.places + 1] = true, found.place
+    end
+  end
+  return " · " .. first_of(groups, ERRORS_IN_INFO, describe_error)
+end
+
+return errors
+end
+
 function modules.fields()
 -- The fields and expert items. Their names and types are those of the native plugin.
 local schema = require("schema")
@@ -972,14 +1067,14 @@ local fields, by_name = { all = {}, experts = {}, headers = {}, listed_headers =
 local own_names = {}
 
 -- `names` has the names of its numbers, or is the frametype of a link.
-function fields.register(name, label, kind, names, display, mask)
+function fields.register(name, label, kind, names, display, mask, description)
   if type(names) == "table" then
     local unsigned = {}
     for value, text in pairs(names) do unsigned[value % 4294967296] = text end
     names = unsigned
   end
   own_names[#fields.all + 1] = name
-  table.insert(fields.all, ProtoField.new(label, name, ftypes[kind], names, display, mask))
+  table.insert(fields.all, ProtoField.new(label, name, ftypes[kind], names, display, mask, description))
   return fields.all[#fields.all]
 end
 
@@ -1014,7 +1109,7 @@ for _, row in ipairs({
   { "topic_id", "Topic ID", "STRING" },
   { "topic", "Topic", "STRING" }, { "partition", "Partition", "INT32" }, { "group", "Group", "STRING" },
   { "error_code", "Error Code", "INT16", schema.errors }, { "error", "Error", "STRING" },
-  { "errorCode", "The response has an error code", "NONE" },
+  { "partition_error", "Partition Error", "STRING" }, { "errorCode", "The response has an error code", "NONE" },
   { "unmatched_records", "Records Without Their Request", "NONE" },
   { "element", "Element", "NONE" }, { "array", "Array", "NONE" }, { "header.tag", "Header Tagged Field", "UINT32" },
   { "tag", "Unknown Tagged Field", "UINT32" }, { "tag_data", "Value", "BYTES" },
@@ -1040,16 +1135,23 @@ for _, row in ipairs({
   { "record.header.value", "Value", "BYTES" }, { "record.header.value.text", "Value Text", "STRING" },
   { "record.header.null", "Null Header", "STRING" }, { "record.aborted", "Aborted", "BOOLEAN" },
   { "record.keyLength", "Key Length", "INT32" }, { "record.valueLength", "Value Length", "INT32" },
-  { "record.json", "Record as JSON", "STRING" },
+  { "record.json", "Record as JSON", "STRING" }, { "record.assignedOffset", "Assigned Offset", "INT64" },
+  { "record.producedIn", "Produced In", "FRAMENUM", frametype.NONE },
+  { "record.fetchedIn", "Fetched In", "FRAMENUM", frametype.NONE },
+  { "record.delay", "Produce-to-Fetch Delay", "RELATIVE_TIME" },
 
   { "list", "Records", "NONE" }, { "list.record", "Record", "NONE" }, { "list.key", "Key", "STRING" },
-  { "list.header", "Header", "STRING" }, { "list.value", "Value", "STRING" },
-  { "list.omitted", "Not Listed", "UINT64" },
+  { "list.header", "Header", "STRING",
+    description = "Any header. For a column or filter of only this one, add it in Tools > Kafka Header Fields" },
+  { "list.value", "Value", "STRING" }, { "list.omitted", "Not Listed", "UINT64" }, { "list.place", "Place", "STRING" },
+  { "list.produced_in", "Produced In", "FRAMENUM", frametype.NONE },
+  { "list.fetched_in", "Fetched In", "FRAMENUM", frametype.NONE },
+  { "list.delay", "Produce-to-Fetch Delay", "RELATIVE_TIME" },
 }) do
-  fields[row[1]:gsub("%.", "_")] = field(table.unpack(row, 1, 5))
+  fields[row[1]:gsub("%.", "_")] = field(row[1], row[2], row[3], row[4], row[5], nil, row.description)
 end
 
-fields.of_list = { fields.list, fields.list_record, fields.list_key, fields.list_header, fields.list_value }
+fields.of_listed_headers = {}
 
 -- So that the filter "kafka" keeps working.
 fields.kafka = fields.register("kafka", "Kafka", "PROTOCOL")
@@ -1132,7 +1234,7 @@ end
 function fields.add_listed_header(header)
   if fields.listed_headers[header] or not fields.fits_field_name(header) then return end
   fields.listed_headers[header] = field("list.header." .. header, header, "STRING")
-  table.insert(fields.of_list, fields.listed_headers[header])
+  table.insert(fields.of_listed_headers, fields.listed_headers[header])
 end
 
 -- Makes that field and kparse.header.NAME. Without `may_rename`, the name must be valid and free.
@@ -1378,8 +1480,8 @@ local FILE = "kparse_header_fields"
 -- As in the plugin's header_field_names.h.
 local COMMON = { "traceparent", "tracestate", "baggage", "b3", "X-B3-TraceId", "uber-trace-id", "x-datadog-trace-id",
   "ce_id", "ce_type", "ce_source", "content-type", "contentType", "__TypeId__", "kafka_correlationId", "correlationId" }
-local FILES_WITH_FILTERS = { "preferences", "colorfilters", "dfilter_buttons", "dfilters", "dfilter_macros", "dmacros",
-  "io_graphs", "recent_common" }
+local FILES_WITH_FILTERS = { "preferences", "colorfilters", "coloring_rules.jsonc", "dfilter_buttons", "dfilters",
+  "dfilter_macros", "dmacros", "io_graphs", "recent_common" }
 local MOST_MENTIONED = 1000
 local QUESTION = "Header names, separated by commas. OK reloads Lua, which discards an unsaved Decode As"
 
@@ -1453,7 +1555,7 @@ for _, may_rename in ipairs({ false, true }) do
 end
 for _, name in ipairs(COMMON) do fields.add_listed_header(name) end
 for kind, name in table.concat(filters, "\n"):gmatch("kparse%.([list.]*)header%.([A-Za-z0-9_.-]+)") do
-  if #fields.of_list > MOST_MENTIONED + #names then break end
+  if #fields.of_listed_headers > MOST_MENTIONED + #names then break end
   if kind == "" then fields.add_header(name) elseif kind == "list." then fields.add_listed_header(name) end
 end
 end
@@ -1629,6 +1731,14 @@ function items.hidden_time(tree, field, tvb, at, size, ms)
   if not (tree and wanted[field]) then return end
   ms = (ms or tvb(at, size):int64()):tonumber()
   hidden(tree, field, tvb, at, size, NSTime(math.floor(ms / 1000), math.floor(ms % 1000) % 1000 * 1000000))
+end
+
+-- The value of a relative time, or nil if it is too long for that.
+function items.duration(seconds)
+  if math.abs(seconds) >= 1e9 then return nil end
+  local ns = math.floor(seconds * 1e9 + 0.5)
+  local rest = math.fmod(ns, 1000000000)
+  return NSTime(math.floor((ns - rest) / 1000000000), rest)
 end
 
 function items.set_text(item, ...)
@@ -1878,6 +1988,7 @@ function modules.layouts()
 -- A layout has a `version`, whether it is `flexible`, whether it `has_records`, and its `steps`. A step is a row of the
 -- schema, or a `run` of adjacent rows of fixed size that matter only to the tree. Rows and runs have the list of all
 -- fields that they `fill`. A struct's row has its own `steps`, and `steps.tags` has the tagged rows by their tags.
+-- In a struct with an error code, the row after which both that and its topic or partition are known `ends_place`.
 local fields = require("fields")
 local layouts = {}
 
@@ -1887,13 +1998,16 @@ local SIZES = { bool = 1, int8 = 1, int16 = 2, uint16 = 2, int32 = 4, uint32 = 4
 local ROLES_BY_MARK = { error = true, topicId = true, acks = true, maxWait = true, configSensitive = true,
   topic = true, group = true, configName = true, configValue = true }
 local ROLES_BY_PATH = {
+  ["ProduceResponse.responses.partitionResponses.baseOffset"] = "baseOffset",
+  ["ProduceResponse.responses.partitionResponses.logAppendTimeMs"] = "appendTime",
   ["FetchSnapshotResponse.topics.partitions.position"] = "snapshotPosition",
   ["FetchResponse.responses.partitions.abortedTransactions.producerId"] = "abortedProducer",
   ["FetchResponse.responses.partitions.abortedTransactions.firstOffset"] = "abortedOffset",
   ["FindCoordinatorRequest.key"] = "coordinatorKey",
   ["FindCoordinatorRequest.coordinatorKeys"] = "coordinatorKey",
 }
-local GENERAL_FIELDS = { partition = { fields.partition, fields.record_json }, topicId = { fields.topic_id } }
+local PLACE_MARKS = { error = "error", partition = "partition", topic = "topic", topicId = "topic" }
+local GENERAL_FIELDS = { partition = { fields.partition }, topicId = { fields.topic_id } }
 local OLDER_LAYOUT = "Laid out as an older release did under the same version number"
 local OTHER_VERSION = "Laid out as another version than the header says"
 
@@ -1919,21 +2033,37 @@ local function append_to_run(steps, row)
   for _, field in ipairs(row.fill) do table.insert(step.fill, field) end
 end
 
-local function steps_of(layout, rows, prefix)
-  local steps, version = { tags = {} }, layout.version
-  for _, source in ipairs(rows) do
+-- Returns what the rows of a struct are about: a "partition", a "topic" or nil. `outer` is the enclosing struct's.
+local function mark_place(rows, outer)
+  local found = {}
+  for _, row in ipairs(rows) do
+    local kind = not row.array and (row.type == "records" and "records" or PLACE_MARKS[row.mark])
+    if kind then found[kind] = row end
+    if kind and kind ~= "records" then found.last = row end
+  end
+  local place = found.partition and (found.topic or outer) and "partition" or found.topic and "topic" or outer
+  if found.error then found.last.ends_place = place end
+  if found.partition and (found.error or found.records) then found.partition.role = "partition" end
+  return place
+end
+
+local function steps_of(layout, sources, prefix, outer_place)
+  local steps, rows, version = { tags = {} }, {}, layout.version
+  for _, source in ipairs(sources) do
     if version >= source.first and version <= source.last then
-      local path = prefix .. "." .. source.name
-      local row = row_in(version, source, path)
-      row.steps = row.fields and steps_of(layout, row.fields, path)
-      layout.has_records = layout.has_records or row.type == "records"
-      if row.tagged and version >= row.tagged then
-        steps.tags[row.tag] = row
-      elseif row.size and not (row.array or row.role) then
-        append_to_run(steps, row)
-      else
-        steps[#steps + 1] = row
-      end
+      rows[#rows + 1] = row_in(version, source, prefix .. "." .. source.name)
+    end
+  end
+  local place = mark_place(rows, outer_place)
+  for _, row in ipairs(rows) do
+    row.steps = row.fields and steps_of(layout, row.fields, prefix .. "." .. row.name, place)
+    layout.has_records = layout.has_records or row.type == "records"
+    if row.tagged and version >= row.tagged then
+      steps.tags[row.tag] = row
+    elseif row.size and not (row.array or row.role) then
+      append_to_run(steps, row)
+    else
+      steps[#steps + 1] = row
     end
   end
   return steps
@@ -2320,6 +2450,443 @@ return {
 }
 end
 
+function modules.link_items()
+-- The items of a record's links between Produce and Fetch; see links.lua.
+local bytes = require("bytes")
+local fields = require("fields")
+local items = require("items")
+local linked_batches = require("linked_batches")
+local notices = require("notices")
+local link_items = { IN_LIST = { fields.list_produced_in, fields.list_fetched_in, fields.list_delay } }
+
+local IN_BODY = { fields.record_producedIn, fields.record_fetchedIn, fields.record_delay }
+link_items.FIELDS = { IN_BODY[1], IN_BODY[2], IN_BODY[3], table.unpack(link_items.IN_LIST) }
+local NEED_KEPT_BATCHES = { fields.record_assignedOffset, fields.record_json, fields.list_place,
+  table.unpack(link_items.FIELDS) }
+local LIMIT = "Records from packet %.0f on have no links or assigned offsets. "
+  .. "Raise the preference kparse.max_linked_batches"
+
+-- Only the relative times have nanoseconds, but they start again at a packet that the user has made a time reference.
+local function seconds_between(earlier, later)
+  local relative, absolute = later.rel_ts - earlier.rel_ts, later.abs_ts - earlier.abs_ts
+  return math.abs(relative - absolute) < 1e-6 and relative or math.floor(absolute * 1e6 + 0.5) / 1e6
+end
+
+-- `place` is IN_LIST or IN_BODY. add(target, field, range, value) returns the item if it has a label.
+function link_items.add(links, place, add, target, range)
+  local is_fetched, own = links.from.state == "fetched", links.from.message
+  local link_field, delay_field = place[is_fetched and 1 or 2], place[3]
+  for _, kept in ipairs(links) do
+    local other = kept.message
+    local item = add(target, link_field, range, other.packet)
+    local has_client = item and items.visible and (other.client_id or "") ~= "" and bytes.is_text(other.client_id)
+    if has_client then item:append_text(" (" .. bytes.shown(other.client_id, 200) .. ")") end
+    if items.wanted[delay_field] then
+      local delay = items.duration(is_fetched and seconds_between(other, own) or seconds_between(own, other))
+      if delay then add(target, delay_field, range, delay) end
+    end
+  end
+end
+
+function link_items.add_to_record(links, tree, tvb, at)
+  link_items.add(links, IN_BODY, function(_, field, _, value)
+    return items.generated(tree, field, tvb, at, 0, value)
+  end)
+  if links.is_partial and items.visible then
+    items.expert(tree, "limit", ("Only the first %d links of this record are shown"):format(#links))
+  end
+end
+
+-- Says so if the limit on linked batches affects a record set of this message.
+function link_items.report_limit(message, tree)
+  local since = linked_batches.full_since
+  if not since or (not message.is_request and message.packet < since) then return end
+  items.expert(tree, "limit", LIMIT:format(since))
+  if items.wanted[NEED_KEPT_BATCHES] then notices.print(LIMIT:format(since)) end
+end
+
+return link_items
+end
+
+function modules.linked_batches()
+-- What the first pass keeps of produced and fetched batches, as the plugin's batch_links.cpp does. It only appends:
+-- links.lua builds the indexes when links are first needed.
+--
+-- A kept batch has its `message`, its `topic` (see topics.key()), its `partition`, the bytes of its `header`, and its
+-- `first` and `last` offset. Its `state` is "fetched", or else "unconfirmed", "accepted" or "refused". The offsets of a
+-- produced batch count from 0 in its record set. An accepted one has the broker's `result`, with the base offset.
+local batches = require("batches")
+local bytes = require("bytes")
+local schema = require("schema")
+local settings = require("settings")
+local topics = require("topics")
+local int32, int64 = bytes.int32, bytes.int64
+-- `full_since` is the packet in which the limit was reached. `compacted` has the set of offsets that are left in each
+-- fetched batch from which compaction removed records.
+local linked_batches = {}
+
+local HAS_LINKS = { Produce = true, Fetch = true, ShareFetch = true }
+-- The leader may have written the batch in spite of these errors.
+local UNKNOWN_OUTCOMES = { REQUEST_TIMED_OUT = true, NOT_ENOUGH_REPLICAS_AFTER_APPEND = true }
+-- So many offsets of a compacted batch take as much memory as a batch.
+local OFFSETS_PER_BATCH = 25
+local changed, count, offset_count
+
+function linked_batches.reset()
+  changed, count, offset_count = {}, 0, 0
+  linked_batches.full_since, linked_batches.compacted = nil, {}
+end
+
+-- Returns the batches that were kept or have changed their state since the last call.
+function linked_batches.take_changed()
+  local taken = changed
+  if #taken > 0 then changed = {} end
+  return taken
+end
+
+-- The member of the exchange that has the kept message.
+local function side_of(message)
+  return message.is_request and "produced" or "fetched"
+end
+
+local function kept_message(message)
+  local exchange, side = message.exchange, side_of(message)
+  exchange[side] = exchange[side] or { packet = message.packet, rel_ts = message.pinfo.rel_ts,
+    abs_ts = message.pinfo.abs_ts, client_id = exchange.client_id, batches = {} }
+  return exchange[side]
+end
+
+-- Returns nil if a record cannot be read.
+local function offsets_of(message, batch)
+  local offsets = {}
+  local _, failure = batches.visit(batch, function(_, _, record)
+    offsets[#offsets + 1] = batches.offset_of(message, batch, record):tonumber()
+  end)
+  return not failure and offsets or nil
+end
+
+local function keep_compacted(kept, offsets)
+  local is_left = {}
+  for _, offset in ipairs(offsets) do is_left[offset] = true end
+  linked_batches.compacted[kept], offset_count = is_left, offset_count + #offsets
+end
+
+-- Whether the first pass should keep the batches of this message.
+function linked_batches.covers(message)
+  return message.learns and message.api and HAS_LINKS[message.api.name] and settings.max_linked_batches > 0
+end
+
+-- Call this for each batch of a `set`, in order. `failure` says why its records cannot be unpacked, if so.
+function linked_batches.keep(message, set, batch, failure)
+  if linked_batches.full_since or batch.cut or batch.control or set.is_uncounted then return end
+  local data, start, is_produced, records = message.data, batch.start, message.is_request, batch.count
+  local last_delta = batch.magic == 2 and batch.readable and int32(data, start + 23) or 0
+  local offsets
+  local lacks_offsets = batch.magic < 2 and batch.codec > 0 or not is_produced and records <= last_delta
+  if lacks_offsets or not batch.readable then
+    offsets = not failure and records > 0 and offsets_of(message, batch)
+    -- The offsets of a produced batch depend on the number of records before it.
+    set.is_uncounted = is_produced and not offsets
+    records = offsets and #offsets or 0
+  end
+  if records <= 0 then return end
+  if count + math.floor(offset_count / OFFSETS_PER_BATCH) >= settings.max_linked_batches then
+    linked_batches.full_since = message.packet
+    return
+  end
+
+  local first, last
+  if is_produced then
+    first = set.records_before or 0
+    last, set.records_before = first + records - 1, first + records
+  else
+    local base_offset = int64(data, start)
+    first, last = batch.magic < 2 and offsets and offsets[1] or base_offset, base_offset + last_delta
+  end
+  local kept = { message = kept_message(message), topic = topics.key(message), partition = message.partition,
+    header = data:sub(start + 1, start + batches.HEADER_SIZE), first = first, last = last,
+    state = is_produced and "unconfirmed" or "fetched" }
+  kept.message.batches[start - message.start], changed[#changed + 1], count = kept, kept, count + 1
+  if offsets and first + records - 1 ~= last then keep_compacted(kept, offsets) end
+end
+
+-- Returns the kept batch, or nil.
+function linked_batches.find(message, batch)
+  local kept = message.exchange[side_of(message)]
+  return kept and kept.batches[batch.start - message.start]
+end
+
+-- Call this at the base offset of each partition of a Produce response. `scope` gets the `result`.
+function linked_batches.note_result(message, scope, at)
+  if not (message.learns and message.exchange.produced) then return end
+  local key = message.partition .. " " .. topics.key(message)
+  scope.result = { error_code = scope.error_code or 0, base_offset = message.data:sub(at + 1, at + 8),
+    append_time = -1 }
+  message.results = message.results or {}
+  message.results[key] = message.results[key] or scope.result
+end
+
+-- Gives the batches of a Produce request their offsets, after its response was read.
+function linked_batches.assign(message)
+  for _, kept in pairs(message.exchange.produced.batches) do
+    local result = message.results[kept.partition .. " " .. kept.topic]
+    local base_offset = result and result.error_code == 0 and int64(result.base_offset, 0)
+    if base_offset and base_offset >= 0 then
+      kept.state, kept.result, changed[#changed + 1] = "accepted", result, kept
+    elseif result and not base_offset and not UNKNOWN_OUTCOMES[schema.errors[result.error_code]] then
+      kept.state, changed[#changed + 1] = "refused", kept
+    end
+  end
+end
+
+-- The first and last offset of a fetched or accepted batch in its partition.
+function linked_batches.range_of(kept)
+  local base_offset = kept.result and int64(kept.result.base_offset, 0) or 0
+  return base_offset + kept.first, base_offset + kept.last
+end
+
+-- The offset that the broker gave a produced record, as an Int64, or nil. `kept` may be nil.
+function linked_batches.assigned_offset(kept, record)
+  if not (kept and kept.result) then return nil end
+  return Int64.decode(kept.result.base_offset, false) + (kept.first + record.index)
+end
+
+return linked_batches
+end
+
+function modules.links()
+-- Finds the fetches of a produced record, and the Produce requests of a fetched one, by the rules of the plugin's
+-- batch_links.cpp. Its indexes of the kept batches (see linked_batches.lua) do not depend on when they are built.
+local bytes = require("bytes")
+local linked_batches = require("linked_batches")
+local topics = require("topics")
+local floor, range_of = math.floor, linked_batches.range_of
+local links = {}
+
+-- A stuck consumer fetches one batch without end, so every search is bounded.
+local MOST_LINKS, MOST_CANDIDATES = 32, 128
+-- Lua 5.2 cannot tell larger offsets apart.
+local LARGEST_OFFSET = 2 ^ 53 - 1
+local UNCONFIRMED, AMBIGUOUS, NONE = -1, -1, {}
+-- `by_crc` has a list of batches for each crc_key(), and `fetched_at` the last offset at which the same bytes were
+-- fetched. `logs` has the ranges of offsets for each log_key(). `indexed` has the state in which a batch was added.
+local by_crc, fetched_at, logs, indexed
+
+function links.reset()
+  by_crc, fetched_at, logs, indexed = {}, {}, {}, {}
+end
+
+local function is_produced(kept)
+  return kept.state ~= "fetched"
+end
+
+local function is_old(kept)
+  return kept.header:byte(17) < 2
+end
+
+-- Equal for batches of one partition that have the same bytes.
+local function content_of(kept)
+  return (is_old(kept) and kept.header:sub(13, 16) or kept.header:sub(18, 21)) .. kept.partition
+end
+
+local function crc_key(produced, content, last)
+  return content .. (produced and " produced %.0f" or " fetched %.0f"):format(last)
+end
+
+local function log_key(produced, partition, topic)
+  return partition .. (produced and " produced " or " fetched ") .. topic
+end
+
+-- Keeps the list in capture order, although responses may accept batches in another.
+local function insert(list, kept)
+  local at = #list + 1
+  while at > 1 and list[at - 1].message.packet > kept.message.packet do at = at - 1 end
+  table.insert(list, at, kept)
+end
+
+local function add_by_crc(key, kept)
+  if by_crc[key] then insert(by_crc[key], kept) else by_crc[key] = { kept } end
+end
+
+local function remove_by_crc(key, kept)
+  local list = by_crc[key]
+  local at = #list
+  while list[at] ~= kept do at = at - 1 end
+  table.remove(list, at)
+  if #list == 0 then by_crc[key] = nil end
+end
+
+-- A log has buckets of the widths 16, 256, 4096 and so on. A range of offsets is in the one or two that it overlaps of
+-- the least width that is no less than its own. Unlike a sorted list, that is fast for any order of fetches.
+local function add_by_offset(kept, first, last)
+  local key = log_key(is_produced(kept), kept.partition, kept.topic)
+  local log, level, width = logs[key] or { levels = 0 }, 1, 16
+  while width <= last - first do level, width = level + 1, width * 16 end
+  logs[key], log[level], log.levels = log, log[level] or {}, math.max(log.levels, level)
+  local buckets = log[level]
+  for i, range in ipairs(buckets[floor(first / width)] or NONE) do
+    if range.first == first and range.last == last then return insert(range, kept) end
+    if i == MOST_CANDIDATES then break end
+  end
+  local range = { kept, first = first, last = last }
+  for number = floor(first / width), floor(last / width) do
+    buckets[number] = buckets[number] or {}
+    table.insert(buckets[number], range)
+  end
+end
+
+local function is_exact(first, last)
+  return math.max(first, last) <= LARGEST_OFFSET and math.min(first, last) >= -LARGEST_OFFSET
+end
+
+local function index(kept)
+  local content, first, last = content_of(kept), range_of(kept)
+  if indexed[kept] then remove_by_crc(crc_key(true, content, UNCONFIRMED), kept) end
+  indexed[kept] = kept.state
+  if kept.state == "unconfirmed" then return add_by_crc(crc_key(true, content, UNCONFIRMED), kept) end
+  if kept.state == "refused" or not is_exact(first, last) then return end
+  add_by_crc(crc_key(is_produced(kept), content, last), kept)
+  add_by_offset(kept, first, last)
+  if kept.state == "fetched" and last >= 0 then
+    fetched_at[content] = (fetched_at[content] or last) == last and last or AMBIGUOUS
+  end
+end
+
+local function append(found, other)
+  local from = found.from
+  if (from.message.packet < other.message.packet) ~= is_produced(from) then return end
+  for i = 1, #found do
+    if found[i] == other then return end
+  end
+  if #found == MOST_LINKS then found.is_partial = true else found[#found + 1] = other end
+end
+
+-- The last offset of an unconfirmed batch, going by where its bytes were fetched, or nil if that is ambiguous.
+local function only_fetched_offset(kept, content)
+  local last = fetched_at[content]
+  if not last or last == AMBIGUOUS then return nil end
+  -- Only an idempotent producer's retry is given the offset of an earlier attempt.
+  local is_idempotent = not is_old(kept) and kept.header:byte(44) < 128
+  return (is_idempotent or not by_crc[crc_key(true, content, last)]) and last or nil
+end
+
+-- False if equal bytes went to several topics, so that they do not show which name an id has.
+local function has_one_name_and_id(content, last)
+  local seen = {}
+  local keys = { crc_key(true, content, last), crc_key(true, content, UNCONFIRMED), crc_key(false, content, last) }
+  for _, key in ipairs(keys) do
+    local list = by_crc[key] or NONE
+    for i = 1, math.min(#list, MOST_CANDIDATES) do
+      local topic = topics.named(list[i].topic)
+      if (seen[topics.is_id(topic)] or topic) ~= topic then return false end
+      seen[topics.is_id(topic)] = topic
+    end
+  end
+  return true
+end
+
+-- Equal bytes link a topic's name to an id that nothing names, and need no Produce response. The batch ends at the
+-- offset `last`, and the candidates are those at `other_last`.
+local function link_by_crc(found, content, last, other_last)
+  local kept = found.from
+  local list, topic = by_crc[crc_key(not is_produced(kept), content, other_last)] or NONE, topics.named(kept.topic)
+  local is_unambiguous
+  for i = 1, math.min(#list, MOST_CANDIDATES) do
+    local other = list[i]
+    local other_topic = topics.named(other.topic)
+    local are_ids = topics.is_id(kept.topic) and topics.is_id(other.topic)
+    local is_name_and_id = not are_ids and topics.is_id(other_topic) ~= topics.is_id(topic)
+    if is_name_and_id and is_unambiguous == nil then is_unambiguous = has_one_name_and_id(content, last) end
+    if other_topic == topic or (is_name_and_id and is_unambiguous) then append(found, other) end
+  end
+  if #list > MOST_CANDIDATES then found.is_partial = true end
+end
+
+-- The broker's timestamp, or -1.
+local function append_time_of(kept)
+  if kept.result then return kept.result.append_time end
+  local header, old = kept.header, is_old(kept)
+  local has_append_time = header:byte(17) > 0 and header:byte(old and 18 or 23) % 16 >= 8
+  return has_append_time and bytes.int64(header, old and 18 or 35) or -1
+end
+
+-- The producer's timestamp of a batch of magic 2, or -1 if the broker may have replaced it.
+local function timestamp_of(kept)
+  local header = kept.header
+  local has_append_time, has_delete_horizon = header:byte(23) % 16 >= 8, header:byte(23) % 128 >= 64
+  local is_compacted = not is_produced(kept) and bytes.int32(header, 57) <= bytes.int32(header, 23)
+  return (has_append_time or has_delete_horizon or is_compacted) and -1 or bytes.int64(header, 27)
+end
+
+local function may_be_equal(a, b)
+  return a == b or a < 0 or b < 0
+end
+
+-- Compares what survives when a broker recompresses a batch. That tells apart two clusters that use the same offsets.
+local function has_same_origin(a, b, is_same_range)
+  if not may_be_equal(append_time_of(a), append_time_of(b)) then return false end
+  if is_old(a) or is_old(b) then return true end
+  local is_same_producer = a.header:sub(44, 51) == b.header:sub(44, 51) and a.header:sub(54, 57) == b.header:sub(54, 57)
+  return is_same_range and is_same_producer and may_be_equal(timestamp_of(a), timestamp_of(b))
+end
+
+local function link_in_range(found, range, offset)
+  local first, last = range_of(found.from)
+  local is_same_range = range.first == first and range.last == last
+  for i = 1, math.min(#range, MOST_CANDIDATES) do
+    local other = range[i]
+    local is_left = linked_batches.compacted[other]
+    if (not is_left or is_left[offset]) and has_same_origin(found.from, other, is_same_range) then
+      append(found, other)
+    end
+  end
+  if #range > MOST_CANDIDATES then found.is_partial = true end
+end
+
+-- The offset links batches that the broker has rewritten.
+local function link_by_offset(found, offset)
+  local kept = found.from
+  local synonyms, has_more = topics.synonyms(kept.topic, MOST_CANDIDATES)
+  for _, topic in ipairs(synonyms) do
+    local log, width = logs[log_key(not is_produced(kept), kept.partition, topic)], 16
+    for level = 1, log and log.levels or 0 do
+      local bucket = log[level] and log[level][floor(offset / width)] or NONE
+      for i = 1, math.min(#bucket, MOST_CANDIDATES) do
+        if bucket[i].first <= offset and offset <= bucket[i].last then link_in_range(found, bucket[i], offset) end
+      end
+      has_more, width = has_more or #bucket > MOST_CANDIDATES, width * 16
+    end
+  end
+  found.is_partial = found.is_partial or has_more
+end
+
+-- Returns the other kept batches that have a record, in capture order, or nil. The list also has the batch that they
+-- are linked `from`, and may be `is_partial`. `offset` is the record's in its partition, as an Int64. Both may be nil.
+function links.of(kept, offset)
+  if not kept or kept.state == "refused" then return nil end
+  for _, changed in ipairs(linked_batches.take_changed()) do
+    if indexed[changed] ~= changed.state then index(changed) end
+  end
+  local found, content, first, last = { from = kept }, content_of(kept), range_of(kept)
+  if kept.state == "unconfirmed" then
+    last = only_fetched_offset(kept, content)
+    if last then link_by_crc(found, content, last, last) end
+  elseif is_exact(first, last) then
+    link_by_crc(found, content, last, last)
+    if not is_produced(kept) and only_fetched_offset(kept, content) then
+      link_by_crc(found, content, last, UNCONFIRMED)
+    end
+    link_by_offset(found, offset:tonumber())
+  else
+    found.is_partial = true
+  end
+  table.sort(found, function(a, b) return a.message.packet < b.message.packet end)
+  return (#found > 0 or found.is_partial) and found or nil
+end
+
+return links
+end
+
 function modules.losses()
 -- Warns where records may be missing. TCP does not call a dissector for the segments that it drops, holds back or gives
 -- to another, so this runs after each packet and reads TCP's own analysis. TCP's tap would need a tree too, and the
@@ -2677,9 +3244,12 @@ function modules.message()
 local body = require("body")
 local boundaries = require("boundaries")
 local bytes = require("bytes")
+local errors = require("errors")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
+local linked_batches = require("linked_batches")
+local links = require("links")
 local notices = require("notices")
 local record_list = require("record_list")
 local record_set = require("record_set")
@@ -2698,6 +3268,8 @@ local packets_with_records
 
 function messages.reset()
   packets_with_records = {}
+  linked_batches.reset()
+  links.reset()
 end
 
 local shown = bytes.cached(function(text) return bytes.shown(text, 60) end)
@@ -2724,7 +3296,9 @@ end
 
 -- The first items of a message. `message.at` is where its header's tagged fields or its body begin.
 local function begin(message, tree, version)
-  if (message.api and message.at <= message.stop or message.all_sets) and items.wanted[fields.of_list] then
+  if not items.wanted[fields.list] then -- Only the list's own item must know beforehand that records follow.
+    message.list = record_list.begin(message, tree)
+  elseif message.api and message.at <= message.stop or message.all_sets then
     message.all_sets = message.all_sets or body.find_record_sets(message, version)
     if #message.all_sets > 0 then message.list = record_list.begin(message, tree) end
   end
@@ -2749,6 +3323,7 @@ local function read_body(message, tree, exchange)
   if name and WITH_RECORDS[name .. (message.is_request and "Request" or "Response")] then
     notices.print(UNDECODABLE, message.packet)
   end
+  if message.results then linked_batches.assign(message) end
   if message.has_record_bytes then packets_with_records[message.packet] = true end
   if message.list then record_list.finish(message, not failure) end
   if message.hidden > 0 then selection.report(message, tree) end
@@ -2761,7 +3336,9 @@ local function read_body(message, tree, exchange)
     generated(tree, fields.group, message.tvb, message.start, 0, exchange.group)
   end
   local group, malformed = message.group or exchange.group, message.malformed or (failure and not failure.kind)
-  return listed(message.errors, 2) .. (group and " · group " .. shown(group) or "") .. listed(message.topics, 3)
+  -- A healthy topic beside an error would seem to have it.
+  return errors.summary(message) .. (group and " · group " .. shown(group) or "")
+    .. (message.has_placed_error and "" or listed(message.topics, 3))
     .. counted(message) .. (message.has_draft and " · KIP-82 draft" or "")
     .. (malformed and " [Malformed]" or (failure or message.undecoded) and " [Not fully decoded]" or "")
 end
@@ -2811,7 +3388,7 @@ function messages.request(message, tree, exchange)
     exchange.client_id = bytes.clean(client_id)
   end
   local title = title_of(exchange, "Request")
-  message.api, message.at, message.is_request = exchange.api, after, true
+  message.exchange, message.api, message.at, message.is_request = exchange, exchange.api, after, true
   if items.any then begin(message, tree, exchange.version) end
   append_title(message, tree, title)
   if items.wanted[HEADER_FIELDS] then add_request_header(message, tree, exchange, not client_id and after > at + 12) end
@@ -2823,8 +3400,8 @@ function messages.request(message, tree, exchange)
   return ("%s (id %d)"):format(title, exchange.id) .. read_body(message, tree, exchange)
 end
 
--- Most of it is what the request said. `ns` is the response time, if it was measured.
-local function add_response_header(message, tree, exchange, ns)
+-- Most of it is what the request said.
+local function add_response_header(message, tree, exchange)
   local tvb, at = message.tvb, message.start
   hidden(tree, fields.response, tvb, at, 0, true)
   with_alias(tree, fields.correlation_id, legacy.correlation_id, tvb, at + 4, 4)
@@ -2838,10 +3415,8 @@ local function add_response_header(message, tree, exchange, ns)
   if exchange.client_id then generated(tree, fields.client_id, tvb, at, 0, exchange.client_id) end
   hidden(tree, legacy.request_frame, tvb, at, 0, exchange.packet)
   generated(tree, fields.request_in, tvb, at, 0, exchange.packet)
-  if ns and items.wanted[fields.response_time] and exchange.seconds < 1e9 then
-    local rest = math.fmod(ns, 1000000000)
-    generated(tree, fields.response_time, tvb, at, 0, NSTime(math.floor((ns - rest) / 1000000000), rest))
-  end
+  local time = exchange.seconds and items.wanted[fields.response_time] and items.duration(exchange.seconds)
+  if time then generated(tree, fields.response_time, tvb, at, 0, time) end
 end
 
 -- Returns the sets that are shown. A packet with other records has none, so that their fields keep their values.
@@ -2876,10 +3451,10 @@ end
 
 function messages.response(message, tree, exchange, step)
   local at, ns = message.start, exchange.seconds and math.floor(exchange.seconds * 1e9 + 0.5)
-  message.api, message.at, message.inner = exchange.api, at + 8, exchange.inner
+  message.exchange, message.api, message.at, message.inner = exchange, exchange.api, at + 8, exchange.inner
   if not exchange.key then message.all_sets = unmatched_sets(message, step) end
   if items.any then begin(message, tree, exchange.version) end
-  if items.wanted[HEADER_FIELDS] then add_response_header(message, tree, exchange, ns) end
+  if items.wanted[HEADER_FIELDS] then add_response_header(message, tree, exchange) end
   if not exchange.key then
     return ("Response (id %d) to a request that is not in the capture"):format(bytes.int32(message.data, at + 4))
       .. read_unmatched(message, tree, step)
@@ -3216,6 +3791,9 @@ local fields = require("fields")
 local items = require("items")
 local json_values = require("json_values")
 local legacy = require("legacy")
+local link_items = require("link_items")
+local linked_batches = require("linked_batches")
+local links = require("links")
 local record_json = require("record_json")
 local record_list = require("record_list")
 local records = require("records")
@@ -3237,7 +3815,10 @@ local VALUE = part_of("Value", fields.record_value, fields.record_value_text, le
 local HEADER_VALUE = part_of("Value", fields.record_header_value, fields.record_header_value_text, legacy.header_value,
   fields.record_header_null)
 local HEADER_NAME = { fields.record_header_name, legacy.header_key }
-local HEADER_PAIR = fields.starting_with({ "kparse.header." }, fields.record_header, legacy.header)
+local HEADER_PAIR = { fields.record_header, legacy.header }
+local OWN_HEADERS = fields.starting_with({ "kparse.header." })
+local LIST_ROW = { fields.list_record, fields.list_place, table.unpack(link_items.IN_LIST) }
+local LOG_OFFSET = { fields.record_assignedOffset, fields.list_place }
 local OFFSET = { fields.record_offset, legacy.offset }
 local LENGTHS = { fields.record_keyLength, fields.record_valueLength }
 local TIME = { fields.record_timestamp, legacy.message_timestamp }
@@ -3251,26 +3832,26 @@ local wants = {}
 function record_items.prepare(message)
   local wanted, list = items.wanted, message.list
   wants.json = json_values.are_wanted()
-  wants.offset, wants.time = wanted[OFFSET], wanted[TIME]
-  wants.row = list or wants.offset or wants.time or wanted[ROW]
-  wants.key, wants.value = list or wanted[KEY], list or wants.json or wanted[VALUE]
+  wants.offset, wants.time, wants.links = wanted[OFFSET], wanted[TIME], wanted[link_items.FIELDS]
+  wants.log_offset, wants.list_row = wanted[LOG_OFFSET], list and wanted[LIST_ROW]
+  wants.row = wants.list_row or wants.offset or wants.time or wants.links or wants.log_offset or wanted[ROW]
+  wants.list_key, wants.list_value = list and wanted[fields.list_key], list and wanted[fields.list_value]
+  wants.key, wants.value = wants.list_key or wanted[KEY], wants.list_value or wants.json or wanted[VALUE]
   wants.header_name, wants.header_value, wants.pair = wanted[HEADER_NAME], wanted[HEADER_VALUE], wanted[HEADER_PAIR]
-  wants.header_content = list or wants.header_value or wants.pair
-  wants.headers = wants.header_content or wants.header_name
+  wants.list_header = list and wanted[fields.list_header]
+  wants.header_content = wants.list_header or wants.header_value or wants.pair
+  wants.headers = wants.header_content or wants.header_name or wanted[fields.of_listed_headers] or wanted[OWN_HEADERS]
   wants.lengths, wants.object = wanted[LENGTHS], wanted[fields.record_json] and items.is_filtered()
   return wants.row or wants.key or wants.value or wants.headers or wants.lengths or wants.object
 end
 
--- These two return an Int64.
-local function offset_of(message, batch, record)
-  batch.offset = batch.offset or message.tvb(batch.start, 8):int64()
-  if batch.magic == 2 then return batch.offset + record.delta end
-  local own = batch.tvb(record.start, 8):int64()
-  -- In magic 1 the inner offsets are relative, and the outer one is that of the last record. Producers may send 0.
-  if batch.magic == 0 or batch.offset == Int64(0) then return own end
-  return own + batch.offset - batch.tvb(batch.last_at, 8):int64()
+-- The record's offset in its partition, as an Int64. A produced record has none until the broker's response was read.
+local function log_offset_of(message, batch, record)
+  if not message.is_request then return batches.offset_of(message, batch, record) end
+  return linked_batches.assigned_offset(linked_batches.find(message, batch), record)
 end
 
+-- As an Int64.
 local function timestamp_of(message, batch, record)
   if batches.has_append_time(batch) then
     return message.tvb(batch.start + (batch.magic == 2 and 35 or 18), 8):int64()
@@ -3284,9 +3865,12 @@ end
 local function add_row(message, batch, record, tree)
   local tvb, at = batch.tvb, record.start
   local size = batch.has_secrets and 0 or record.stop - at
-  local offset = wants.offset and offset_of(message, batch, record)
+  local offset = wants.offset and batches.offset_of(message, batch, record)
+  local log_offset = (wants.log_offset or wants.links) and log_offset_of(message, batch, record)
+  local assigned = message.is_request and log_offset
+  local record_links = wants.links and links.of(linked_batches.find(message, batch), log_offset)
   local timestamp = wants.time and timestamp_of(message, batch, record)
-  if message.list then record_list.record(message, batch, tvb(at, size), not message.is_request and offset) end
+  if wants.list_row then record_list.record(message, batch, tvb(at, size), log_offset, record_links) end
   if batch.magic < 2 and batch.codec > 0 then
     hidden(tree, legacy.offset, tvb, at, 8)
     hidden(tree, legacy.message_size, tvb, at + 8, 4)
@@ -3294,11 +3878,13 @@ local function add_row(message, batch, record, tree)
   end
   local item = add(tree, fields.record, tvb, at, size)
   if items.visible then
-    items.set_text(item, "Record [", record.index, "] offset ", tostring(offset), batch.cut and " [unverified]" or "",
-      batch.aborted and " [aborted]" or "")
+    items.set_text(item, "Record [", record.index, assigned and "] assigned offset " or "] offset ",
+      tostring(assigned or offset), batch.cut and " [unverified]" or "", batch.aborted and " [aborted]" or "")
   end
   tree = item or tree
   if batch.aborted then generated(tree, fields.record_aborted, tvb, at, 0, true) end
+  if assigned then generated(tree, fields.record_assignedOffset, tvb, at, 0, assigned) end
+  if record_links then link_items.add_to_record(record_links, tree, tvb, at) end
   if offset then generated(tree, fields.record_offset, tvb, at, 0, offset) end
   if timestamp then
     items.append_time(generated(tree, fields.record_timestamp, tvb, at, 0, timestamp), timestamp:tonumber())
@@ -3323,7 +3909,7 @@ local function add_object(message, batch, record, tree)
   local key = content(batch.data, record.key_at, record.key_size)
   local value = content(batch.data, record.value_at, record.value_size)
   hidden(tree, fields.record_json, batch.tvb, record.start, 0, record_json.of(message, batch, record, {
-    offset = not message.is_request and offset_of(message, batch, record),
+    offset = log_offset_of(message, batch, record),
     timestamp = timestamp_of(message, batch, record), control = control_type(batch, key), key = key,
     value = is_secret(batch, value) and "(redacted)" or value }))
 end
@@ -3335,7 +3921,7 @@ local function add_key(message, batch, record, tree)
   local control = control_type(batch, key)
   if control then generated(tree, fields.record_control, tvb, at, size, control) end
   if items.visible then tree:append_text(": " .. bytes.summary(key, 40)) end
-  if message.list then record_list.key(message.list, tvb(at, size), key, control) end
+  if wants.list_key then record_list.key(message.list, tvb(at, size), key, control) end
 end
 
 -- Returns the value and its size for the list, which has it after the headers.
@@ -3361,27 +3947,30 @@ local function append_header(row, index, count, name, value)
     .. ending)
 end
 
+-- A filter on the field of one header costs the other headers only the comparison of their names.
 local function add_headers(message, batch, record, row)
-  local data, tvb, at = batch.data, batch.tvb, record.headers_at
+  local data, tvb, at, wanted = batch.data, batch.tvb, record.headers_at, items.wanted
   for index = 1, record.headers do
     local stop, name_at, name_size, value_at, value_size = records.read_header(data, at, record.stop)
     local name, tree = data:sub(name_at + 1, name_at + name_size), row
-    local clean_name, value = bytes.clean(name), wants.header_content and content(data, value_at, value_size)
+    local own, listed = fields.headers[name], fields.listed_headers[name]
+    own, listed = own and wanted[own] and own, wants.list_header or listed and message.list and wanted[listed]
+    local value = (wants.header_content or own or listed) and content(data, value_at, value_size)
+    local text = (wants.pair or own) and value and bytes.text_or_hex(value)
     if wants.pair then
-      local text, chosen = value and bytes.text_or_hex(value), fields.headers[name]
-      local pair = clean_name .. ": " .. (text or "null")
+      local pair = bytes.clean(name) .. ": " .. (text or "null")
       tree = items.with_alias(row, fields.record_header, legacy.header, tvb, at, stop - at, pair) or row
-      if chosen then generated(tree, chosen, tvb, value_at, stop - value_at, text or "") end
     end
+    if own then generated(tree, own, tvb, value_at, stop - value_at, text or "") end
     if wants.header_name then
-      items.with_alias(tree, fields.record_header_name, legacy.header_key, tvb, name_at, name_size, clean_name)
+      items.with_alias(tree, fields.record_header_name, legacy.header_key, tvb, name_at, name_size, bytes.clean(name))
     end
     if wants.header_value then
       items.content(tree, HEADER_VALUE, tvb, value_at, value)
-      if not value then hidden(tree, fields.record_header_null, tvb, at, stop - at, clean_name) end
+      if not value then hidden(tree, fields.record_header_null, tvb, at, stop - at, bytes.clean(name)) end
     end
     if items.visible and index <= HEADERS_IN_LABEL then append_header(row, index, record.headers, name, value) end
-    if message.list then record_list.header(message.list, tvb(at, stop - at), name, value) end
+    if listed then record_list.header(message.list, tvb(at, stop - at), name, value) end
     at = stop
   end
 end
@@ -3399,7 +3988,7 @@ function record_items.add(message, batch, record, tree)
   local value, size
   if wants.value then value, size = add_value(batch, record, tree) end
   if wants.headers and record.headers > 0 then add_headers(message, batch, record, tree) end
-  if message.list then record_list.value(message.list, batch.tvb(record.value_at, size), value) end
+  if wants.list_value then record_list.value(message.list, batch.tvb(record.value_at, size), value) end
   if wants.object and record.parts == records.WHOLE then add_object(message, batch, record, tree) end
 end
 
@@ -3464,6 +4053,7 @@ function modules.record_list()
 local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
+local link_items = require("link_items")
 local selection = require("selection")
 local settings = require("settings")
 local topics = require("topics")
@@ -3497,7 +4087,7 @@ local function add_part(list, field, range, value, label)
   if label then item:set_text(label) end
 end
 
--- For a message that has records, before its other items.
+-- Call this before the message's other items. If the list's own item is wanted, the message must have records.
 function record_list.begin(message, tree)
   local list = { tree = tree, records = 0, listed = 0, headers = 0, unreadable = 0 }
   list.most = items.visible and settings.max_listed_records or 0
@@ -3509,13 +4099,8 @@ function record_list.begin(message, tree)
   return list
 end
 
--- Call these for each record, in this order. `offset` is nil in a Produce request. `range` covers the record.
-function record_list.record(message, batch, range, offset)
+local function add_record_row(message, batch, range, offset)
   local list = message.list
-  list.records, list.row = list.records + 1, nil
-  if list.listed >= list.most or items.in_lists >= MOST_ROW_ITEMS then
-    return add_hidden(list, fields.list_record, range)
-  end
   list.listed, list.row = list.listed + 1, add_row(list.tree, fields.list_record, range):set_generated()
   local place = message.is_unmatched and "(topic and partition unknown)"
     or ("%s-%.0f"):format(bytes.shown(topics.label(message), 80), message.partition or -1)
@@ -3523,6 +4108,35 @@ function record_list.record(message, batch, range, offset)
     batch.cut and " (unverified)" or "", batch.aborted and " (aborted)" or "")
   list.row:set_text(list.label)
   list.separator = " · "
+end
+
+-- Like add_part(), for a value that is not in the bytes. Returns the item if it is visible.
+local function add_generated(list, field, range, value)
+  if not list.row then return add_hidden(list, field, range, value) end
+  return add_row(list.row, field, range, value):set_generated()
+end
+
+-- Call these for each record, in this order. `range` covers the record. Its `offset` in the partition and its `links`
+-- may be nil.
+function record_list.record(message, batch, range, offset, links)
+  local list = message.list
+  list.records, list.row = list.records + 1, nil
+  if list.listed < list.most and items.in_lists < MOST_ROW_ITEMS then
+    add_record_row(message, batch, range, offset)
+  else
+    add_hidden(list, fields.list_record, range)
+  end
+  local place = offset and items.wanted[fields.list_place] and not message.is_unmatched
+    and topics.place(message, message.partition)
+  if not (place or links) then return end
+  local start = batch.tvb(range:offset(), 0)
+  if place then add_generated(list, fields.list_place, start, place .. "@" .. tostring(offset)) end
+  if not links then return end
+  link_items.add(links, link_items.IN_LIST, add_generated, list, start)
+  if links.is_partial and list.row then
+    local item = add_generated(list, fields.list_omitted, start, UInt64(1))
+    item:set_text(("Only the first %d links are listed"):format(#links))
+  end
 end
 
 -- A record that turns out to be malformed keeps what its label has so far.
@@ -3536,14 +4150,14 @@ end
 function record_list.key(list, range, key, control)
   list.is_control = control
   if control then append(list, " · control " .. control) end
-  if not (key and items.wanted[fields.list_key]) then return end
+  if not key then return end
   if list.row and not control then append(list, " · key " .. bytes.summary(key, 40)) end
   add_part(list, fields.list_key, range, text_or_hex(key), list.row and "Key: " .. bytes.label(key, 200))
 end
 
 function record_list.header(list, range, name, value)
   local own, text = fields.listed_headers[name], value and text_or_hex(value)
-  local pair = bytes.clean(name) .. ": " .. (text or "null")
+  local pair = items.wanted[fields.list_header] and bytes.clean(name) .. ": " .. (text or "null")
   if list.row then
     append(list, list.separator .. bytes.shown(name, 40) .. "=" .. bytes.summary(value, 56))
     list.separator = ", "
@@ -3560,7 +4174,6 @@ end
 
 -- `value` is "(redacted)" for a secret.
 function record_list.value(list, range, value)
-  if not items.wanted[fields.list_value] then return end
   if list.row and not list.is_control then append(list, " · value " .. bytes.summary(value, 40)) end
   local label = list.row and "Value: " .. bytes.label(value, 200)
   add_part(list, fields.list_value, range, text_or_hex(value or ""), label)
@@ -3607,6 +4220,8 @@ local fields = require("fields")
 local header_statistics = require("header_statistics")
 local items = require("items")
 local legacy = require("legacy")
+local link_items = require("link_items")
+local linked_batches = require("linked_batches")
 local notices = require("notices")
 local record_items = require("record_items")
 local record_list = require("record_list")
@@ -3686,10 +4301,11 @@ local function add_failure(message, tree, failure, record)
   notices.print(failure.kind and failure.text or UNREADABLE, message.packet)
 end
 
-local function read_batch(message, tree, batch, index, is_aborted)
+local function read_batch(message, tree, set, batch, index, is_aborted)
   local shows_records = message.shows_records
   local failure = bytes.try(unpack_batch, message, batch, shows_records)
   local is_crc_wrong, count, broken = has_wrong_crc(message, batch), 0, nil
+  if linked_batches.covers(message) then linked_batches.keep(message, set, batch, failure) end
   if is_aborted and batch.readable then batch.aborted = is_aborted(batch) end
   if header_statistics.covers(message) and not (failure or batch.cut or batch.control) then
     batches.visit(batch, header_statistics.count_record, message)
@@ -3739,14 +4355,18 @@ function record_set.read(message, tree, set)
   local is_aborted = set.aborted_list and aborted.finder(set.aborted_list, message.data)
   while at < set.stop do
     local batch, size = batches.find(message, set, at)
-    if not batch then return add_rest(message, tree, set, at, size) end
-    read_batch(message, tree, batch, index, is_aborted)
+    if not batch then
+      add_rest(message, tree, set, at, size)
+      break
+    end
+    read_batch(message, tree, set, batch, index, is_aborted)
     if batch.cut then
       add_partial(message, tree, set, at, "The capture has cut this batch: only its whole records can be shown, "
         .. "and no CRC verifies them")
     end
     at, index = batch.stop, index + 1
   end
+  link_items.report_limit(message, tree)
 end
 
 return record_set
@@ -4157,6 +4777,8 @@ local PREFERENCES = {
   { "verify_crc", Pref.bool("Verify CRCs", false, "Check the CRC of each batch, which is slow in Lua") },
   { "max_uncompressed", Pref.uint("MiB to decompress", 64, "The most for one packet") },
   { "max_listed_records", Pref.uint("Records listed at the top of a message", 1000, "0 turns the list off") },
+  { "max_linked_batches", Pref.uint("Batches linked between Produce and Fetch", 1000000,
+    "Each takes up to 2 kB. Later batches have no links or assigned offsets. 0 turns both off") },
   { "show_lengths", Pref.bool("Show counts and lengths", false, "A malformed message always shows them") },
   { "show_secrets", Pref.bool("Show secrets", false, "Show SASL tokens, HMACs and sensitive config values") },
 }
@@ -4600,10 +5222,19 @@ local secrets = require("secrets")
 local topics = {}
 
 local NO_ID, METADATA_ID = ("\0"):rep(16), secrets.METADATA_ID
-local names
+local names, ids_by_name
 
 function topics.reset()
   names = { [METADATA_ID] = secrets.METADATA_TOPIC }
+  ids_by_name = { [secrets.METADATA_TOPIC] = { METADATA_ID } }
+end
+
+local function learn(id, name)
+  if not names[id] then
+    ids_by_name[name] = ids_by_name[name] or {}
+    table.insert(ids_by_name[name], id)
+  end
+  names[id] = name
 end
 
 function topics.set_name(message, scope, name)
@@ -4614,7 +5245,7 @@ end
 function topics.finish(message, tree, scope)
   local id = scope.topic_id
   if (scope.topic or "") ~= "" then
-    if message.learns and id ~= METADATA_ID then names[id] = scope.topic end
+    if message.learns and id ~= METADATA_ID then learn(id, scope.topic) end
     if scope.unnamed then message.topics[scope.unnamed] = scope.topic end
   elseif names[id] then
     items.hidden(tree, legacy.topic_name, message.tvb, scope.id_at, 16, names[id])
@@ -4634,6 +5265,39 @@ function topics.read_id(message, tree, scope, at)
     scope.unnamed, scope.label = #message.topics + 1, scope.label or bytes.uuid(id)
     message.topics[scope.unnamed] = bytes.uuid(id)
   end
+end
+
+-- "orders-1" for the current partition, or "orders" for the whole topic. A topic without a name goes by its id. Returns
+-- nil if it has neither.
+function topics.place(message, partition)
+  local id = message.topic_id
+  local topic = message.topic ~= "" and message.topic or id and id ~= NO_ID and bytes.uuid(id)
+  return topic and partition and ("%s-%.0f"):format(topic, partition) or topic or nil
+end
+
+-- The current topic as the message states it: a name, which has no zero byte, or a zero byte and an id.
+function topics.key(message)
+  return message.topic_id and "\0" .. message.topic_id or message.topic or ""
+end
+
+function topics.is_id(key)
+  return key:byte() == 0
+end
+
+-- The key of the topic's name, if that is known.
+function topics.named(key)
+  return topics.is_id(key) and names[key:sub(2)] or key
+end
+
+-- The keys of the topic's name and of all ids of that name, or only the first `most` and true.
+function topics.synonyms(key, most)
+  local name = topics.named(key)
+  local keys = { name }
+  for i, id in ipairs(ids_by_name[name] or {}) do
+    if i == most then return keys, true end
+    if names[id] == name then keys[#keys + 1] = "\0" .. id end
+  end
+  return keys, false
 end
 
 -- The name of the current topic, or else its id.
@@ -4736,9 +5400,11 @@ function modules.values()
 local batches = require("batches")
 local bytes = require("bytes")
 local cursor = require("cursor")
+local errors = require("errors")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
+local linked_batches = require("linked_batches")
 local record_set = require("record_set")
 local schema = require("schema")
 local secrets = require("secrets")
@@ -4746,7 +5412,6 @@ local topics = require("topics")
 local add, hidden, set_text, take = items.add, items.hidden, items.set_text, cursor.take
 local values = {}
 
-local SEVERITIES = { error = "errorCode.serious", notice = "errorCode.transient", info = "errorCode.normal" }
 local ENVELOPE, LONGEST_STRING = 58, 32767
 
 -- Returns the last item.
@@ -4769,22 +5434,6 @@ local function length(message, tree, row, size)
   return found
 end
 
-local function add_error(message, tree, row, at, item, alias)
-  local code = bytes.int16(message.data, at)
-  if item then items.show_instead(item, alias) end
-  if code == 0 then return end
-  local name, rule = schema.errors[code] or "Error " .. code, schema.severities[code] or {}
-  message.errors[#message.errors + 1] = name
-  tree = item or tree
-  local general = hidden(tree, fields.error_code, message.tvb, at, 2, code)
-  if general and not alias then general:set_hidden(false) end
-  hidden(tree, fields.error, message.tvb, at, 2, name)
-  local kind = SEVERITIES[rule[message.api.name] or rule[1]]
-  items.expert(tree, kind or "errorCode", name)
-  if kind then hidden(tree, fields.errorCode, message.tvb, at, 2) end
-  if alias then items.show_as_details(item, row.label) end
-end
-
 -- Returns the row's own item, and that of its alias.
 local function add_fixed(message, tree, row, scope, at)
   local tvb, size = message.tvb, row.size
@@ -4796,10 +5445,7 @@ local function add_fixed(message, tree, row, scope, at)
     items.show_instead(item, hidden(tree, fields.topic_id, tvb, at, size, text))
   elseif row.mark == "partition" then
     items.show_instead(item, hidden(tree, fields.partition, tvb, at, size))
-    if not row.array then
-      message.partition = bytes.int32(message.data, at)
-      scope.label = scope.label or "Partition " .. message.partition
-    end
+    if not row.array then scope.label = scope.label or "Partition " .. bytes.int32(message.data, at) end
   end
   return item, alias
 end
@@ -4809,12 +5455,18 @@ local function read_fixed(message, tree, row, scope)
   local item, alias
   if tree and items.wanted[row.fill] then item, alias = add_fixed(message, tree, row, scope, at) end
   if role == "error" then
-    if tree then add_error(message, tree, row, at, item, alias) end
+    if tree then errors.add(message, tree, row, scope, at, item, alias) end
+  elseif role == "partition" then
+    message.partition = bytes.int32(data, at)
   elseif role == "topicId" and tree then
     topics.read_id(message, tree, scope, at)
     if row.array and scope.topic_id then topics.finish(message, tree, scope) end
   elseif role == "topicId" and message.record_sets then
     message.metadata_log = message.metadata_log or data:sub(at + 1, at + 16) == secrets.METADATA_ID
+  elseif role == "baseOffset" and tree then
+    linked_batches.note_result(message, scope, at)
+  elseif role == "appendTime" and scope.result then
+    scope.result.append_time = bytes.int64(data, at)
   elseif role == "acks" then
     message.acks = bytes.int16(data, at)
   elseif role == "maxWait" then
@@ -4852,6 +5504,7 @@ function values.string(message, tree, row, scope)
   if role == "topic" and text == secrets.METADATA_TOPIC then message.metadata_log = true end
   if not tree then return end
   if size < 0 then
+    if role == "topic" and not scope.topic_id then message.topic = nil end
     add_aliases(tree, row, tvb, at, 0, legacy.NULL)
     return set_text(add(tree, row.field, tvb, at, 0, ""), row.label, ": null")
   end

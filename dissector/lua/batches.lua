@@ -102,6 +102,20 @@ function batches.has_append_time(batch)
   return batch.magic > 0 and batch.attributes % 16 >= 8
 end
 
+local function offset_at(data, at)
+  return Int64.decode(data:sub(at + 1, at + 8), false)
+end
+
+-- The offset that the record has on the wire, as an Int64.
+function batches.offset_of(message, batch, record)
+  batch.offset = batch.offset or offset_at(message.data, batch.start)
+  if batch.magic == 2 then return batch.offset + record.delta end
+  local own = offset_at(batch.data, record.start)
+  -- In magic 1 the inner offsets are relative, and the outer one is that of the last record. Producers may send 0.
+  if batch.magic == 0 or batch.offset == Int64(0) then return own end
+  return own + batch.offset - offset_at(batch.data, batch.last_at)
+end
+
 local function each_message(batch, record, visit, message, tree)
   local data, at = batch.data, batch.from
   repeat

@@ -5,6 +5,7 @@
 -- of `data` if it is `cut`. It collects `topics`, `errors`, `group`, `acks` and the number of `records`.
 local bytes = require("bytes")
 local cursor = require("cursor")
+local errors = require("errors")
 local fields = require("fields")
 local items = require("items")
 local layouts = require("layouts")
@@ -97,6 +98,7 @@ function read_struct(message, tree, steps, sensitive)
     local step = steps[i]
     if not step.run then
       read_field(message, tree, step, scope)
+      if step.ends_place and scope.errors then errors.place(message, tree, scope, step.ends_place) end
     elseif message.at + step.size <= stop and not (tree and items.wanted[step.fill]) then
       message.at = message.at + step.size
     else

@@ -6,14 +6,14 @@ local fields, by_name = { all = {}, experts = {}, headers = {}, listed_headers =
 local own_names = {}
 
 -- `names` has the names of its numbers, or is the frametype of a link.
-function fields.register(name, label, kind, names, display, mask)
+function fields.register(name, label, kind, names, display, mask, description)
   if type(names) == "table" then
     local unsigned = {}
     for value, text in pairs(names) do unsigned[value % 4294967296] = text end
     names = unsigned
   end
   own_names[#fields.all + 1] = name
-  table.insert(fields.all, ProtoField.new(label, name, ftypes[kind], names, display, mask))
+  table.insert(fields.all, ProtoField.new(label, name, ftypes[kind], names, display, mask, description))
   return fields.all[#fields.all]
 end
 
@@ -48,7 +48,7 @@ for _, row in ipairs({
   { "topic_id", "Topic ID", "STRING" },
   { "topic", "Topic", "STRING" }, { "partition", "Partition", "INT32" }, { "group", "Group", "STRING" },
   { "error_code", "Error Code", "INT16", schema.errors }, { "error", "Error", "STRING" },
-  { "errorCode", "The response has an error code", "NONE" },
+  { "partition_error", "Partition Error", "STRING" }, { "errorCode", "The response has an error code", "NONE" },
   { "unmatched_records", "Records Without Their Request", "NONE" },
   { "element", "Element", "NONE" }, { "array", "Array", "NONE" }, { "header.tag", "Header Tagged Field", "UINT32" },
   { "tag", "Unknown Tagged Field", "UINT32" }, { "tag_data", "Value", "BYTES" },
@@ -74,16 +74,23 @@ for _, row in ipairs({
   { "record.header.value", "Value", "BYTES" }, { "record.header.value.text", "Value Text", "STRING" },
   { "record.header.null", "Null Header", "STRING" }, { "record.aborted", "Aborted", "BOOLEAN" },
   { "record.keyLength", "Key Length", "INT32" }, { "record.valueLength", "Value Length", "INT32" },
-  { "record.json", "Record as JSON", "STRING" },
+  { "record.json", "Record as JSON", "STRING" }, { "record.assignedOffset", "Assigned Offset", "INT64" },
+  { "record.producedIn", "Produced In", "FRAMENUM", frametype.NONE },
+  { "record.fetchedIn", "Fetched In", "FRAMENUM", frametype.NONE },
+  { "record.delay", "Produce-to-Fetch Delay", "RELATIVE_TIME" },
 
   { "list", "Records", "NONE" }, { "list.record", "Record", "NONE" }, { "list.key", "Key", "STRING" },
-  { "list.header", "Header", "STRING" }, { "list.value", "Value", "STRING" },
-  { "list.omitted", "Not Listed", "UINT64" },
+  { "list.header", "Header", "STRING",
+    description = "Any header. For a column or filter of only this one, add it in Tools > Kafka Header Fields" },
+  { "list.value", "Value", "STRING" }, { "list.omitted", "Not Listed", "UINT64" }, { "list.place", "Place", "STRING" },
+  { "list.produced_in", "Produced In", "FRAMENUM", frametype.NONE },
+  { "list.fetched_in", "Fetched In", "FRAMENUM", frametype.NONE },
+  { "list.delay", "Produce-to-Fetch Delay", "RELATIVE_TIME" },
 }) do
-  fields[row[1]:gsub("%.", "_")] = field(table.unpack(row, 1, 5))
+  fields[row[1]:gsub("%.", "_")] = field(row[1], row[2], row[3], row[4], row[5], nil, row.description)
 end
 
-fields.of_list = { fields.list, fields.list_record, fields.list_key, fields.list_header, fields.list_value }
+fields.of_listed_headers = {}
 
 -- So that the filter "kafka" keeps working.
 fields.kafka = fields.register("kafka", "Kafka", "PROTOCOL")
@@ -166,7 +173,7 @@ end
 function fields.add_listed_header(header)
   if fields.listed_headers[header] or not fields.fits_field_name(header) then return end
   fields.listed_headers[header] = field("list.header." .. header, header, "STRING")
-  table.insert(fields.of_list, fields.listed_headers[header])
+  table.insert(fields.of_listed_headers, fields.listed_headers[header])
 end
 
 -- Makes that field and kparse.header.NAME. Without `may_rename`, the name must be valid and free.

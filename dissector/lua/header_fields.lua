@@ -10,8 +10,8 @@ local FILE = "kparse_header_fields"
 -- As in the plugin's header_field_names.h.
 local COMMON = { "traceparent", "tracestate", "baggage", "b3", "X-B3-TraceId", "uber-trace-id", "x-datadog-trace-id",
   "ce_id", "ce_type", "ce_source", "content-type", "contentType", "__TypeId__", "kafka_correlationId", "correlationId" }
-local FILES_WITH_FILTERS = { "preferences", "colorfilters", "dfilter_buttons", "dfilters", "dfilter_macros", "dmacros",
-  "io_graphs", "recent_common" }
+local FILES_WITH_FILTERS = { "preferences", "colorfilters", "coloring_rules.jsonc", "dfilter_buttons", "dfilters",
+  "dfilter_macros", "dmacros", "io_graphs", "recent_common" }
 local MOST_MENTIONED = 1000
 local QUESTION = "Header names, separated by commas. OK reloads Lua, which discards an unsaved Decode As"
 
@@ -85,6 +85,6 @@ for _, may_rename in ipairs({ false, true }) do
 end
 for _, name in ipairs(COMMON) do fields.add_listed_header(name) end
 for kind, name in table.concat(filters, "\n"):gmatch("kparse%.([list.]*)header%.([A-Za-z0-9_.-]+)") do
-  if #fields.of_list > MOST_MENTIONED + #names then break end
+  if #fields.of_listed_headers > MOST_MENTIONED + #names then break end
   if kind == "" then fields.add_header(name) elseif kind == "list." then fields.add_listed_header(name) end
 end

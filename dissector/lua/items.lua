@@ -94,6 +94,14 @@ function items.hidden_time(tree, field, tvb, at, size, ms)
   hidden(tree, field, tvb, at, size, NSTime(math.floor(ms / 1000), math.floor(ms % 1000) % 1000 * 1000000))
 end
 
+-- The value of a relative time, or nil if it is too long for that.
+function items.duration(seconds)
+  if math.abs(seconds) >= 1e9 then return nil end
+  local ns = math.floor(seconds * 1e9 + 0.5)
+  local rest = math.fmod(ns, 1000000000)
+  return NSTime(math.floor((ns - rest) / 1000000000), rest)
+end
+
 function items.set_text(item, ...)
   if item and visible then item:set_text(table.concat({ ... })) end
   return item

@@ -4,6 +4,7 @@
 -- A layout has a `version`, whether it is `flexible`, whether it `has_records`, and its `steps`. A step is a row of the
 -- schema, or a `run` of adjacent rows of fixed size that matter only to the tree. Rows and runs have the list of all
 -- fields that they `fill`. A struct's row has its own `steps`, and `steps.tags` has the tagged rows by their tags.
+-- In a struct with an error code, the row after which both that and its topic or partition are known `ends_place`.
 local fields = require("fields")
 local layouts = {}
 
@@ -13,13 +14,16 @@ local SIZES = { bool = 1, int8 = 1, int16 = 2, uint16 = 2, int32 = 4, uint32 = 4
 local ROLES_BY_MARK = { error = true, topicId = true, acks = true, maxWait = true, configSensitive = true,
   topic = true, group = true, configName = true, configValue = true }
 local ROLES_BY_PATH = {
+  ["ProduceResponse.responses.partitionResponses.baseOffset"] = "baseOffset",
+  ["ProduceResponse.responses.partitionResponses.logAppendTimeMs"] = "appendTime",
   ["FetchSnapshotResponse.topics.partitions.position"] = "snapshotPosition",
   ["FetchResponse.responses.partitions.abortedTransactions.producerId"] = "abortedProducer",
   ["FetchResponse.responses.partitions.abortedTransactions.firstOffset"] = "abortedOffset",
   ["FindCoordinatorRequest.key"] = "coordinatorKey",
   ["FindCoordinatorRequest.coordinatorKeys"] = "coordinatorKey",
 }
-local GENERAL_FIELDS = { partition = { fields.partition, fields.record_json }, topicId = { fields.topic_id } }
+local PLACE_MARKS = { error = "error", partition = "partition", topic = "topic", topicId = "topic" }
+local GENERAL_FIELDS = { partition = { fields.partition }, topicId = { fields.topic_id } }
 local OLDER_LAYOUT = "Laid out as an older release did under the same version number"
 local OTHER_VERSION = "Laid out as another version than the header says"
 
@@ -45,21 +49,37 @@ local function append_to_run(steps, row)
   for _, field in ipairs(row.fill) do table.insert(step.fill, field) end
 end
 
-local function steps_of(layout, rows, prefix)
-  local steps, version = { tags = {} }, layout.version
-  for _, source in ipairs(rows) do
+-- Returns what the rows of a struct are about: a "partition", a "topic" or nil. `outer` is the enclosing struct's.
+local function mark_place(rows, outer)
+  local found = {}
+  for _, row in ipairs(rows) do
+    local kind = not row.array and (row.type == "records" and "records" or PLACE_MARKS[row.mark])
+    if kind then found[kind] = row end
+    if kind and kind ~= "records" then found.last = row end
+  end
+  local place = found.partition and (found.topic or outer) and "partition" or found.topic and "topic" or outer
+  if found.error then found.last.ends_place = place end
+  if found.partition and (found.error or found.records) then found.partition.role = "partition" end
+  return place
+end
+
+local function steps_of(layout, sources, prefix, outer_place)
+  local steps, rows, version = { tags = {} }, {}, layout.version
+  for _, source in ipairs(sources) do
     if version >= source.first and version <= source.last then
-      local path = prefix .. "." .. source.name
-      local row = row_in(version, source, path)
-      row.steps = row.fields and steps_of(layout, row.fields, path)
-      layout.has_records = layout.has_records or row.type == "records"
-      if row.tagged and version >= row.tagged then
-        steps.tags[row.tag] = row
-      elseif row.size and not (row.array or row.role) then
-        append_to_run(steps, row)
-      else
-        steps[#steps + 1] = row
-      end
+      rows[#rows + 1] = row_in(version, source, prefix .. "." .. source.name)
+    end
+  end
+  local place = mark_place(rows, outer_place)
+  for _, row in ipairs(rows) do
+    row.steps = row.fields and steps_of(layout, row.fields, prefix .. "." .. row.name, place)
+    layout.has_records = layout.has_records or row.type == "records"
+    if row.tagged and version >= row.tagged then
+      steps.tags[row.tag] = row
+    elseif row.size and not (row.array or row.role) then
+      append_to_run(steps, row)
+    else
+      steps[#steps + 1] = row
     end
   end
   return steps

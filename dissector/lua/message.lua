@@ -3,9 +3,12 @@
 local body = require("body")
 local boundaries = require("boundaries")
 local bytes = require("bytes")
+local errors = require("errors")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
+local linked_batches = require("linked_batches")
+local links = require("links")
 local notices = require("notices")
 local record_list = require("record_list")
 local record_set = require("record_set")
@@ -24,6 +27,8 @@ local packets_with_records
 
 function messages.reset()
   packets_with_records = {}
+  linked_batches.reset()
+  links.reset()
 end
 
 local shown = bytes.cached(function(text) return bytes.shown(text, 60) end)
@@ -50,7 +55,9 @@ end
 
 -- The first items of a message. `message.at` is where its header's tagged fields or its body begin.
 local function begin(message, tree, version)
-  if (message.api and message.at <= message.stop or message.all_sets) and items.wanted[fields.of_list] then
+  if not items.wanted[fields.list] then -- Only the list's own item must know beforehand that records follow.
+    message.list = record_list.begin(message, tree)
+  elseif message.api and message.at <= message.stop or message.all_sets then
     message.all_sets = message.all_sets or body.find_record_sets(message, version)
     if #message.all_sets > 0 then message.list = record_list.begin(message, tree) end
   end
@@ -75,6 +82,7 @@ local function read_body(message, tree, exchange)
   if name and WITH_RECORDS[name .. (message.is_request and "Request" or "Response")] then
     notices.print(UNDECODABLE, message.packet)
   end
+  if message.results then linked_batches.assign(message) end
   if message.has_record_bytes then packets_with_records[message.packet] = true end
   if message.list then record_list.finish(message, not failure) end
   if message.hidden > 0 then selection.report(message, tree) end
@@ -87,7 +95,9 @@ local function read_body(message, tree, exchange)
     generated(tree, fields.group, message.tvb, message.start, 0, exchange.group)
   end
   local group, malformed = message.group or exchange.group, message.malformed or (failure and not failure.kind)
-  return listed(message.errors, 2) .. (group and " · group " .. shown(group) or "") .. listed(message.topics, 3)
+  -- A healthy topic beside an error would seem to have it.
+  return errors.summary(message) .. (group and " · group " .. shown(group) or "")
+    .. (message.has_placed_error and "" or listed(message.topics, 3))
     .. counted(message) .. (message.has_draft and " · KIP-82 draft" or "")
     .. (malformed and " [Malformed]" or (failure or message.undecoded) and " [Not fully decoded]" or "")
 end
@@ -137,7 +147,7 @@ function messages.request(message, tree, exchange)
     exchange.client_id = bytes.clean(client_id)
   end
   local title = title_of(exchange, "Request")
-  message.api, message.at, message.is_request = exchange.api, after, true
+  message.exchange, message.api, message.at, message.is_request = exchange, exchange.api, after, true
   if items.any then begin(message, tree, exchange.version) end
   append_title(message, tree, title)
   if items.wanted[HEADER_FIELDS] then add_request_header(message, tree, exchange, not client_id and after > at + 12) end
@@ -149,8 +159,8 @@ function messages.request(message, tree, exchange)
   return ("%s (id %d)"):format(title, exchange.id) .. read_body(message, tree, exchange)
 end
 
--- Most of it is what the request said. `ns` is the response time, if it was measured.
-local function add_response_header(message, tree, exchange, ns)
+-- Most of it is what the request said.
+local function add_response_header(message, tree, exchange)
   local tvb, at = message.tvb, message.start
   hidden(tree, fields.response, tvb, at, 0, true)
   with_alias(tree, fields.correlation_id, legacy.correlation_id, tvb, at + 4, 4)
@@ -164,10 +174,8 @@ local function add_response_header(message, tree, exchange, ns)
   if exchange.client_id then generated(tree, fields.client_id, tvb, at, 0, exchange.client_id) end
   hidden(tree, legacy.request_frame, tvb, at, 0, exchange.packet)
   generated(tree, fields.request_in, tvb, at, 0, exchange.packet)
-  if ns and items.wanted[fields.response_time] and exchange.seconds < 1e9 then
-    local rest = math.fmod(ns, 1000000000)
-    generated(tree, fields.response_time, tvb, at, 0, NSTime(math.floor((ns - rest) / 1000000000), rest))
-  end
+  local time = exchange.seconds and items.wanted[fields.response_time] and items.duration(exchange.seconds)
+  if time then generated(tree, fields.response_time, tvb, at, 0, time) end
 end
 
 -- Returns the sets that are shown. A packet with other records has none, so that their fields keep their values.
@@ -202,10 +210,10 @@ end
 
 function messages.response(message, tree, exchange, step)
   local at, ns = message.start, exchange.seconds and math.floor(exchange.seconds * 1e9 + 0.5)
-  message.api, message.at, message.inner = exchange.api, at + 8, exchange.inner
+  message.exchange, message.api, message.at, message.inner = exchange, exchange.api, at + 8, exchange.inner
   if not exchange.key then message.all_sets = unmatched_sets(message, step) end
   if items.any then begin(message, tree, exchange.version) end
-  if items.wanted[HEADER_FIELDS] then add_response_header(message, tree, exchange, ns) end
+  if items.wanted[HEADER_FIELDS] then add_response_header(message, tree, exchange) end
   if not exchange.key then
     return ("Response (id %d) to a request that is not in the capture"):format(bytes.int32(message.data, at + 4))
       .. read_unmatched(message, tree, step)

@@ -4,6 +4,7 @@
 local bytes = require("bytes")
 local fields = require("fields")
 local items = require("items")
+local link_items = require("link_items")
 local selection = require("selection")
 local settings = require("settings")
 local topics = require("topics")
@@ -37,7 +38,7 @@ local function add_part(list, field, range, value, label)
   if label then item:set_text(label) end
 end
 
--- For a message that has records, before its other items.
+-- Call this before the message's other items. If the list's own item is wanted, the message must have records.
 function record_list.begin(message, tree)
   local list = { tree = tree, records = 0, listed = 0, headers = 0, unreadable = 0 }
   list.most = items.visible and settings.max_listed_records or 0
@@ -49,13 +50,8 @@ function record_list.begin(message, tree)
   return list
 end
 
--- Call these for each record, in this order. `offset` is nil in a Produce request. `range` covers the record.
-function record_list.record(message, batch, range, offset)
+local function add_record_row(message, batch, range, offset)
   local list = message.list
-  list.records, list.row = list.records + 1, nil
-  if list.listed >= list.most or items.in_lists >= MOST_ROW_ITEMS then
-    return add_hidden(list, fields.list_record, range)
-  end
   list.listed, list.row = list.listed + 1, add_row(list.tree, fields.list_record, range):set_generated()
   local place = message.is_unmatched and "(topic and partition unknown)"
     or ("%s-%.0f"):format(bytes.shown(topics.label(message), 80), message.partition or -1)
@@ -63,6 +59,35 @@ function record_list.record(message, batch, range, offset)
     batch.cut and " (unverified)" or "", batch.aborted and " (aborted)" or "")
   list.row:set_text(list.label)
   list.separator = " · "
+end
+
+-- Like add_part(), for a value that is not in the bytes. Returns the item if it is visible.
+local function add_generated(list, field, range, value)
+  if not list.row then return add_hidden(list, field, range, value) end
+  return add_row(list.row, field, range, value):set_generated()
+end
+
+-- Call these for each record, in this order. `range` covers the record. Its `offset` in the partition and its `links`
+-- may be nil.
+function record_list.record(message, batch, range, offset, links)
+  local list = message.list
+  list.records, list.row = list.records + 1, nil
+  if list.listed < list.most and items.in_lists < MOST_ROW_ITEMS then
+    add_record_row(message, batch, range, offset)
+  else
+    add_hidden(list, fields.list_record, range)
+  end
+  local place = offset and items.wanted[fields.list_place] and not message.is_unmatched
+    and topics.place(message, message.partition)
+  if not (place or links) then return end
+  local start = batch.tvb(range:offset(), 0)
+  if place then add_generated(list, fields.list_place, start, place .. "@" .. tostring(offset)) end
+  if not links then return end
+  link_items.add(links, link_items.IN_LIST, add_generated, list, start)
+  if links.is_partial and list.row then
+    local item = add_generated(list, fields.list_omitted, start, UInt64(1))
+    item:set_text(("Only the first %d links are listed"):format(#links))
+  end
 end
 
 -- A record that turns out to be malformed keeps what its label has so far.
@@ -76,14 +101,14 @@ end
 function record_list.key(list, range, key, control)
   list.is_control = control
   if control then append(list, " · control " .. control) end
-  if not (key and items.wanted[fields.list_key]) then return end
+  if not key then return end
   if list.row and not control then append(list, " · key " .. bytes.summary(key, 40)) end
   add_part(list, fields.list_key, range, text_or_hex(key), list.row and "Key: " .. bytes.label(key, 200))
 end
 
 function record_list.header(list, range, name, value)
   local own, text = fields.listed_headers[name], value and text_or_hex(value)
-  local pair = bytes.clean(name) .. ": " .. (text or "null")
+  local pair = items.wanted[fields.list_header] and bytes.clean(name) .. ": " .. (text or "null")
   if list.row then
     append(list, list.separator .. bytes.shown(name, 40) .. "=" .. bytes.summary(value, 56))
     list.separator = ", "
@@ -100,7 +125,6 @@ end
 
 -- `value` is "(redacted)" for a secret.
 function record_list.value(list, range, value)
-  if not items.wanted[fields.list_value] then return end
   if list.row and not list.is_control then append(list, " · value " .. bytes.summary(value, 40)) end
   local label = list.row and "Value: " .. bytes.label(value, 200)
   add_part(list, fields.list_value, range, text_or_hex(value or ""), label)

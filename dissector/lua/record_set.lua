@@ -11,6 +11,8 @@ local fields = require("fields")
 local header_statistics = require("header_statistics")
 local items = require("items")
 local legacy = require("legacy")
+local link_items = require("link_items")
+local linked_batches = require("linked_batches")
 local notices = require("notices")
 local record_items = require("record_items")
 local record_list = require("record_list")
@@ -90,10 +92,11 @@ local function add_failure(message, tree, failure, record)
   notices.print(failure.kind and failure.text or UNREADABLE, message.packet)
 end
 
-local function read_batch(message, tree, batch, index, is_aborted)
+local function read_batch(message, tree, set, batch, index, is_aborted)
   local shows_records = message.shows_records
   local failure = bytes.try(unpack_batch, message, batch, shows_records)
   local is_crc_wrong, count, broken = has_wrong_crc(message, batch), 0, nil
+  if linked_batches.covers(message) then linked_batches.keep(message, set, batch, failure) end
   if is_aborted and batch.readable then batch.aborted = is_aborted(batch) end
   if header_statistics.covers(message) and not (failure or batch.cut or batch.control) then
     batches.visit(batch, header_statistics.count_record, message)
@@ -143,14 +146,18 @@ function record_set.read(message, tree, set)
   local is_aborted = set.aborted_list and aborted.finder(set.aborted_list, message.data)
   while at < set.stop do
     local batch, size = batches.find(message, set, at)
-    if not batch then return add_rest(message, tree, set, at, size) end
-    read_batch(message, tree, batch, index, is_aborted)
+    if not batch then
+      add_rest(message, tree, set, at, size)
+      break
+    end
+    read_batch(message, tree, set, batch, index, is_aborted)
     if batch.cut then
       add_partial(message, tree, set, at, "The capture has cut this batch: only its whole records can be shown, "
         .. "and no CRC verifies them")
     end
     at, index = batch.stop, index + 1
   end
+  link_items.report_limit(message, tree)
 end
 
 return record_set

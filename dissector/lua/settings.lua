@@ -19,6 +19,8 @@ local PREFERENCES = {
   { "verify_crc", Pref.bool("Verify CRCs", false, "Check the CRC of each batch, which is slow in Lua") },
   { "max_uncompressed", Pref.uint("MiB to decompress", 64, "The most for one packet") },
   { "max_listed_records", Pref.uint("Records listed at the top of a message", 1000, "0 turns the list off") },
+  { "max_linked_batches", Pref.uint("Batches linked between Produce and Fetch", 1000000,
+    "Each takes up to 2 kB. Later batches have no links or assigned offsets. 0 turns both off") },
   { "show_lengths", Pref.bool("Show counts and lengths", false, "A malformed message always shows them") },
   { "show_secrets", Pref.bool("Show secrets", false, "Show SASL tokens, HMACs and sensitive config values") },
 }

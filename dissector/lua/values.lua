@@ -4,9 +4,11 @@
 local batches = require("batches")
 local bytes = require("bytes")
 local cursor = require("cursor")
+local errors = require("errors")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
+local linked_batches = require("linked_batches")
 local record_set = require("record_set")
 local schema = require("schema")
 local secrets = require("secrets")
@@ -14,7 +16,6 @@ local topics = require("topics")
 local add, hidden, set_text, take = items.add, items.hidden, items.set_text, cursor.take
 local values = {}
 
-local SEVERITIES = { error = "errorCode.serious", notice = "errorCode.transient", info = "errorCode.normal" }
 local ENVELOPE, LONGEST_STRING = 58, 32767
 
 -- Returns the last item.
@@ -37,22 +38,6 @@ local function length(message, tree, row, size)
   return found
 end
 
-local function add_error(message, tree, row, at, item, alias)
-  local code = bytes.int16(message.data, at)
-  if item then items.show_instead(item, alias) end
-  if code == 0 then return end
-  local name, rule = schema.errors[code] or "Error " .. code, schema.severities[code] or {}
-  message.errors[#message.errors + 1] = name
-  tree = item or tree
-  local general = hidden(tree, fields.error_code, message.tvb, at, 2, code)
-  if general and not alias then general:set_hidden(false) end
-  hidden(tree, fields.error, message.tvb, at, 2, name)
-  local kind = SEVERITIES[rule[message.api.name] or rule[1]]
-  items.expert(tree, kind or "errorCode", name)
-  if kind then hidden(tree, fields.errorCode, message.tvb, at, 2) end
-  if alias then items.show_as_details(item, row.label) end
-end
-
 -- Returns the row's own item, and that of its alias.
 local function add_fixed(message, tree, row, scope, at)
   local tvb, size = message.tvb, row.size
@@ -64,10 +49,7 @@ local function add_fixed(message, tree, row, scope, at)
     items.show_instead(item, hidden(tree, fields.topic_id, tvb, at, size, text))
   elseif row.mark == "partition" then
     items.show_instead(item, hidden(tree, fields.partition, tvb, at, size))
-    if not row.array then
-      message.partition = bytes.int32(message.data, at)
-      scope.label = scope.label or "Partition " .. message.partition
-    end
+    if not row.array then scope.label = scope.label or "Partition " .. bytes.int32(message.data, at) end
   end
   return item, alias
 end
@@ -77,12 +59,18 @@ local function read_fixed(message, tree, row, scope)
   local item, alias
   if tree and items.wanted[row.fill] then item, alias = add_fixed(message, tree, row, scope, at) end
   if role == "error" then
-    if tree then add_error(message, tree, row, at, item, alias) end
+    if tree then errors.add(message, tree, row, scope, at, item, alias) end
+  elseif role == "partition" then
+    message.partition = bytes.int32(data, at)
   elseif role == "topicId" and tree then
     topics.read_id(message, tree, scope, at)
     if row.array and scope.topic_id then topics.finish(message, tree, scope) end
   elseif role == "topicId" and message.record_sets then
     message.metadata_log = message.metadata_log or data:sub(at + 1, at + 16) == secrets.METADATA_ID
+  elseif role == "baseOffset" and tree then
+    linked_batches.note_result(message, scope, at)
+  elseif role == "appendTime" and scope.result then
+    scope.result.append_time = bytes.int64(data, at)
   elseif role == "acks" then
     message.acks = bytes.int16(data, at)
   elseif role == "maxWait" then
@@ -120,6 +108,7 @@ function values.string(message, tree, row, scope)
   if role == "topic" and text == secrets.METADATA_TOPIC then message.metadata_log = true end
   if not tree then return end
   if size < 0 then
+    if role == "topic" and not scope.topic_id then message.topic = nil end
     add_aliases(tree, row, tvb, at, 0, legacy.NULL)
     return set_text(add(tree, row.field, tvb, at, 0, ""), row.label, ": null")
   end

@@ -8,8 +8,9 @@ import pdml
 from lua_wireshark import field_types
 
 LIST_FIELDS = ("kparse.list.key", "kparse.list.header", "kparse.list.value")
+PLACE_AND_LINKS = ("kparse.list.place", "kparse.list.produced_in", "kparse.list.fetched_in", "kparse.list.delay")
 # The plugin fills the hidden items of its list only for a filter.
-MESSAGES = " || ".join(("kparse.length", "kparse.list.record", *LIST_FIELDS))
+MESSAGES = " || ".join(("kparse.length", "kparse.list.record", *LIST_FIELDS, *PLACE_AND_LINKS))
 RESPONSE_LINKS = ("kparse.response_in", "kafka.response_frame", "kparse.no_response", "kparse.responseMissing")
 
 
@@ -36,8 +37,8 @@ def without_decoded(lua, plugin):
 
 
 def without_extras(text):
-    """Only the plugin knows a produced record's offset, and decodes Kafka's own records."""
-    return re.sub(r'"offset":(null|-?\d+),|,"(key|value)Decoded":.*|}$', "", text)
+    """Only the plugin decodes Kafka's own records."""
+    return re.sub(r',"(key|value)Decoded":.*|}$', "", text)
 
 
 class Comparison:
