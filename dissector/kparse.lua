@@ -1649,6 +1649,8 @@ local items = {}
 -- Wireshark gives up on a packet at a million items.
 local MOST_ITEMS, SPARE_ITEMS = 900000, 100000
 local root, count, visible, wanted, own_dissector
+-- The method of a tree. Looking it up takes as long as calling it.
+local referenced
 
 local NOTHING = {}
 local EVERYTHING = setmetatable({}, { __index = function(known, field)
@@ -1658,9 +1660,9 @@ end })
 local REFERENCED = { __index = function(known, field)
   local answer = false
   if type(field) == "table" then
-    for i = 1, #field do answer = answer or root:referenced(field[i]) end
+    for i = 1, #field do answer = answer or referenced(root, field[i]) end
   else
-    answer = root:referenced(field)
+    answer = referenced(root, field)
   end
   known[field] = answer
   return answer
@@ -1669,9 +1671,9 @@ end }
 -- Starts a packet. `items.wanted[field]` then says whether a field, or any in a list of fields, is worth its cost.
 -- `items.any` is false if none is. The packet has `used` so many items already.
 function items.begin(tree, used)
-  own_dissector = own_dissector or Dissector.get("kparse")
+  own_dissector, referenced = own_dissector or Dissector.get("kparse"), referenced or tree.referenced
   root, count, visible = tree, used, tree.visible
-  wanted = visible and EVERYTHING or tree:referenced(own_dissector) and setmetatable({}, REFERENCED) or NOTHING
+  wanted = visible and EVERYTHING or referenced(tree, own_dissector) and setmetatable({}, REFERENCED) or NOTHING
   items.root, items.visible, items.wanted, items.any, items.in_lists = tree, visible, wanted, wanted ~= NOTHING, 0
 end
 
@@ -3828,23 +3830,6 @@ local ROW = { fields.record, fields.record_aborted, legacy.record_attributes, le
 -- Which parts of the current message's records get items.
 local wants = {}
 
--- Returns whether any do.
-function record_items.prepare(message)
-  local wanted, list = items.wanted, message.list
-  wants.json = json_values.are_wanted()
-  wants.offset, wants.time, wants.links = wanted[OFFSET], wanted[TIME], wanted[link_items.FIELDS]
-  wants.log_offset, wants.list_row = wanted[LOG_OFFSET], list and wanted[LIST_ROW]
-  wants.row = wants.list_row or wants.offset or wants.time or wants.links or wants.log_offset or wanted[ROW]
-  wants.list_key, wants.list_value = list and wanted[fields.list_key], list and wanted[fields.list_value]
-  wants.key, wants.value = wants.list_key or wanted[KEY], wants.list_value or wants.json or wanted[VALUE]
-  wants.header_name, wants.header_value, wants.pair = wanted[HEADER_NAME], wanted[HEADER_VALUE], wanted[HEADER_PAIR]
-  wants.list_header = list and wanted[fields.list_header]
-  wants.header_content = wants.list_header or wants.header_value or wants.pair
-  wants.headers = wants.header_content or wants.header_name or wanted[fields.of_listed_headers] or wanted[OWN_HEADERS]
-  wants.lengths, wants.object = wanted[LENGTHS], wanted[fields.record_json] and items.is_filtered()
-  return wants.row or wants.key or wants.value or wants.headers or wants.lengths or wants.object
-end
-
 -- The record's offset in its partition, as an Int64. A produced record has none until the broker's response was read.
 local function log_offset_of(message, batch, record)
   if not message.is_request then return batches.offset_of(message, batch, record) end
@@ -3976,7 +3961,7 @@ local function add_headers(message, batch, record, row)
 end
 
 -- A malformed record gets the items of the parts before the mistake.
-function record_items.add(message, batch, record, tree)
+local function add_record(message, batch, record, tree)
   if record.parts < records.PLACE then return end
   if wants.row then tree = add_row(message, batch, record, tree) end
   -- In a malformed record, a wrong length can put a secret in any part.
@@ -3990,6 +3975,31 @@ function record_items.add(message, batch, record, tree)
   if wants.headers and record.headers > 0 then add_headers(message, batch, record, tree) end
   if wants.list_value then record_list.value(message.list, batch.tvb(record.value_at, size), value) end
   if wants.object and record.parts == records.WHOLE then add_object(message, batch, record, tree) end
+end
+
+local function add_only_headers(message, batch, record, tree)
+  if record.parts >= (batch.has_secrets and records.WHOLE or records.VALUE) and record.headers > 0 then
+    add_headers(message, batch, record, tree)
+  end
+end
+
+-- Returns the function that adds the wanted items of this message's records, or false if none is wanted. It takes the
+-- message, the batch, the record and the tree.
+function record_items.prepare(message)
+  local wanted, list = items.wanted, message.list
+  wants.json = json_values.are_wanted()
+  wants.offset, wants.time, wants.links = wanted[OFFSET], wanted[TIME], wanted[link_items.FIELDS]
+  wants.log_offset, wants.list_row = wanted[LOG_OFFSET], list and wanted[LIST_ROW]
+  wants.row = wants.list_row or wants.offset or wants.time or wants.links or wants.log_offset or wanted[ROW]
+  wants.list_key, wants.list_value = list and wanted[fields.list_key], list and wanted[fields.list_value]
+  wants.key, wants.value = wants.list_key or wanted[KEY], wants.list_value or wants.json or wanted[VALUE]
+  wants.header_name, wants.header_value, wants.pair = wanted[HEADER_NAME], wanted[HEADER_VALUE], wanted[HEADER_PAIR]
+  wants.list_header = list and wanted[fields.list_header]
+  wants.header_content = wants.list_header or wants.header_value or wants.pair
+  wants.headers = wants.header_content or wants.header_name or wanted[fields.of_listed_headers] or wanted[OWN_HEADERS]
+  wants.lengths, wants.object = wanted[LENGTHS], wanted[fields.record_json] and items.is_filtered()
+  if wants.row or wants.key or wants.value or wants.lengths or wants.object then return add_record end
+  return wants.headers and add_only_headers or false
 end
 
 return record_items
@@ -4283,7 +4293,7 @@ local function count_selected(message, batch, record)
 end
 
 local function add_if_selected(message, batch, record, tree)
-  if selection.has_record(message, batch, record) then record_items.add(message, batch, record, tree) end
+  if selection.has_record(message, batch, record) then message.add_record(message, batch, record, tree) end
 end
 
 local function count_records(message, batch, count)
@@ -4302,8 +4312,8 @@ local function add_failure(message, tree, failure, record)
 end
 
 local function read_batch(message, tree, set, batch, index, is_aborted)
-  local shows_records = message.shows_records
-  local failure = bytes.try(unpack_batch, message, batch, shows_records)
+  local add_record = message.add_record
+  local failure = bytes.try(unpack_batch, message, batch, add_record)
   local is_crc_wrong, count, broken = has_wrong_crc(message, batch), 0, nil
   if linked_batches.covers(message) then linked_batches.keep(message, set, batch, failure) end
   if is_aborted and batch.readable then batch.aborted = is_aborted(batch) end
@@ -4321,9 +4331,9 @@ local function read_batch(message, tree, set, batch, index, is_aborted)
     message.malformed = true
   end
   if not failure then
-    local add = shows_records and (selection.is_active and add_if_selected or record_items.add)
+    local add = add_record and (selection.is_active and add_if_selected or add_record)
     count, failure, broken = batches.visit(batch, add, message, inside)
-    if broken and add and selection.has_whole_topic(message) then record_items.add(message, batch, broken, inside) end
+    if broken and add and selection.has_whole_topic(message) then add_record(message, batch, broken, inside) end
   end
   count_records(message, batch, count)
   if failure then return add_failure(message, inside, failure, broken) end
@@ -4350,7 +4360,7 @@ end
 
 -- A broken batch gets an expert item, and the next one is read all the same.
 function record_set.read(message, tree, set)
-  if message.shows_records == nil then message.shows_records = record_items.prepare(message) or false end
+  if message.add_record == nil then message.add_record = record_items.prepare(message) end
   local at, index = set.at, 0
   local is_aborted = set.aborted_list and aborted.finder(set.aborted_list, message.data)
   while at < set.stop do
@@ -4400,15 +4410,15 @@ function records.reset(collects)
 end
 records.reset(false)
 
--- The values of the varints of one byte.
-local SHORT = {}
-for value = 0, 63 do SHORT[2 * value], SHORT[2 * value + 1] = value, -value - 1 end
+-- The values of the varints of one byte, and what the first byte adds to a longer one that is positive.
+local SHORT, LOW = {}, {}
+for value = 0, 63 do SHORT[2 * value], SHORT[2 * value + 1], LOW[128 + 2 * value] = value, -value - 1, value end
 
 -- Returns the value and the position after it.
 local function varint(data, at, stop, what)
   local low, high = byte(data, at + 1, at + 2)
   if at < stop and low < 128 then return SHORT[low], at + 1 end
-  if at + 1 < stop and high < 128 and low % 2 == 0 then return SHORT[low - 128] + 64 * high, at + 2 end
+  if at + 1 < stop and high < 128 and LOW[low] then return LOW[low] + 64 * high, at + 2 end
   local value, after = bytes.uvarint(data, at, stop)
   if not value then
     fail(what .. " is cut off or too long", nil, stop - at >= 5 and "bad_varint" or "pdu_length_mismatch")
@@ -4431,26 +4441,37 @@ local function read_header(data, at, stop)
 end
 records.read_header = read_header
 
--- Reads a record of magic 2, and returns the position after it. Varints of one byte are read in place, to save calls.
+-- Reads a record of magic 2, and returns the position after it. The usual varints are read in place, to save calls.
 function records.read(record, data, start, batch_stop)
   record.parts = NOTHING
-  local size, at = varint(data, start, batch_stop, "The length")
+  local low, high, _, time, second, third, fourth = byte(data, start + 1, start + 7)
+  local size, at = start + 1 < batch_stop and high < 128 and LOW[low], start + 2
+  if size then
+    size = size + 64 * high
+  else
+    size, at = varint(data, start, batch_stop, "The length")
+    time, second, third, fourth = byte(data, at + 2, at + 5)
+  end
   local stop, time_at = at + size, at + 1
   if size < 0 or stop > batch_stop then
     fail_short("The record", size, batch_stop - at,
       size < 0 and "bad_record_length" or "ei_kafka_bad_message_set_length")
   end
-  local time, second, third = byte(data, time_at + 1, time_at + 3)
   at = time_at + 1
   while at <= stop and time >= 128 and at < time_at + 10 do
-    at, time, second, third = at + 1, second, third, byte(data, at + 3)
+    at, time, second, third, fourth = at + 1, second, third, fourth, byte(data, at + 4)
   end
   if at > stop or time >= 128 then
     fail("The timestamp is cut off or too long", nil, at > stop and "pdu_length_mismatch" or "bad_varint")
   end
   local delta = at < stop and SHORT[second]
-  size = delta and at + 1 < stop and SHORT[third]
-  if delta then at = at + 1 else delta, at = varint(data, at, stop, "The offset") end
+  if delta then
+    at, size = at + 1, at + 1 < stop and SHORT[third]
+  elseif at + 1 < stop and third < 128 and LOW[second] then
+    delta, at, size = LOW[second] + 64 * third, at + 2, at + 2 < stop and SHORT[fourth]
+  else
+    size, delta, at = nil, varint(data, at, stop, "The offset")
+  end
   record.start, record.stop, record.time_at, record.delta, record.parts = start, stop, time_at, delta, PLACE
 
   if size then at = at + 1 else size, at = varint(data, at, stop, "The key") end

@@ -10,6 +10,8 @@ local items = {}
 -- Wireshark gives up on a packet at a million items.
 local MOST_ITEMS, SPARE_ITEMS = 900000, 100000
 local root, count, visible, wanted, own_dissector
+-- The method of a tree. Looking it up takes as long as calling it.
+local referenced
 
 local NOTHING = {}
 local EVERYTHING = setmetatable({}, { __index = function(known, field)
@@ -19,9 +21,9 @@ end })
 local REFERENCED = { __index = function(known, field)
   local answer = false
   if type(field) == "table" then
-    for i = 1, #field do answer = answer or root:referenced(field[i]) end
+    for i = 1, #field do answer = answer or referenced(root, field[i]) end
   else
-    answer = root:referenced(field)
+    answer = referenced(root, field)
   end
   known[field] = answer
   return answer
@@ -30,9 +32,9 @@ end }
 -- Starts a packet. `items.wanted[field]` then says whether a field, or any in a list of fields, is worth its cost.
 -- `items.any` is false if none is. The packet has `used` so many items already.
 function items.begin(tree, used)
-  own_dissector = own_dissector or Dissector.get("kparse")
+  own_dissector, referenced = own_dissector or Dissector.get("kparse"), referenced or tree.referenced
   root, count, visible = tree, used, tree.visible
-  wanted = visible and EVERYTHING or tree:referenced(own_dissector) and setmetatable({}, REFERENCED) or NOTHING
+  wanted = visible and EVERYTHING or referenced(tree, own_dissector) and setmetatable({}, REFERENCED) or NOTHING
   items.root, items.visible, items.wanted, items.any, items.in_lists = tree, visible, wanted, wanted ~= NOTHING, 0
 end
 

@@ -44,23 +44,6 @@ local ROW = { fields.record, fields.record_aborted, legacy.record_attributes, le
 -- Which parts of the current message's records get items.
 local wants = {}
 
--- Returns whether any do.
-function record_items.prepare(message)
-  local wanted, list = items.wanted, message.list
-  wants.json = json_values.are_wanted()
-  wants.offset, wants.time, wants.links = wanted[OFFSET], wanted[TIME], wanted[link_items.FIELDS]
-  wants.log_offset, wants.list_row = wanted[LOG_OFFSET], list and wanted[LIST_ROW]
-  wants.row = wants.list_row or wants.offset or wants.time or wants.links or wants.log_offset or wanted[ROW]
-  wants.list_key, wants.list_value = list and wanted[fields.list_key], list and wanted[fields.list_value]
-  wants.key, wants.value = wants.list_key or wanted[KEY], wants.list_value or wants.json or wanted[VALUE]
-  wants.header_name, wants.header_value, wants.pair = wanted[HEADER_NAME], wanted[HEADER_VALUE], wanted[HEADER_PAIR]
-  wants.list_header = list and wanted[fields.list_header]
-  wants.header_content = wants.list_header or wants.header_value or wants.pair
-  wants.headers = wants.header_content or wants.header_name or wanted[fields.of_listed_headers] or wanted[OWN_HEADERS]
-  wants.lengths, wants.object = wanted[LENGTHS], wanted[fields.record_json] and items.is_filtered()
-  return wants.row or wants.key or wants.value or wants.headers or wants.lengths or wants.object
-end
-
 -- The record's offset in its partition, as an Int64. A produced record has none until the broker's response was read.
 local function log_offset_of(message, batch, record)
   if not message.is_request then return batches.offset_of(message, batch, record) end
@@ -192,7 +175,7 @@ local function add_headers(message, batch, record, row)
 end
 
 -- A malformed record gets the items of the parts before the mistake.
-function record_items.add(message, batch, record, tree)
+local function add_record(message, batch, record, tree)
   if record.parts < records.PLACE then return end
   if wants.row then tree = add_row(message, batch, record, tree) end
   -- In a malformed record, a wrong length can put a secret in any part.
@@ -206,6 +189,31 @@ function record_items.add(message, batch, record, tree)
   if wants.headers and record.headers > 0 then add_headers(message, batch, record, tree) end
   if wants.list_value then record_list.value(message.list, batch.tvb(record.value_at, size), value) end
   if wants.object and record.parts == records.WHOLE then add_object(message, batch, record, tree) end
+end
+
+local function add_only_headers(message, batch, record, tree)
+  if record.parts >= (batch.has_secrets and records.WHOLE or records.VALUE) and record.headers > 0 then
+    add_headers(message, batch, record, tree)
+  end
+end
+
+-- Returns the function that adds the wanted items of this message's records, or false if none is wanted. It takes the
+-- message, the batch, the record and the tree.
+function record_items.prepare(message)
+  local wanted, list = items.wanted, message.list
+  wants.json = json_values.are_wanted()
+  wants.offset, wants.time, wants.links = wanted[OFFSET], wanted[TIME], wanted[link_items.FIELDS]
+  wants.log_offset, wants.list_row = wanted[LOG_OFFSET], list and wanted[LIST_ROW]
+  wants.row = wants.list_row or wants.offset or wants.time or wants.links or wants.log_offset or wanted[ROW]
+  wants.list_key, wants.list_value = list and wanted[fields.list_key], list and wanted[fields.list_value]
+  wants.key, wants.value = wants.list_key or wanted[KEY], wants.list_value or wants.json or wanted[VALUE]
+  wants.header_name, wants.header_value, wants.pair = wanted[HEADER_NAME], wanted[HEADER_VALUE], wanted[HEADER_PAIR]
+  wants.list_header = list and wanted[fields.list_header]
+  wants.header_content = wants.list_header or wants.header_value or wants.pair
+  wants.headers = wants.header_content or wants.header_name or wanted[fields.of_listed_headers] or wanted[OWN_HEADERS]
+  wants.lengths, wants.object = wanted[LENGTHS], wanted[fields.record_json] and items.is_filtered()
+  if wants.row or wants.key or wants.value or wants.lengths or wants.object then return add_record end
+  return wants.headers and add_only_headers or false
 end
 
 return record_items

@@ -74,7 +74,7 @@ local function count_selected(message, batch, record)
 end
 
 local function add_if_selected(message, batch, record, tree)
-  if selection.has_record(message, batch, record) then record_items.add(message, batch, record, tree) end
+  if selection.has_record(message, batch, record) then message.add_record(message, batch, record, tree) end
 end
 
 local function count_records(message, batch, count)
@@ -93,8 +93,8 @@ local function add_failure(message, tree, failure, record)
 end
 
 local function read_batch(message, tree, set, batch, index, is_aborted)
-  local shows_records = message.shows_records
-  local failure = bytes.try(unpack_batch, message, batch, shows_records)
+  local add_record = message.add_record
+  local failure = bytes.try(unpack_batch, message, batch, add_record)
   local is_crc_wrong, count, broken = has_wrong_crc(message, batch), 0, nil
   if linked_batches.covers(message) then linked_batches.keep(message, set, batch, failure) end
   if is_aborted and batch.readable then batch.aborted = is_aborted(batch) end
@@ -112,9 +112,9 @@ local function read_batch(message, tree, set, batch, index, is_aborted)
     message.malformed = true
   end
   if not failure then
-    local add = shows_records and (selection.is_active and add_if_selected or record_items.add)
+    local add = add_record and (selection.is_active and add_if_selected or add_record)
     count, failure, broken = batches.visit(batch, add, message, inside)
-    if broken and add and selection.has_whole_topic(message) then record_items.add(message, batch, broken, inside) end
+    if broken and add and selection.has_whole_topic(message) then add_record(message, batch, broken, inside) end
   end
   count_records(message, batch, count)
   if failure then return add_failure(message, inside, failure, broken) end
@@ -141,7 +141,7 @@ end
 
 -- A broken batch gets an expert item, and the next one is read all the same.
 function record_set.read(message, tree, set)
-  if message.shows_records == nil then message.shows_records = record_items.prepare(message) or false end
+  if message.add_record == nil then message.add_record = record_items.prepare(message) end
   local at, index = set.at, 0
   local is_aborted = set.aborted_list and aborted.finder(set.aborted_list, message.data)
   while at < set.stop do

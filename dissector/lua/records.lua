@@ -26,15 +26,15 @@ function records.reset(collects)
 end
 records.reset(false)
 
--- The values of the varints of one byte.
-local SHORT = {}
-for value = 0, 63 do SHORT[2 * value], SHORT[2 * value + 1] = value, -value - 1 end
+-- The values of the varints of one byte, and what the first byte adds to a longer one that is positive.
+local SHORT, LOW = {}, {}
+for value = 0, 63 do SHORT[2 * value], SHORT[2 * value + 1], LOW[128 + 2 * value] = value, -value - 1, value end
 
 -- Returns the value and the position after it.
 local function varint(data, at, stop, what)
   local low, high = byte(data, at + 1, at + 2)
   if at < stop and low < 128 then return SHORT[low], at + 1 end
-  if at + 1 < stop and high < 128 and low % 2 == 0 then return SHORT[low - 128] + 64 * high, at + 2 end
+  if at + 1 < stop and high < 128 and LOW[low] then return LOW[low] + 64 * high, at + 2 end
   local value, after = bytes.uvarint(data, at, stop)
   if not value then
     fail(what .. " is cut off or too long", nil, stop - at >= 5 and "bad_varint" or "pdu_length_mismatch")
@@ -57,26 +57,37 @@ local function read_header(data, at, stop)
 end
 records.read_header = read_header
 
--- Reads a record of magic 2, and returns the position after it. Varints of one byte are read in place, to save calls.
+-- Reads a record of magic 2, and returns the position after it. The usual varints are read in place, to save calls.
 function records.read(record, data, start, batch_stop)
   record.parts = NOTHING
-  local size, at = varint(data, start, batch_stop, "The length")
+  local low, high, _, time, second, third, fourth = byte(data, start + 1, start + 7)
+  local size, at = start + 1 < batch_stop and high < 128 and LOW[low], start + 2
+  if size then
+    size = size + 64 * high
+  else
+    size, at = varint(data, start, batch_stop, "The length")
+    time, second, third, fourth = byte(data, at + 2, at + 5)
+  end
   local stop, time_at = at + size, at + 1
   if size < 0 or stop > batch_stop then
     fail_short("The record", size, batch_stop - at,
       size < 0 and "bad_record_length" or "ei_kafka_bad_message_set_length")
   end
-  local time, second, third = byte(data, time_at + 1, time_at + 3)
   at = time_at + 1
   while at <= stop and time >= 128 and at < time_at + 10 do
-    at, time, second, third = at + 1, second, third, byte(data, at + 3)
+    at, time, second, third, fourth = at + 1, second, third, fourth, byte(data, at + 4)
   end
   if at > stop or time >= 128 then
     fail("The timestamp is cut off or too long", nil, at > stop and "pdu_length_mismatch" or "bad_varint")
   end
   local delta = at < stop and SHORT[second]
-  size = delta and at + 1 < stop and SHORT[third]
-  if delta then at = at + 1 else delta, at = varint(data, at, stop, "The offset") end
+  if delta then
+    at, size = at + 1, at + 1 < stop and SHORT[third]
+  elseif at + 1 < stop and third < 128 and LOW[second] then
+    delta, at, size = LOW[second] + 64 * third, at + 2, at + 2 < stop and SHORT[fourth]
+  else
+    size, delta, at = nil, varint(data, at, stop, "The offset")
+  end
   record.start, record.stop, record.time_at, record.delta, record.parts = start, stop, time_at, delta, PLACE
 
   if size then at = at + 1 else size, at = varint(data, at, stop, "The key") end
