@@ -999,7 +999,7 @@ function errors.add(message, tree, row, scope, at, item, alias)
   if item then items.show_instead(item, alias) end
   if code == 0 then return end
   local name, rule = schema.errors[code] or "Error " .. code, schema.severities[code] or {}
-  local found = { name = name, at = at }
+  local found = { name = schema.errors[code] or "error " .. code, at = at }
   scope.error_code, scope.errors = code, scope.errors or {}
   table.insert(scope.errors, found)
   table.insert(message.errors, found)
