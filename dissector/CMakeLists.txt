@@ -5,6 +5,14 @@ if(NOT Wireshark_FOUND)
   message(STATUS "Wireshark's headers aren't here (Debian: wireshark-dev): the plugin is not built")
   return()
 endif()
+# Each release of Wireshark changes its API, and a plugin that does not compile would stop the whole build.
+option(KPARSE_PLUGIN_ANY_VERSION "Build the plugin also for a Wireshark that is newer than those it was tested with" OFF)
+if(Wireshark_VERSION VERSION_GREATER_EQUAL 4.7 AND NOT KPARSE_PLUGIN_ANY_VERSION)
+  message(NOTICE "The plugin is not built: it was tested up to Wireshark 4.6, and this is ${Wireshark_VERSION}. "
+                 "To try it anyway, run tools/install-plugin.sh --without-command, or configure with "
+                 "-DKPARSE_PLUGIN_ANY_VERSION=ON. The Lua dissector, dissector/kparse.lua, needs no build.")
+  return()
+endif()
 message(STATUS "Plugin for Wireshark ${Wireshark_VERSION}")
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
@@ -38,8 +46,9 @@ if(TARGET kparse_serde)
   target_compile_definitions(kparse_plugin PRIVATE KPARSE_HAS_SERDE)
 endif()
 # What is missing shall show here, not when Wireshark starts.
-kparse_linker_flags(flags LINKER:-z,defs LINKER:--exclude-libs,ALL)
+kparse_linker_flags(flags LINKER:-z,defs)
 target_link_options(kparse_plugin PRIVATE ${flags})
+kparse_export_only(kparse_plugin ${CMAKE_CURRENT_SOURCE_DIR}/exports.map "plugin_*")
 
 # With the default prefix: where the Wireshark that was found looks. With another one: at the same place below it.
 file(RELATIVE_PATH plugin_place "${Wireshark_INSTALL_PREFIX}" "${Wireshark_PLUGIN_INSTALL_DIR}/epan")

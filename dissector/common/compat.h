@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Wireshark's headers for a C++ plugin, and all that differs between its versions 4.0 to 4.6.
+// Wireshark's headers for a C++ plugin, and all that differs between its versions. Those after 4.6 are untried.
 #pragma once
 
 #include <wireshark.h>
@@ -10,6 +10,7 @@
 #include <epan/conversation.h>
 #include <epan/conversation_filter.h>
 #include <epan/dissectors/packet-tcp.h>
+#include <epan/epan.h>
 #include <epan/expert.h>
 #include <epan/export_object.h>
 #include <epan/follow.h>
@@ -22,6 +23,7 @@
 #include <epan/stats_tree.h>
 #include <epan/tap.h>
 #include <epan/to_str.h>
+#include <wsutil/filesystem.h>
 
 extern "C" {  // this header has no guard of its own
 #include <epan/dissectors/packet-tls.h>
@@ -54,6 +56,24 @@ inline void depend_on(packet_info* pinfo, guint32 packet) {
   mark_frame_as_depended_upon(pinfo->fd, packet);
 #else
   mark_frame_as_depended_upon(pinfo, packet);
+#endif
+}
+
+/// The user's folder of the default profile. Free the result with g_free().
+[[nodiscard]] inline char* personal_configuration_folder() {
+#if KPARSE_WIRESHARK_AT_LEAST(4, 7)
+  return get_persconffile_path("", false, epan_get_environment_prefix());
+#else
+  return get_persconffile_path("", false);
+#endif
+}
+
+/// The folder that holds the user's other profiles. Free the result with g_free().
+[[nodiscard]] inline char* personal_profiles_folder() {
+#if KPARSE_WIRESHARK_AT_LEAST(4, 7)
+  return get_profiles_dir(epan_get_environment_prefix());
+#else
+  return get_profiles_dir();
 #endif
 }
 

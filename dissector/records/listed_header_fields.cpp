@@ -15,8 +15,6 @@
 #include "listeners.h"
 #include "protocol.h"
 
-#include <wsutil/filesystem.h>
-
 namespace kparse::dissector {
 namespace {
 
@@ -44,10 +42,10 @@ std::filesystem::path path_from(char* allocated) {
 
 /// The user may switch to any profile, and Wireshark then compiles its columns before it notifies the plugin.
 std::vector<std::filesystem::path> profile_folders() {
-  std::vector<std::filesystem::path> folders{path_from(get_persconffile_path("", FALSE))};
+  std::vector<std::filesystem::path> folders{path_from(personal_configuration_folder())};
   std::error_code error;
-  for (std::filesystem::directory_iterator entry(path_from(get_profiles_dir()), error), end; !error && entry != end;
-       entry.increment(error))
+  for (std::filesystem::directory_iterator entry(path_from(personal_profiles_folder()), error), end;
+       !error && entry != end; entry.increment(error))
     folders.push_back(entry->path());
   return folders;
 }
@@ -55,8 +53,8 @@ std::vector<std::filesystem::path> profile_folders() {
 std::string read_saved_filters() {
   std::string all = command_line();
   for (const std::filesystem::path& folder : profile_folders()) {
-    for (const char* const name : {"preferences", "colorfilters", "dfilter_buttons", "dfilters", "dfilter_macros",
-                                   "dmacros", "io_graphs", "recent_common"}) {
+    for (const char* const name : {"preferences", "colorfilters", "coloring_rules.jsonc", "dfilter_buttons", "dfilters",
+                                   "dfilter_macros", "dmacros", "io_graphs", "recent_common"}) {
       std::error_code error;
       if (!std::filesystem::is_regular_file(folder / name, error)) continue;
       std::ifstream file(folder / name, std::ios::binary);

@@ -203,6 +203,12 @@ void add_missing(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tr
   expert_add_info_format(pinfo, top, gap ? &experts.lost : &experts.skipped, "%s", title_of(p, pinfo));
 }
 
+/// A message matches both "kparse" and "kafka". Scripts find both at the top of a printed tree. Protocol Hierarchy would
+/// count both there, and its tree is never displayed.
+void add_other_protocol_name(int protocol, tvbuff_t* tvb, int at, int length, proto_tree* top_level, proto_tree* message) {
+  if (protocol >= 0) hidden(proto_tree_add_item(displayed(top_level) ? top_level : message, protocol, tvb, at, length, ENC_NA));
+}
+
 /// Of the fields that don't come from the schema.
 bool frame_fields_asked() {
   const Fields& f = fields;
@@ -226,7 +232,7 @@ void add_frame(const Pdu& p, const Message* message, std::uint32_t body_at, cons
                                            title_of(p, pinfo), p.size)
           : proto_tree_add_item(tree, proto_kparse, tvb, 0, bytes, ENC_NA);
   proto_tree* const sub = proto_item_add_subtree(top, subtrees.frame);
-  if (builtin_protocol >= 0) hidden(proto_tree_add_item(tree, as_builtin ? proto_kparse : builtin_protocol, tvb, 0, bytes, ENC_NA));
+  add_other_protocol_name(as_builtin ? proto_kparse : builtin_protocol, tvb, 0, bytes, tree, sub);
   const bool own_fields = all || frame_fields_asked();
   if (own_fields) {
     add_pieces(p, tvb, pinfo, sub);
@@ -373,9 +379,9 @@ void show_rest(const PacketContent& content, bool alone, tvbuff_t* tvb, packet_i
   proto_item* const item = proto_tree_add_protocol_format(tree, proto_kparse, tvb, length - size, size, "Kafka (kparse), %s", what);
   if (alone && content.sender == Side::client && s.completed_in == 0 && !s.malformed) add_mistake_in_size(s.begins_stream, tvb, pinfo, item);
   if (!part) return;
-  // tshark marks dependencies on its first pass only, which did not see this frame.
-  if (s.at_end && builtin_protocol >= 0) hidden(proto_tree_add_item(tree, builtin_protocol, tvb, length - size, size, ENC_NA));
   proto_tree* const sub = proto_item_add_subtree(item, subtrees.frame);
+  // tshark marks dependencies on its first pass only, which did not see this frame.
+  if (s.at_end) add_other_protocol_name(builtin_protocol, tvb, length - size, size, tree, sub);
   if (!s.without_secrets && !preferences.show_secrets)
     (void)ItemWriter{sub, tvb, pinfo, visible(sub)}.redacted(fields.segment_data, length - size);
   else

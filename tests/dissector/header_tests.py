@@ -4,6 +4,7 @@
 import base64
 import json
 import subprocess
+import re
 
 from traffic import capture, contains, equal, fetch, produce, run, values
 
@@ -108,6 +109,17 @@ def test_builtin_protocol_name(c):
     done = run(c, path, "-T", "json", "-J", "tcp kafka")
     contains(done.stdout, '"kafka.header_key": "tenant"')
     contains(done.stderr, "kparse.give_way")
+
+
+def test_protocol_hierarchy(c):
+    path = three_records(c)
+    for options in (), ("-2", "-Y", "kafka"):
+        equal(
+            re.findall(r"^ *(kafka|kparse) +frames:(\d+)", run(c, path, *options, "-qzio,phs").stdout, re.M),
+            [("kparse", "2")],
+        )
+    layers = json.loads(run(c, path, "-T", "json", "-Y", "kafka").stdout)[0]["_source"]["layers"]
+    assert {"kafka", "kparse"} <= layers.keys()
 
 
 def test_transcript(c):

@@ -149,6 +149,10 @@ def test_listed_header_needs_no_setting(c):
     with open(os.path.join(folder, "preferences"), "w") as file:
         file.write('gui.column.format: "A", "%Cus:kparse.list.header.tenant:0:R", "B", "%Cus:kparse.list.header.bin"\n')
     equal(run(c, path, "-C", "Mine", "-Y", "kparse.list").stdout.split(), ["acme,", "00ff"])
+    # So is a field in a colouring rule, in the file of Wireshark 5.0.
+    with open(os.path.join(folder, "coloring_rules.jsonc"), "w") as file:
+        file.write('[{"name": "Late", "filter": "kparse.list.header.deadline"}]')
+    contains(c.shark.run("-G", "fields").stdout, "\tkparse.list.header.deadline\t")
 
     names = [f"h{n}" for n in range(1100)] + ["", ".", "-x", "a..b", "größe", "x" * 300, "\0", "%s%n"]
     path = capture(c, produce([{"records": [{"headers": [[name, "v"] for name in names]}]}]))

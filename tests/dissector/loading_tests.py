@@ -2,6 +2,7 @@
 """The plugin is loaded, and what it registers is there."""
 import os
 import re
+import subprocess
 
 
 def test_loads(c):
@@ -12,6 +13,12 @@ def test_loads(c):
     c.check_run(protocols)
     assert '\tkparse' in protocols.stdout
     assert '\tkafka' in protocols.stdout, "Wireshark's own must stay"
+
+
+def test_exports_only_its_entry_points(c):
+    listed = subprocess.run(['nm', '--dynamic', '--defined-only', c.plugin], capture_output=True, text=True, check=True).stdout
+    names = sorted(line.split()[-1] for line in listed.splitlines())
+    assert names == ['plugin_describe', 'plugin_register', 'plugin_version', 'plugin_want_major', 'plugin_want_minor'], names
 
 
 def test_fields_are_registered(c):

@@ -50,7 +50,7 @@ if(TARGET kparse_plugin AND TARGET kparse_command AND Python3_FOUND AND NOT KPAR
       visible_rows_serve_every_api lengths_are_shown_when_wrong_or_wanted old_topic_name_for_an_id
       header_statistics_by_direction drafts_in_the_list list_fields_cover_a_large_message
       record_places links_in_the_list places_and_links_of_unlisted_records errors_stay_with_their_partitions
-      error_of_a_cut_partition_has_no_place)
+      error_of_a_cut_partition_has_no_place protocol_hierarchy exports_only_its_entry_points)
   foreach(test ${tests})
     add_test(NAME wireshark_${test} COMMAND Python3::Interpreter ${CMAKE_CURRENT_LIST_DIR}/run.py ${test}
              --kparse $<TARGET_FILE:kparse_command> --plugin $<TARGET_FILE:kparse_plugin>)

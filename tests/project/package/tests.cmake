@@ -18,6 +18,9 @@ if(NOT KPARSE_SANITIZE)
   add_test(NAME package_options COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DBUILD=${PROJECT_BINARY_DIR}
            -DCXX=${CMAKE_CXX_COMPILER} "-DGENERATOR=${CMAKE_GENERATOR}" -DANALYSIS=$<TARGET_EXISTS:kparse::analysis>
            -DISAL=${has_isal} -P ${PROJECT_SOURCE_DIR}/tests/project/package/options.cmake)
+  add_test(NAME package_newer_wireshark COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DBUILD=${PROJECT_BINARY_DIR}
+           -DCXX=${CMAKE_CXX_COMPILER} "-DGENERATOR=${CMAKE_GENERATOR}"
+           -P ${PROJECT_SOURCE_DIR}/tests/project/package/newer_wireshark.cmake)
   add_test(NAME package_fetch COMMAND ${PROJECT_SOURCE_DIR}/tests/project/package/fetch.sh)
   set_tests_properties(package_fetch PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS slow)
 endif()
