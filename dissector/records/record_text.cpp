@@ -2,8 +2,10 @@
 #include "record_text.h"
 
 #include <algorithm>
+#include <array>
 
 #include "decoded_values.h"
+#include "kparse/carriers.h"
 #include "kparse/payload.h"
 #include "kparse/text.h"
 #include "payload_tree.h"
@@ -47,6 +49,16 @@ void put_headers(TextLine& line, const Record& record, const char* separator) {
     const TypedHeader read = typed.read(header);
     put_short(line, readable_value(header, read), label_header_bytes);
   }
+}
+
+/// Otherwise a record whose value wraps its headers would seem to have none.
+void put_headers_in_value(TextLine& line, const Record& record) {
+  const ValueFinding found = recognise_value(record.value, record.timestamp, record.key);
+  constexpr std::array with_headers{Carrier::spring_embedded, Carrier::linkedin, Carrier::string_map};
+  if (found.confidence == Confidence::weak || std::ranges::count(with_headers, found.carrier) == 0) return;
+  line.put(" · headers in the value (");
+  line.put(name_of(found.carrier));
+  line.put(")");
 }
 
 /// Of {"message":"OffsetCommitValue",...}.
@@ -179,6 +191,7 @@ void put_listed_summary(TextLine& line, const Batch& batch, const Record& record
     return line.put(control_type_name(record.control_type));
   }
   if (record.key.data()) put_part(" · key ", record.key, d.schema_key, d.key, d.key_secret);
+  if (!d.value_secret && d.value.empty()) put_headers_in_value(line, record);
   put_headers(line, record, " · ");
   put_part(" · value ", record.value, d.schema_value, d.value, d.value_secret);
 }

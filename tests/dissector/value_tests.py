@@ -151,6 +151,10 @@ def test_conventions(c):
         {"value": {"hex": wrapped.hex()}},
     )
     assert column(c, path, "kparse.record.convention") == "traceparent,b3,cloudevents,confluent,spring-embedded"
+    rows = c.shark.run("-r", c.shark.readable(path), "-V").stdout
+    assert (
+        rows.count(" · headers in the value") == rows.count(" · headers in the value (spring-embedded) · value ") == 1
+    )
     assert column(c, path, "kparse.record.traceId") == f"{TRACE},463ac35c9f6413ad"
     assert column(c, path, "kparse.record.spanId") == f"{SPAN},a2fb4a1d1a96d312"
     assert column(c, path, "kparse.record.schemaId") == "42"
