@@ -6,7 +6,7 @@
 set(quick conformance_.* cli_overview cli_search cli_typed_headers lint_command report_wording docs_references
           sample_readme_example sample_report_pcap wireshark_loads wireshark_header_fields wireshark_record_links
           wireshark_secrets lua_is_current build_jobs demo_screen agreement_lua_real agreement_record_calls_golden
-          agreement_capture_methods macos_scripts sample_facts transactions_histories .*_needs_linux)
+          agreement_capture_methods confined_tshark macos_scripts sample_facts transactions_histories .*_needs_linux)
 set(not_quick conformance_plugin_cases conformance_released_python_tables)
 foreach(target kparse_command kparse_plugin sample_readme_example sample_report_pcap)
   if(TARGET ${target})

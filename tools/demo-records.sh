@@ -4,11 +4,13 @@
 # the Lua dissector. If it cannot, it says why; its status is 0 all the same. Run it in the root of the repository.
 # usage: tools/demo-records.sh [CAPTURE...]
 set -u
+. tools/apparmor.sh
 [ $# -gt 0 ] || set -- samples/captures/group-rebalance.pcap.gz
 script=dissector/kparse.lua most_records=3 most_seconds=30
 
 skip() {
   echo "No records are shown before the build, because $*"
+  ! command -v tshark >/dev/null || explain_confined_tshark
   exit 0
 }
 
@@ -66,3 +68,4 @@ grep '^kparse: ' "$folder/errors"
 echo "This needs no build, only Wireshark and one Lua file. To see all records (not as root):"
 printf '  wireshark -X lua_script:%s -Y kparse.list -r %q\n' $script "$capture"
 printf '  tshark -X lua_script:%s -Y kparse.list -O kparse -r %q\n' $script "$capture"
+explain_confined_tshark || true

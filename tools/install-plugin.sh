@@ -8,6 +8,7 @@
 #   tools/install-plugin.sh [--without-command] [--profile | --no-profile | --uninstall]
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+. tools/apparmor.sh
 . tools/packages.sh
 
 die() {
@@ -102,17 +103,21 @@ headers=$(sed -n 's/^set(Wireshark_VERSION "\(.*\)").*/\1/p' "$config")
 cmake --build --preset $preset --target "${targets[@]}"
 
 mkdir -p "$place/epan"
-install -m 644 build/$preset/plugins/kparse.so "$plugin"
+install -s -m 644 build/$preset/plugins/kparse.so "$plugin"
 echo "Installed for $whose, Wireshark $version:"
 echo "  $plugin"
 if [ $preset = release ]; then
   install -D -m 755 tools/proxy/kparse-proxy "$extcap"
-  install -D -m 755 build/release/bin/kparse "$extcap.d/kparse"
+  install -s -D -m 755 build/release/bin/kparse "$extcap.d/kparse"
   echo "  $extcap"
 fi
 if ! "$wireshark" -G plugins 2>/dev/null | grep '^kparse\.so'; then
   "$wireshark" -G plugins 2>&1 | grep -i kparse >&2 || true
-  die "But $wireshark doesn't load it."
+  echo "But $wireshark doesn't load it." >&2
+  # AppArmor does not confine the GUI, so the profile "Kafka" is still of use.
+  explain_confined_tshark >&2 || exit 1
+else
+  explain_confined_tshark || true
 fi
 
 choice=${1:-}

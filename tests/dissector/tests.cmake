@@ -59,6 +59,7 @@ if(TARGET kparse_plugin AND TARGET kparse_command AND Python3_FOUND AND NOT KPAR
   foreach(check stats export)
     add_test(NAME wireshark_${check} COMMAND Python3::Interpreter ${CMAKE_CURRENT_LIST_DIR}/${check}.py
              $<TARGET_FILE:kparse_command> $<TARGET_FILE:kparse_plugin> ${PROJECT_SOURCE_DIR}/samples/captures)
+    set_tests_properties(wireshark_${check} PROPERTIES SKIP_RETURN_CODE 77)
   endforeach()
 elseif(TARGET kparse_plugin AND NOT Python3_FOUND)
   message(STATUS "No python3: the tests of the Wireshark plugin are left out")

@@ -10,9 +10,11 @@ import shlex
 import shutil
 import stat
 import subprocess
+import sys
 import tempfile
 
 NOBODY = 65534
+SOURCE = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
 
 def everyone_reads(path):
@@ -41,6 +43,20 @@ class Wireshark:
             place = self.folder(f'plugins/{self.version}/epan')
             shutil.copy(plugin, os.path.join(place, 'kparse.so'))
             os.chmod(os.path.join(place, 'kparse.so'), 0o755)
+        self.skip_if_confined()
+
+    def skip_if_confined(self):
+        """Ends the test as skipped if AppArmor keeps tshark from the plugin or the captures. Local rules may allow both."""
+        why = subprocess.run(['bash', '-c', '. tools/apparmor.sh && explain_confined_tshark'], cwd=SOURCE,
+                             capture_output=True, text=True).stdout
+        if not why:
+            return
+        sample = self.readable(os.path.join(SOURCE, 'samples/captures/otel-traceparent.pcap'))
+        if self.run('-n', '-c', '1', '-r', sample).returncode == 0 and (not self.plugins or self.has_plugin()):
+            return
+        self.__exit__()
+        print('skipped:', *why.splitlines(), file=sys.__stdout__, flush=True)
+        os._exit(77)  # unittest would take SystemExit for an error.
 
     def __enter__(self):
         return self

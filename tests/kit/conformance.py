@@ -4,6 +4,7 @@
 import argparse
 import contextlib
 import fnmatch
+import functools
 import gzip
 import ipaddress
 import json
@@ -88,8 +89,15 @@ def address(text):
     return str(ipaddress.ip_address(ip.strip("[]"))), int(port)
 
 
+@functools.cache
 def tshark(plugin):
-    return [sys.executable, "-B", TESTS / "dissector/tshark.py", plugin]
+    """The command that runs tshark with this plugin. Ends the test as skipped if that command skips itself."""
+    command = (sys.executable, "-B", TESTS / "dissector/tshark.py", plugin)
+    trial = subprocess.run([*command, "--version"], capture_output=True, text=True, check=False)
+    if trial.returncode == 77:
+        print(trial.stdout, end="")
+        sys.exit(77)
+    return command
 
 
 def run(args, *words, stdin="", statuses=(0,)):

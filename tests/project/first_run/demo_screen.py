@@ -22,8 +22,12 @@ def first_records(*captures, **settings):
 
 
 assert "tshark is not installed" in first_records(env={"PATH": "/nonexistent"})
-if shutil.which("tshark"):
-    start = first_records()
+start = first_records()
+if not shutil.which("tshark"):
+    print("skipped: the first records, because tshark is not installed")
+elif "AppArmor" in start:
+    print("skipped: the first records, because AppArmor confines tshark")
+else:
     assert re.search(r"Header traceparent: 00-[0-9a-f]{32}-", start) and "needs no build" in start, start
     assert start.count("Value: ") == 3, start
     readme = (ROOT / "README.md").read_text("utf-8").splitlines()[:24]
@@ -31,8 +35,6 @@ if shutil.which("tshark"):
     assert first_records("samples/captures/plaintext-to-tls-port.pcap", "samples/incidents").count("Value: ") == 3
     assert "found none" in first_records("samples/captures/plaintext-to-tls-port.pcap")
     assert "tshark failed on README.md" in first_records("README.md")
-else:
-    print("skipped: the first records, because tshark is not installed")
 
 with tempfile.TemporaryDirectory() as name:
     screen = demo(name)

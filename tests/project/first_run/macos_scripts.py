@@ -10,7 +10,10 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
-SCRIPTS = ["tests/run.sh", "tools/demo.sh", "tools/demo-records.sh", "tools/demo-report.sh", "tools/packages.sh"]
+SCRIPTS = [
+    "tests/run.sh",
+    *(f"tools/{name}.sh" for name in ("apparmor", "demo", "demo-records", "demo-report", "packages")),
+]
 # The scripts find only these programs, which macOS has too, and the stand-ins.
 TOOLS = "awk cat chmod dirname env find grep head install mkdir mktemp perl rm sed sort tail tee"
 STAND_INS = {
