@@ -380,6 +380,7 @@ local function read_tags(message, tree, known, scope)
     if row then
       message.at, message.stop = at, at + size
       read_field(message, tree, row, scope, true)
+      if row.ends_place and scope.errors then errors.place(message, tree, scope, row.ends_place) end
       used, message.at, message.stop = message.at - at, at + size, stop
     else
       add_unknown_tag(message, tree, known and fields.tag or fields.header_tag, tag, at, size)
@@ -1023,6 +1024,7 @@ function errors.place(message, tree, scope, kind)
     found.place = place
     items.generated(tree, fields.partition_error, message.tvb, found.at, 2, place .. ": " .. found.name)
   end
+  scope.errors = nil
 end
 
 -- "a, b and 3 more"
@@ -2041,10 +2043,11 @@ local function mark_place(rows, outer)
   for _, row in ipairs(rows) do
     local kind = not row.array and (row.type == "records" and "records" or PLACE_MARKS[row.mark])
     if kind then found[kind] = row end
-    if kind and kind ~= "records" then found.last = row end
+    if kind and kind ~= "records" and not row.tagged then found.last = row end
   end
   local place = found.partition and (found.topic or outer) and "partition" or found.topic and "topic" or outer
-  if found.error then found.last.ends_place = place end
+  if found.error and found.last then found.last.ends_place = place end
+  if found.error and found.error.tagged then found.error.ends_place = place end
   if found.partition and (found.error or found.records) then found.partition.role = "partition" end
   return place
 end

@@ -79,6 +79,7 @@ local function read_tags(message, tree, known, scope)
     if row then
       message.at, message.stop = at, at + size
       read_field(message, tree, row, scope, true)
+      if row.ends_place and scope.errors then errors.place(message, tree, scope, row.ends_place) end
       used, message.at, message.stop = message.at - at, at + size, stop
     else
       add_unknown_tag(message, tree, known and fields.tag or fields.header_tag, tag, at, size)

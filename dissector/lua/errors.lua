@@ -41,6 +41,7 @@ function errors.place(message, tree, scope, kind)
     found.place = place
     items.generated(tree, fields.partition_error, message.tvb, found.at, 2, place .. ": " .. found.name)
   end
+  scope.errors = nil
 end
 
 -- "a, b and 3 more"

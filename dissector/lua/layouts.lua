@@ -55,10 +55,11 @@ local function mark_place(rows, outer)
   for _, row in ipairs(rows) do
     local kind = not row.array and (row.type == "records" and "records" or PLACE_MARKS[row.mark])
     if kind then found[kind] = row end
-    if kind and kind ~= "records" then found.last = row end
+    if kind and kind ~= "records" and not row.tagged then found.last = row end
   end
   local place = found.partition and (found.topic or outer) and "partition" or found.topic and "topic" or outer
-  if found.error then found.last.ends_place = place end
+  if found.error and found.last then found.last.ends_place = place end
+  if found.error and found.error.tagged then found.error.ends_place = place end
   if found.partition and (found.error or found.records) then found.partition.role = "partition" end
   return place
 end
