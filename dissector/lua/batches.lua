@@ -14,6 +14,8 @@ local UP_TO_MAGIC, HEADER_SIZE, SMALLEST_MESSAGE, ZSTD = 17, 61, 26, 4
 batches.HEADER_SIZE = HEADER_SIZE
 -- A draft has its CRC where a batch has the leader epoch. Larger epochs only cost the time to compute that CRC.
 local LARGEST_USUAL_EPOCH = 1000000
+local CONTROL_TYPES = { [0] = "ABORT", "COMMIT", "LeaderChange", "SnapshotHeader", "SnapshotFooter", "KRaftVersion",
+  "KRaftVoters" }
 
 local function has_usual_header(data, start, stop)
   if stop - start < HEADER_SIZE then return false end
@@ -100,6 +102,11 @@ end
 
 function batches.has_append_time(batch)
   return batch.magic > 0 and batch.attributes % 16 >= 8
+end
+
+-- The type of a control record, by its key. It is false for other records.
+function batches.control_type(batch, key)
+  return batch.control and (#(key or "") >= 4 and CONTROL_TYPES[bytes.int16(key, 2)] or "UNKNOWN")
 end
 
 local function offset_at(data, at)

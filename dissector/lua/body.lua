@@ -111,19 +111,21 @@ function read_struct(message, tree, steps, sensitive)
   return scope.label
 end
 
-local function use(message, layout)
+-- Reads a struct in the version of its layout. Calls bytes.fail().
+function body.read_layout(message, tree, layout)
   message.version, message.flexible = layout.version, layout.flexible
+  read_struct(message, tree, layout.steps)
 end
 
 -- Whether the body decodes to its last byte, the failure if any, and the bytes left. It adds nothing to the tree.
 local function fits(message, layout)
   local at, stop = message.at, message.stop
-  use(message, layout)
-  local failure = bytes.try(read_struct, message, nil, layout.steps)
+  local failure = bytes.try(body.read_layout, message, nil, layout)
   local surplus = stop - message.at
   message.at, message.stop = at, stop
   return not failure and surplus == 0, failure, surplus
 end
+body.fits_layout = fits
 
 local function read_header_tags(message, tree, version)
   local has_tags = version >= message.api.flexible and (message.is_request or message.api.name ~= "ApiVersions")
@@ -181,10 +183,9 @@ function body.read(message, tree, version)
       fail(failure.text .. ". The body is withheld, because it may hold a secret", failure.kind, failure.alias)
     end
   end
-  use(message, layout)
   if layout.remark then items.expert(tree, "remark", layout.remark) end
   local item = add(tree, kind.field, message.tvb, start, 0)
-  read_struct(message, item or tree, layout.steps)
+  body.read_layout(message, item or tree, layout)
   close(message, item, start)
   if message.at < message.stop then
     local surplus = surplus_of(message.stop - message.at)

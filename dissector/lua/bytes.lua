@@ -94,6 +94,11 @@ function bytes.is_text(data)
   return not (data:find("[\0-\8\11\12\14-\31\127]") or data:find("\194[\128-\159]")) and is_utf8(data)
 end
 
+-- The same without tabs and line breaks.
+function bytes.is_printable(data)
+  return not data:find("[\t\n\r]") and bytes.is_text(data)
+end
+
 local REPLACEMENT, SYMBOL_FOR_NUL = "\239\191\189", "\226\144\128"
 
 -- `run` is a byte above 127 with the continuation bytes after it. The start of a cut character counts as one.
@@ -142,6 +147,13 @@ end
 function bytes.label(data, most)
   if not data or bytes.is_text(data) then return bytes.summary(data, most) end
   return "0x" .. Struct.tohex(data:sub(1, floor(most / 2)), true) .. (2 * #data > most and "…" or "") .. " (binary)"
+end
+
+-- With a short prefix, it fits Wireshark's labels of 240 bytes.
+function bytes.header_label(name, value)
+  if not bytes.is_text(name) then name = bytes.escaped(bytes.clean(name)) end
+  local start = (name == "" and "" or bytes.shown(name, 100)) .. ": "
+  return start .. bytes.label(value, math.max(210 - #start, 20))
 end
 
 function bytes.text_or_hex(data)

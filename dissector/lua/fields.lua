@@ -73,6 +73,9 @@ for _, row in ipairs({
   { "record.header", "Header", "STRING" }, { "record.header.name", "Key", "STRING" },
   { "record.header.value", "Value", "BYTES" }, { "record.header.value.text", "Value Text", "STRING" },
   { "record.header.null", "Null Header", "STRING" }, { "record.aborted", "Aborted", "BOOLEAN" },
+  { "record.header.decoded", "Decoded Header", "STRING" }, { "record.header.value.decoded", "Decoded Value", "STRING" },
+  { "record.header.value.number", "Number", "INT64" }, { "record.header.value.notOfType", "Not of Type", "STRING" },
+  { "record.convention", "Convention", "STRING" },
   { "record.keyLength", "Key Length", "INT32" }, { "record.valueLength", "Value Length", "INT32" },
   { "record.json", "Record as JSON", "STRING" }, { "record.assignedOffset", "Assigned Offset", "INT64" },
   { "record.producedIn", "Produced In", "FRAMENUM", frametype.NONE },
@@ -159,6 +162,10 @@ fields.each_layout(function(rows, name, message)
   message.field = message.field or field(name, name:gsub("Re%l+$", " %0"), "NONE")
   add_rows(rows, name)
 end)
+for name, data in pairs(schema.consumer) do
+  data.field = field(name, name, "NONE")
+  add_rows(data.fields, name)
+end
 
 -- A header may have any name, but a field may not.
 local function field_suffix(header)

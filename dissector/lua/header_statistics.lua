@@ -18,7 +18,7 @@ end
 
 -- The records of a snapshot are neither produced nor fetched, and those without a request have no topic.
 function header_statistics.covers(message)
-  return message.tally and message.api and message.api.name ~= "FetchSnapshot"
+  return header_statistics.is_open and message.api and message.api.name ~= "FetchSnapshot"
 end
 
 function header_statistics.count_record(message, batch, record)

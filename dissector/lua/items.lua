@@ -148,6 +148,11 @@ function items.append_time(item, ms)
   end
 end
 
+-- For items.content(). It is also the list of its fields.
+function items.part_of(label, bytes_field, text_field, alias, other)
+  return { bytes_field, text_field, alias, other, label = label, bytes = bytes_field, text = text_field, alias = alias }
+end
+
 -- A key or value of a record or header, or nil for null. `part` has the `label`, and the fields for the `bytes`, the
 -- `text` and the `alias`. Returns the item of the bytes, and that of the text.
 function items.content(tree, part, tvb, at, data)

@@ -39,6 +39,7 @@ local function read_scalar(text, first)
   rest = rest and (rest:match("^%.%d+(.*)") or rest)
   return first + #word - 1, WORDS[word] or rest == "" or rest and rest:find("^[eE][+-]?%d+$")
 end
+json_check.read_string, json_check.read_scalar = read_string, read_scalar
 
 -- Returns whether the text is one JSON value, and about how many items it makes. That is infinite past the limits.
 function json_check.scan(text)

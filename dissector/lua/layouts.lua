@@ -12,7 +12,7 @@ local SIZES = { bool = 1, int8 = 1, int16 = 2, uint16 = 2, int32 = 4, uint32 = 4
 
 -- The `role` of a row says what the dissector itself needs it for. Most roles are marks of the schema.
 local ROLES_BY_MARK = { error = true, topicId = true, acks = true, maxWait = true, configSensitive = true,
-  topic = true, group = true, configName = true, configValue = true }
+  topic = true, group = true, configName = true, configValue = true, protocolType = true }
 local ROLES_BY_PATH = {
   ["ProduceResponse.responses.partitionResponses.baseOffset"] = "baseOffset",
   ["ProduceResponse.responses.partitionResponses.logAppendTimeMs"] = "appendTime",
@@ -31,6 +31,7 @@ local function row_in(version, source, path)
   local row = {}
   for name, value in pairs(source) do row[name] = value end
   row.size, row.role = SIZES[row.type], ROLES_BY_PATH[path] or ROLES_BY_MARK[row.mark] and row.mark
+  if row.mark == "metadata" or row.mark == "assignment" then row.type = "consumer_data" end
   row.is_nullable = row.nullable and version >= row.nullable and version <= (row.last_nullable or version)
   row.aliases, row.fill = {}, { row.field, table.unpack(GENERAL_FIELDS[row.mark] or {}) }
   for _, alias in ipairs(source.aliases or {}) do
@@ -112,6 +113,14 @@ function layouts.of(api, is_request, version)
   end
   kind.layouts[version] = all
   return all
+end
+
+-- The layout of a subscription or an assignment.
+function layouts.of_data(kind, name, version)
+  kind.layouts = kind.layouts or {}
+  local layout = kind.layouts[version] or { version = version, flexible = false }
+  kind.layouts[version], layout.steps = layout, layout.steps or steps_of(layout, kind.fields, name)
+  return layout
 end
 
 return layouts

@@ -10,7 +10,8 @@ local legacy = { NULL = "[ Null ]" }
 
 local rules = {}
 for _, entry in ipairs(require("legacy_table")) do
-  local name, kind, label, places, mask = table.unpack(entry)
+  local name, field_type, label, places, mask = table.unpack(entry)
+  local kind = field_type:sub(#"FT_" + 1)
   local short = name:sub(#"kafka." + 1):gsub("%.", "_")
   local is_hex = short:find("_crc$") or short:find("_authorized_ops$") and kind == "UINT32" or short:find("_tag$")
   local display = is_hex and base.HEX or kind == "ABSOLUTE_TIME" and base.UTC or nil

@@ -135,10 +135,11 @@ function linked_batches.range_of(kept)
   return base_offset + kept.first, base_offset + kept.last
 end
 
--- The offset that the broker gave a produced record, as an Int64, or nil. `kept` may be nil.
-function linked_batches.assigned_offset(kept, record)
-  if not (kept and kept.result) then return nil end
-  return Int64.decode(kept.result.base_offset, false) + (kept.first + record.index)
+-- The record's offset in its partition, as an Int64. A produced record has none until the broker's response was read.
+function linked_batches.log_offset(message, batch, record)
+  if not message.is_request then return batches.offset_of(message, batch, record) end
+  local kept = linked_batches.find(message, batch)
+  return kept and kept.result and Int64.decode(kept.result.base_offset, false) + (kept.first + record.index)
 end
 
 return linked_batches

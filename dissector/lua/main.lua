@@ -15,6 +15,8 @@ local settings = require("settings")
 local statistics = require("statistics")
 local stream = require("stream")
 local topics = require("topics")
+local transcript = require("transcript")
+local typed_headers = require("typed_headers")
 
 proto.fields = fields.all
 local experts = {}
@@ -23,6 +25,7 @@ proto.experts = experts
 settings.register(proto)
 statistics.register(require("header_statistics"))
 statistics.register(require("response_times"))
+transcript.register()
 
 -- After Lua is reloaded, Wireshark dissects the selected packet before it calls proto.init(). If the heuristic declined
 -- it, another one might accept it, and would then be asked first for all packets.
@@ -101,6 +104,7 @@ end
 local function load_preferences()
   settings.load(proto)
   selection.load()
+  typed_headers.load()
   losses.apply_preference()
 end
 proto.prefs_changed = load_preferences
@@ -109,7 +113,7 @@ local has_postdissector = false
 
 function proto.init()
   load_preferences()
-  for _, module in ipairs({ stream, topics, notices, statistics }) do module.reset() end
+  for _, module in ipairs({ stream, topics, notices, statistics, transcript }) do module.reset() end
   records.reset(gui_enabled())
   is_ready = true
   ports.reset(proto, settings.give_way and "" or settings["tcp.port"], learned_proto)

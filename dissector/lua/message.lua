@@ -16,6 +16,7 @@ local response_times = require("response_times")
 local secrets = require("secrets")
 local selection = require("selection")
 local unmatched = require("unmatched")
+require("consumer_protocol")
 local add, generated, hidden, with_alias = items.add, items.generated, items.hidden, items.with_alias
 local messages = {}
 
@@ -72,6 +73,7 @@ end
 
 -- Returns the rest of the text for the Info column.
 local function read_body(message, tree, exchange)
+  if exchange.protocol_type then message.protocol_type = exchange.protocol_type end
   local failure = not message.api
       and { kind = "unknown", text = "API key " .. exchange.key .. " is not known here", alias = "unknown_api_key" }
     or message.at > message.stop
@@ -90,6 +92,7 @@ local function read_body(message, tree, exchange)
   if is_sound then items.hide_length(message.length_item) end
   if message.is_request then
     exchange.group = not message.has_several_groups and message.group or nil
+    exchange.protocol_type = message.protocol_type
     exchange.inner, exchange.no_acks, exchange.max_wait_ms = message.inner, message.acks == 0, message.max_wait_ms
   elseif exchange.group and not message.group then
     generated(tree, fields.group, message.tvb, message.start, 0, exchange.group)

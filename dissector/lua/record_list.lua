@@ -106,6 +106,11 @@ function record_list.key(list, range, key, control)
   add_part(list, fields.list_key, range, text_or_hex(key), list.row and "Key: " .. bytes.label(key, 200))
 end
 
+function record_list.headers_in_value(list, convention)
+  append(list, " · headers in the value (" .. convention .. ")")
+end
+
+-- `value` is the decoded one, if the header has a type.
 function record_list.header(list, range, name, value)
   local own, text = fields.listed_headers[name], value and text_or_hex(value)
   local pair = items.wanted[fields.list_header] and bytes.clean(name) .. ": " .. (text or "null")
@@ -118,7 +123,7 @@ function record_list.header(list, range, name, value)
     add_hidden(list, own, range, text or "")
     return add_hidden(list, fields.list_header, range, pair)
   end
-  local label = "Header " .. bytes.shown(name, 100) .. ": " .. bytes.label(value, 120)
+  local label = "Header " .. bytes.header_label(name, value)
   add_part(list, own or fields.list_header, range, own and (text or "") or pair, label)
   if own and items.is_filtered() then add_row(list.row, fields.list_header, range, pair):set_hidden() end
 end

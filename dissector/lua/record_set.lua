@@ -18,6 +18,7 @@ local record_items = require("record_items")
 local record_list = require("record_list")
 local selection = require("selection")
 local settings = require("settings")
+local transcript = require("transcript")
 local record_set = {}
 
 local UNREADABLE = "Records may be missing. A record batch cannot be read to its end"
@@ -86,6 +87,7 @@ local function add_failure(message, tree, failure, record)
   record_list.add_unreadable_batch(message.list)
   if header_statistics.covers(message) then header_statistics.count_unreadable_batch(message) end
   local place = record and "Record " .. record.index .. ": " or ""
+  if transcript.is_open then transcript.add_unreadable_batch(message, place .. failure.text) end
   items.expert(tree, failure.kind or "batch.unreadable", place .. failure.text, failure.alias)
   message.malformed, message.undecoded = message.malformed or not failure.kind, failure.kind or message.undecoded
   message.has_draft = message.has_draft or failure.kind == "batch.draftHint"
@@ -101,6 +103,7 @@ local function read_batch(message, tree, set, batch, index, is_aborted)
   if header_statistics.covers(message) and not (failure or batch.cut or batch.control) then
     batches.visit(batch, header_statistics.count_record, message)
   end
+  if transcript.is_open and not failure then batches.visit(batch, transcript.add_record, message) end
   if selection.is_active and not failure then
     local whole, is_broken = batches.visit(batch, count_selected, message)
     if not (batch.has_selected or is_broken or is_crc_wrong) then return count_records(message, batch, whole) end

@@ -16,8 +16,9 @@ function secrets.is_secret_config(name, value)
   return false
 end
 
--- The value of a record in the metadata log begins with the version of its frame, and its type.
-function secrets.is_in_metadata_record(value)
+-- Of a record, or nil for null. In the metadata log it begins with the version of its frame, and its type.
+function secrets.is_secret_value(batch, value)
+  if not (batch.has_secrets and value) then return false end
   local _, at = bytes.uvarint(value, 0, #value)
   local kind = schema.secret_records[at and bytes.uvarint(value, at, #value)]
   return kind == "always" or (kind == "config" and secrets.is_secret_config(value))

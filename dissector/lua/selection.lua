@@ -5,32 +5,16 @@ local items = require("items")
 local notices = require("notices")
 local records = require("records")
 local settings = require("settings")
+local typed_headers = require("typed_headers")
+local wildcard_test = require("wildcards")
 -- If it `is_active`, `names` has the names of the preferences that are set, and `text` also their values.
 local selection = {}
 
 local NAMELESS = "Some hidden records have a topic id without a name. Put the id in kparse.only_topic, or try tshark -2"
-local BINARY = "Some hidden records have a binary value in that header, which only its bytes match, as in NAME=0x002a"
+local BINARY = "Some hidden records have a binary value in that header. Give its bytes, as in NAME=0x002a, "
+  .. "or its type in kparse.header_types"
 local ESCAPES = { ["\\t"] = "\t", ["\\n"] = "\n", ["\\r"] = "\r" }
 local topic_tests, key_test, header_tests, excluded_tests
-
--- Returns a function that says whether a string matches the wildcards. It takes the first place for each piece between
--- two stars, because one Lua pattern with several stars would try all of them.
-local function wildcard_test(pattern)
-  local pieces = {}
-  for piece in (pattern .. "*"):gmatch("([^*]*)%*") do
-    pieces[#pieces + 1] = piece:gsub("[][^$()%%.+-]", "%%%0"):gsub("%?", ".")
-  end
-  pieces[1] = "^" .. pieces[1]
-  pieces[#pieces] = pieces[#pieces] .. "$"
-  return function(text)
-    local stop = 0
-    for i = 1, #pieces do
-      stop = select(2, text:find(pieces[i], stop + 1))
-      if not stop then return false end
-    end
-    return true
-  end
-end
 
 local function from_hex(digits)
   return digits and #digits % 2 == 0 and digits:find("^%x+$") and Struct.fromhex(digits)
@@ -95,13 +79,15 @@ local function has_topic(message)
 end
 
 -- The second result says whether a binary value has that name, which the tests cannot match.
-local function has_header(tests, record, data)
+local function has_header(tests, batch, record)
   local has_binary = false
-  for name, value in records.headers(record, data) do
+  for name, value in records.headers(record, batch.data) do
     for _, test in ipairs(tests) do
       if test.name(name) then
         if not test.value or test.value(value) then return true end
-        has_binary = has_binary or value and not bytes.is_text(value)
+        local decoded, integer = typed_headers.read(batch, record, name, value)
+        if (decoded and test.value(decoded)) or (integer and test.value(tostring(integer))) then return true end
+        has_binary = has_binary or value and not bytes.is_text(decoded or value)
       end
     end
   end
@@ -117,9 +103,9 @@ function selection.has_record(message, batch, record)
   if not has_topic(message) then return false end
   if key_test and not key_test(records.content(batch.data, record.key_at, record.key_size)) then return false end
   -- As in the command, a transaction's marker is no record that lacks a header.
-  if excluded_tests and (batch.control or has_header(excluded_tests, record, batch.data)) then return false end
+  if excluded_tests and (batch.control or has_header(excluded_tests, batch, record)) then return false end
   if not header_tests then return true end
-  local is_found, has_binary = has_header(header_tests, record, batch.data)
+  local is_found, has_binary = has_header(header_tests, batch, record)
   if has_binary then message.selection_hint = BINARY end
   return is_found
 end

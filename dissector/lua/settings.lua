@@ -11,6 +11,8 @@ local PREFERENCES = {
   { "only_header", Pref.string("Show only records with header", "", "NAME or NAME=VALUE. * and ? are wildcards") },
   { "without_header", Pref.string("Show only records without header", "",
     "NAME or NAME=VALUE. * and ? are wildcards") },
+  { "header_types", Pref.string("Types of headers", "",
+    "NAME=TYPE, separated by commas, such as retries=int32. * and ? are wildcards") },
   { "heuristic", Pref.bool("Look on all ports", true, "Recognise requests on other ports and inside TLS") },
   { "give_way", Pref.bool("Give way", false, "Leave all traffic to Wireshark's own Kafka dissector") },
   { "loss_warnings", Pref.bool("Warn where TCP may have lost records", true,

@@ -12,6 +12,7 @@ local notices = require("notices")
 local ports = require("ports")
 local settings = require("settings")
 local statistics = require("statistics")
+local transcript = require("transcript")
 local stream = {}
 
 local MOST_PENDING, LARGEST_TOKEN, LARGEST_UNCERTAIN = 1024, 65536, 262144
@@ -179,6 +180,7 @@ end
 local function show(step, message, connection, packet, tree)
   if step.kind == "response" and not packet.visited then pair_response(step, message, connection, packet) end
   local exchange, tvb, at = step.exchange, message.tvb, message.start
+  if step.kind == "request" and not packet.visited then exchange.protocol_type = connection.protocol_type end
   if packet.visited then exchange = setmetatable({}, { __index = exchange }) end -- Discards what is written to it.
   local info = messages[step.kind](message, tree, exchange, step)
   if message.cut then
@@ -190,6 +192,7 @@ local function show(step, message, connection, packet, tree)
   if step.kind == "request" and not packet.visited then
     exchange.packet, exchange.time, exchange.has_end = packet.number, packet.pinfo.rel_ts, step.has_end
     connection.client_id, connection.first_request = exchange.client_id or "", connection.first_request or packet.number
+    connection.protocol_type = exchange.protocol_type
     connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
     -- Lua does not see a SYN. Ids that start again after a pause are those of a new connection on the same ports.
     local last = connection.pending[#connection.pending]
@@ -229,7 +232,7 @@ local function dissect_messages(proto, tvb, data, wire, packet, root, connection
     local key = ("%d %d "):format(packet.number, offset + at) .. data:sub(at + 1, at + 12)
     local step = packet.visited and (steps[key] or { skip = #data - at })
       or decide(data, at, connection, from_client, can_wait)
-    if not packet.visited then steps[key], step.exchange = step, step.kind and {} end
+    if not packet.visited then steps[key], step.exchange, step.from_client = step, step.kind and {}, from_client end
     local stop = step.skip and at + step.skip or not step.more and at + 4 + bytes.int32(data, at)
     if step.more or (step.kind and stop > #data and can_wait) then
       pinfo.desegment_offset, pinfo.desegment_len = at, step.more or stop - #data
@@ -246,6 +249,7 @@ local function dissect_messages(proto, tvb, data, wire, packet, root, connection
       step.has_end = stop <= wire
       infos[#infos + 1] = show(step, new_message(packet, step, tvb, data, at, stop, budget), connection, packet, tree)
     end
+    if transcript.is_open then transcript.add_message(packet, step, infos[#infos]) end
     at = stop
   end
   return at, tree
@@ -259,6 +263,7 @@ function stream.dissect(proto, tvb, data, packet, root)
   local infos, budget = {}, budgets.of(packet)
   items.begin(root, budget.items)
   json_values.clear()
+  transcript.note_packet(packet)
   local start, is_used, at, tree = nil, false, #data, nil
   if is_cut then start, is_used = abandoned_start(packet, progress, tvb, data) end
   if start then

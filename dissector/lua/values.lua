@@ -118,6 +118,7 @@ function values.string(message, tree, row, scope)
   text = bytes.clean(text)
   if is_wanted then add_aliases(tree, row, tvb, at, size, text) end
   local item = is_wanted and add(tree, row.field, tvb, at, size, text)
+  if role == "protocolType" then message.protocol_type = text end
   if role == "coordinatorKey" and is_group_key(message, scope) then role = "group" end
   if role == "topic" then
     scope.topic = text
@@ -137,6 +138,7 @@ local function is_secret_envelope(message, row, at, size)
   return not message.inner or message.inner[message.is_request and "request" or "response"].secrets
 end
 
+-- If they are shown, returns their item or nil, and their size.
 function values.bytes(message, tree, row)
   local size, tvb = length(message, tree, row, 4), message.tvb
   local at = take(message, math.max(size, 0), row.label)
@@ -145,7 +147,7 @@ function values.bytes(message, tree, row)
   end
   add_aliases(tree, row, tvb, at, math.max(size, 0))
   if size < 0 then return items.absent(tree, row.field, tvb, at, row.label, "null") end
-  add(tree, row.field, tvb, at, size)
+  return add(tree, row.field, tvb, at, size), size
 end
 
 function values.records(message, tree, row, scope)

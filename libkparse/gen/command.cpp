@@ -10,6 +10,7 @@
 #include "classes.h"
 #include "emit.h"
 #include "lua.h"
+#include "lua_rows.h"
 #include "parse.h"
 #include "print.h"
 #include "text.h"
@@ -53,12 +54,30 @@ int compile(const fs::path& dir, const fs::path* out, std::string& messages) {
              : 2;
 }
 
-int lua(const fs::path& dir, const fs::path& severities, const fs::path& runtime, const fs::path& legacy,
-        const fs::path& out, std::string& messages) {
+/// A table of the library or the plugin that becomes a module of the Lua dissector.
+struct SharedTable {
+  const char* module;
+  const char* file;
+  const char* marker;
+};
+constexpr SharedTable shared_tables[] = {
+    {"legacy_table", "dissector/fields/legacy_table.cpp", " names[] ="},
+    {"header_type_table", "libkparse/src/protocol/headers/header_value.cpp", " header_types[] ="},
+    {"framework_header_table", "libkparse/src/protocol/headers/header_value.cpp", " framework_headers[] ="},
+    {"amqp_property_table", "libkparse/src/protocol/dump/typed_headers.cpp", " names[] ="},
+    {"convention_table", "libkparse/src/protocol/headers/carriers.cpp", " table[] ="},
+    {"convention_header_table", "libkparse/src/protocol/headers/carriers.cpp", " header_names[] ="},
+    {"internal_topic_table", "libkparse/src/protocol/dump/internal.cpp", " internal_topics{"},
+};
+
+/// `source` is the top folder of the repository.
+int lua(const fs::path& source, const fs::path& out, std::string& messages) {
   Diagnostics d;
-  const Schema schema = parse_folder(dir, d);
+  const Schema schema = parse_folder(source / "libkparse/schema", d);
   if (d.ok()) check(schema, d);
   if (!d.ok()) return report(d, messages);
+  const fs::path runtime = source / "dissector/lua";
+  const fs::path severities = source / "libkparse/src/checks/lint/errors/error_severity.txt";
   std::error_code failed;
   std::map<std::string, std::string> modules;
   for (const auto& entry : fs::directory_iterator(runtime, failed))
@@ -68,10 +87,13 @@ int lua(const fs::path& dir, const fs::path& severities, const fs::path& runtime
     messages += "kschema: can't read " + (rules.empty() ? severities : runtime / "main.lua").string() + "\n";
     return 2;
   }
-  modules["legacy_table"] = lua_legacy_table(read_text(legacy));
-  if (modules["legacy_table"].empty()) {
-    messages += "kschema: found no table of fields in " + legacy.string() + "\n";
-    return 2;
+  for (const SharedTable& table : shared_tables) {
+    const std::string rows = lua_rows(read_text(source / table.file), table.marker);
+    if (rows.empty()) {
+      messages += std::string("kschema: found no table after '") + table.marker + "' in " + table.file + "\n";
+      return 2;
+    }
+    modules[table.module] = "return " + rows + "\n";
   }
   return write(fs::absolute(out), lua_dissector(schema, modules, rules), messages) ? 0 : 2;
 }
@@ -130,12 +152,12 @@ int run(const std::vector<std::string>& args, std::string& messages) {
     return compile(args[1], &out, messages);
   }
   if (args.size() == 2 && args[0] == "check") return compile(args[1], nullptr, messages);
-  if (args.size() == 6 && args[0] == "lua") return lua(args[1], args[2], args[3], args[4], args[5], messages);
+  if (args.size() == 3 && args[0] == "lua") return lua(args[1], args[2], messages);
 #ifdef KSCHEMA_IMPORT
   if (args.size() >= 4 && args[0] == "import" && args[args.size() - 2] == "--to")
     return import({args.begin() + 1, args.end() - 2}, args.back(), messages);
 #endif
-  messages += "kschema compile DIR OUT\nkschema check DIR\nkschema lua DIR SEVERITIES RUNTIME LEGACY OUT\nkschema import IN... --to DIR\n";
+  messages += "kschema compile DIR OUT\nkschema check DIR\nkschema lua REPOSITORY OUT\nkschema import IN... --to DIR\n";
   return 2;
 }
 

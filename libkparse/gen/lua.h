@@ -13,8 +13,4 @@ namespace kschema {
 std::string lua_dissector(const Schema& schema, const std::map<std::string, std::string>& modules,
                           const std::string& severities);
 
-/// Returns a module with the rows of the plugin's table of kafka.* fields, given the text of legacy_table.cpp. It is
-/// empty if the text has no such table.
-std::string lua_legacy_table(const std::string& source);
-
 }  // namespace kschema

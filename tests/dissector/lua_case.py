@@ -44,7 +44,7 @@ class LuaCase(unittest.TestCase):
         self.path = self.shark.folder("files") + "/test.pcap"
 
     def crafted(self, *steps, **settings):
-        script = json.dumps({"steps": steps, **settings}).encode()
+        script = json.dumps({"steps": steps, **settings} if steps else settings).encode()
         subprocess.run([os.environ["KPARSE"], "craft", "-", "-o", self.path], input=script, check=True)
         os.chmod(self.path, 0o644)
         return self.path

@@ -1,8 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Compares the Lua file with the plugin: the values of every field that both have, and the statistics."""
+"""Compares the Lua file with the plugin.
+
+It compares the values of every field that both have, the labels of headers, the
+statistics and the transcript.
+"""
 
 import re
 from collections import Counter
+from itertools import zip_longest
 
 import pdml
 from lua_wireshark import field_types
@@ -27,9 +32,9 @@ def statistics(text):
 
 
 def without_decoded(lua, plugin):
-    """Where Lua's list has hexadecimal, the plugin's may have a decoded value."""
-    for field in {name for name, _ in lua if name.startswith(LIST_FIELDS)}:
-        ours = {key: n for key, n in lua.items() if key[0] == field and re.search("(^|: )([0-9a-f]{2})+$", key[1])}
+    """Where Lua's list has a key or value in hexadecimal, the plugin's may have a decoded one."""
+    for field in "kparse.list.key", "kparse.list.value":
+        ours = {key: n for key, n in lua.items() if key[0] == field and re.fullmatch("([0-9a-f]{2})+", key[1])}
         theirs = {key: n for key, n in plugin.items() if key[0] == field}
         if sum(ours.values()) == sum(theirs.values()):
             lua, plugin = lua - Counter(ours), plugin - Counter(theirs)
@@ -39,6 +44,21 @@ def without_decoded(lua, plugin):
 def without_extras(text):
     """Only the plugin decodes Kafka's own records."""
     return re.sub(r',"(key|value)Decoded":.*|}$', "", text)
+
+
+def transcript(text, ignored_packets=()):
+    """The lines of each packet. A message's summary is its Info, which has other details in the plugin."""
+    found = {}
+    for number, start, rest in re.findall(r"(?m)^packet (\d+)  (\S+ s  stream \d+  \S\S).*\n((?: .*\n)*)", text):
+        if int(number) not in ignored_packets:
+            found.setdefault(number, []).extend([start, *rest.split("\n")[:-1]])
+    return found
+
+
+def is_same_line(lua, plugin):
+    """Only the plugin decodes keys and values."""
+    binary = re.fullmatch(r"( +(key|value): )0x\w+ \(binary\)", lua)
+    return lua == plugin or bool(binary and plugin.startswith(binary[1]) and not plugin.endswith(" (binary)"))
 
 
 class Comparison:
@@ -57,9 +77,11 @@ class Comparison:
             is_far = self.types[node.name] == "FT_ABSOLUTE_TIME" and re.search(r", -?\d{6}", node.show)
             value = without_extras(node.show) if node.name == "kparse.record.json" else node.show
             counts[node.name, value[:16] if is_far else value] += 1
+        if node.name.startswith(("kparse.record.header", "kparse.list.header")) and node.label.startswith("Header"):
+            counts["the label", node.label[:100]] += not node.hidden  # They cut long ones in different places.
         for child in node.children:
-            # Only the plugin reads inside bytes, such as group assignments and Envelopes.
-            if self.types.get(node.name) != "FT_BYTES" or child.name == "json":
+            # Only the plugin reads inside other bytes, such as Envelopes.
+            if self.types.get(node.name) != "FT_BYTES" or child.name.startswith(("json", "kparse.ConsumerProtocol")):
                 self.count(child, counts)
 
     def messages(self, shark, capture, options):
@@ -82,6 +104,15 @@ class Comparison:
             if ours.get(row) != theirs.get(row):
                 yield f"the statistics differ in a row: {row} is {ours.get(row)} in Lua, not {theirs.get(row)}"
 
+    def transcript_differences(self, capture, options, ignored_packets=()):
+        words = ("-2", "-q", "-z", "kparse,transcript,kparse.length", *options)
+        ours, theirs = (transcript(shark.read(capture, *words), ignored_packets) for shark in self.sharks)
+        for number in ours.keys() | theirs.keys():
+            for lua, plugin in zip_longest(ours.get(number, []), theirs.get(number, []), fillvalue=""):
+                if not is_same_line(lua, plugin):
+                    yield f"packet {number}: the transcript has {lua!r:.100} in Lua, not {plugin!r:.100}"
+                    break
+
     def differences(self, capture, *options, with_statistics=True):
         ours, theirs = (self.messages(shark, capture, options) for shark in self.sharks)
         # Wireshark's TCP never hands on a message whose connection ends before it does.
@@ -98,4 +129,5 @@ class Comparison:
                     if not (lacks_response and name in RESPONSE_LINKS):
                         yield f"packet {key[0]}: only {side} has {name} {value!r:.100}, {count} times"
         if with_statistics:
-            yield from self.statistics_differences(capture, options, [packet for packet, _ in unfinished])
+            for compare in self.statistics_differences, self.transcript_differences:
+                yield from compare(capture, options, [packet for packet, _ in unfinished])

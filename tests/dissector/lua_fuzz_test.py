@@ -1,15 +1,17 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Fuzzes the Lua dissector's codecs, its record reader and its check of JSON. KPARSE_FUZZ_SEED chooses other inputs.
+"""Fuzzes the Lua dissector's codecs and its readers of records and their parts. KPARSE_FUZZ_SEED chooses other inputs.
 
 A visible tree uses the codecs in Lua, and any other one Wireshark's own, so both are read.
 """
 
+import base64
 import gzip
 import json
 import os
 import random
 import subprocess
 
+import header_samples as samples
 import traffic
 from kit.encoding import uvarint
 from lua_case import LuaCase, batch, main, produce, record_of, zstd_frame
@@ -123,6 +125,56 @@ class Fuzz(LuaCase):
         found = [bytes.fromhex(value) for value in self.shark.values(capture, VALUE, "-Y", "json")]
         self.assertEqual(set(found), set(filter(is_json_container, values)))
         self.assertGreater(len(found), 100)
+
+    def assert_records_as_plugin(self, records, *options):
+        """Without a plugin, it only looks for errors of Lua."""
+        steps = [traffic.produce([{"records": records[at : at + 50]}]) for at in range(0, len(records), 50)]
+        capture, options = self.crafted(*steps, mss=32768), (*options, "-okparse.dissect_values:FALSE")
+        self.assertEqual(len(self.shark.packets(capture, [], "-V", "-Y", "kparse.record", *options)), len(steps))
+        self.assert_as_plugin(capture, *options)
+        return capture
+
+    def test_typed_headers(self):
+        rng, records = self.rng, []
+        for _ in range(1000):
+            headers = rng.sample(rng.choice((samples.FRAMEWORK_HEADERS, samples.AMQP_HEADERS)), 3)
+            records.append(
+                samples.record([(name, rng.choice((self.mutated, bytes))(data)) for name, data, _ in headers])
+            )
+        for code, size in (0x72, 4), (0x73, 4), (0x80, 8), (0x81, 8), (0x82, 8), (0x83, 8), (0x94, 16):
+            values = [rng.randbytes(rng.randint(1, size)).rjust(size, rng.choice((b"\0", b"\xff"))) for _ in range(200)]
+            records += [samples.record([("x-opt-a", bytes([code]) + value)]) for value in values]
+        types = ["string", "int", "uint-le", "float-le", "double", "digits", "bool", "timestamp", "uuid", "amqp"]
+        for _ in range(100):
+            value = rng.choice((rng.randbytes(rng.choice((0, 1, 4, 8, 16))), b"%d" % rng.randint(-(10**19), 10**19)))
+            records.append(samples.record([(f"as-{name}", value) for name in types]))
+        self.assert_records_as_plugin(records, "-okparse.header_types:" + ",".join(f"as-{n}={n}" for n in types))
+
+    def test_conventions(self):
+        def changed(data):
+            return self.mutated(data, self.rng.choice((range(256), range(6), data)))
+
+        records = [samples.record(value=changed(value)) for _, value in samples.VALUE_CONVENTIONS * 150]
+        for _, ((name, data), *others) in samples.HEADER_CONVENTIONS * 100:
+            records.append(samples.record([(name, changed(data)), *others]))
+        capture = self.assert_records_as_plugin(records)
+        self.assertTrue(500 < len(self.shark.values(capture, "kparse.record.convention")) < 2500)
+
+    def test_subscriptions_and_assignments(self):
+        def members():
+            parts = {"memberMetadata": samples.SUBSCRIPTION, "memberAssignment": samples.ASSIGNMENT}
+            return [
+                {name: base64.b64encode(self.mutated(data, range(9))).decode() for name, data in parts.items()}
+                for _ in range(20)
+            ]
+
+        for protocol_type in "consumer", "":
+            groups = [{"protocolType": protocol_type, "members": members()} for _ in range(20)]
+            steps = [{"request": "DescribeGroups", "version": 5, "answer": {"groups": [one]}} for one in groups]
+            capture = self.crafted(*steps, mss=32768)
+            self.assertEqual(len(self.shark.packets(capture, [], "-V", "-Y", "kparse.topic")), len(steps))
+        # Only with a known protocol type do they show parts of broken ones, each in its own way.
+        self.assert_as_plugin(capture)
 
 
 if __name__ == "__main__":

@@ -16,7 +16,7 @@ target_include_directories(plugin_parsers_test PRIVATE ${PROJECT_SOURCE_DIR}/dis
 
 find_package(Python3 COMPONENTS Interpreter QUIET)
 if(TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)
-  foreach(test finding lua lua_fields lua_records lua_fuzz)
+  foreach(test finding lua lua_fields lua_records lua_fuzz lua_headers)
     add_test(NAME wireshark_${test} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/${test}_test.py)
   endforeach()
   add_test(NAME wireshark_finding_briefly COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/finding_test.py
@@ -25,11 +25,12 @@ if(TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)
     ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_LIST_DIR}/lua_fields_test.py -k one_field)
   set_tests_properties(wireshark_finding wireshark_finding_briefly
     wireshark_lua wireshark_lua_fields wireshark_lua_records wireshark_lua_fuzz wireshark_lua_each_field
+    wireshark_lua_headers
     PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 ENVIRONMENT
     "KPARSE=$<TARGET_FILE:kparse_command>;KPARSE_PLUGIN=$<$<TARGET_EXISTS:kparse_plugin>:${PROJECT_BINARY_DIR}/plugins/kparse.so>")
 endif()
 add_test(NAME lua_is_current COMMAND sh -c "\"$@\" kparse.lua && diff kparse.lua \"$0\" || ! echo 'Build the target kparse_lua.'"
-  ${PROJECT_SOURCE_DIR}/dissector/kparse.lua $<TARGET_FILE:kschema> lua ${KPARSE_LUA_INPUTS})
+  ${PROJECT_SOURCE_DIR}/dissector/kparse.lua $<TARGET_FILE:kschema> lua ${PROJECT_SOURCE_DIR})
 if(TARGET kparse_plugin AND TARGET kparse_command AND Python3_FOUND AND NOT KPARSE_SANITIZE)
   set(tests loads fields_are_registered statistics_are_offered expert_list preferences nothing_is_said_of_other_traffic
       port_9092 other_port_by_preference other_port_by_heuristic decode_as give_way old_filters not_kafka secrets

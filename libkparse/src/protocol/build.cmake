@@ -20,7 +20,7 @@ set_source_files_properties(src/protocol/compress/gzip_zlib.cpp src/protocol/hea
 set(gen ${CMAKE_CURRENT_SOURCE_DIR}/gen)
 set(kschema_sources
   ${gen}/command.cpp ${gen}/parse.cpp ${gen}/parse_lists.cpp ${gen}/check.cpp ${gen}/emit.cpp ${gen}/print.cpp
-  ${gen}/classes.cpp ${gen}/text.cpp ${gen}/lua.cpp)
+  ${gen}/classes.cpp ${gen}/text.cpp ${gen}/lua.cpp ${gen}/lua_rows.cpp)
 add_library(kschema_core STATIC ${kschema_sources})
 target_include_directories(kschema_core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})  # the tests see it as "gen/file.h"
 if(PROJECT_IS_TOP_LEVEL)
@@ -68,9 +68,7 @@ if(NOT kschema STREQUAL "kschema")
 endif()
 
 # The Lua dissector is committed, so that nobody needs a build for it. This target updates it.
-set(KPARSE_LUA_INPUTS ${CMAKE_CURRENT_SOURCE_DIR}/schema ${CMAKE_CURRENT_SOURCE_DIR}/src/checks/lint/errors/error_severity.txt
-    ${PROJECT_SOURCE_DIR}/dissector/lua ${PROJECT_SOURCE_DIR}/dissector/fields/legacy_table.cpp CACHE INTERNAL "")
-add_custom_target(kparse_lua COMMAND ${kschema} lua ${KPARSE_LUA_INPUTS} ${PROJECT_SOURCE_DIR}/dissector/kparse.lua
+add_custom_target(kparse_lua COMMAND ${kschema} lua ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/dissector/kparse.lua
   DEPENDS ${kschema} VERBATIM)
 
 file(MAKE_DIRECTORY ${generated}/include/kparse ${generated}/protocol/schema)
