@@ -918,11 +918,16 @@ function bytes.plural(count, noun)
   return count .. " " .. noun .. (count == 1 and "" or "s")
 end
 
+-- Up to `most` bytes, which do not end inside a character.
+function bytes.first_characters(text, most)
+  return (text:sub(1, most):gsub("[\192-\255][\128-\191]*$", ""))
+end
+
 -- For a label: text on one line and cut after `most` bytes, or else the size.
 function bytes.shown(data, most)
   if not data then return "null" end
   if data == "" then return "(empty)" end
-  local start = #data > most and data:sub(1, most):gsub("[\192-\255][\128-\191]*$", "") or data
+  local start = #data > most and bytes.first_characters(data, most) or data
   if not bytes.is_text(start) then return bytes.plural(#data, "byte") end
   return start:gsub("[\t\n\r]", { ["\t"] = "\\t", ["\n"] = "\\n", ["\r"] = "\\r" }) .. (#start < #data and "…" or "")
 end
@@ -2059,7 +2064,7 @@ end
 
 local function append_to_label(row, index, count, name, value)
   local ending = index == count and "]" or index == HEADERS_IN_LABEL and ", …]" or ""
-  row:append_text((index == 1 and " [" or ", ") .. bytes.shown(name, 30) .. "=" .. bytes.summary(value, 30)
+  items.append_label(row, (index == 1 and " [" or ", ") .. bytes.shown(name, 30) .. "=" .. bytes.summary(value, 30)
     .. ending)
 end
 
@@ -2431,6 +2436,19 @@ end
 function items.set_text(item, ...)
   if item and visible then item:set_text(table.concat({ ... })) end
   return item
+end
+
+-- For the label of a record, which grows part by part. Wireshark 4.0 would cut it inside a character.
+local LABEL_BYTES, label_room = 236, -1
+
+function items.begin_label(item, text)
+  label_room = items.set_text(item, text) and LABEL_BYTES - #text or -1
+end
+
+function items.append_label(item, text)
+  if label_room < 0 then return end
+  item:append_text(#text <= label_room and text or bytes.first_characters(text, label_room) .. "…")
+  label_room = label_room - #text
 end
 
 -- Shows a hidden `twin` in place of `item`, with its label, because Wireshark makes columns and filters of the visible
@@ -4597,8 +4615,8 @@ local function add_row(message, batch, record, tree)
   end
   local item = add(tree, fields.record, tvb, at, size)
   if items.visible then
-    items.set_text(item, "Record [", record.index, assigned and "] assigned offset " or "] offset ",
-      tostring(assigned or offset), batch.cut and " [unverified]" or "", batch.aborted and " [aborted]" or "")
+    items.begin_label(item, ("Record [%d] %s %s%s%s"):format(record.index, assigned and "assigned offset" or "offset",
+      tostring(assigned or offset), batch.cut and " [unverified]" or "", batch.aborted and " [aborted]" or ""))
   end
   tree = item or tree
   if batch.aborted then generated(tree, fields.record_aborted, tvb, at, 0, true) end
@@ -4631,7 +4649,7 @@ local function add_key(message, batch, record, tree)
   items.content(tree, KEY, tvb, at, key)
   local control = batches.control_type(batch, key)
   if control then generated(tree, fields.record_control, tvb, at, size, control) end
-  if items.visible then tree:append_text(": " .. bytes.summary(key, 40)) end
+  if items.visible then items.append_label(tree, ": " .. bytes.summary(key, 40)) end
   if wants.list_key then record_list.key(message.list, tvb(at, size), key, control) end
 end
 
@@ -4648,7 +4666,7 @@ local function add_value(batch, record, tree)
       json_values.offer(batch, record, value, item or tree, text_item and item)
     end
   end
-  if items.visible then tree:append_text(" = " .. bytes.summary(value, 60)) end
+  if items.visible then items.append_label(tree, " = " .. bytes.summary(value, 60)) end
   return value, size
 end
 

@@ -129,11 +129,16 @@ function bytes.plural(count, noun)
   return count .. " " .. noun .. (count == 1 and "" or "s")
 end
 
+-- Up to `most` bytes, which do not end inside a character.
+function bytes.first_characters(text, most)
+  return (text:sub(1, most):gsub("[\192-\255][\128-\191]*$", ""))
+end
+
 -- For a label: text on one line and cut after `most` bytes, or else the size.
 function bytes.shown(data, most)
   if not data then return "null" end
   if data == "" then return "(empty)" end
-  local start = #data > most and data:sub(1, most):gsub("[\192-\255][\128-\191]*$", "") or data
+  local start = #data > most and bytes.first_characters(data, most) or data
   if not bytes.is_text(start) then return bytes.plural(#data, "byte") end
   return start:gsub("[\t\n\r]", { ["\t"] = "\\t", ["\n"] = "\\n", ["\r"] = "\\r" }) .. (#start < #data and "…" or "")
 end

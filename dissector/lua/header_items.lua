@@ -35,7 +35,7 @@ end
 
 local function append_to_label(row, index, count, name, value)
   local ending = index == count and "]" or index == HEADERS_IN_LABEL and ", …]" or ""
-  row:append_text((index == 1 and " [" or ", ") .. bytes.shown(name, 30) .. "=" .. bytes.summary(value, 30)
+  items.append_label(row, (index == 1 and " [" or ", ") .. bytes.shown(name, 30) .. "=" .. bytes.summary(value, 30)
     .. ending)
 end
 

@@ -109,6 +109,19 @@ function items.set_text(item, ...)
   return item
 end
 
+-- For the label of a record, which grows part by part. Wireshark 4.0 would cut it inside a character.
+local LABEL_BYTES, label_room = 236, -1
+
+function items.begin_label(item, text)
+  label_room = items.set_text(item, text) and LABEL_BYTES - #text or -1
+end
+
+function items.append_label(item, text)
+  if label_room < 0 then return end
+  item:append_text(#text <= label_room and text or bytes.first_characters(text, label_room) .. "…")
+  label_room = label_room - #text
+end
+
 -- Shows a hidden `twin` in place of `item`, with its label, because Wireshark makes columns and filters of the visible
 -- one.
 function items.show_instead(item, twin, label)

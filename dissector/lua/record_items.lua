@@ -59,8 +59,8 @@ local function add_row(message, batch, record, tree)
   end
   local item = add(tree, fields.record, tvb, at, size)
   if items.visible then
-    items.set_text(item, "Record [", record.index, assigned and "] assigned offset " or "] offset ",
-      tostring(assigned or offset), batch.cut and " [unverified]" or "", batch.aborted and " [aborted]" or "")
+    items.begin_label(item, ("Record [%d] %s %s%s%s"):format(record.index, assigned and "assigned offset" or "offset",
+      tostring(assigned or offset), batch.cut and " [unverified]" or "", batch.aborted and " [aborted]" or ""))
   end
   tree = item or tree
   if batch.aborted then generated(tree, fields.record_aborted, tvb, at, 0, true) end
@@ -93,7 +93,7 @@ local function add_key(message, batch, record, tree)
   items.content(tree, KEY, tvb, at, key)
   local control = batches.control_type(batch, key)
   if control then generated(tree, fields.record_control, tvb, at, size, control) end
-  if items.visible then tree:append_text(": " .. bytes.summary(key, 40)) end
+  if items.visible then items.append_label(tree, ": " .. bytes.summary(key, 40)) end
   if wants.list_key then record_list.key(message.list, tvb(at, size), key, control) end
 end
 
@@ -110,7 +110,7 @@ local function add_value(batch, record, tree)
       json_values.offer(batch, record, value, item or tree, text_item and item)
     end
   end
-  if items.visible then tree:append_text(" = " .. bytes.summary(value, 60)) end
+  if items.visible then items.append_label(tree, " = " .. bytes.summary(value, 60)) end
   return value, size
 end
 
