@@ -13,6 +13,7 @@ EXCEPTIONS = {
     # These would run tshark for minutes.
     "agreement_found_records_requests_all": "Its script is tried on one capture.",
     "agreement_found_records_starts_all": "Its script is tried on one capture.",
+    "agreement_lua_links_all": "Its script is tried on one capture.",
     # These are given the command, but test something else.
     "dissector/run.py": "It tests the Wireshark plugin, and many of its cases never run the command.",
     "agreement_lua_mangled": "It looks for errors of the Lua dissector.",
