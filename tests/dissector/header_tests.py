@@ -3,8 +3,8 @@
 
 import base64
 import json
-import subprocess
 import re
+import subprocess
 
 from traffic import capture, contains, equal, fetch, produce, run, values
 
