@@ -6280,9 +6280,9 @@ function transcript.register()
   statistics.register_option(transcript)
   if not has_window then return end
   register_menu(transcript.title, function() open_window(selected_stream) end, MENU_TOOLS_UNSORTED)
-  if register_packet_menu then -- Since Wireshark 4.2.
-    register_packet_menu("Follow/" .. transcript.title, function(...) open_window(stream_among(...)) end, "tcp.stream")
-  end
+  -- It exists since Wireshark 4.2, and cannot add to the submenu Follow.
+  if not register_packet_menu then return end
+  register_packet_menu("Follow " .. transcript.title, function(...) open_window(stream_among(...)) end, "kparse")
 end
 
 return transcript

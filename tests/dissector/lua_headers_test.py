@@ -3,6 +3,7 @@
 
 import base64
 import re
+from pathlib import Path
 
 import craft
 import traffic
@@ -68,6 +69,7 @@ class Headers(LuaCase):
     def test_filters_and_preferences_match_the_decoded_value(self):
         offsets = [record([("x-original-offset", number.to_bytes(8, "big"))], b"%d" % number) for number in (4711, 12)]
         capture = self.produced(*offsets, record(AMQP_HEADERS, b"amqp"))
+        Path(self.shark.folder("home/.config/wireshark"), "kparse_header_fields").write_text('"x-original-offset",""\n')
         for text in (
             'kparse.list.header == "x-original-offset: 4711"',
             'kparse.list.header.x-original-offset == "4711"',
