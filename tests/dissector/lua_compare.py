@@ -50,8 +50,10 @@ def transcript(text, ignored_packets=()):
     """The lines of each packet. A message's summary is its Info, which has other details in the plugin."""
     found = {}
     for number, start, rest in re.findall(r"(?m)^packet (\d+)  (\S+ s  stream \d+  \S\S).*\n((?: .*\n)*)", text):
+        # Only Lua has the records of a response without its request.
+        lines = [] if rest.startswith("    (topic and partition unknown)") else rest.split("\n")[:-1]
         if int(number) not in ignored_packets:
-            found.setdefault(number, []).extend([start, *rest.split("\n")[:-1]])
+            found.setdefault(number, []).extend([start, *lines])
     return found
 
 
@@ -77,8 +79,8 @@ class Comparison:
             is_far = self.types[node.name] == "FT_ABSOLUTE_TIME" and re.search(r", -?\d{6}", node.show)
             value = without_extras(node.show) if node.name == "kparse.record.json" else node.show
             counts[node.name, value[:16] if is_far else value] += 1
-        if node.name.startswith(("kparse.record.header", "kparse.list.header")) and node.label.startswith("Header"):
-            counts["the label", node.label[:100]] += not node.hidden  # They cut long ones in different places.
+        if (node.name == "kparse.record.header" or node.name.startswith("kparse.list.header")) and not node.hidden:
+            counts["the label", node.label[:100]] += 1  # They cut long ones in different places.
         for child in node.children:
             # Only the plugin reads inside other bytes, such as Envelopes.
             if self.types.get(node.name) != "FT_BYTES" or child.name.startswith(("json", "kparse.ConsumerProtocol")):
