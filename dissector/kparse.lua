@@ -448,7 +448,7 @@ local function read_array(message, tree, row, scope)
   end
   local item = items.any and add(tree, steps and row.field or fields.array, message.tvb, start, 0, steps and count)
   if item then tree = set_text(item, row.label, ": ", count < 0 and "null" or count) end
-  if count < 0 and not row.is_nullable then values.remark_on_null(tree, row) end
+  if count < 0 and not row.is_nullable then values.remark_on_null(message, tree, row) end
   for index = 0, count - 1 do
     if not steps then
       values[row.type](message, tree, row, scope)
@@ -994,9 +994,9 @@ local NAMES_BY_MARK = { metadata = "ConsumerProtocolSubscription", assignment = 
 local FIELDS = fields.starting_with({ "kparse.ConsumerProtocol" }, fields.topic, fields.partition, fields.element,
   fields.array)
 
--- Its topics are not those of the message's Info column.
+-- Its topics are not those of the Info column. It `is_opaque` to the broker, so its mistakes leave the message valid.
 local function inner_message(message, at)
-  return setmetatable({ at = at, stop = message.at, topics = {} }, { __index = message })
+  return setmetatable({ at = at, stop = message.at, topics = {}, is_opaque = true }, { __index = message })
 end
 
 local function add_data(message, tree, name, at)
@@ -1008,7 +1008,6 @@ local function add_data(message, tree, name, at)
   local is_guess = (message.protocol_type or "") == ""
   if is_guess and not is_exact and (failure or version <= kind.last) then return end
   local item = items.add(tree, kind.field, message.tvb, at, message.at - at)
-  -- A broker does not read these bytes, so a mistake in them leaves the message valid.
   items.set_text(item, name, ", version ", version, failure and " [Malformed: " .. failure.text .. "]" or "")
   bytes.try(body.read_layout, inner_message(message, at + 2), item or tree, layout)
 end
@@ -6636,14 +6635,15 @@ local function add_aliases(tree, row, tvb, at, size, value)
   return item
 end
 
-function values.remark_on_null(tree, row)
+function values.remark_on_null(message, tree, row)
+  if message.is_opaque then return end
   items.expert(tree, "remark", row.label .. " is null, which Kafka's schema doesn't allow")
 end
 
 -- Of a string or bytes.
 local function length(message, tree, row, size)
   local found = cursor.length(message, size, row.label)
-  if found < 0 and (row.array or not row.is_nullable) then values.remark_on_null(tree, row) end
+  if found < 0 and (row.array or not row.is_nullable) then values.remark_on_null(message, tree, row) end
   return found
 end
 

@@ -39,7 +39,7 @@ local function read_array(message, tree, row, scope)
   end
   local item = items.any and add(tree, steps and row.field or fields.array, message.tvb, start, 0, steps and count)
   if item then tree = set_text(item, row.label, ": ", count < 0 and "null" or count) end
-  if count < 0 and not row.is_nullable then values.remark_on_null(tree, row) end
+  if count < 0 and not row.is_nullable then values.remark_on_null(message, tree, row) end
   for index = 0, count - 1 do
     if not steps then
       values[row.type](message, tree, row, scope)

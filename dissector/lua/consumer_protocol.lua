@@ -13,9 +13,9 @@ local NAMES_BY_MARK = { metadata = "ConsumerProtocolSubscription", assignment = 
 local FIELDS = fields.starting_with({ "kparse.ConsumerProtocol" }, fields.topic, fields.partition, fields.element,
   fields.array)
 
--- Its topics are not those of the message's Info column.
+-- Its topics are not those of the Info column. It `is_opaque` to the broker, so its mistakes leave the message valid.
 local function inner_message(message, at)
-  return setmetatable({ at = at, stop = message.at, topics = {} }, { __index = message })
+  return setmetatable({ at = at, stop = message.at, topics = {}, is_opaque = true }, { __index = message })
 end
 
 local function add_data(message, tree, name, at)
@@ -27,7 +27,6 @@ local function add_data(message, tree, name, at)
   local is_guess = (message.protocol_type or "") == ""
   if is_guess and not is_exact and (failure or version <= kind.last) then return end
   local item = items.add(tree, kind.field, message.tvb, at, message.at - at)
-  -- A broker does not read these bytes, so a mistake in them leaves the message valid.
   items.set_text(item, name, ", version ", version, failure and " [Malformed: " .. failure.text .. "]" or "")
   bytes.try(body.read_layout, inner_message(message, at + 2), item or tree, layout)
 end

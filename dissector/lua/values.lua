@@ -27,14 +27,15 @@ local function add_aliases(tree, row, tvb, at, size, value)
   return item
 end
 
-function values.remark_on_null(tree, row)
+function values.remark_on_null(message, tree, row)
+  if message.is_opaque then return end
   items.expert(tree, "remark", row.label .. " is null, which Kafka's schema doesn't allow")
 end
 
 -- Of a string or bytes.
 local function length(message, tree, row, size)
   local found = cursor.length(message, size, row.label)
-  if found < 0 and (row.array or not row.is_nullable) then values.remark_on_null(tree, row) end
+  if found < 0 and (row.array or not row.is_nullable) then values.remark_on_null(message, tree, row) end
   return found
 end
 

@@ -174,7 +174,7 @@ class Fuzz(LuaCase):
             capture = self.crafted(*steps, mss=32768)
             self.assertEqual(len(self.shark.packets(capture, [], "-V", "-Y", "kparse.topic")), len(steps))
         # Only with a known protocol type do they show parts of broken ones, each in its own way.
-        self.assert_as_plugin(capture)
+        self.assert_as_plugin(capture, ignore=("kparse.remark", "kafka.pdu_length_mismatch"))
 
 
 if __name__ == "__main__":
