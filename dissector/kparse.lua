@@ -611,6 +611,7 @@ function modules.boundaries()
 local batches = require("batches")
 local body = require("body")
 local bytes = require("bytes")
+local pairing = require("pairing")
 local schema = require("schema")
 local unmatched = require("unmatched")
 local int16, int32 = bytes.int16, bytes.int32
@@ -704,13 +705,6 @@ function boundaries.sender_of(tvb)
   return (boundaries.is_request(data, 0, false) or is_request_without_size(data)) and "client" or nil
 end
 
--- The place of the oldest request with this correlation id among those that wait for a response.
-function boundaries.find_pending(connection, id)
-  for i, request in ipairs(connection.pending) do
-    if request.id == id then return i end
-  end
-end
-
 -- Whether a request waits whose response may have records.
 function boundaries.awaits_records(connection)
   for _, request in ipairs(connection.pending) do
@@ -719,11 +713,13 @@ function boundaries.awaits_records(connection)
   return false
 end
 
-function boundaries.is_response(data, at, connection, after_message)
+-- If the connection `lacks_requests`, any correlation id may follow a message.
+function boundaries.is_response(data, at, connection, after_message, lacks_requests)
   local size = at + 8 <= #data and int32(data, at) or 0
   if size < 4 or size > LARGEST_RESPONSE then return false end
+  if after_message and lacks_requests then return true end
   local id, last = int32(data, at + 4), connection.last_response_id
-  if boundaries.find_pending(connection, id) or at + 4 + size == #data then return true end
+  if pairing.is_awaited(connection, id) or at + 4 + size == #data then return true end
   return last and id > last and id <= last + (after_message and 1000 or 1) and id > (after_message and 0 or 255)
 end
 
@@ -977,6 +973,134 @@ bytes.uuid = bytes.cached(function(data)
 end)
 
 return bytes
+end
+
+function modules.connections()
+-- The Kafka connections of a capture, and which end of each is the broker.
+--
+-- A connection has two `sides`, the client's under the key true. A side has the `first` packet that was dissected,
+-- the `rest` of its bytes that waits for more, and is `in_step` after a message.
+local boundaries = require("boundaries")
+local pairing = require("pairing")
+local ports = require("ports")
+local connections = {}
+
+-- `servers` has the packet that first showed each broker, and `used_ports` the broker's port of each connection.
+local by_key, servers, used_ports, other_protocols
+
+function connections.reset()
+  by_key, servers, used_ports, other_protocols = {}, {}, {}, {}
+end
+
+-- Reading a member of `pinfo` is slow, so the other functions take this copy.
+function connections.packet_of(pinfo)
+  return { pinfo = pinfo, number = pinfo.number, visited = pinfo.visited, src_port = pinfo.src_port,
+    dst_port = pinfo.dst_port }
+end
+
+-- The two ports of a packet as one number, and those of the opposite direction.
+function connections.port_pairs(packet)
+  return packet.src_port * 65536 + packet.dst_port, packet.dst_port * 65536 + packet.src_port
+end
+
+local function endpoints(packet)
+  if not packet.source then
+    packet.source = ("%s %d"):format(tostring(packet.pinfo.src), packet.src_port)
+    packet.destination = ("%s %d"):format(tostring(packet.pinfo.dst), packet.dst_port)
+  end
+  return packet.source, packet.destination
+end
+
+-- A revisited packet must be judged by what was known on the first pass.
+local function is_reached(number, packet)
+  return number ~= nil and number <= packet.number
+end
+
+-- Whether a packet may belong to a broker that was seen before. This spares other traffic the cost of its addresses.
+function connections.has_used_port(pinfo)
+  return next(used_ports) and (used_ports[pinfo.src_port] or used_ports[pinfo.dst_port])
+end
+
+-- Whether one end is a broker that was seen before.
+function connections.is_known(packet)
+  local source, destination = endpoints(packet)
+  return is_reached(servers[source], packet) or is_reached(servers[destination], packet)
+end
+
+-- The keys of a connection in both directions, and its two ends.
+local function keys_of(packet)
+  local source, destination = endpoints(packet)
+  return source .. " " .. destination, destination .. " " .. source, source, destination
+end
+
+-- No message is large enough to begin like TLS or HTTP, but a piece of one may.
+function connections.is_other_protocol(data, packet)
+  if data:byte() < 20 then return false end
+  local start = data:sub(1, 200)
+  if not (start:find("^[\20-\23]\3[\0-\4]..") or start:find("^[A-Z]+ [!-~]+ HTTP/") or start:find("^HTTP/1")) then
+    return false
+  end
+  local there, back = keys_of(packet)
+  if is_reached((by_key[there] or by_key[back] or {}).first_request, packet) then return false end
+  if not packet.visited then other_protocols[there], other_protocols[back] = true, true end
+  return true
+end
+
+-- Returns the side that has sent a packet, or an empty table if its connection is only expected to be Kafka. Returns
+-- nil for other traffic.
+function connections.side_of(packet)
+  local from, to = packet.src_port, packet.dst_port
+  local is_configured = ports.is_configured(from) or ports.is_configured(to)
+  if not (is_configured or used_ports[from] or used_ports[to]) then return nil end
+  local there, back = keys_of(packet)
+  local connection = by_key[there] or by_key[back]
+  if other_protocols[there] and not (connection and connection.first_request) then return nil end
+  if connection then return connection.sides[by_key[there] ~= nil] end
+  return (is_configured or connections.is_known(packet)) and {} or nil
+end
+
+-- Whether a connection has looked like TLS or HTTP, and has had no request.
+function connections.is_foreign(connection)
+  return not connection.first_request and other_protocols[connection.key]
+end
+
+-- Remembers the broker of a packet that the heuristic has recognised, and returns its port.
+function connections.learn_server(packet, sender)
+  local source, destination = endpoints(packet)
+  local server = sender == "server" and source or destination
+  local port = sender == "server" and packet.src_port or packet.dst_port
+  servers[server], used_ports[port] = servers[server] or packet.number, true
+  return port
+end
+
+-- Returns the side that has sent `data`, of a new connection if need be. Until a response has found its request, the
+-- roles may follow only from a port, and Decode As may have named the client's.
+function connections.sender_of(packet, data)
+  local there, back, source, destination = keys_of(packet)
+  if by_key[there] then return by_key[there].sides[true] end
+  local known = by_key[back]
+  if known and known.is_paired then return known.sides[false] end
+  local is_request, _, is_certain = boundaries.is_request(data, 0, false)
+  if known and not is_certain then return known.sides[false] end
+  if known then by_key[back], servers[source] = nil, nil end
+  local may_be_response = servers[source]
+    or (ports.is_configured(packet.src_port) and not ports.is_configured(packet.dst_port))
+  if is_certain or (is_request and not may_be_response) then
+    servers[destination] = servers[destination] or packet.number
+  end
+  local from_client = servers[destination] ~= nil or (not servers[source]
+    and packet.pinfo.match_uint == packet.dst_port and not boundaries.is_fetch_response(data))
+  local connection = { key = there, sides = {} }
+  pairing.clear(connection)
+  for _, is_client in ipairs({ true, false }) do
+    connection.sides[is_client] = { connection = connection, is_client = is_client }
+  end
+  used_ports[from_client and packet.dst_port or packet.src_port] = true
+  by_key[from_client and there or back] = connection
+  return connection.sides[from_client]
+end
+
+return connections
 end
 
 function modules.consumer_protocol()
@@ -1319,6 +1443,77 @@ function decompress.all(parts, budget)
 end
 
 return decompress
+end
+
+function modules.directions()
+-- The directions of TCP connections, as their own headers tell them apart.
+--
+-- A direction has its `runs`, the opposite direction `back`, and the position after its `syn`. It counts its `packets`,
+-- and the segments that were `unread`. It has the `side` of a Kafka connection once that is known.
+local connections = require("connections")
+local runs = require("runs")
+local directions = {}
+
+-- A larger step in the sequence numbers is that of another connection.
+local LARGEST_JUMP, LARGEST_JUMP_BACK = 1073741824, 2 * runs.WINDOW
+-- By pair of ports, and then by addresses.
+local known
+
+function directions.reset()
+  known = {}
+end
+
+local function detach(direction)
+  if direction and direction.side then direction.side.is_reordered = false end
+end
+
+-- Forgets the connections between the packet's ports.
+function directions.forget(packet)
+  for _, pair in ipairs({ connections.port_pairs(packet) }) do
+    for _, direction in pairs(known[pair] or {}) do detach(direction) end
+    known[pair] = nil
+  end
+end
+
+local function new_direction(pair, addresses)
+  known[pair] = known[pair] or {}
+  detach(known[pair][addresses])
+  known[pair][addresses] = { runs = runs.new(), packets = 0, unread = 0 }
+  return known[pair][addresses]
+end
+
+local function new_connection(packet, addresses)
+  local there, back = connections.port_pairs(packet)
+  local half = math.floor(#addresses / 2)
+  local direction = new_direction(there, addresses)
+  direction.back = new_direction(back, addresses:sub(half + 1) .. addresses:sub(1, half))
+  direction.back.back = direction
+  return direction
+end
+
+-- Sequence numbers wrap, so positions count on from the last run. Returns nil for a number of another connection.
+function directions.position(direction, seq)
+  local last = direction.runs[#direction.runs]
+  if not last then return seq end
+  local step = (seq - last.next + 2147483648) % 4294967296 - 2147483648
+  return step < LARGEST_JUMP and step > -LARGEST_JUMP_BACK and last.next + step or nil
+end
+
+local function is_own_syn(direction, position)
+  local first = direction.runs[1]
+  return direction.syn == position or not direction.syn and (not first or position <= first.start)
+end
+
+-- Returns the direction of a segment, and the position of its payload.
+function directions.of(packet, segment)
+  local by_addresses, seq = known[connections.port_pairs(packet)], segment.seq + (segment.is_syn and 1 or 0)
+  local direction = by_addresses and by_addresses[segment.addresses]
+  local position = direction and directions.position(direction, seq)
+  if position and (not segment.is_syn or is_own_syn(direction, position)) then return direction, position end
+  return new_connection(packet, segment.addresses), seq
+end
+
+return directions
 end
 
 function modules.errors()
@@ -3652,163 +3847,160 @@ return links
 end
 
 function modules.losses()
--- Warns where records may be missing. TCP does not call a dissector for the segments that it drops, holds back or gives
--- to another, so this runs after each packet and reads TCP's own analysis. TCP's tap would need a tree too, and the
--- Info column is not always there. The first pass may have no fields, so nothing that is read from them is kept.
+-- Warns where records may be missing because bytes did not reach the dissector.
+--
+-- A warning is found on the first pass. It is a function that returns the name of an expert item and its text. It
+-- returns no text once later packets have disproved it.
 local boundaries = require("boundaries")
+local connections = require("connections")
 local fields = require("fields")
 local notices = require("notices")
 local ports = require("ports")
+local reassembly = require("reassembly")
+local segments = require("segments")
 local settings = require("settings")
-local stream = require("stream")
 local losses = {}
 
--- Any such field makes Wireshark build a tree for every packet. They can be made only before the first capture is read.
-local tcp = {}
-for _, name in ipairs({ "payload", "segment_data", "reassembled_in", "analysis.flags", "analysis.lost_segment",
-  "analysis.keep_alive", "analysis.ack_lost_segment", "analysis.out_of_order", "analysis.retransmission", "seq" }) do
-  tcp[name:match("[^.]+$")] = Field.new("tcp." .. name)
-end
-tcp.exported_for, tcp.protocols = Field.new("exported_pdu.prot_name"), Field.new("frame.protocols")
-
-local TCP_PORTS, MOST_HEADER_BYTES = 2, 160
-local GAP = "A TCP segment is missing or late, so Kafka records may be missing. "
-  .. "If it arrives later, turn on tcp.reassemble_out_of_order"
+local HANDSHAKE_SEGMENTS = 2
+local GAP = "A TCP segment is missing or late, so Kafka records may be missing"
+local TLS_GAP = GAP .. ". If it arrives later, turn on tcp.reassemble_out_of_order"
 local BLOCKING_GAP = "A TCP segment is missing or late. If it was never captured, all later Kafka records in its "
   .. "direction may be missing: turn off tcp.reassemble_out_of_order"
-local UNFINISHED = "These bytes are not decoded, so Kafka records may be missing: their message was not captured whole"
-local BLOCKED = UNFINISHED .. ", or tcp.reassemble_out_of_order is waiting for an earlier segment"
-local SKIPPED = "This retransmitted or out-of-order segment is not decoded. "
-  .. "Unless it is a duplicate, Kafka records may be missing: see tcp.reassemble_out_of_order"
+local INCOMPLETE = "These bytes are not decoded, so Kafka records may be missing: their message was not captured whole"
+local SKIPPED = "This out-of-order segment is not decoded, so Kafka records may be missing: "
+  .. "see tcp.reassemble_out_of_order"
 local TAKEN = "Another dissector took this Kafka message, so records may be missing. Add port %d to kparse.tcp.port"
 local LATE_START = "The earlier bytes of this Kafka connection are not decoded, so records may be missing. "
   .. "Add port %d to kparse.tcp.port"
-local UNCHECKED = "Kafka records may be missing without a warning, because tcp.analyze_sequence_numbers is off"
+local UNCHECKED = "Kafka records may be missing without a warning, because the sequence numbers of fragmented "
+  .. "or encrypted IP packets cannot be read here. Check tcp.analysis.flags"
 local BUILTIN = "This port is decoded by Wireshark's built-in Kafka dissector, which misreads current clients. "
   .. 'Use Decode As "%s", or -d %s.port==%d,kparse'
 local EXPORTED = "This exported PDU names Wireshark's built-in Kafka dissector. For kparse, open the original capture"
-local has_started, is_on, reorders, analyses, is_relative, late_starts
+-- `warnings` is by packet number.
+local warnings, tcp_reorders, late_start
 
--- Wireshark does not announce a preference that keeps its default, so the fields cannot wait for it. But it forgets a
--- field that is collected before the first capture.
-function losses.apply_preference()
-  if settings.loss_warnings or has_started or not tcp then return end
-  tcp = nil
-  collectgarbage()
-end
-
--- Returns whether losses.check() has work in this capture.
+-- Afterwards, `losses.is_on` says whether losses are reported.
 function losses.reset()
-  if settings.loss_warnings and not tcp and is_on == false then
-    report_failure("kparse.loss_warnings takes effect when Wireshark is restarted.")
-  end
-  has_started, is_on = true, settings.loss_warnings and tcp
-  reorders, analyses = get_preference("tcp.reassemble_out_of_order"), get_preference("tcp.analyze_sequence_numbers")
-  late_starts = {}
-  is_relative = analyses and get_preference("tcp.relative_sequence_numbers")
-  return not settings.give_way and (is_on or ports.has_any_builtin())
+  warnings, late_start = {}, {}
+  losses.is_on = settings.loss_warnings and not settings.give_way
+  tcp_reorders = get_preference("tcp.reassemble_out_of_order")
 end
 
 -- The broker on this port was recognised only in this packet.
 function losses.note_late_start(number, port)
-  late_starts[number] = port
+  late_start = { number = number, port = port }
 end
 
--- The first pass may have no fields, so the TCP header is found by its ports.
-local function payload_of(frame, from, to)
-  local head = frame:raw(0, math.min(frame:len(), MOST_HEADER_BYTES))
-  local at = head:find(Struct.pack(">I2I2", from, to), 21, true)
-  local size = at and head:byte(at + 12)
-  at = size and at - 1 + math.floor(size / 16) * 4
-  return at and frame:len() - at >= 14 and frame:raw(at, 1):byte() <= 15 and frame(at):tvb()
+local function fixed(name, text)
+  return function() return name, text end
+end
+
+local function gap_text(gap)
+  if gap.direction.is_plain then return not (gap.is_closed or reassembly.is_replaced(gap)) and GAP end
+  if tcp_reorders then return not gap.is_closed and BLOCKING_GAP end
+  return TLS_GAP
+end
+
+local function gap_warning(gaps)
+  return function()
+    for _, gap in ipairs(gaps) do
+      if gap_text(gap) then return "bytesLost", gap_text(gap) end
+    end
+  end
+end
+
+local function skipped_warning(direction)
+  return function() return "segmentSkipped", not direction.is_repeated and SKIPPED end
 end
 
 -- Returns a warning if a packet that did not come to kparse begins a Kafka message. The broker's other connections are
 -- then claimed. This one may stay with its dissector: setting pinfo.conversation would crash Wireshark at a reload.
-local function taken_warning(frame, pinfo, from, to)
-  local payload = payload_of(frame, from, to)
-  if not payload then return nil end
-  local packet = stream.packet_of(pinfo)
-  local progress = stream.progress(packet)
-  if progress and progress.first and progress.first < packet.number then return nil end -- TCP holds this segment.
-  local sender = boundaries.sender_of(payload)
+local function taken_warning(frame, packet, segment)
+  local from, to, side = packet.src_port, packet.dst_port, segment.direction.side
+  if segment.direction.is_plain or side and side.first or ports.are_only_ours(from, to) then return nil end
+  local payload = settings.heuristic and segments.possible_message(frame, segment)
+  local sender = payload and boundaries.sender_of(payload)
   if not sender then return nil end
   local port = sender == "server" and from or to
-  if not (packet.visited or ports.other_dissector(port)) then ports.learn(stream.learn_server(packet, sender)) end
+  if not ports.other_dissector(port) then ports.learn(connections.learn_server(packet, sender)) end
   local has_rival_port = ports.other_dissector(from) or ports.other_dissector(to)
-  return TAKEN:format(port) .. (has_rival_port and ", or turn on tcp.try_heuristic_first" or "")
+  return fixed("bytesLost", TAKEN:format(port) .. (has_rival_port and ", or turn on tcp.try_heuristic_first" or ""))
 end
 
--- SMPP, whose header is much like Kafka's, takes single messages of a connection that it has seen first.
-local function smpp_warning(pinfo, from, to)
-  local port = ports.is_learned(from) and from or ports.is_learned(to) and to
-  local protocols = port and tcp.protocols()
-  return protocols and protocols.value:find(":smpp") and stream.is_known(stream.packet_of(pinfo)) and TAKEN:format(port)
+local function is_kafka(packet, direction)
+  if direction.side then return not connections.is_foreign(direction.side.connection) end
+  return connections.side_of(packet) ~= nil
 end
 
--- Returns one of the texts above, or nil.
-local function segment_warning(packet, progress)
-  local is_used = stream.was_dissected(packet.number) or tcp.reassembled_in()
-  if tcp.flags() then
-    if tcp.ack_lost_segment() or (tcp.lost_segment() and not (reorders and is_used)) then
-      return reorders and BLOCKING_GAP or GAP
-    end
-    if tcp.out_of_order() or tcp.retransmission() then return not is_used and tcp.payload() and SKIPPED or nil end
+local function segment_warning(frame, packet, segment, outcome)
+  local direction = segment.direction
+  if late_start.number == packet.number and (segment.was_ignored or direction.unread > 0) then
+    return fixed("bytesLost", LATE_START:format(late_start.port))
   end
-  if packet.number == progress.first and not analyses then return UNCHECKED end
-  if not packet.visited or packet.number < progress.last then return nil end
-  local is_held = packet.number > progress.last and not is_used and tcp.segment_data() and not tcp.keep_alive()
-  if is_held or (packet.number == progress.last and progress.waits) then return reorders and BLOCKED or UNFINISHED end
+  local taken = not outcome and taken_warning(frame, packet, segment)
+  local is_skipped = segment.is_late and not (direction.is_plain or outcome or tcp_reorders)
+  if taken or not ((segment.gaps or is_skipped) and is_kafka(packet, direction)) then return taken end
+  return segment.gaps and gap_warning(segment.gaps) or skipped_warning(direction)
 end
 
--- These three return the name of an expert item and its text, or nil.
-local function builtin_warning(pinfo, port)
-  local progress = stream.progress(stream.packet_of(pinfo))
-  if progress and progress.first or tcp and not tcp.payload() then return nil end
-  -- Inside TLS, a heuristic may come before Decode As.
-  local protocols = tcp and tcp.protocols()
-  if ports.builtin_table[port] == "tls" and not (protocols and protocols.value:find(":kafka")) then return nil end
-  return "builtin", BUILTIN:format(ports.own_name(), ports.builtin_table[port], port)
+local function unchecked_warning(connection)
+  if connection.is_unchecked then return nil end
+  connection.is_unchecked = true
+  return fixed("bytesLost", UNCHECKED)
 end
 
--- For a packet that its ports alone do not give to kparse. Returns a warning or nil.
-local function port_warning(frame, pinfo, from, to)
-  local number = pinfo.number
-  local seq = late_starts[number] and is_relative and tcp.seq()
-  if seq and seq.value > 1 then return LATE_START:format(late_starts[number]) end
-  return not stream.was_dissected(number) and taken_warning(frame, pinfo, from, to) or smpp_warning(pinfo, from, to)
+-- Returns the packet's port that the user has given to Wireshark's own dissector, or nil.
+function losses.builtin_port(packet)
+  local from, to = packet.src_port, packet.dst_port
+  return not settings.give_way and (ports.builtin_table[from] and from or ports.builtin_table[to] and to)
 end
 
-local function loss_warning(frame, pinfo, from, to)
-  local of_port = settings.heuristic and not ports.are_only_ours(from, to) and port_warning(frame, pinfo, from, to)
-  if of_port then return "bytesLost", of_port end
-  if analyses and not (pinfo.visited or tcp.flags()) then return nil end
-  local packet = stream.packet_of(pinfo)
-  local progress = stream.progress(packet)
-  local text = progress and segment_warning(packet, progress)
-  return text == SKIPPED and "segmentSkipped" or "bytesLost", text
+local function builtin_warning(packet, segment)
+  local port = losses.builtin_port(packet)
+  if not port or (connections.side_of(packet) or {}).first or segment and segment.size == 0 then return nil end
+  local layer = ports.builtin_table[port]
+  local text = BUILTIN:format(ports.own_name(), layer, port)
+  if layer == "tcp" then return fixed("builtin", text) end
+  -- Inside TLS, the heuristic may come before Decode As. That shows only after the handshake.
+  local client = segment and (port == packet.dst_port and segment.direction or segment.direction.back)
+  return client and client.unread > HANDSHAKE_SEGMENTS and function() return "builtin", not client.side and text end
 end
 
-local function warning_of(tvb, pinfo)
-  local exported_for = tcp and tcp.exported_for()
-  if exported_for and exported_for.value == "kafka" then return "builtin", EXPORTED end
-  if pinfo.port_type ~= TCP_PORTS then return nil end
-  local from, to, name, text = pinfo.src_port, pinfo.dst_port, nil, nil
-  local builtin_port = ports.builtin_table[from] and from or ports.builtin_table[to] and to
-  if builtin_port then name, text = builtin_warning(pinfo, builtin_port) end
-  if is_on and not text then return loss_warning(tvb, pinfo, from, to) end
-  return name, text
+local function keep(packet, warning)
+  if not warning then return false end
+  warnings[packet.number] = warning
+  notices.defer(packet.number, function() return (select(2, warning())) end)
+  return true
 end
 
-function losses.check(proto, tvb, pinfo, root)
-  if settings.give_way then return end
-  local name, text = warning_of(tvb, pinfo)
-  if not text then return end
-  local tree = root:add(proto, tvb(0, 0))
+-- For the first pass. `segment` is nil if it was not followed, and `outcome` if the dissector was not called. Returns
+-- whether there is a warning.
+function losses.check_tcp(frame, packet, segment, outcome)
+  local warning = builtin_warning(packet, segment)
+  if warning or not losses.is_on then return keep(packet, warning) end
+  if segment then return keep(packet, segment_warning(frame, packet, segment, outcome)) end
+  return keep(packet, outcome and unchecked_warning(outcome.side.connection))
+end
+
+-- The same for an exported PDU that names this dissector.
+function losses.check_exported(packet, name)
+  return keep(packet, name == "kafka" and not settings.give_way and fixed("builtin", EXPORTED))
+end
+
+-- Returns the name of an expert item and its text, if the packet has a warning.
+function losses.warning_of(packet)
+  local name, text
+  if warnings[packet.number] then name, text = warnings[packet.number]() end
+  if text then return name, text end
+  if packet.visited and losses.is_on and reassembly.is_incomplete(packet.number) then return "bytesLost", INCOMPLETE end
+end
+
+function losses.show(proto, frame, packet, root, name, text)
+  local tree = root:add(proto, frame(0, 0))
   tree:append_text(name == "builtin" and ", not in use" or ", records may be missing")
   tree:add_proto_expert_info(fields.experts[name], text)
-  -- Most skipped segments are only duplicates.
-  if text ~= SKIPPED then notices.print(text, pinfo.number) end
+  if packet.visited then notices.print(text, packet.number) end
 end
 
 return losses
@@ -3886,11 +4078,13 @@ local registered, proto = pcall(Proto.new, "kparse", "Kafka (kparse)")
 if not registered then return end
 
 local boundaries = require("boundaries")
+local connections = require("connections")
 local fields = require("fields")
 local json_values = require("json_values")
 local losses = require("losses")
 local notices = require("notices")
 local ports = require("ports")
+local postdissector = require("postdissector")
 local records = require("records")
 local selection = require("selection")
 local settings = require("settings")
@@ -3914,9 +4108,35 @@ transcript.register()
 local is_ready = false
 -- What learned_proto has accepted for proto.
 local accepted_data, accepted_packet
+-- What call_as_kparse() has proto do.
+local task, own_dissector
+
+-- A protocol has only one dissector in Lua.
+local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected port")
+local losses_proto = Proto.new("kparse_losses", "Kafka (kparse) check for missing records")
+local has_postdissector = false
+
+-- Even an empty postdissector slows down every capture. One that is registered in a packet runs for that packet too.
+local function need_postdissector()
+  if not has_postdissector then register_postdissector(losses_proto) end
+  has_postdissector = true
+end
+
+local function dissect(tvb, data, packet, tree)
+  -- ICMP only quotes a segment. If that were declined, another protocol's heuristic might take the connection.
+  if packet.pinfo.in_error_pkt then return #data end
+  need_postdissector()
+  return stream.dissect(proto, tvb, data, packet, tree)
+end
 
 function proto.dissector(tvb, pinfo, tree)
   if not is_ready then return tvb:len() end
+  if task then
+    local run = task
+    task = nil
+    run()
+    return 0
+  end
   if tvb:len() == 0 then
     json_values.dissect_some(pinfo)
     return 0
@@ -3924,29 +4144,25 @@ function proto.dissector(tvb, pinfo, tree)
   local data, packet = accepted_data, accepted_packet
   accepted_data, accepted_packet = nil, nil
   if not data then
-    data, packet = tvb:raw(), stream.packet_of(pinfo)
-    if stream.is_other_protocol(data, packet) then return 0 end
+    data, packet = tvb:raw(), connections.packet_of(pinfo)
+    if connections.is_other_protocol(data, packet) then return 0 end
   end
-  return stream.dissect(proto, tvb, data, packet, tree)
+  return dissect(tvb, data, packet, tree)
 end
-
--- A protocol has only one dissector in Lua.
-local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected port")
-local losses_proto = Proto.new("kparse_losses", "Kafka (kparse) check for missing records")
 
 -- Returns the bytes and the packet if they are Kafka.
 local function recognise(tvb, pinfo, is_tls)
   if not settings.heuristic or settings.give_way then return nil end
-  local packet = stream.has_used_port(pinfo) and stream.packet_of(pinfo)
-  local is_known = packet and tvb:len() > 0 and stream.is_known(packet)
+  local packet = connections.has_used_port(pinfo) and connections.packet_of(pinfo)
+  local is_known = packet and tvb:len() > 0 and connections.is_known(packet)
   local sender = not is_known and boundaries.sender_of(tvb)
   if not (is_known or sender) then return nil end
-  packet = packet or stream.packet_of(pinfo)
+  packet = packet or connections.packet_of(pinfo)
   if not is_known and packet.visited and not stream.was_dissected(packet.number) then return nil end
   local data = tvb:raw()
-  if stream.is_other_protocol(data, packet) then return nil end
+  if connections.is_other_protocol(data, packet) then return nil end
   if sender and not packet.visited then
-    local port = stream.learn_server(packet, sender)
+    local port = connections.learn_server(packet, sender)
     ports.learn(port)
     if not (is_tls or boundaries.is_first_request(data)) then losses.note_late_start(packet.number, port) end
   end
@@ -3956,14 +4172,12 @@ end
 local function heuristic(tvb, pinfo, tree, is_tls)
   if not is_ready then return true end
   local data, packet = recognise(tvb, pinfo, is_tls)
-  if data then stream.dissect(proto, tvb, data, packet, tree) end
+  if data then dissect(tvb, data, packet, tree) end
   return data ~= nil
 end
 proto:register_heuristic("tcp", function(tvb, pinfo, tree) return heuristic(tvb, pinfo, tree, false) end)
 proto:register_heuristic("tls", function(tvb, pinfo, tree) return heuristic(tvb, pinfo, tree, true) end)
 ports.offer_for_decode_as(proto)
-
-local own_dissector
 
 function learned_proto.dissector(tvb, pinfo, tree)
   -- Decode As offers this dissector too.
@@ -3974,12 +4188,19 @@ function learned_proto.dissector(tvb, pinfo, tree)
   -- The call names kparse in frame.protocols, and would take away the right to ask TCP for more bytes.
   local can_desegment = pinfo.can_desegment
   if can_desegment > 0 then pinfo.can_desegment = can_desegment + 1 end
-  own_dissector = own_dissector or Dissector.get("kparse")
   return own_dissector:call(tvb, pinfo, tree)
 end
 
-function losses_proto.dissector(tvb, pinfo, tree)
-  losses.check(proto, tvb, pinfo, tree)
+-- Expert items name the protocol whose dissector is running. Nothing happens if the user has disabled kparse.
+-- The call has no bytes, because Wireshark shows those that a dissector declines.
+local function call_as_kparse(frame, pinfo, root, run)
+  task = run
+  own_dissector:call(frame(0, 0):tvb(), pinfo, root)
+  task = nil
+end
+
+function losses_proto.dissector(frame, pinfo, root)
+  if is_ready then postdissector.run(frame, pinfo, root) end
   return 0
 end
 
@@ -3987,23 +4208,16 @@ local function load_preferences()
   settings.load(proto)
   selection.load()
   typed_headers.load()
-  losses.apply_preference()
 end
 proto.prefs_changed = load_preferences
 
-local has_postdissector = false
-
 function proto.init()
   load_preferences()
-  for _, module in ipairs({ stream, topics, notices, statistics, transcript }) do module.reset() end
+  for _, module in ipairs({ connections, stream, topics, notices, statistics, transcript }) do module.reset() end
   records.reset(gui_enabled())
-  is_ready = true
+  is_ready, own_dissector = true, Dissector.get("kparse")
   ports.reset(proto, settings.give_way and "" or settings["tcp.port"], learned_proto)
-  -- Even an empty postdissector slows down every capture.
-  if losses.reset() and not has_postdissector then
-    register_postdissector(losses_proto)
-    has_postdissector = true
-  end
+  if postdissector.reset(proto, call_as_kparse) then need_postdissector() end
 end
 end
 
@@ -4097,8 +4311,8 @@ local function read_body(message, tree, exchange)
   if message.has_record_bytes then packets_with_records[message.packet] = true end
   if message.list then record_list.finish(message, not failure) end
   if message.hidden > 0 then selection.report(message, tree) end
-  local is_sound = not (failure or message.malformed or message.has_surplus or message.cut)
-  if is_sound then items.hide_length(message.length_item) end
+  message.is_sound = not (failure or message.malformed or message.has_surplus or message.cut)
+  if message.is_sound then items.hide_length(message.length_item) end
   if message.is_request then
     exchange.group = not message.has_several_groups and message.group or nil
     exchange.protocol_type = message.protocol_type
@@ -4193,7 +4407,11 @@ end
 -- Returns the sets that are shown. A packet with other records has none, so that their fields keep their values.
 local function unmatched_sets(message, step)
   step.found = step.found or unmatched.find_batches(message.data, message.at, message.stop)
-  if step.found.has_records then notices.print(NO_REQUEST, message.packet) end
+  if step.found.has_records and message.learns then
+    notices.defer(message.packet, function() return NO_REQUEST end) -- The request may follow.
+  elseif step.found.has_records then
+    notices.print(NO_REQUEST, message.packet)
+  end
   if packets_with_records[message.packet] or (message.learns and step.precedes_fetch) then return {} end
   local sets, has_secrets = {}, message.redacts and step.found.metadata_log
   for i, set in ipairs(step.found) do
@@ -4380,17 +4598,33 @@ function modules.notices()
 -- Repeats a warning on tshark's standard error, because scripts seldom print expert items, and a filter hides them.
 local notices = {}
 
-local printed = {}
-
-function notices.reset()
-  printed = {}
-end
+local printed, deferred = {}, {}
 
 -- Prints each text once for a capture. `packet` is a number, or nil.
 function notices.print(text, packet)
   if printed[text] or gui_enabled() then return end
   printed[text] = true
   io.stderr:write("kparse: ", packet and ("packet %.0f: "):format(packet) or "", text, ".\n")
+end
+
+-- For a warning of the first pass that later packets may disprove. At the end of the capture, text_of() returns its
+-- text, or nil.
+function notices.defer(packet, text_of)
+  if not gui_enabled() then deferred[#deferred + 1] = { packet = packet, text_of = text_of } end
+end
+
+-- A second pass prints the warnings itself.
+function notices.forget_deferred()
+  if deferred[1] then deferred = {} end
+end
+
+-- Wireshark has this called both before and after a capture.
+function notices.reset()
+  for _, notice in ipairs(deferred) do
+    local text = notice.text_of()
+    if text then notices.print(text, notice.packet) end
+  end
+  printed, deferred = {}, {}
 end
 
 return notices
@@ -4463,6 +4697,86 @@ function output.new(most)
 end
 
 return output
+end
+
+function modules.pairing()
+-- Pairs requests with responses on the first pass. An `exchange` is what the two know of each other.
+--
+-- A connection has the `pending` requests. Segments may be captured out of order, so it also has two tables by
+-- correlation id: the requests that a later response has `passed`, and the steps of responses that came too `early`.
+local pairing = {}
+
+local MOST_PENDING = 1024
+
+function pairing.clear(connection)
+  connection.pending, connection.passed, connection.early = {}, { count = 0 }, { count = 0 }
+end
+
+local function remember(connection, name, id, value)
+  if connection[name].count == MOST_PENDING then connection[name] = { count = 0 } end
+  local known = connection[name]
+  known[id], known.count = value, known.count + 1
+end
+
+local function index_of(connection, id)
+  for i, request in ipairs(connection.pending) do
+    if request.id == id and not request.step.is_withdrawn then return i end
+  end
+end
+
+-- Whether a request with this correlation id has had no response.
+function pairing.is_awaited(connection, id)
+  return index_of(connection, id) or connection.passed[id]
+end
+
+-- Sets `step.exchange`, which has no `key` if the request is unknown.
+function pairing.add_response(connection, step, id, packet)
+  local index = index_of(connection, id)
+  -- A broker responds in order, so the requests before this one can get only a late response.
+  for _ = 2, index or 0 do
+    local request = table.remove(connection.pending, 1)
+    remember(connection, "passed", request.id, request)
+  end
+  local exchange = index and table.remove(connection.pending, 1) or connection.passed[id] or {}
+  step.exchange, connection.passed[id], connection.last_response_id = exchange, nil, id
+  if exchange.key then connection.is_paired = true else remember(connection, "early", id, step) end
+  local seconds = exchange.key and exchange.step.has_end and step.has_end and packet.pinfo.rel_ts - exchange.time
+  exchange.response_packet, exchange.seconds = packet.number, seconds and seconds >= 0 and seconds
+end
+
+-- For a response that may be only some bytes from the middle of another message.
+function pairing.keep_open(connection, exchange)
+  remember(connection, "passed", exchange.id, exchange)
+end
+
+-- For a request of which an earlier packet has shown that it was sent. If its response came first, later passes decode
+-- that with it.
+function pairing.note_late(connection, step)
+  local exchange, response = step.exchange, step.early_response
+  if not response then return end
+  for i = #connection.pending, 1, -1 do
+    if connection.pending[i] == exchange then table.remove(connection.pending, i) end
+  end
+  exchange.response_packet = response.exchange.response_packet
+  response.exchange, connection.is_paired, step.early_response = exchange, true, nil
+  pairing.keep_open(connection, exchange)
+end
+
+function pairing.add_request(connection, step, packet, is_late)
+  local exchange = step.exchange
+  exchange.step, exchange.packet, exchange.time = step, packet.number, packet.pinfo.rel_ts
+  -- Ids that start again after a pause are those of a new connection on the same ports.
+  local last = connection.pending[#connection.pending]
+  local is_restart = last and exchange.id <= last.id and exchange.time - last.time >= 1
+  if is_restart and not is_late then pairing.clear(connection) end
+  if exchange.no_acks then return end
+  table.insert(connection.pending, exchange)
+  if #connection.pending > MOST_PENDING then table.remove(connection.pending, 1) end
+  step.early_response, connection.early[exchange.id] = connection.early[exchange.id], nil
+  if is_late then pairing.note_late(connection, step) end
+end
+
+return pairing
 end
 
 function modules.ports()
@@ -4551,6 +4865,370 @@ function ports.other_dissector(port)
 end
 
 return ports
+end
+
+function modules.postdissector()
+-- Runs after each packet, because TCP does not call a dissector for the segments that it drops, holds back or gives to
+-- another. It passes them to reassembly.lua and losses.lua, and soon ignores connections that are not Kafka.
+local connections = require("connections")
+local losses = require("losses")
+local notices = require("notices")
+local ports = require("ports")
+local reassembly = require("reassembly")
+local segments = require("segments")
+local settings = require("settings")
+local stream = require("stream")
+local postdissector = {}
+
+local TCP_PORTS = 2
+-- How many packets of a direction are examined for Kafka. Without a SYN, the first ones may lie within a large message.
+local FIRST_PACKETS, FIRST_PACKETS_WITHOUT_SYN = 16, 128
+-- Both are by pair of ports. A pair is `needed` once it has something to show, also on later passes.
+local ignored, needed = {}, {}
+local proto, call_as_kparse
+
+local function dissect_chunk(frame, chunk, packet, root, state)
+  call_as_kparse(frame, packet.pinfo, root, function()
+    stream.dissect_chunk(proto, frame, chunk, packet, root, state)
+  end)
+end
+
+-- call(frame, pinfo, root, task) runs a function inside the dissector of `kparse`. Returns whether there is work before
+-- the first Kafka message.
+function postdissector.reset(kparse, call)
+  ignored, needed, proto, call_as_kparse = {}, {}, kparse, call
+  losses.reset()
+  reassembly.reset(dissect_chunk)
+  return losses.is_on or not settings.give_way and ports.has_any_builtin()
+end
+
+-- An exported PDU begins with the tag that names its dissector or its table.
+local function exported_name(frame)
+  return frame:len() >= 12 and frame:raw(0, 12):match("^\0[\12-\14]\0.(%a[^\0]*)")
+end
+
+local function has_been_examined(direction)
+  return not losses.is_on or direction.packets >= (direction.syn and FIRST_PACKETS or FIRST_PACKETS_WITHOUT_SYN)
+end
+
+-- Returns whether the packet has a warning, and whether later packets between its ports can be ignored.
+local function examine(frame, packet, root, outcome, was_ignored)
+  local is_tcp, segment = outcome or packet.pinfo.port_type == TCP_PORTS, nil
+  if is_tcp then segment = segments.find(frame, packet.src_port, packet.dst_port) end
+  if segment == false then return false, false end
+  local exported_for = not segment and exported_name(frame)
+  if exported_for then return losses.check_exported(packet, exported_for), false end
+  if not is_tcp then return false, true end
+  if segment and reassembly.add(frame, packet, root, segment, outcome) then
+    segment.was_ignored = was_ignored
+  else
+    segment = nil
+    reassembly.leave_to_tcp(packet, outcome)
+  end
+  local has_warning = losses.check_tcp(frame, packet, segment, outcome)
+  if segment and (segment.direction.side or not has_been_examined(segment.direction)) then return has_warning, false end
+  return has_warning, not (losses.builtin_port(packet) or connections.side_of(packet))
+end
+
+local function first_pass(frame, packet, root, outcome)
+  local there, back = connections.port_pairs(packet)
+  local has_warning, is_other = examine(frame, packet, root, outcome, ignored[there])
+  if has_warning or outcome or reassembly.has_chunks(packet.number) then
+    needed[there], needed[back], ignored[there], ignored[back] = true, true, nil, nil
+  elseif is_other and not needed[there] then
+    ignored[there], ignored[back] = true, true
+    reassembly.leave_to_tcp(packet)
+  end
+end
+
+function postdissector.run(frame, pinfo, root)
+  local outcome = stream.outcome
+  if not outcome and ignored[pinfo.src_port * 65536 + pinfo.dst_port] then return end
+  local packet = connections.packet_of(pinfo)
+  stream.outcome = nil
+  if packet.visited then
+    notices.forget_deferred()
+    reassembly.repeat_chunks(frame, packet, root)
+  else
+    first_pass(frame, packet, root, outcome and outcome.packet.number == packet.number and outcome or nil)
+  end
+  local name, text = losses.warning_of(packet)
+  if not name then return end
+  call_as_kparse(frame, pinfo, root, function() losses.show(proto, frame, packet, root, name, text) end)
+end
+
+return postdissector
+end
+
+function modules.reassembly()
+-- Decodes what Wireshark's TCP withholds from the dissector: late and overlapping segments, and those that another
+-- protocol has taken.
+--
+-- A direction `is_plain` if its payload is Kafka itself. Of others, such as TLS, only the gaps are found. `tcp_from` is
+-- the position where TCP's own reassembly begins. While that differs from ours, the side `is_reordered`.
+local boundaries = require("boundaries")
+local connections = require("connections")
+local directions = require("directions")
+local pairing = require("pairing")
+local ports = require("ports")
+local runs = require("runs")
+local segments = require("segments")
+local settings = require("settings")
+local stream = require("stream")
+local reassembly = {}
+
+-- A connection may be recognised only after some of its segments, so the latest of all unknown ones are kept.
+local MOST_UNREAD = 256
+local NOTHING = stream.new_outcome()
+-- `chunks` and `incomplete` are by packet number.
+local chunks, incomplete, unread, dissect_chunk, tcp_passes_old_bytes
+
+-- decode(frame, chunk, packet, root, state) must call stream.dissect_chunk().
+function reassembly.reset(decode)
+  chunks, incomplete, unread, dissect_chunk = {}, {}, { count = 0 }, decode
+  tcp_passes_old_bytes = get_preference("tcp.reassemble_out_of_order")
+    or not (get_preference("tcp.analyze_sequence_numbers") and get_preference("tcp.no_subdissector_on_error"))
+  directions.reset()
+end
+
+local function add_gap(segment, direction, gap)
+  if not gap then return end
+  gap.direction, direction.has_gaps, segment.gaps = direction, true, segment.gaps or {}
+  table.insert(segment.gaps, gap)
+end
+
+-- Whether a gap is from before its direction's segments were added again.
+function reassembly.is_replaced(gap)
+  return gap.runs ~= nil and gap.runs ~= gap.direction.runs
+end
+
+-- A segment has shown that the bytes of a direction before `position` were sent.
+local function note_sent(segment, direction, position)
+  local last = direction.runs[#direction.runs]
+  if not (last and position and position > last.next + 1) then return end -- A FIN counts as a byte.
+  direction.sent = math.max(position, direction.sent or position)
+  if direction.is_plain then direction.side.is_reordered = true end
+  if direction.last_gap then return end
+  direction.last_gap = {}
+  add_gap(segment, direction, direction.last_gap)
+end
+
+-- `owner` is a run or a side. Only the last packet of an incomplete message is marked.
+local function mark_incomplete(owner, number, is_incomplete)
+  if incomplete[owner.last_packet] == owner then incomplete[owner.last_packet] = nil end
+  owner.last_packet = number
+  if is_incomplete then incomplete[number] = owner end
+end
+
+-- Whether a message ends in this packet without its last bytes. That is certain only after the first pass.
+function reassembly.is_incomplete(number)
+  return incomplete[number] and not incomplete[number].is_joined
+end
+
+-- For a packet whose segment cannot be followed.
+function reassembly.leave_to_tcp(packet, outcome)
+  directions.forget(packet)
+  if outcome then mark_incomplete(outcome.side, packet.number, outcome.rest) end
+end
+
+local function decode_nothing() return NOTHING end
+
+local function add_other(frame, packet, segment, outcome)
+  local direction, position = segment.direction, segment.position
+  local run, gap = runs.add(direction.runs, position, "", segment.size, nil, decode_nothing)
+  local side = direction.side
+  if not side then
+    direction.unread, unread.count = direction.unread + 1, unread.count + 1
+    unread[unread.count % MOST_UNREAD + 1] = segment
+    segment.data = segments.payload(frame, segment)
+  elseif run and run.next == position + segment.size then
+    mark_incomplete(side, packet.number, segments.ends_in_tls_record(frame, segment) or side.rest)
+  end
+  segment.is_late, direction.was_passed = segment.is_late and run ~= nil, direction.was_passed or outcome ~= nil
+  add_gap(segment, direction, gap)
+end
+
+local function keep_chunk(packet, chunk)
+  chunks[packet.number] = chunks[packet.number] or {}
+  table.insert(chunks[packet.number], chunk)
+end
+
+local function lacks_requests(direction)
+  return not direction.side.is_client and (direction.back.runs[2] or direction.back.last_gap)
+end
+
+local function decoder(frame, packet, root, direction, is_late)
+  return function(run, data, missing, at)
+    local side, outcome = direction.side, stream.new_outcome()
+    local chunk = { data = not at and data or nil, at = at, size = #data, missing = missing, steps = {} }
+    if data == "" then chunk.data = data end
+    side.in_step, side.found, side.lacks_requests = run.in_step, nil, lacks_requests(direction)
+    dissect_chunk(frame, chunk, packet, root, { side = side, outcome = outcome, shown = direction.runs.shown,
+      is_late = is_late, follows_gap = run.head and run.gap })
+    side.lacks_requests = nil
+    if #outcome > 0 then keep_chunk(packet, chunk) end
+    return outcome
+  end
+end
+
+-- Adds `added`, which is the packet's `segment` or an earlier one with its `data`, and decodes what it completes.
+local function decode(frame, packet, root, segment, added)
+  local direction = segment.direction
+  local list, side, is_late = direction.runs, direction.side, added.is_late or added ~= segment
+  local run, gap, is_broken = runs.add(list, added.position, added.data or segments.payload(frame, added), added.size,
+    not added.data and added.at, decoder(frame, packet, root, direction, is_late))
+  if run then mark_incomplete(run, packet.number, run.size > 0) end
+  if is_broken then incomplete[packet.number] = {} end
+  add_gap(segment, direction, gap)
+  local last = list[#list]
+  local is_awaiting = math.max(last.resumes or 0, (direction.sent or 0) - 1) > last.next or list[2] and last.head
+  side.in_step = last.in_step
+  side.is_reordered = is_awaiting or tcp_passes_old_bytes or direction.tcp_from ~= last.next - last.size
+end
+
+-- Whether the dissector has decoded just what follows the last run.
+local function is_decoded_in_order(segment, outcome)
+  local list = segment.direction.runs
+  local last = list[#list]
+  if not outcome or outcome.is_silent or last and last.next ~= segment.position then return false end
+  if outcome.is_unsure and lacks_requests(segment.direction) then return false end
+  return outcome.is_cut or outcome.size == (last and last.size or 0) + segment.size
+end
+
+-- The dissector has decoded a segment without knowing that it is out of order. Its new messages must not be shown
+-- again, and the rest is withdrawn. TCP may pass other bytes on later passes, so the messages become chunks.
+local function take_back(packet, segment, outcome)
+  local list, from = segment.direction.runs, segment.position + segment.size - outcome.size
+  for _, entry in ipairs(outcome) do
+    local is_duplicate = runs.has(list, from + entry.offset, entry.stop - entry.at)
+    entry.step.is_withdrawn = entry.step.skip or is_duplicate
+    if not is_duplicate then runs.note_shown(list, entry) end
+    if segment.is_late and not is_duplicate then pairing.note_late(outcome.side.connection, entry.step) end
+  end
+  for _, chunk in ipairs(stream.chunks_of(outcome)) do keep_chunk(packet, chunk) end
+end
+
+local function add_plain(frame, packet, root, segment, outcome, must_decode)
+  local direction = segment.direction
+  local list, stop = direction.runs, segment.position + segment.size
+  if outcome and (#list == 0 or stop >= list[#list].next) then
+    direction.tcp_from = stop - (outcome.rest and #outcome.rest or 0)
+  end
+  if not must_decode and is_decoded_in_order(segment, outcome) then
+    local data = (#list == 0 or list[#list].head) and segments.payload(frame, segment)
+    local run = runs.add_decoded(list, segment.position, data, segment.size, outcome)
+    if outcome[1] and outcome.at then stream.keep_position(outcome) end
+    return mark_incomplete(run, packet.number, run.size > 0)
+  end
+  stream.replace(packet.number)
+  if outcome and not outcome.is_silent then take_back(packet, segment, outcome) end
+  decode(frame, packet, root, segment, segment)
+end
+
+-- If a direction was out of order before it was known to be plain, empties it and returns its segments.
+local function take_unread(direction)
+  if not (direction.has_gaps and direction.is_plain) or direction.unread == 0 or direction.was_passed then return end
+  local found = {}
+  for count = math.max(1, unread.count - MOST_UNREAD + 1), unread.count do
+    local segment = unread[count % MOST_UNREAD + 1]
+    if segment.direction == direction then found[#found + 1] = segment end
+  end
+  if #found < direction.unread then
+    direction.was_passed = true
+    return nil
+  end
+  direction.runs, direction.unread, direction.is_repeated = runs.new(), 0, true
+  if direction.syn then runs.begin(direction.runs, direction.syn) end
+  return found
+end
+
+local function bind(direction, side, is_plain)
+  local back, opposite = direction.back, side.connection.sides[not side.is_client]
+  direction.side, back.side = side, opposite
+  if not is_plain then return end
+  direction.is_plain, back.is_plain = true, back.is_plain or not opposite.rest
+  mark_incomplete(side, nil, false)
+end
+
+-- The heuristic sees no late segment, so one that begins a message is recognised here.
+local function recognise_late(frame, packet, segment)
+  local from, to = packet.src_port, packet.dst_port
+  local may_search = settings.heuristic and not settings.give_way
+    and not (ports.other_dissector(from) or ports.other_dissector(to))
+  local payload = (may_search or ports.are_only_ours(from, to)) and segments.possible_message(frame, segment)
+  local sender = payload and boundaries.sender_of(payload)
+  if not sender then return end
+  ports.learn(connections.learn_server(packet, sender))
+  bind(segment.direction, connections.sender_of(packet, payload:raw()), true)
+end
+
+-- Whether the dissector was given the payload itself, either alone or reassembled with segments that came before.
+local function has_payload(frame, segment, outcome)
+  if outcome.at == segment.at then return outcome.stop == segments.captured_end(frame, segment) end
+  local is_reassembled = segment.direction.has_gaps and segment.size > 0 and #outcome.data > segment.size
+  return is_reassembled and outcome.data:find(segments.payload(frame, segment), 1, true)
+end
+
+-- Returns false if the dissector was given bytes that are not those of this segment, as when a frame has several.
+local function identify(frame, packet, segment, outcome)
+  local direction = segment.direction
+  if outcome then
+    local ends_elsewhere = direction.is_plain and outcome.stop and outcome.stop ~= segments.captured_end(frame, segment)
+    if outcome.is_mixed or ends_elsewhere then return false end
+    if not direction.is_plain or direction.side ~= outcome.side then
+      bind(direction, outcome.side, has_payload(frame, segment, outcome))
+    end
+  elseif not direction.side and segment.is_late then
+    recognise_late(frame, packet, segment)
+  end
+  if direction.is_plain and connections.is_foreign(direction.side.connection) then
+    direction.is_plain, direction.side.is_reordered = false, false
+  end
+  return true
+end
+
+-- For the first pass. `outcome` is that of the dissector, if it was called. Returns false if the segment cannot be
+-- followed. Otherwise it gets its `direction`, its `position`, whether it `is_late`, and the `gaps` that it reveals.
+function reassembly.add(frame, packet, root, segment, outcome)
+  local direction, position = directions.of(packet, segment)
+  local last = direction.runs[#direction.runs]
+  segment.direction, segment.position, direction.packets = direction, position, direction.packets + 1
+  segment.is_late = segment.size > 0 and last and position < math.max(last.next, direction.sent or 0)
+  if segment.is_reset then return true end
+  if not identify(frame, packet, segment, outcome) then return false end
+  if segment.is_late or last and position > last.next then direction.has_gaps = true end
+  if segment.is_syn and not direction.syn then
+    direction.syn = position
+    add_gap(segment, direction, runs.begin(direction.runs, position))
+  end
+  if segment.ack then note_sent(segment, direction.back, directions.position(direction.back, segment.ack)) end
+  local earlier = take_unread(direction)
+  if segment.size > 0 and direction.is_plain then
+    add_plain(frame, packet, root, segment, outcome, earlier)
+  elseif segment.size > 0 then
+    add_other(frame, packet, segment, outcome)
+  end
+  for _, added in ipairs(earlier or NOTHING) do decode(frame, packet, root, segment, added) end
+  runs.forget_shown(direction.runs)
+  if direction.last_gap and direction.runs[#direction.runs].next + 1 >= direction.sent then
+    direction.last_gap.is_closed, direction.last_gap = true, nil
+  end
+  if segment.size == 0 then note_sent(segment, direction, position) end
+  return true
+end
+
+function reassembly.has_chunks(number)
+  return chunks[number] ~= nil
+end
+
+-- For later passes.
+function reassembly.repeat_chunks(frame, packet, root)
+  local withheld = stream.withheld_chunk(packet.number)
+  if withheld then dissect_chunk(frame, withheld, packet, root) end
+  for _, chunk in ipairs(chunks[packet.number] or NOTHING) do dissect_chunk(frame, chunk, packet, root) end
+end
+
+return reassembly
 end
 
 function modules.record_items()
@@ -5338,6 +6016,203 @@ end
 return response_times
 end
 
+function modules.runs()
+-- Puts the bytes of one direction of a TCP connection in order.
+--
+-- The direction is a list of runs of adjacent bytes, each from the position `start` to `next`. Lua cannot know whether
+-- the `gap` before a run will close, so each run is decoded at once. It keeps its `head`, the bytes before its first
+-- certain message, for the run before it. Its `parts` are the `size` bytes of an incomplete message, which is decoded
+-- at `need` bytes. If that message cannot be completed, the next one `resumes` at a known position.
+--
+-- Decoding has an `outcome`, which stream.lua describes.
+local concat = table.concat
+local runs = {}
+
+-- A gap is given up after so many bytes, which is more than a TCP window, or after so many later gaps.
+runs.WINDOW = 33554432
+local MOST_RUNS = 1024
+
+-- `shown` has the steps of the messages that may be decoded a second time, by their bytes.
+function runs.new()
+  return { shown = {} }
+end
+
+local function new_run(list, start, before)
+  local resumes = before and (before.resumes or before.need > 0 and before.next - before.size + before.need)
+  return { start = start, next = start, size = 0, need = 0, head = {}, doubtful = {}, gap = before and { runs = list },
+    resumes = resumes and resumes >= start and resumes or nil }
+end
+
+-- Notes where the direction begins, as its SYN says. Returns the gap that this reveals, if any.
+function runs.begin(list, position)
+  local first = list[1]
+  if not first or first.start > position then table.insert(list, 1, new_run(list, position)) end
+  list[1].head, list[1].in_step = nil, list[1].in_step or list[1].next == position
+  if not first or first == list[1] then return nil end
+  first.gap = { runs = list }
+  return first.gap
+end
+
+-- The bytes of this entry of an outcome may be decoded again. Returns the step that shows them.
+function runs.note_shown(list, entry)
+  local step = entry.step.repeats or entry.step
+  local key = step.kind and entry.data:sub(entry.at + 1, entry.stop)
+  if key then
+    list.shown[key] = list.shown[key] or {}
+    table.insert(list.shown[key], step)
+  end
+  return step
+end
+
+-- Once all bytes are decoded in order, none will be decoded again.
+function runs.forget_shown(list)
+  if next(list.shown) and #list == 1 and not list[1].head and list[1].size == 0 then list.shown = {} end
+end
+
+-- The head ends at the position `stop`.
+local function close_head(run, stop)
+  if not run.head then return end
+  run.closed_head, run.head_size, run.head = concat(run.head):sub(1, stop - run.start), stop - run.start, nil
+end
+
+local function extend(run, data, size)
+  run.next = run.next + size
+  if run.head then run.head[#run.head + 1] = data end
+end
+
+-- The decoded bytes began at the position `from`.
+local function apply(list, run, from, outcome)
+  for i = 1, run.head and #outcome or 0 do
+    local entry = outcome[i]
+    local step = entry.step.repeats or entry.step
+    -- A few bytes from the middle of a message can pass for a whole one, but hardly twice in a row.
+    if step.has_records or step.is_sound and run.follows_sound then
+      close_head(run, from + entry.offset)
+      break
+    end
+    table.insert(run.doubtful, runs.note_shown(list, entry))
+    run.follows_sound = step.is_sound
+  end
+  local rest, stop = outcome.rest, run.next - outcome.left
+  run.parts, run.size, run.need = rest and { rest }, rest and #rest or 0, outcome.need
+  run.resumes, run.in_step = outcome.is_cut and stop >= run.next and stop or nil, outcome.in_step
+end
+
+local function limit_head(run, is_cut)
+  if run.head and (is_cut or run.next - run.start > runs.WINDOW) then close_head(run, run.next) end
+end
+
+-- `data` is the captured part of the next `size` bytes. `at` is its position in the frame, if it is there.
+local function feed(list, run, data, size, at, decode)
+  local from, missing = run.next, size - #data
+  extend(run, data, size)
+  if run.resumes and run.resumes < run.next then
+    local passed = run.resumes - from
+    data, at, from, run.resumes, run.in_step = data:sub(passed + 1), at and at + passed, run.resumes, nil, true
+  elseif run.size > 0 then
+    from, run.parts[#run.parts + 1], run.size = from - run.size, data, run.size + #data
+    data, at = (run.size >= run.need or missing > 0) and concat(run.parts), nil
+  end
+  if data and not run.resumes then apply(list, run, from, decode(run, data, run.next - from - #data, at)) end
+  limit_head(run, missing > 0)
+end
+
+local function append(target, source)
+  for i = 1, #source do target[#target + 1] = source[i] end
+end
+
+-- The gap between two runs has closed. The steps of the later one's head are withdrawn, unless they are found again.
+-- Returns whether a message stays incomplete nevertheless.
+local function join(list, run, later, decode)
+  if later.gap then later.gap.is_closed = true end
+  later.is_joined = true
+  local was_doubtful = run.head ~= nil
+  if was_doubtful and not (run.in_step or run.resumes) and run.size == 0 then
+    -- Searching the same bytes again would find nothing new.
+    append(run.head, later.head or { later.closed_head })
+    append(run.doubtful, later.doubtful)
+    if not later.head then close_head(run, later.start + (later.head_size or 0)) end
+  else
+    local is_aligned = run.in_step and not was_doubtful
+    for _, step in ipairs(later.doubtful) do step.is_withdrawn = true end
+    local size = later.head and later.next - later.start or later.head_size or 0
+    if size > 0 then feed(list, run, later.closed_head or concat(later.head), size, nil, decode) end
+    -- Without a known start, a message that was not found again may still be a true one.
+    for _, step in ipairs(is_aligned and {} or later.doubtful) do
+      if step.kind and step.is_withdrawn then step.is_withdrawn, run.doubtful[#run.doubtful + 1] = false, step end
+    end
+    if later.head then return false end
+    close_head(run, run.next)
+  end
+  local is_incomplete = run.size > 0 and not (was_doubtful and run.gap)
+  run.next, run.parts, run.size, run.need = later.next, later.parts, later.size, later.need
+  run.in_step, run.resumes = later.in_step, later.resumes
+  return is_incomplete
+end
+
+local function give_up_old_gaps(list, current)
+  while list[2] and list[1] ~= current and (#list > MOST_RUNS or list[#list].next - list[2].start > runs.WINDOW) do
+    table.remove(list, 1)
+    list[1].head, list[1].closed_head, list[1].head_size = nil, nil, nil
+  end
+end
+
+-- The index of the last run that begins at or before `position`, or 0.
+local function index_of(list, position)
+  local i = #list
+  while i > 0 and list[i].start > position do i = i - 1 end
+  return i
+end
+
+-- Whether these bytes have been added, and have been decoded from a known start.
+function runs.has(list, position, size)
+  local run = list[index_of(list, position)]
+  return run ~= nil and not run.head and position >= run.start + (run.head_size or 0) and position + size <= run.next
+end
+
+-- Adds a segment. decode(run, data, missing, at) is called for bytes that are new, in order, and returns an outcome.
+-- Returns the run that has the segment, a new gap if there is one, and whether a message has become impossible to
+-- complete. Returns nil for a duplicate.
+function runs.add(list, position, data, size, at, decode)
+  local i, gap, is_broken = index_of(list, position), nil, false
+  if i > 0 and list[i].next >= position + size then return nil end
+  if i == 0 or list[i].next < position then
+    table.insert(list, i + 1, new_run(list, position, list[i]))
+    i, gap = i + 1, list[i + 1].gap
+  end
+  local run = list[i]
+  while true do
+    local later = list[i + 1]
+    local from, to = run.next - position, later and math.min(size, later.start - position) or size
+    if from < to then feed(list, run, data:sub(from + 1, to), to - from, at and at + from, decode) end
+    if not (later and later.start == run.next) then break end
+    is_broken = join(list, run, table.remove(list, i + 1), decode) or is_broken
+  end
+  local later = list[i + 1]
+  if later and not later.gap then
+    gap = { runs = list }
+    later.gap = gap
+  end
+  give_up_old_gaps(list, run)
+  return run, gap, is_broken
+end
+
+-- Adds a segment that continues the last run, and that has been decoded together with that run's parts. `data` is
+-- needed only while the run has a head.
+function runs.add_decoded(list, position, data, size, outcome)
+  list[1] = list[1] or new_run(list, position)
+  local run = list[#list]
+  local from = run.next - run.size
+  extend(run, data, size)
+  apply(list, run, from, outcome)
+  limit_head(run, outcome.is_cut)
+  if list[2] then give_up_old_gaps(list, run) end
+  return run
+end
+
+return runs
+end
+
 function modules.secrets()
 -- What is redacted besides the fields that the schema calls secret.
 local bytes = require("bytes")
@@ -5365,6 +6240,108 @@ function secrets.is_secret_value(batch, value)
 end
 
 return secrets
+end
+
+function modules.segments()
+-- Finds a TCP segment in the bytes of a frame. Lua is not given sequence numbers, and reading TCP's own fields would
+-- make Wireshark build a tree for every packet of every capture.
+local byte, char, find, sub, floor = string.byte, string.char, string.find, string.sub, math.floor
+local segments = {}
+
+local MOST_HEADER_BYTES, TCP, AUTHENTICATION = 384, 6, 51
+-- Hop-by-hop options, routing and destination options.
+local IPV6_EXTENSIONS = { [0] = true, [43] = true, [60] = true }
+
+local function uint32(head, at)
+  local a, b, c, d = byte(head, at, at + 3)
+  return ((a * 256 + b) * 256 + c) * 256 + d
+end
+
+-- Whether the headers from `at` on, of which the first has this protocol, lead to a TCP header at `tcp_at`.
+local function leads_to_tcp(head, protocol, at, tcp_at)
+  while at < tcp_at and (protocol == AUTHENTICATION or IPV6_EXTENSIONS[protocol]) do
+    local following, length = byte(head, at, at + 1)
+    protocol, at = following, at + (protocol == AUTHENTICATION and length * 4 or length * 8) + 8
+  end
+  return at == tcp_at and protocol == TCP
+end
+
+-- If an IP header at `at` belongs to that TCP header, returns the position after its packet, and its two addresses.
+-- Offloading may leave the length at 0. The position is then nil.
+local function read_ip(head, at, tcp_at)
+  local first, _, third, fourth, fifth, sixth, seventh, eighth, _, tenth = byte(head, at, at + 9)
+  if first >= 0x45 and first <= 0x4f then
+    local is_fragment, length = seventh % 64 + eighth > 0, third * 256 + fourth
+    if is_fragment or not leads_to_tcp(head, tenth, at + (first - 0x40) * 4, tcp_at) then return nil end
+    return length > 0 and at + length or nil, sub(head, at + 12, at + 19)
+  elseif first >= 0x60 and first <= 0x6f and leads_to_tcp(head, seventh, at + 40, tcp_at) then
+    local length = fifth * 256 + sixth
+    return length > 0 and at + 40 + length or nil, sub(head, at + 8, at + 39)
+  end
+end
+
+-- Whether an ICMP error quotes the IP header at `at`.
+local function is_quoted(head, at)
+  return at > 28 and find(head, "^\69........\1", at - 28) or at > 48 and find(head, "^[\96-\111].....\58", at - 48)
+end
+
+local function read_tcp(head, at, stop, addresses)
+  local words, flags = byte(head, at + 12, at + 13)
+  local payload = at + floor(words / 16) * 4
+  -- Naming the members that reassembly.lua adds spares the table from growing.
+  return { at = payload - 1, size = stop > payload and stop - payload or 0, addresses = addresses,
+    seq = uint32(head, at + 4), ack = flags % 32 >= 16 and uint32(head, at + 8), is_syn = flags % 4 >= 2,
+    is_reset = flags % 8 >= 4, direction = false, position = 0, is_late = false }
+end
+
+-- The header is found by its ports. Returns the position `at` and the `size` on the wire of the payload, `seq`, `ack`,
+-- `is_syn`, `is_reset`, and the bytes of both `addresses`. Returns nil if the segment is not in the frame in one piece,
+-- because IP has reassembled it or a tunnel was decrypted. Returns false if ICMP only quotes it.
+function segments.find(frame, from, to)
+  local captured, ports = frame:len(), char(floor(from / 256), from % 256, floor(to / 256), to % 256)
+  local head = frame:raw(0, captured < MOST_HEADER_BYTES and captured or MOST_HEADER_BYTES)
+  local at = find(head, ports, 21, true)
+  while at and at + 13 <= #head do
+    for ip_at = at - 20, 1, -4 do
+      local stop, addresses = read_ip(head, ip_at, at)
+      if addresses and is_quoted(head, ip_at) then return false end
+      if addresses then return read_tcp(head, at, stop or frame:reported_len() + 1, addresses) end
+    end
+    at = find(head, ports, at + 1, true)
+  end
+end
+
+-- The position in the frame after the captured part of the payload.
+function segments.captured_end(frame, segment)
+  return math.min(segment.at + segment.size, frame:len())
+end
+
+function segments.payload(frame, segment)
+  local size = segments.captured_end(frame, segment) - segment.at
+  return size > 0 and frame:raw(segment.at, size) or ""
+end
+
+-- Returns the captured payload as a Tvb if its first byte could be that of a message's size.
+function segments.possible_message(frame, segment)
+  local size = segments.captured_end(frame, segment) - segment.at
+  return size > 0 and byte(frame:raw(segment.at, 1)) <= 15 and frame(segment.at, size):tvb()
+end
+
+-- For a segment in order. TLS does not call the dissector for the start of a record, so this follows their lengths.
+function segments.ends_in_tls_record(frame, segment)
+  local direction, position = segment.direction, segment.position
+  local record, stop = math.max(direction.next_tls_record or position, position), position + segment.size
+  while record + 5 <= stop do
+    local at = segment.at + record - position
+    local header = at + 5 <= frame:len() and frame:raw(at, 5) or ""
+    if not find(header, "^[\20-\23]\3[\0-\4]") then break end
+    record = record + 5 + byte(header, 4) * 256 + byte(header, 5)
+  end
+  direction.next_tls_record = record
+  return record > stop
+end
+
+return segments
 end
 
 function modules.selection()
@@ -5510,7 +6487,7 @@ local PREFERENCES = {
   { "heuristic", Pref.bool("Look on all ports", true, "Recognise requests on other ports and inside TLS") },
   { "give_way", Pref.bool("Give way", false, "Leave all traffic to Wireshark's own Kafka dissector") },
   { "loss_warnings", Pref.bool("Warn where TCP may have lost records", true,
-    "This slows down all captures, also those without Kafka. Restart Wireshark after a change") },
+    "Missing TCP segments, and connections that another dissector has taken") },
   { "dissect_values", Pref.bool("Dissect JSON values", true, "Pass them to Wireshark's JSON dissector") },
   { "verify_crc", Pref.bool("Verify CRCs", false, "Check the CRC of each batch, which is slow in Lua") },
   { "max_uncompressed", Pref.uint("MiB to decompress", 64, "The most for one packet") },
@@ -5677,130 +6654,64 @@ return statistics
 end
 
 function modules.stream()
--- Splits the bytes of a connection into messages, and pairs requests with responses. Wireshark reads all packets in
--- order once, and then any packet at any time. So each decision is made on the first pass, and kept as a `step`.
+-- Splits the bytes of a connection into messages. Wireshark reads all packets in order once, and then any packet at any
+-- time. So each decision is made on the first pass, and kept as a `step`.
+--
+-- The bytes come from Wireshark's TCP or TLS, or in `chunks` from reassembly.lua where TCP has lost their order. That
+-- module gets the `outcome` of each: a list of the steps with their bytes, the `size` on the wire and how much of it is
+-- `left`, the `rest` that waits until there are `need` bytes, `is_cut`, `in_step`, and `is_unsure` if it was ever
+-- out of step.
 local boundaries = require("boundaries")
 local budgets = require("budgets")
 local bytes = require("bytes")
+local connections = require("connections")
 local fields = require("fields")
 local items = require("items")
 local json_values = require("json_values")
 local messages = require("message")
 local notices = require("notices")
-local ports = require("ports")
+local pairing = require("pairing")
 local settings = require("settings")
 local statistics = require("statistics")
 local transcript = require("transcript")
 local stream = {}
 
-local MOST_PENDING, LARGEST_TOKEN, LARGEST_UNCERTAIN = 1024, 65536, 262144
+local LARGEST_TOKEN, LARGEST_UNCERTAIN = 65536, 262144
+local FRAME_LIMIT = 268435456
+-- What was not decoded on the first pass is not decoded later.
+local END = {}
 local CUT = "Records may be missing. A Kafka message was not captured whole"
 local SKIPPED = "Records may be missing. Bytes that begin no Kafka message are skipped"
--- `servers` has the packet that first showed each broker, and `used_ports` the broker's port of each connection.
-local connections, servers, used_ports, steps, dissected, other_protocols
+-- By packet number: whether the dissector was called on the first pass, and whether chunks replace what it was given.
+local steps, dissected, replaced
+-- `positions` has where the dissector's bytes were in each frame. `revisited` says that it was called in this packet.
+local positions, revisited
 
 function stream.reset()
-  connections, servers, used_ports, steps, dissected, other_protocols = {}, {}, {}, {}, {}, {}
+  steps, dissected, replaced, positions, revisited, stream.outcome = {}, {}, {}, {}, nil, nil
   messages.reset()
 end
 
--- Reading a member of `pinfo` is slow, so the other functions take this copy.
-function stream.packet_of(pinfo)
-  return { pinfo = pinfo, number = pinfo.number, visited = pinfo.visited, src_port = pinfo.src_port,
-    dst_port = pinfo.dst_port }
-end
-
-local function endpoints(packet)
-  if not packet.source then
-    packet.source = ("%s %d"):format(tostring(packet.pinfo.src), packet.src_port)
-    packet.destination = ("%s %d"):format(tostring(packet.pinfo.dst), packet.dst_port)
-  end
-  return packet.source, packet.destination
-end
-
--- A revisited packet must be judged by what was known on the first pass.
-local function is_reached(number, packet)
-  return number ~= nil and number <= packet.number
-end
-
--- Whether a packet may belong to a broker that was seen before. This spares other traffic the cost of its addresses.
-function stream.has_used_port(pinfo)
-  return next(used_ports) and (used_ports[pinfo.src_port] or used_ports[pinfo.dst_port])
-end
-
--- Whether one end is a broker that was seen before.
-function stream.is_known(packet)
-  local source, destination = endpoints(packet)
-  return is_reached(servers[source], packet) or is_reached(servers[destination], packet)
-end
-
--- The keys of a connection in both directions, and its two ends.
-local function keys_of(packet)
-  local source, destination = endpoints(packet)
-  return source .. " " .. destination, destination .. " " .. source, source, destination
-end
-
--- No message is large enough to begin like TLS or HTTP, but a piece of one may.
-function stream.is_other_protocol(data, packet)
-  if data:byte() < 20 then return false end
-  local start = data:sub(1, 200)
-  if not (start:find("^[\20-\23]\3[\0-\4]..") or start:find("^[A-Z]+ [!-~]+ HTTP/") or start:find("^HTTP/1")) then
-    return false
-  end
-  local there, back = keys_of(packet)
-  if is_reached((connections[there] or connections[back] or {}).first_request, packet) then return false end
-  if not packet.visited then other_protocols[there], other_protocols[back] = true, true end
-  return true
-end
-
--- Whether TCP passed on any bytes in this packet on the first pass.
 function stream.was_dissected(number)
   return dissected[number]
 end
 
--- For the direction of a packet: the `first` and `last` packets that were dissected, and whether the last one `waits`
--- for more bytes. Returns nil for other traffic than Kafka.
-function stream.progress(packet)
-  local from, to = packet.src_port, packet.dst_port
-  local is_configured = ports.is_configured(from) or ports.is_configured(to)
-  if not (is_configured or used_ports[from] or used_ports[to]) then return nil end
-  local there, back = keys_of(packet)
-  local connection = connections[there] or connections[back]
-  if other_protocols[there] and not (connection and connection.first_request) then return nil end
-  if connection then return connection.progress[connections[there] ~= nil] end
-  return (is_configured or stream.is_known(packet)) and { last = 0 } or nil
+-- On later passes, TCP may pass bytes of this packet that it has withheld on the first.
+function stream.replace(number)
+  replaced[number] = true
 end
 
--- Remembers the broker of a packet that the heuristic has recognised, and returns its port.
-function stream.learn_server(packet, sender)
-  local source, destination = endpoints(packet)
-  local server = sender == "server" and source or destination
-  local port = sender == "server" and packet.src_port or packet.dst_port
-  servers[server], used_ports[port] = servers[server] or packet.number, true
-  return port
+function stream.keep_position(outcome)
+  positions[outcome.packet.number] = outcome.at * FRAME_LIMIT + outcome.stop
 end
 
--- Returns the connection, and whether the packet comes from its client. Until a response has found its request, the
--- roles may follow only from a port, and Decode As may have named the client's.
-local function connection_of(packet, data)
-  local there, back, source, destination = keys_of(packet)
-  if connections[there] then return connections[there], true end
-  local known = connections[back]
-  if known and known.is_paired then return known, false end
-  local is_request, _, is_certain = boundaries.is_request(data, 0, false)
-  if known and not is_certain then return known, false end
-  if known then connections[back], servers[source] = nil, nil end
-  local may_be_response = servers[source]
-    or (ports.is_configured(packet.src_port) and not ports.is_configured(packet.dst_port))
-  if is_certain or (is_request and not may_be_response) then
-    servers[destination] = servers[destination] or packet.number
-  end
-  local from_client = servers[destination] ~= nil or (not servers[source]
-    and packet.pinfo.match_uint == packet.dst_port and not boundaries.is_fetch_response(data))
-  local connection = { pending = {}, in_step = {}, progress = { [true] = { last = 0 }, [false] = { last = 0 } } }
-  used_ports[from_client and packet.dst_port or packet.src_port] = true
-  connections[from_client and there or back] = connection
-  return connection, from_client
+-- A retransmission can make TCP withhold on later passes what it has passed on the first. Returns that as a chunk.
+function stream.withheld_chunk(number)
+  local position = revisited ~= number and positions[number]
+  revisited = nil
+  if not position then return nil end
+  local at = math.floor(position / FRAME_LIMIT)
+  return { at = at, size = position % FRAME_LIMIT - at, missing = 0 }
 end
 
 -- After SaslHandshake v0, and for Kerberos in Kafka 0.9, tokens have a size but no header.
@@ -5816,8 +6727,8 @@ local function is_token(data, at, connection, from_client)
 end
 
 -- A step has the `kind` of a message, or asks for `more` bytes, or has a number of bytes to `skip`.
-local function decide(data, at, connection, from_client, can_wait)
-  local left, in_step = #data - at, connection.in_step[from_client]
+local function decide(data, at, side, can_wait)
+  local left, in_step, connection, from_client = #data - at, side.in_step, side.connection, side.is_client
   local size = left >= 4 and bytes.int32(data, at) or math.huge
   if left < math.min(4 + size, from_client and 15 or 8) and (left < 4 or size < 2 ^ 28) then
     return can_wait and { more = DESEGMENT_ONE_MORE_SEGMENT } or { skip = left }
@@ -5826,57 +6737,60 @@ local function decide(data, at, connection, from_client, can_wait)
   if not kind and from_client then
     kind = boundaries.is_request(data, at, at == 0 or in_step, connection.client_id) and "request"
   elseif not kind then
-    kind = (boundaries.is_response(data, at, connection, in_step) or at == 0 and boundaries.is_fetch_response(data))
-      and "response"
+    kind = (boundaries.is_response(data, at, connection, in_step, side.lacks_requests)
+      or at == 0 and boundaries.is_fetch_response(data)) and "response"
   end
-  kind = kind or (at > 0 and not in_step and connection.found == at and (from_client and "request" or "response"))
-  connection.in_step[from_client], connection.found = kind and true, nil
+  kind = kind or (at > 0 and not in_step and side.found == at and (from_client and "request" or "response"))
+  side.in_step, side.found = kind and true, nil
   -- Without its request, only its end shows that a response begins here. A new request means that it did not.
   local may_be_response = not from_client and at == 0 and #connection.pending == 0 and size <= LARGEST_UNCERTAIN
   if not kind and may_be_response and left < 4 + size and can_wait then return { more = DESEGMENT_ONE_MORE_SEGMENT } end
   if not kind then
-    connection.found = (from_client and boundaries.next_request or boundaries.next_response)(data, at, connection)
-    return { skip = connection.found - at }
+    side.found = (from_client and boundaries.next_request or boundaries.next_response)(data, at, connection)
+    return { skip = side.found - at }
   end
   return 4 + size > left and can_wait and { more = 4 + size - left } or { kind = kind }
 end
 
-local function pair_response(step, message, connection, packet)
-  local id = bytes.int32(message.data, message.start + 4)
-  connection.last_response_id = id
-  -- A broker responds in order, so the requests before it will get no response.
-  for _ = 1, boundaries.find_pending(connection, id) or 0 do step.exchange = table.remove(connection.pending, 1) end
-  local exchange = step.exchange
-  connection.is_paired = connection.is_paired or exchange.key ~= nil
-  -- TCP passes a reassembled message without the rest of its packet.
-  step.precedes_fetch = not exchange.key and (message.stop < #message.data or message.tvb:offset() == 0)
-    and boundaries.awaits_records(connection)
-  local seconds = exchange.has_end and step.has_end and packet.pinfo.rel_ts - exchange.time
-  exchange.response_packet, exchange.seconds = packet.number, seconds and seconds >= 0 and seconds
+-- If the message at `at` is one of those that were shown before its neighbours arrived, returns a step that passes it.
+local function repetition(shown, data, at, side)
+  local size = next(shown) and at + 4 <= #data and bytes.int32(data, at) or -1
+  local key = size >= 0 and data:sub(at + 1, at + 4 + size)
+  local earlier = shown[key] and table.remove(shown[key])
+  if not earlier then return nil end
+  if #shown[key] == 0 then shown[key] = nil end
+  side.in_step, earlier.is_withdrawn = true, false
+  return { repeats = earlier }
 end
 
-local function show(step, message, connection, packet, tree)
-  if step.kind == "response" and not packet.visited then pair_response(step, message, connection, packet) end
-  local exchange, tvb, at = step.exchange, message.tvb, message.start
-  if step.kind == "request" and not packet.visited then exchange.protocol_type = connection.protocol_type end
+local function show_message(reading, step, message, tree)
+  local packet, connection = reading.packet, reading.side and reading.side.connection
+  if connection and step.kind == "response" then
+    pairing.add_response(connection, step, bytes.int32(message.data, message.start + 4), packet)
+    -- TCP passes a reassembled message without the rest of its packet.
+    step.precedes_fetch = not step.exchange.key and (message.stop < #message.data or message.tvb:offset() == 0)
+      and boundaries.awaits_records(connection)
+  elseif connection then
+    step.exchange = { protocol_type = connection.protocol_type }
+  end
+  local exchange = step.exchange
   if packet.visited then exchange = setmetatable({}, { __index = exchange }) end -- Discards what is written to it.
   local info = messages[step.kind](message, tree, exchange, step)
   if message.cut then
     local lost = message.stop - #message.data
-    local item = items.generated(tree, fields.lost, tvb, at, 0, UInt64(lost))
+    local item = items.generated(tree, fields.lost, message.tvb, message.start, 0, UInt64(lost))
     items.expert(item or tree, "bytesLost", lost .. " bytes of this message are not in this packet")
     notices.print(CUT, packet.number)
   end
-  if step.kind == "request" and not packet.visited then
-    exchange.packet, exchange.time, exchange.has_end = packet.number, packet.pinfo.rel_ts, step.has_end
+  if not connection then return info end
+  step.has_records, step.is_sound = message.records > 0, message.is_sound
+  if step.kind == "request" then
     connection.client_id, connection.first_request = exchange.client_id or "", connection.first_request or packet.number
     connection.protocol_type = exchange.protocol_type
     connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
-    -- Lua does not see a SYN. Ids that start again after a pause are those of a new connection on the same ports.
-    local last = connection.pending[#connection.pending]
-    if last and exchange.id <= last.id and exchange.time - last.time >= 1 then connection.pending = {} end
-    if not exchange.no_acks then table.insert(connection.pending, exchange) end
-    if #connection.pending > MOST_PENDING then table.remove(connection.pending, 1) end
+    pairing.add_request(connection, step, packet, reading.is_late)
+  elseif exchange.key and not step.has_records and (reading.follows_gap or not step.is_sound) then
+    pairing.keep_open(connection, exchange)
   end
   return info
 end
@@ -5889,84 +6803,179 @@ local function new_message(packet, step, tvb, data, at, stop, budget)
     pinfo = packet.pinfo, api = false, version = 0, flexible = false }
 end
 
+local function show_skip(packet, step, tree, tvb, at)
+  local item = items.generated(tree, fields.skipped, tvb, at, 0, UInt64(step.skip))
+  items.expert(item or tree, "resync", step.skip .. " bytes begin no message, and are skipped")
+  if packet.visited then notices.print(SKIPPED, packet.number) end
+  return ("[%d bytes skipped]"):format(step.skip)
+end
+
+local function show(reading, source, step, at, stop)
+  local packet, data = reading.packet, source.data
+  if step.skip and not packet.visited then
+    notices.defer(packet.number, function() return not step.is_withdrawn and SKIPPED end)
+  end
+  -- Skipped bytes are decoded when the gap before them closes.
+  if step.repeats or step.is_withdrawn or step.skip and reading.follows_gap then return end
+  source.tvb = source.tvb or source.at and source.frame(source.at, #data):tvb()
+    or ByteArray.new(data, true):tvb("Reassembled Kafka")
+  local tvb, infos = source.tvb, reading.infos
+  local tree = reading.root:add(reading.proto, tvb(at, math.min(stop, #data) - at))
+  items.hidden(tree, fields.kafka, tvb, at, 0)
+  reading.tree, reading.tvb = tree, tvb
+  if step.kind then
+    step.has_end = stop <= source.wire
+    local message = new_message(packet, step, tvb, data, at, stop, reading.budget)
+    infos[#infos + 1] = show_message(reading, step, message, tree)
+  else
+    infos[#infos + 1] = show_skip(packet, step, tree, tvb, at)
+  end
+  if transcript.is_open then transcript.add_message(packet, step, infos[#infos]) end
+end
+
+-- On the wire, the packet ends at the position `source.wire`. A message that goes beyond it has no response time.
+-- Returns the position of the first byte that is not used, and how many more bytes it waits for, or nil.
+local function split(reading, source)
+  local data, side, outcome, at, more = source.data, reading.side, reading.outcome, 0, nil
+  local packet, kept, offset = reading.packet, source.steps or steps, not source.steps and source.offset
+  local number = packet.number
+  while at < #data do
+    local key = offset and ("%d %d "):format(number, offset + at) .. data:sub(at + 1, at + 12) or at
+    local step = not side and (kept[key] or END)
+      or reading.shown and repetition(reading.shown, data, at, side) or decide(data, at, side, source.can_wait)
+    if side then
+      kept[key], step.from_client, outcome.is_unsure = step, side.is_client, outcome.is_unsure or not side.in_step
+    end
+    if step == END then return #data end
+    if packet.visited and offset and offset > 0 and not source.frame then revisited = number end
+    local stop = step.skip and at + step.skip or not step.more and at + 4 + bytes.int32(data, at)
+    more = step.more or step.kind and stop > #data and source.can_wait and stop - #data
+    if more then break end
+    if not reading.is_silent then show(reading, source, step, at, stop) end
+    if side then
+      outcome[#outcome + 1] = { step = step, data = data, at = at, stop = stop, offset = outcome.size + at }
+    end
+    at = stop
+  end
+  if side then
+    local wire = source.wire
+    outcome.size, outcome.left, outcome.is_cut = outcome.size + wire, wire - at, outcome.is_cut or #data < wire
+    outcome.rest, outcome.in_step = more and data:sub(at + 1), side.in_step and (more or at >= wire)
+    outcome.need = more and more ~= DESEGMENT_ONE_MORE_SEGMENT and #data - at + more or 0
+  end
+  return at, more
+end
+
+-- Only the first pass has a `side` and an `outcome`.
+local function begin_reading(proto, packet, root, side, outcome)
+  local budget = budgets.of(packet)
+  items.begin(root, budget.items)
+  json_values.clear()
+  transcript.note_packet(packet)
+  if packet.visited then notices.forget_deferred() end
+  return { proto = proto, packet = packet, root = root, side = side, outcome = outcome, budget = budget, infos = {},
+    tree = false, tvb = false }
+end
+
+local function finish_reading(reading, follows_tcp)
+  if not reading.tree then return end
+  local pinfo = reading.packet.pinfo
+  local columns = pinfo.cols
+  local protocol, info = columns.protocol, columns.info
+  local separator = tostring(protocol) == "Kafka" and " | " or ""
+  if follows_tcp and separator == "" then info:clear_fence() end
+  json_values.finish(reading.tvb, pinfo, reading.tree)
+  budgets.keep(reading.packet, reading.budget, items.count())
+  protocol:set("Kafka")
+  info:set(separator .. table.concat(reading.infos, " | "))
+  info:fence()
+end
+
+function stream.new_outcome()
+  return { size = 0, left = 0, need = 0 }
+end
+
+-- A chunk has its `data`, or its position `at` and `size` in the frame. It lacks the last `missing` bytes. On the first
+-- pass, `state` has the `side`, the `outcome` to fill, the messages that were `shown`, `is_late` and `follows_gap`.
+function stream.dissect_chunk(proto, frame, chunk, packet, root, state)
+  local reading = begin_reading(proto, packet, root)
+  for name, value in pairs(state or {}) do reading[name] = value end
+  local data = chunk.data or frame:raw(chunk.at, chunk.size)
+  split(reading, { data = data, frame = frame, at = chunk.at, wire = #data + chunk.missing,
+    can_wait = chunk.missing == 0, offset = chunk.at, steps = chunk.steps })
+  finish_reading(reading, true)
+end
+
+-- Returns chunks that show the same on later passes as the dissector has shown in this outcome.
+function stream.chunks_of(outcome)
+  local chunks, last_data = {}, nil
+  for _, entry in ipairs(outcome) do
+    local data = entry.data
+    if data ~= last_data and not entry.step.is_withdrawn then
+      local at = outcome.at and outcome.stop - outcome.at == #data and data == outcome[#outcome].data and outcome.at
+      last_data, chunks[#chunks + 1] = data, { data = not at and data, at = at, size = #data, missing = 1,
+        steps = { [0] = { skip = entry.at, is_withdrawn = true } } }
+    end
+    if data == last_data then chunks[#chunks].steps[entry.at] = entry.step end
+  end
+  return chunks
+end
+
 -- TCP gives up on a message when the snapshot length has cut one of its segments, and passes that segment alone. So the
--- start of the message is shown here, with this segment if that is its end. Returns a Tvb or nil, and whether it is.
-local function abandoned_start(packet, progress, tvb, data)
-  local key = "start of " .. packet.number
-  if progress and progress.waits and progress.data and #progress.data - progress.at >= 4 then
-    local start = progress.data:sub(progress.at + 1)
+-- start of the message is shown here, with this segment if that is its end. Returns whether it is.
+local function split_abandoned_start(reading, tvb, data)
+  local key, start = "start of " .. reading.packet.number, reading.side and reading.side.rest
+  if start and #start >= 4 then
     local is_end = #start + tvb:reported_len() == 4 + bytes.int32(start, 0)
     steps[key] = { data = is_end and start .. data or start, is_end = is_end }
   end
   local kept = steps[key]
-  if kept then return ByteArray.new(kept.data, true):tvb("Start of a cut Kafka message"), kept.is_end end
+  if not kept then return false end
+  split(reading, { tvb = ByteArray.new(kept.data, true):tvb("Start of a cut Kafka message"), data = kept.data,
+    offset = 0, wire = kept.is_end and 4 + bytes.int32(kept.data, 0) or 0 })
+  return kept.is_end
 end
 
--- Returns the position of the first byte that waits for more, and the tree of the last message if there is one. On the
--- wire, the packet ends at the position `wire`. A message that goes beyond it has no response time.
-local function dissect_messages(proto, tvb, data, wire, packet, root, connection, from_client, can_wait, budget, infos)
-  local pinfo, at, tree, offset = packet.pinfo, 0, nil, tvb:offset()
-  while at < #data do
-    local key = ("%d %d "):format(packet.number, offset + at) .. data:sub(at + 1, at + 12)
-    local step = packet.visited and (steps[key] or { skip = #data - at })
-      or decide(data, at, connection, from_client, can_wait)
-    if not packet.visited then steps[key], step.exchange, step.from_client = step, step.kind and {}, from_client end
-    local stop = step.skip and at + step.skip or not step.more and at + 4 + bytes.int32(data, at)
-    if step.more or (step.kind and stop > #data and can_wait) then
-      pinfo.desegment_offset, pinfo.desegment_len = at, step.more or stop - #data
-      break
-    end
-    tree = root:add(proto, tvb(at, math.min(stop, #data) - at))
-    items.hidden(tree, fields.kafka, tvb, at, 0)
-    if step.skip then
-      local item = items.generated(tree, fields.skipped, tvb, at, 0, UInt64(step.skip))
-      infos[#infos + 1] = ("[%d bytes skipped]"):format(step.skip)
-      items.expert(item or tree, "resync", step.skip .. " bytes begin no message, and are skipped")
-      notices.print(SKIPPED, packet.number)
-    else
-      step.has_end = stop <= wire
-      infos[#infos + 1] = show(step, new_message(packet, step, tvb, data, at, stop, budget), connection, packet, tree)
-    end
-    if transcript.is_open then transcript.add_message(packet, step, infos[#infos]) end
-    at = stop
+-- The outcome of all calls in this packet. It also has the `packet`, its `side`, whether it `is_silent` or
+-- `is_mixed` from several sides, the longest `data`, and the
+-- positions `at` and `stop` in the frame of the last bytes that are there.
+local function outcome_of(packet, side, at, data)
+  local outcome = stream.outcome
+  if not (outcome and outcome.packet.number == packet.number) then
+    outcome = stream.new_outcome()
+    outcome.packet, outcome.side, outcome.is_silent, stream.outcome = packet, side, side.is_reordered, outcome
   end
-  return at, tree
+  outcome.is_mixed = outcome.is_mixed or outcome.side ~= side
+  outcome.data = #data > #(outcome.data or "") and data or outcome.data
+  if at > 0 then outcome.at, outcome.stop = at, at + #data end
+  return outcome
 end
 
+-- A side whose changes are discarded.
+local function copy_of(side)
+  return { connection = setmetatable({}, { __index = side.connection }), is_client = side.is_client,
+    in_step = side.in_step }
+end
+
+-- While a side `is_reordered`, its messages come in chunks. TCP is still told where they end, because only its
+-- reassembly makes Wireshark export all packets of a message.
 function stream.dissect(proto, tvb, data, packet, root)
-  local pinfo, connection, from_client = packet.pinfo, nil, nil
-  if not packet.visited then connection, from_client = connection_of(packet, data) end
+  local pinfo, number, side = packet.pinfo, packet.number, not packet.visited and connections.sender_of(packet, data)
+  if side then
+    dissected[number], replaced[number], side.first = true, side.is_reordered or nil, side.first or number
+  end
+  local offset = tvb:offset()
+  local reading = begin_reading(proto, packet, root, side and (side.is_reordered and copy_of(side) or side),
+    side and outcome_of(packet, side, offset, data))
+  reading.is_silent = replaced[number]
   local wire = tvb:reported_len()
-  local is_cut, progress = #data < wire, connection and connection.progress[from_client]
-  local infos, budget = {}, budgets.of(packet)
-  items.begin(root, budget.items)
-  json_values.clear()
-  transcript.note_packet(packet)
-  local start, is_used, at, tree = nil, false, #data, nil
-  if is_cut then start, is_used = abandoned_start(packet, progress, tvb, data) end
-  if start then
-    at, tree = dissect_messages(proto, start, start:raw(), is_used and math.huge or 0, packet, root, connection,
-      from_client, false, budget, infos)
+  if not (#data < wire and split_abandoned_start(reading, tvb, data)) then
+    local can_wait = #data == wire and pinfo.can_desegment > 0
+    local at, more = split(reading, { tvb = tvb, data = data, offset = offset, wire = wire, can_wait = can_wait })
+    if more then pinfo.desegment_offset, pinfo.desegment_len = at, more end
   end
-  if not is_used then
-    local can_wait, last = pinfo.can_desegment > 0 and not is_cut, tree
-    at, tree = dissect_messages(proto, tvb, data, wire, packet, root, connection, from_client, can_wait, budget, infos)
-    tree = tree or last
-  end
-  if progress then
-    progress.first, progress.last = progress.first or packet.number, packet.number
-    progress.waits = not is_cut and at < #data
-    progress.data, progress.at, dissected[packet.number] = progress.waits and data, at, true
-  end
-  if not tree then return #data end
-  local columns = pinfo.cols
-  local protocol, info = columns.protocol, columns.info
-  local separator = tostring(protocol) == "Kafka" and " | " or ""
-  json_values.finish(tvb, pinfo, tree)
-  budgets.keep(packet, budget, items.count())
-  protocol:set("Kafka")
-  info:set(separator .. table.concat(infos, " | "))
-  info:fence()
+  if side then side.rest = reading.outcome.rest end
+  finish_reading(reading)
   return #data
 end
 

@@ -3,6 +3,7 @@
 local batches = require("batches")
 local body = require("body")
 local bytes = require("bytes")
+local pairing = require("pairing")
 local schema = require("schema")
 local unmatched = require("unmatched")
 local int16, int32 = bytes.int16, bytes.int32
@@ -96,13 +97,6 @@ function boundaries.sender_of(tvb)
   return (boundaries.is_request(data, 0, false) or is_request_without_size(data)) and "client" or nil
 end
 
--- The place of the oldest request with this correlation id among those that wait for a response.
-function boundaries.find_pending(connection, id)
-  for i, request in ipairs(connection.pending) do
-    if request.id == id then return i end
-  end
-end
-
 -- Whether a request waits whose response may have records.
 function boundaries.awaits_records(connection)
   for _, request in ipairs(connection.pending) do
@@ -111,11 +105,13 @@ function boundaries.awaits_records(connection)
   return false
 end
 
-function boundaries.is_response(data, at, connection, after_message)
+-- If the connection `lacks_requests`, any correlation id may follow a message.
+function boundaries.is_response(data, at, connection, after_message, lacks_requests)
   local size = at + 8 <= #data and int32(data, at) or 0
   if size < 4 or size > LARGEST_RESPONSE then return false end
+  if after_message and lacks_requests then return true end
   local id, last = int32(data, at + 4), connection.last_response_id
-  if boundaries.find_pending(connection, id) or at + 4 + size == #data then return true end
+  if pairing.is_awaited(connection, id) or at + 4 + size == #data then return true end
   return last and id > last and id <= last + (after_message and 1000 or 1) and id > (after_message and 0 or 255)
 end
 

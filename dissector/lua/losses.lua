@@ -1,161 +1,158 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
--- Warns where records may be missing. TCP does not call a dissector for the segments that it drops, holds back or gives
--- to another, so this runs after each packet and reads TCP's own analysis. TCP's tap would need a tree too, and the
--- Info column is not always there. The first pass may have no fields, so nothing that is read from them is kept.
+-- Warns where records may be missing because bytes did not reach the dissector.
+--
+-- A warning is found on the first pass. It is a function that returns the name of an expert item and its text. It
+-- returns no text once later packets have disproved it.
 local boundaries = require("boundaries")
+local connections = require("connections")
 local fields = require("fields")
 local notices = require("notices")
 local ports = require("ports")
+local reassembly = require("reassembly")
+local segments = require("segments")
 local settings = require("settings")
-local stream = require("stream")
 local losses = {}
 
--- Any such field makes Wireshark build a tree for every packet. They can be made only before the first capture is read.
-local tcp = {}
-for _, name in ipairs({ "payload", "segment_data", "reassembled_in", "analysis.flags", "analysis.lost_segment",
-  "analysis.keep_alive", "analysis.ack_lost_segment", "analysis.out_of_order", "analysis.retransmission", "seq" }) do
-  tcp[name:match("[^.]+$")] = Field.new("tcp." .. name)
-end
-tcp.exported_for, tcp.protocols = Field.new("exported_pdu.prot_name"), Field.new("frame.protocols")
-
-local TCP_PORTS, MOST_HEADER_BYTES = 2, 160
-local GAP = "A TCP segment is missing or late, so Kafka records may be missing. "
-  .. "If it arrives later, turn on tcp.reassemble_out_of_order"
+local HANDSHAKE_SEGMENTS = 2
+local GAP = "A TCP segment is missing or late, so Kafka records may be missing"
+local TLS_GAP = GAP .. ". If it arrives later, turn on tcp.reassemble_out_of_order"
 local BLOCKING_GAP = "A TCP segment is missing or late. If it was never captured, all later Kafka records in its "
   .. "direction may be missing: turn off tcp.reassemble_out_of_order"
-local UNFINISHED = "These bytes are not decoded, so Kafka records may be missing: their message was not captured whole"
-local BLOCKED = UNFINISHED .. ", or tcp.reassemble_out_of_order is waiting for an earlier segment"
-local SKIPPED = "This retransmitted or out-of-order segment is not decoded. "
-  .. "Unless it is a duplicate, Kafka records may be missing: see tcp.reassemble_out_of_order"
+local INCOMPLETE = "These bytes are not decoded, so Kafka records may be missing: their message was not captured whole"
+local SKIPPED = "This out-of-order segment is not decoded, so Kafka records may be missing: "
+  .. "see tcp.reassemble_out_of_order"
 local TAKEN = "Another dissector took this Kafka message, so records may be missing. Add port %d to kparse.tcp.port"
 local LATE_START = "The earlier bytes of this Kafka connection are not decoded, so records may be missing. "
   .. "Add port %d to kparse.tcp.port"
-local UNCHECKED = "Kafka records may be missing without a warning, because tcp.analyze_sequence_numbers is off"
+local UNCHECKED = "Kafka records may be missing without a warning, because the sequence numbers of fragmented "
+  .. "or encrypted IP packets cannot be read here. Check tcp.analysis.flags"
 local BUILTIN = "This port is decoded by Wireshark's built-in Kafka dissector, which misreads current clients. "
   .. 'Use Decode As "%s", or -d %s.port==%d,kparse'
 local EXPORTED = "This exported PDU names Wireshark's built-in Kafka dissector. For kparse, open the original capture"
-local has_started, is_on, reorders, analyses, is_relative, late_starts
+-- `warnings` is by packet number.
+local warnings, tcp_reorders, late_start
 
--- Wireshark does not announce a preference that keeps its default, so the fields cannot wait for it. But it forgets a
--- field that is collected before the first capture.
-function losses.apply_preference()
-  if settings.loss_warnings or has_started or not tcp then return end
-  tcp = nil
-  collectgarbage()
-end
-
--- Returns whether losses.check() has work in this capture.
+-- Afterwards, `losses.is_on` says whether losses are reported.
 function losses.reset()
-  if settings.loss_warnings and not tcp and is_on == false then
-    report_failure("kparse.loss_warnings takes effect when Wireshark is restarted.")
-  end
-  has_started, is_on = true, settings.loss_warnings and tcp
-  reorders, analyses = get_preference("tcp.reassemble_out_of_order"), get_preference("tcp.analyze_sequence_numbers")
-  late_starts = {}
-  is_relative = analyses and get_preference("tcp.relative_sequence_numbers")
-  return not settings.give_way and (is_on or ports.has_any_builtin())
+  warnings, late_start = {}, {}
+  losses.is_on = settings.loss_warnings and not settings.give_way
+  tcp_reorders = get_preference("tcp.reassemble_out_of_order")
 end
 
 -- The broker on this port was recognised only in this packet.
 function losses.note_late_start(number, port)
-  late_starts[number] = port
+  late_start = { number = number, port = port }
 end
 
--- The first pass may have no fields, so the TCP header is found by its ports.
-local function payload_of(frame, from, to)
-  local head = frame:raw(0, math.min(frame:len(), MOST_HEADER_BYTES))
-  local at = head:find(Struct.pack(">I2I2", from, to), 21, true)
-  local size = at and head:byte(at + 12)
-  at = size and at - 1 + math.floor(size / 16) * 4
-  return at and frame:len() - at >= 14 and frame:raw(at, 1):byte() <= 15 and frame(at):tvb()
+local function fixed(name, text)
+  return function() return name, text end
+end
+
+local function gap_text(gap)
+  if gap.direction.is_plain then return not (gap.is_closed or reassembly.is_replaced(gap)) and GAP end
+  if tcp_reorders then return not gap.is_closed and BLOCKING_GAP end
+  return TLS_GAP
+end
+
+local function gap_warning(gaps)
+  return function()
+    for _, gap in ipairs(gaps) do
+      if gap_text(gap) then return "bytesLost", gap_text(gap) end
+    end
+  end
+end
+
+local function skipped_warning(direction)
+  return function() return "segmentSkipped", not direction.is_repeated and SKIPPED end
 end
 
 -- Returns a warning if a packet that did not come to kparse begins a Kafka message. The broker's other connections are
 -- then claimed. This one may stay with its dissector: setting pinfo.conversation would crash Wireshark at a reload.
-local function taken_warning(frame, pinfo, from, to)
-  local payload = payload_of(frame, from, to)
-  if not payload then return nil end
-  local packet = stream.packet_of(pinfo)
-  local progress = stream.progress(packet)
-  if progress and progress.first and progress.first < packet.number then return nil end -- TCP holds this segment.
-  local sender = boundaries.sender_of(payload)
+local function taken_warning(frame, packet, segment)
+  local from, to, side = packet.src_port, packet.dst_port, segment.direction.side
+  if segment.direction.is_plain or side and side.first or ports.are_only_ours(from, to) then return nil end
+  local payload = settings.heuristic and segments.possible_message(frame, segment)
+  local sender = payload and boundaries.sender_of(payload)
   if not sender then return nil end
   local port = sender == "server" and from or to
-  if not (packet.visited or ports.other_dissector(port)) then ports.learn(stream.learn_server(packet, sender)) end
+  if not ports.other_dissector(port) then ports.learn(connections.learn_server(packet, sender)) end
   local has_rival_port = ports.other_dissector(from) or ports.other_dissector(to)
-  return TAKEN:format(port) .. (has_rival_port and ", or turn on tcp.try_heuristic_first" or "")
+  return fixed("bytesLost", TAKEN:format(port) .. (has_rival_port and ", or turn on tcp.try_heuristic_first" or ""))
 end
 
--- SMPP, whose header is much like Kafka's, takes single messages of a connection that it has seen first.
-local function smpp_warning(pinfo, from, to)
-  local port = ports.is_learned(from) and from or ports.is_learned(to) and to
-  local protocols = port and tcp.protocols()
-  return protocols and protocols.value:find(":smpp") and stream.is_known(stream.packet_of(pinfo)) and TAKEN:format(port)
+local function is_kafka(packet, direction)
+  if direction.side then return not connections.is_foreign(direction.side.connection) end
+  return connections.side_of(packet) ~= nil
 end
 
--- Returns one of the texts above, or nil.
-local function segment_warning(packet, progress)
-  local is_used = stream.was_dissected(packet.number) or tcp.reassembled_in()
-  if tcp.flags() then
-    if tcp.ack_lost_segment() or (tcp.lost_segment() and not (reorders and is_used)) then
-      return reorders and BLOCKING_GAP or GAP
-    end
-    if tcp.out_of_order() or tcp.retransmission() then return not is_used and tcp.payload() and SKIPPED or nil end
+local function segment_warning(frame, packet, segment, outcome)
+  local direction = segment.direction
+  if late_start.number == packet.number and (segment.was_ignored or direction.unread > 0) then
+    return fixed("bytesLost", LATE_START:format(late_start.port))
   end
-  if packet.number == progress.first and not analyses then return UNCHECKED end
-  if not packet.visited or packet.number < progress.last then return nil end
-  local is_held = packet.number > progress.last and not is_used and tcp.segment_data() and not tcp.keep_alive()
-  if is_held or (packet.number == progress.last and progress.waits) then return reorders and BLOCKED or UNFINISHED end
+  local taken = not outcome and taken_warning(frame, packet, segment)
+  local is_skipped = segment.is_late and not (direction.is_plain or outcome or tcp_reorders)
+  if taken or not ((segment.gaps or is_skipped) and is_kafka(packet, direction)) then return taken end
+  return segment.gaps and gap_warning(segment.gaps) or skipped_warning(direction)
 end
 
--- These three return the name of an expert item and its text, or nil.
-local function builtin_warning(pinfo, port)
-  local progress = stream.progress(stream.packet_of(pinfo))
-  if progress and progress.first or tcp and not tcp.payload() then return nil end
-  -- Inside TLS, a heuristic may come before Decode As.
-  local protocols = tcp and tcp.protocols()
-  if ports.builtin_table[port] == "tls" and not (protocols and protocols.value:find(":kafka")) then return nil end
-  return "builtin", BUILTIN:format(ports.own_name(), ports.builtin_table[port], port)
+local function unchecked_warning(connection)
+  if connection.is_unchecked then return nil end
+  connection.is_unchecked = true
+  return fixed("bytesLost", UNCHECKED)
 end
 
--- For a packet that its ports alone do not give to kparse. Returns a warning or nil.
-local function port_warning(frame, pinfo, from, to)
-  local number = pinfo.number
-  local seq = late_starts[number] and is_relative and tcp.seq()
-  if seq and seq.value > 1 then return LATE_START:format(late_starts[number]) end
-  return not stream.was_dissected(number) and taken_warning(frame, pinfo, from, to) or smpp_warning(pinfo, from, to)
+-- Returns the packet's port that the user has given to Wireshark's own dissector, or nil.
+function losses.builtin_port(packet)
+  local from, to = packet.src_port, packet.dst_port
+  return not settings.give_way and (ports.builtin_table[from] and from or ports.builtin_table[to] and to)
 end
 
-local function loss_warning(frame, pinfo, from, to)
-  local of_port = settings.heuristic and not ports.are_only_ours(from, to) and port_warning(frame, pinfo, from, to)
-  if of_port then return "bytesLost", of_port end
-  if analyses and not (pinfo.visited or tcp.flags()) then return nil end
-  local packet = stream.packet_of(pinfo)
-  local progress = stream.progress(packet)
-  local text = progress and segment_warning(packet, progress)
-  return text == SKIPPED and "segmentSkipped" or "bytesLost", text
+local function builtin_warning(packet, segment)
+  local port = losses.builtin_port(packet)
+  if not port or (connections.side_of(packet) or {}).first or segment and segment.size == 0 then return nil end
+  local layer = ports.builtin_table[port]
+  local text = BUILTIN:format(ports.own_name(), layer, port)
+  if layer == "tcp" then return fixed("builtin", text) end
+  -- Inside TLS, the heuristic may come before Decode As. That shows only after the handshake.
+  local client = segment and (port == packet.dst_port and segment.direction or segment.direction.back)
+  return client and client.unread > HANDSHAKE_SEGMENTS and function() return "builtin", not client.side and text end
 end
 
-local function warning_of(tvb, pinfo)
-  local exported_for = tcp and tcp.exported_for()
-  if exported_for and exported_for.value == "kafka" then return "builtin", EXPORTED end
-  if pinfo.port_type ~= TCP_PORTS then return nil end
-  local from, to, name, text = pinfo.src_port, pinfo.dst_port, nil, nil
-  local builtin_port = ports.builtin_table[from] and from or ports.builtin_table[to] and to
-  if builtin_port then name, text = builtin_warning(pinfo, builtin_port) end
-  if is_on and not text then return loss_warning(tvb, pinfo, from, to) end
-  return name, text
+local function keep(packet, warning)
+  if not warning then return false end
+  warnings[packet.number] = warning
+  notices.defer(packet.number, function() return (select(2, warning())) end)
+  return true
 end
 
-function losses.check(proto, tvb, pinfo, root)
-  if settings.give_way then return end
-  local name, text = warning_of(tvb, pinfo)
-  if not text then return end
-  local tree = root:add(proto, tvb(0, 0))
+-- For the first pass. `segment` is nil if it was not followed, and `outcome` if the dissector was not called. Returns
+-- whether there is a warning.
+function losses.check_tcp(frame, packet, segment, outcome)
+  local warning = builtin_warning(packet, segment)
+  if warning or not losses.is_on then return keep(packet, warning) end
+  if segment then return keep(packet, segment_warning(frame, packet, segment, outcome)) end
+  return keep(packet, outcome and unchecked_warning(outcome.side.connection))
+end
+
+-- The same for an exported PDU that names this dissector.
+function losses.check_exported(packet, name)
+  return keep(packet, name == "kafka" and not settings.give_way and fixed("builtin", EXPORTED))
+end
+
+-- Returns the name of an expert item and its text, if the packet has a warning.
+function losses.warning_of(packet)
+  local name, text
+  if warnings[packet.number] then name, text = warnings[packet.number]() end
+  if text then return name, text end
+  if packet.visited and losses.is_on and reassembly.is_incomplete(packet.number) then return "bytesLost", INCOMPLETE end
+end
+
+function losses.show(proto, frame, packet, root, name, text)
+  local tree = root:add(proto, frame(0, 0))
   tree:append_text(name == "builtin" and ", not in use" or ", records may be missing")
   tree:add_proto_expert_info(fields.experts[name], text)
-  -- Most skipped segments are only duplicates.
-  if text ~= SKIPPED then notices.print(text, pinfo.number) end
+  if packet.visited then notices.print(text, packet.number) end
 end
 
 return losses

@@ -4,11 +4,13 @@ local registered, proto = pcall(Proto.new, "kparse", "Kafka (kparse)")
 if not registered then return end
 
 local boundaries = require("boundaries")
+local connections = require("connections")
 local fields = require("fields")
 local json_values = require("json_values")
 local losses = require("losses")
 local notices = require("notices")
 local ports = require("ports")
+local postdissector = require("postdissector")
 local records = require("records")
 local selection = require("selection")
 local settings = require("settings")
@@ -32,9 +34,35 @@ transcript.register()
 local is_ready = false
 -- What learned_proto has accepted for proto.
 local accepted_data, accepted_packet
+-- What call_as_kparse() has proto do.
+local task, own_dissector
+
+-- A protocol has only one dissector in Lua.
+local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected port")
+local losses_proto = Proto.new("kparse_losses", "Kafka (kparse) check for missing records")
+local has_postdissector = false
+
+-- Even an empty postdissector slows down every capture. One that is registered in a packet runs for that packet too.
+local function need_postdissector()
+  if not has_postdissector then register_postdissector(losses_proto) end
+  has_postdissector = true
+end
+
+local function dissect(tvb, data, packet, tree)
+  -- ICMP only quotes a segment. If that were declined, another protocol's heuristic might take the connection.
+  if packet.pinfo.in_error_pkt then return #data end
+  need_postdissector()
+  return stream.dissect(proto, tvb, data, packet, tree)
+end
 
 function proto.dissector(tvb, pinfo, tree)
   if not is_ready then return tvb:len() end
+  if task then
+    local run = task
+    task = nil
+    run()
+    return 0
+  end
   if tvb:len() == 0 then
     json_values.dissect_some(pinfo)
     return 0
@@ -42,29 +70,25 @@ function proto.dissector(tvb, pinfo, tree)
   local data, packet = accepted_data, accepted_packet
   accepted_data, accepted_packet = nil, nil
   if not data then
-    data, packet = tvb:raw(), stream.packet_of(pinfo)
-    if stream.is_other_protocol(data, packet) then return 0 end
+    data, packet = tvb:raw(), connections.packet_of(pinfo)
+    if connections.is_other_protocol(data, packet) then return 0 end
   end
-  return stream.dissect(proto, tvb, data, packet, tree)
+  return dissect(tvb, data, packet, tree)
 end
-
--- A protocol has only one dissector in Lua.
-local learned_proto = Proto.new("kparse_port", "Kafka (kparse) on a detected port")
-local losses_proto = Proto.new("kparse_losses", "Kafka (kparse) check for missing records")
 
 -- Returns the bytes and the packet if they are Kafka.
 local function recognise(tvb, pinfo, is_tls)
   if not settings.heuristic or settings.give_way then return nil end
-  local packet = stream.has_used_port(pinfo) and stream.packet_of(pinfo)
-  local is_known = packet and tvb:len() > 0 and stream.is_known(packet)
+  local packet = connections.has_used_port(pinfo) and connections.packet_of(pinfo)
+  local is_known = packet and tvb:len() > 0 and connections.is_known(packet)
   local sender = not is_known and boundaries.sender_of(tvb)
   if not (is_known or sender) then return nil end
-  packet = packet or stream.packet_of(pinfo)
+  packet = packet or connections.packet_of(pinfo)
   if not is_known and packet.visited and not stream.was_dissected(packet.number) then return nil end
   local data = tvb:raw()
-  if stream.is_other_protocol(data, packet) then return nil end
+  if connections.is_other_protocol(data, packet) then return nil end
   if sender and not packet.visited then
-    local port = stream.learn_server(packet, sender)
+    local port = connections.learn_server(packet, sender)
     ports.learn(port)
     if not (is_tls or boundaries.is_first_request(data)) then losses.note_late_start(packet.number, port) end
   end
@@ -74,14 +98,12 @@ end
 local function heuristic(tvb, pinfo, tree, is_tls)
   if not is_ready then return true end
   local data, packet = recognise(tvb, pinfo, is_tls)
-  if data then stream.dissect(proto, tvb, data, packet, tree) end
+  if data then dissect(tvb, data, packet, tree) end
   return data ~= nil
 end
 proto:register_heuristic("tcp", function(tvb, pinfo, tree) return heuristic(tvb, pinfo, tree, false) end)
 proto:register_heuristic("tls", function(tvb, pinfo, tree) return heuristic(tvb, pinfo, tree, true) end)
 ports.offer_for_decode_as(proto)
-
-local own_dissector
 
 function learned_proto.dissector(tvb, pinfo, tree)
   -- Decode As offers this dissector too.
@@ -92,12 +114,19 @@ function learned_proto.dissector(tvb, pinfo, tree)
   -- The call names kparse in frame.protocols, and would take away the right to ask TCP for more bytes.
   local can_desegment = pinfo.can_desegment
   if can_desegment > 0 then pinfo.can_desegment = can_desegment + 1 end
-  own_dissector = own_dissector or Dissector.get("kparse")
   return own_dissector:call(tvb, pinfo, tree)
 end
 
-function losses_proto.dissector(tvb, pinfo, tree)
-  losses.check(proto, tvb, pinfo, tree)
+-- Expert items name the protocol whose dissector is running. Nothing happens if the user has disabled kparse.
+-- The call has no bytes, because Wireshark shows those that a dissector declines.
+local function call_as_kparse(frame, pinfo, root, run)
+  task = run
+  own_dissector:call(frame(0, 0):tvb(), pinfo, root)
+  task = nil
+end
+
+function losses_proto.dissector(frame, pinfo, root)
+  if is_ready then postdissector.run(frame, pinfo, root) end
   return 0
 end
 
@@ -105,21 +134,14 @@ local function load_preferences()
   settings.load(proto)
   selection.load()
   typed_headers.load()
-  losses.apply_preference()
 end
 proto.prefs_changed = load_preferences
 
-local has_postdissector = false
-
 function proto.init()
   load_preferences()
-  for _, module in ipairs({ stream, topics, notices, statistics, transcript }) do module.reset() end
+  for _, module in ipairs({ connections, stream, topics, notices, statistics, transcript }) do module.reset() end
   records.reset(gui_enabled())
-  is_ready = true
+  is_ready, own_dissector = true, Dissector.get("kparse")
   ports.reset(proto, settings.give_way and "" or settings["tcp.port"], learned_proto)
-  -- Even an empty postdissector slows down every capture.
-  if losses.reset() and not has_postdissector then
-    register_postdissector(losses_proto)
-    has_postdissector = true
-  end
+  if postdissector.reset(proto, call_as_kparse) then need_postdissector() end
 end

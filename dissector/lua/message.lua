@@ -88,8 +88,8 @@ local function read_body(message, tree, exchange)
   if message.has_record_bytes then packets_with_records[message.packet] = true end
   if message.list then record_list.finish(message, not failure) end
   if message.hidden > 0 then selection.report(message, tree) end
-  local is_sound = not (failure or message.malformed or message.has_surplus or message.cut)
-  if is_sound then items.hide_length(message.length_item) end
+  message.is_sound = not (failure or message.malformed or message.has_surplus or message.cut)
+  if message.is_sound then items.hide_length(message.length_item) end
   if message.is_request then
     exchange.group = not message.has_several_groups and message.group or nil
     exchange.protocol_type = message.protocol_type
@@ -184,7 +184,11 @@ end
 -- Returns the sets that are shown. A packet with other records has none, so that their fields keep their values.
 local function unmatched_sets(message, step)
   step.found = step.found or unmatched.find_batches(message.data, message.at, message.stop)
-  if step.found.has_records then notices.print(NO_REQUEST, message.packet) end
+  if step.found.has_records and message.learns then
+    notices.defer(message.packet, function() return NO_REQUEST end) -- The request may follow.
+  elseif step.found.has_records then
+    notices.print(NO_REQUEST, message.packet)
+  end
   if packets_with_records[message.packet] or (message.learns and step.precedes_fetch) then return {} end
   local sets, has_secrets = {}, message.redacts and step.found.metadata_log
   for i, set in ipairs(step.found) do

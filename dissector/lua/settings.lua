@@ -16,7 +16,7 @@ local PREFERENCES = {
   { "heuristic", Pref.bool("Look on all ports", true, "Recognise requests on other ports and inside TLS") },
   { "give_way", Pref.bool("Give way", false, "Leave all traffic to Wireshark's own Kafka dissector") },
   { "loss_warnings", Pref.bool("Warn where TCP may have lost records", true,
-    "This slows down all captures, also those without Kafka. Restart Wireshark after a change") },
+    "Missing TCP segments, and connections that another dissector has taken") },
   { "dissect_values", Pref.bool("Dissect JSON values", true, "Pass them to Wireshark's JSON dissector") },
   { "verify_crc", Pref.bool("Verify CRCs", false, "Check the CRC of each batch, which is slow in Lua") },
   { "max_uncompressed", Pref.uint("MiB to decompress", 64, "The most for one packet") },

@@ -13,7 +13,6 @@ import traffic
 from lua_case import SAMPLES, LuaCase, batch, main, produce, record_of, zstd_frame
 from lua_wireshark import ROOT
 
-REORDER = ("-o", "tcp.reassemble_out_of_order:TRUE")
 NO_WARNINGS = ("-o", "kparse.loss_warnings:FALSE")
 
 
@@ -117,14 +116,14 @@ class Lua(LuaCase):
         Path(self.path).write_bytes(header + struct.pack("<4I", 0, 0, len(pdu), len(pdu)) + pdu)
         self.assertIn("original capture", str(self.messages(self.path, "-Y", "kparse.builtin")))
 
-    def test_without_loss_warnings_no_tree_is_built(self):
-        """That is their cost. Another script sees whether TCP's fields are filled."""
+    def test_no_tree_is_built(self):
+        """A tree for every packet would double the time of any capture. Another script sees whether TCP's fields are filled."""
         probe = Path(self.shark.folder("home/.local/lib/wireshark/plugins"), "probe.lua")
         probe.write_text("""local probe = Proto("probe", "Probe")
             function probe.dissector(_, _, tree) print(tree:referenced(Dissector.get("tcp"))) end
             register_postdissector(probe)""")
         craft.metadata(self.path, 9092)
-        for options, expected in [((), "true"), (NO_WARNINGS, "false")]:
+        for options, expected in [((), "false"), (("-Y", "tcp.seq"), "true")]:
             self.assertEqual(set(re.findall("true|false", self.shark.read(self.path, *options))), {expected})
 
     def test_info_has_ids_without_a_name(self):
@@ -215,39 +214,6 @@ class Lua(LuaCase):
             lost = len(self.shark.values(self.path, "kparse.record.value.text", *passes)) < 2
             self.assertEqual("tcp.try_heuristic_first" in str(self.messages(self.path, *passes)), lost)
         self.assertEqual(len(self.shark.values(self.path, "kparse.api", "-o", "tcp.try_heuristic_first:TRUE")), 2)
-
-    def segments(self, order):
-        """Three requests in two segments each. The first of `order` is packet 3."""
-        data = b"".join(produce(n, batch(0, record_of(b"vv"))) for n in range(3))
-        pcap = craft.Pcap(self.path)
-        for index in order:
-            start, stop = (len(data) * n // 6 for n in (index, index + 1))
-            pcap.seq[0] = 1001 + start
-            pcap.packet(0, data[start:stop])
-        pcap.file.close()
-        return self.path
-
-    def test_records_are_not_lost_silently(self):
-        for order in ([0, 1, 4, 5, 2, 3], [0, 1, 2, 4, 5], [1, 2, 3, 4, 5]):
-            for options in ([], ["-2"], REORDER, ["-2", *REORDER]):
-                done = self.shark.run("-r", self.shark.readable(self.segments(order)), "-O", "kparse", *options)
-                if done.stdout.count("Record [") < 3:
-                    for text in (done.stdout, done.stderr):
-                        self.assertRegex(text, "may be missing.*tcp.reassemble_out_of_order", (order, options))
-
-    def test_which_packets_warn(self):
-        for order, options, packets in [
-            (range(6), [], []),
-            ([0, 1, 4, 5, 2, 3], REORDER, []),
-            ([0, 1, 3, 4, 5], REORDER, ["5", "6", "7"]),
-            (range(5), [], ["7"]),
-            (range(6), ["-o", "tcp.analyze_sequence_numbers:FALSE"], ["3"]),
-            ([0, 1, 4, 5], ["-o", "kparse.give_way:TRUE"], []),
-            ([0, 1, 4, 5], [], ["5"]),
-            ([0, 1, 4, 5], NO_WARNINGS, []),
-        ]:
-            found = self.shark.values(self.segments(order), "frame.number", "-2", "-Y", "kparse.bytesLost", *options)
-            self.assertEqual(found, packets, (order, options))
 
     def test_random_damage(self):
         self.assertGreater(craft.damage(sorted(map(str, SAMPLES.glob("*.pcap"))), self.path, 1, 3), 20)

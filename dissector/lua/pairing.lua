@@ -1,0 +1,78 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
+-- Pairs requests with responses on the first pass. An `exchange` is what the two know of each other.
+--
+-- A connection has the `pending` requests. Segments may be captured out of order, so it also has two tables by
+-- correlation id: the requests that a later response has `passed`, and the steps of responses that came too `early`.
+local pairing = {}
+
+local MOST_PENDING = 1024
+
+function pairing.clear(connection)
+  connection.pending, connection.passed, connection.early = {}, { count = 0 }, { count = 0 }
+end
+
+local function remember(connection, name, id, value)
+  if connection[name].count == MOST_PENDING then connection[name] = { count = 0 } end
+  local known = connection[name]
+  known[id], known.count = value, known.count + 1
+end
+
+local function index_of(connection, id)
+  for i, request in ipairs(connection.pending) do
+    if request.id == id and not request.step.is_withdrawn then return i end
+  end
+end
+
+-- Whether a request with this correlation id has had no response.
+function pairing.is_awaited(connection, id)
+  return index_of(connection, id) or connection.passed[id]
+end
+
+-- Sets `step.exchange`, which has no `key` if the request is unknown.
+function pairing.add_response(connection, step, id, packet)
+  local index = index_of(connection, id)
+  -- A broker responds in order, so the requests before this one can get only a late response.
+  for _ = 2, index or 0 do
+    local request = table.remove(connection.pending, 1)
+    remember(connection, "passed", request.id, request)
+  end
+  local exchange = index and table.remove(connection.pending, 1) or connection.passed[id] or {}
+  step.exchange, connection.passed[id], connection.last_response_id = exchange, nil, id
+  if exchange.key then connection.is_paired = true else remember(connection, "early", id, step) end
+  local seconds = exchange.key and exchange.step.has_end and step.has_end and packet.pinfo.rel_ts - exchange.time
+  exchange.response_packet, exchange.seconds = packet.number, seconds and seconds >= 0 and seconds
+end
+
+-- For a response that may be only some bytes from the middle of another message.
+function pairing.keep_open(connection, exchange)
+  remember(connection, "passed", exchange.id, exchange)
+end
+
+-- For a request of which an earlier packet has shown that it was sent. If its response came first, later passes decode
+-- that with it.
+function pairing.note_late(connection, step)
+  local exchange, response = step.exchange, step.early_response
+  if not response then return end
+  for i = #connection.pending, 1, -1 do
+    if connection.pending[i] == exchange then table.remove(connection.pending, i) end
+  end
+  exchange.response_packet = response.exchange.response_packet
+  response.exchange, connection.is_paired, step.early_response = exchange, true, nil
+  pairing.keep_open(connection, exchange)
+end
+
+function pairing.add_request(connection, step, packet, is_late)
+  local exchange = step.exchange
+  exchange.step, exchange.packet, exchange.time = step, packet.number, packet.pinfo.rel_ts
+  -- Ids that start again after a pause are those of a new connection on the same ports.
+  local last = connection.pending[#connection.pending]
+  local is_restart = last and exchange.id <= last.id and exchange.time - last.time >= 1
+  if is_restart and not is_late then pairing.clear(connection) end
+  if exchange.no_acks then return end
+  table.insert(connection.pending, exchange)
+  if #connection.pending > MOST_PENDING then table.remove(connection.pending, 1) end
+  step.early_response, connection.early[exchange.id] = connection.early[exchange.id], nil
+  if is_late then pairing.note_late(connection, step) end
+end
+
+return pairing

@@ -1,0 +1,91 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
+-- Runs after each packet, because TCP does not call a dissector for the segments that it drops, holds back or gives to
+-- another. It passes them to reassembly.lua and losses.lua, and soon ignores connections that are not Kafka.
+local connections = require("connections")
+local losses = require("losses")
+local notices = require("notices")
+local ports = require("ports")
+local reassembly = require("reassembly")
+local segments = require("segments")
+local settings = require("settings")
+local stream = require("stream")
+local postdissector = {}
+
+local TCP_PORTS = 2
+-- How many packets of a direction are examined for Kafka. Without a SYN, the first ones may lie within a large message.
+local FIRST_PACKETS, FIRST_PACKETS_WITHOUT_SYN = 16, 128
+-- Both are by pair of ports. A pair is `needed` once it has something to show, also on later passes.
+local ignored, needed = {}, {}
+local proto, call_as_kparse
+
+local function dissect_chunk(frame, chunk, packet, root, state)
+  call_as_kparse(frame, packet.pinfo, root, function()
+    stream.dissect_chunk(proto, frame, chunk, packet, root, state)
+  end)
+end
+
+-- call(frame, pinfo, root, task) runs a function inside the dissector of `kparse`. Returns whether there is work before
+-- the first Kafka message.
+function postdissector.reset(kparse, call)
+  ignored, needed, proto, call_as_kparse = {}, {}, kparse, call
+  losses.reset()
+  reassembly.reset(dissect_chunk)
+  return losses.is_on or not settings.give_way and ports.has_any_builtin()
+end
+
+-- An exported PDU begins with the tag that names its dissector or its table.
+local function exported_name(frame)
+  return frame:len() >= 12 and frame:raw(0, 12):match("^\0[\12-\14]\0.(%a[^\0]*)")
+end
+
+local function has_been_examined(direction)
+  return not losses.is_on or direction.packets >= (direction.syn and FIRST_PACKETS or FIRST_PACKETS_WITHOUT_SYN)
+end
+
+-- Returns whether the packet has a warning, and whether later packets between its ports can be ignored.
+local function examine(frame, packet, root, outcome, was_ignored)
+  local is_tcp, segment = outcome or packet.pinfo.port_type == TCP_PORTS, nil
+  if is_tcp then segment = segments.find(frame, packet.src_port, packet.dst_port) end
+  if segment == false then return false, false end
+  local exported_for = not segment and exported_name(frame)
+  if exported_for then return losses.check_exported(packet, exported_for), false end
+  if not is_tcp then return false, true end
+  if segment and reassembly.add(frame, packet, root, segment, outcome) then
+    segment.was_ignored = was_ignored
+  else
+    segment = nil
+    reassembly.leave_to_tcp(packet, outcome)
+  end
+  local has_warning = losses.check_tcp(frame, packet, segment, outcome)
+  if segment and (segment.direction.side or not has_been_examined(segment.direction)) then return has_warning, false end
+  return has_warning, not (losses.builtin_port(packet) or connections.side_of(packet))
+end
+
+local function first_pass(frame, packet, root, outcome)
+  local there, back = connections.port_pairs(packet)
+  local has_warning, is_other = examine(frame, packet, root, outcome, ignored[there])
+  if has_warning or outcome or reassembly.has_chunks(packet.number) then
+    needed[there], needed[back], ignored[there], ignored[back] = true, true, nil, nil
+  elseif is_other and not needed[there] then
+    ignored[there], ignored[back] = true, true
+    reassembly.leave_to_tcp(packet)
+  end
+end
+
+function postdissector.run(frame, pinfo, root)
+  local outcome = stream.outcome
+  if not outcome and ignored[pinfo.src_port * 65536 + pinfo.dst_port] then return end
+  local packet = connections.packet_of(pinfo)
+  stream.outcome = nil
+  if packet.visited then
+    notices.forget_deferred()
+    reassembly.repeat_chunks(frame, packet, root)
+  else
+    first_pass(frame, packet, root, outcome and outcome.packet.number == packet.number and outcome or nil)
+  end
+  local name, text = losses.warning_of(packet)
+  if not name then return end
+  call_as_kparse(frame, pinfo, root, function() losses.show(proto, frame, packet, root, name, text) end)
+end
+
+return postdissector

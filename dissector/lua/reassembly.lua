@@ -1,0 +1,269 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
+-- Decodes what Wireshark's TCP withholds from the dissector: late and overlapping segments, and those that another
+-- protocol has taken.
+--
+-- A direction `is_plain` if its payload is Kafka itself. Of others, such as TLS, only the gaps are found. `tcp_from` is
+-- the position where TCP's own reassembly begins. While that differs from ours, the side `is_reordered`.
+local boundaries = require("boundaries")
+local connections = require("connections")
+local directions = require("directions")
+local pairing = require("pairing")
+local ports = require("ports")
+local runs = require("runs")
+local segments = require("segments")
+local settings = require("settings")
+local stream = require("stream")
+local reassembly = {}
+
+-- A connection may be recognised only after some of its segments, so the latest of all unknown ones are kept.
+local MOST_UNREAD = 256
+local NOTHING = stream.new_outcome()
+-- `chunks` and `incomplete` are by packet number.
+local chunks, incomplete, unread, dissect_chunk, tcp_passes_old_bytes
+
+-- decode(frame, chunk, packet, root, state) must call stream.dissect_chunk().
+function reassembly.reset(decode)
+  chunks, incomplete, unread, dissect_chunk = {}, {}, { count = 0 }, decode
+  tcp_passes_old_bytes = get_preference("tcp.reassemble_out_of_order")
+    or not (get_preference("tcp.analyze_sequence_numbers") and get_preference("tcp.no_subdissector_on_error"))
+  directions.reset()
+end
+
+local function add_gap(segment, direction, gap)
+  if not gap then return end
+  gap.direction, direction.has_gaps, segment.gaps = direction, true, segment.gaps or {}
+  table.insert(segment.gaps, gap)
+end
+
+-- Whether a gap is from before its direction's segments were added again.
+function reassembly.is_replaced(gap)
+  return gap.runs ~= nil and gap.runs ~= gap.direction.runs
+end
+
+-- A segment has shown that the bytes of a direction before `position` were sent.
+local function note_sent(segment, direction, position)
+  local last = direction.runs[#direction.runs]
+  if not (last and position and position > last.next + 1) then return end -- A FIN counts as a byte.
+  direction.sent = math.max(position, direction.sent or position)
+  if direction.is_plain then direction.side.is_reordered = true end
+  if direction.last_gap then return end
+  direction.last_gap = {}
+  add_gap(segment, direction, direction.last_gap)
+end
+
+-- `owner` is a run or a side. Only the last packet of an incomplete message is marked.
+local function mark_incomplete(owner, number, is_incomplete)
+  if incomplete[owner.last_packet] == owner then incomplete[owner.last_packet] = nil end
+  owner.last_packet = number
+  if is_incomplete then incomplete[number] = owner end
+end
+
+-- Whether a message ends in this packet without its last bytes. That is certain only after the first pass.
+function reassembly.is_incomplete(number)
+  return incomplete[number] and not incomplete[number].is_joined
+end
+
+-- For a packet whose segment cannot be followed.
+function reassembly.leave_to_tcp(packet, outcome)
+  directions.forget(packet)
+  if outcome then mark_incomplete(outcome.side, packet.number, outcome.rest) end
+end
+
+local function decode_nothing() return NOTHING end
+
+local function add_other(frame, packet, segment, outcome)
+  local direction, position = segment.direction, segment.position
+  local run, gap = runs.add(direction.runs, position, "", segment.size, nil, decode_nothing)
+  local side = direction.side
+  if not side then
+    direction.unread, unread.count = direction.unread + 1, unread.count + 1
+    unread[unread.count % MOST_UNREAD + 1] = segment
+    segment.data = segments.payload(frame, segment)
+  elseif run and run.next == position + segment.size then
+    mark_incomplete(side, packet.number, segments.ends_in_tls_record(frame, segment) or side.rest)
+  end
+  segment.is_late, direction.was_passed = segment.is_late and run ~= nil, direction.was_passed or outcome ~= nil
+  add_gap(segment, direction, gap)
+end
+
+local function keep_chunk(packet, chunk)
+  chunks[packet.number] = chunks[packet.number] or {}
+  table.insert(chunks[packet.number], chunk)
+end
+
+local function lacks_requests(direction)
+  return not direction.side.is_client and (direction.back.runs[2] or direction.back.last_gap)
+end
+
+local function decoder(frame, packet, root, direction, is_late)
+  return function(run, data, missing, at)
+    local side, outcome = direction.side, stream.new_outcome()
+    local chunk = { data = not at and data or nil, at = at, size = #data, missing = missing, steps = {} }
+    if data == "" then chunk.data = data end
+    side.in_step, side.found, side.lacks_requests = run.in_step, nil, lacks_requests(direction)
+    dissect_chunk(frame, chunk, packet, root, { side = side, outcome = outcome, shown = direction.runs.shown,
+      is_late = is_late, follows_gap = run.head and run.gap })
+    side.lacks_requests = nil
+    if #outcome > 0 then keep_chunk(packet, chunk) end
+    return outcome
+  end
+end
+
+-- Adds `added`, which is the packet's `segment` or an earlier one with its `data`, and decodes what it completes.
+local function decode(frame, packet, root, segment, added)
+  local direction = segment.direction
+  local list, side, is_late = direction.runs, direction.side, added.is_late or added ~= segment
+  local run, gap, is_broken = runs.add(list, added.position, added.data or segments.payload(frame, added), added.size,
+    not added.data and added.at, decoder(frame, packet, root, direction, is_late))
+  if run then mark_incomplete(run, packet.number, run.size > 0) end
+  if is_broken then incomplete[packet.number] = {} end
+  add_gap(segment, direction, gap)
+  local last = list[#list]
+  local is_awaiting = math.max(last.resumes or 0, (direction.sent or 0) - 1) > last.next or list[2] and last.head
+  side.in_step = last.in_step
+  side.is_reordered = is_awaiting or tcp_passes_old_bytes or direction.tcp_from ~= last.next - last.size
+end
+
+-- Whether the dissector has decoded just what follows the last run.
+local function is_decoded_in_order(segment, outcome)
+  local list = segment.direction.runs
+  local last = list[#list]
+  if not outcome or outcome.is_silent or last and last.next ~= segment.position then return false end
+  if outcome.is_unsure and lacks_requests(segment.direction) then return false end
+  return outcome.is_cut or outcome.size == (last and last.size or 0) + segment.size
+end
+
+-- The dissector has decoded a segment without knowing that it is out of order. Its new messages must not be shown
+-- again, and the rest is withdrawn. TCP may pass other bytes on later passes, so the messages become chunks.
+local function take_back(packet, segment, outcome)
+  local list, from = segment.direction.runs, segment.position + segment.size - outcome.size
+  for _, entry in ipairs(outcome) do
+    local is_duplicate = runs.has(list, from + entry.offset, entry.stop - entry.at)
+    entry.step.is_withdrawn = entry.step.skip or is_duplicate
+    if not is_duplicate then runs.note_shown(list, entry) end
+    if segment.is_late and not is_duplicate then pairing.note_late(outcome.side.connection, entry.step) end
+  end
+  for _, chunk in ipairs(stream.chunks_of(outcome)) do keep_chunk(packet, chunk) end
+end
+
+local function add_plain(frame, packet, root, segment, outcome, must_decode)
+  local direction = segment.direction
+  local list, stop = direction.runs, segment.position + segment.size
+  if outcome and (#list == 0 or stop >= list[#list].next) then
+    direction.tcp_from = stop - (outcome.rest and #outcome.rest or 0)
+  end
+  if not must_decode and is_decoded_in_order(segment, outcome) then
+    local data = (#list == 0 or list[#list].head) and segments.payload(frame, segment)
+    local run = runs.add_decoded(list, segment.position, data, segment.size, outcome)
+    if outcome[1] and outcome.at then stream.keep_position(outcome) end
+    return mark_incomplete(run, packet.number, run.size > 0)
+  end
+  stream.replace(packet.number)
+  if outcome and not outcome.is_silent then take_back(packet, segment, outcome) end
+  decode(frame, packet, root, segment, segment)
+end
+
+-- If a direction was out of order before it was known to be plain, empties it and returns its segments.
+local function take_unread(direction)
+  if not (direction.has_gaps and direction.is_plain) or direction.unread == 0 or direction.was_passed then return end
+  local found = {}
+  for count = math.max(1, unread.count - MOST_UNREAD + 1), unread.count do
+    local segment = unread[count % MOST_UNREAD + 1]
+    if segment.direction == direction then found[#found + 1] = segment end
+  end
+  if #found < direction.unread then
+    direction.was_passed = true
+    return nil
+  end
+  direction.runs, direction.unread, direction.is_repeated = runs.new(), 0, true
+  if direction.syn then runs.begin(direction.runs, direction.syn) end
+  return found
+end
+
+local function bind(direction, side, is_plain)
+  local back, opposite = direction.back, side.connection.sides[not side.is_client]
+  direction.side, back.side = side, opposite
+  if not is_plain then return end
+  direction.is_plain, back.is_plain = true, back.is_plain or not opposite.rest
+  mark_incomplete(side, nil, false)
+end
+
+-- The heuristic sees no late segment, so one that begins a message is recognised here.
+local function recognise_late(frame, packet, segment)
+  local from, to = packet.src_port, packet.dst_port
+  local may_search = settings.heuristic and not settings.give_way
+    and not (ports.other_dissector(from) or ports.other_dissector(to))
+  local payload = (may_search or ports.are_only_ours(from, to)) and segments.possible_message(frame, segment)
+  local sender = payload and boundaries.sender_of(payload)
+  if not sender then return end
+  ports.learn(connections.learn_server(packet, sender))
+  bind(segment.direction, connections.sender_of(packet, payload:raw()), true)
+end
+
+-- Whether the dissector was given the payload itself, either alone or reassembled with segments that came before.
+local function has_payload(frame, segment, outcome)
+  if outcome.at == segment.at then return outcome.stop == segments.captured_end(frame, segment) end
+  local is_reassembled = segment.direction.has_gaps and segment.size > 0 and #outcome.data > segment.size
+  return is_reassembled and outcome.data:find(segments.payload(frame, segment), 1, true)
+end
+
+-- Returns false if the dissector was given bytes that are not those of this segment, as when a frame has several.
+local function identify(frame, packet, segment, outcome)
+  local direction = segment.direction
+  if outcome then
+    local ends_elsewhere = direction.is_plain and outcome.stop and outcome.stop ~= segments.captured_end(frame, segment)
+    if outcome.is_mixed or ends_elsewhere then return false end
+    if not direction.is_plain or direction.side ~= outcome.side then
+      bind(direction, outcome.side, has_payload(frame, segment, outcome))
+    end
+  elseif not direction.side and segment.is_late then
+    recognise_late(frame, packet, segment)
+  end
+  if direction.is_plain and connections.is_foreign(direction.side.connection) then
+    direction.is_plain, direction.side.is_reordered = false, false
+  end
+  return true
+end
+
+-- For the first pass. `outcome` is that of the dissector, if it was called. Returns false if the segment cannot be
+-- followed. Otherwise it gets its `direction`, its `position`, whether it `is_late`, and the `gaps` that it reveals.
+function reassembly.add(frame, packet, root, segment, outcome)
+  local direction, position = directions.of(packet, segment)
+  local last = direction.runs[#direction.runs]
+  segment.direction, segment.position, direction.packets = direction, position, direction.packets + 1
+  segment.is_late = segment.size > 0 and last and position < math.max(last.next, direction.sent or 0)
+  if segment.is_reset then return true end
+  if not identify(frame, packet, segment, outcome) then return false end
+  if segment.is_late or last and position > last.next then direction.has_gaps = true end
+  if segment.is_syn and not direction.syn then
+    direction.syn = position
+    add_gap(segment, direction, runs.begin(direction.runs, position))
+  end
+  if segment.ack then note_sent(segment, direction.back, directions.position(direction.back, segment.ack)) end
+  local earlier = take_unread(direction)
+  if segment.size > 0 and direction.is_plain then
+    add_plain(frame, packet, root, segment, outcome, earlier)
+  elseif segment.size > 0 then
+    add_other(frame, packet, segment, outcome)
+  end
+  for _, added in ipairs(earlier or NOTHING) do decode(frame, packet, root, segment, added) end
+  runs.forget_shown(direction.runs)
+  if direction.last_gap and direction.runs[#direction.runs].next + 1 >= direction.sent then
+    direction.last_gap.is_closed, direction.last_gap = true, nil
+  end
+  if segment.size == 0 then note_sent(segment, direction, position) end
+  return true
+end
+
+function reassembly.has_chunks(number)
+  return chunks[number] ~= nil
+end
+
+-- For later passes.
+function reassembly.repeat_chunks(frame, packet, root)
+  local withheld = stream.withheld_chunk(packet.number)
+  if withheld then dissect_chunk(frame, withheld, packet, root) end
+  for _, chunk in ipairs(chunks[packet.number] or NOTHING) do dissect_chunk(frame, chunk, packet, root) end
+end
+
+return reassembly

@@ -1,0 +1,100 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
+-- Finds a TCP segment in the bytes of a frame. Lua is not given sequence numbers, and reading TCP's own fields would
+-- make Wireshark build a tree for every packet of every capture.
+local byte, char, find, sub, floor = string.byte, string.char, string.find, string.sub, math.floor
+local segments = {}
+
+local MOST_HEADER_BYTES, TCP, AUTHENTICATION = 384, 6, 51
+-- Hop-by-hop options, routing and destination options.
+local IPV6_EXTENSIONS = { [0] = true, [43] = true, [60] = true }
+
+local function uint32(head, at)
+  local a, b, c, d = byte(head, at, at + 3)
+  return ((a * 256 + b) * 256 + c) * 256 + d
+end
+
+-- Whether the headers from `at` on, of which the first has this protocol, lead to a TCP header at `tcp_at`.
+local function leads_to_tcp(head, protocol, at, tcp_at)
+  while at < tcp_at and (protocol == AUTHENTICATION or IPV6_EXTENSIONS[protocol]) do
+    local following, length = byte(head, at, at + 1)
+    protocol, at = following, at + (protocol == AUTHENTICATION and length * 4 or length * 8) + 8
+  end
+  return at == tcp_at and protocol == TCP
+end
+
+-- If an IP header at `at` belongs to that TCP header, returns the position after its packet, and its two addresses.
+-- Offloading may leave the length at 0. The position is then nil.
+local function read_ip(head, at, tcp_at)
+  local first, _, third, fourth, fifth, sixth, seventh, eighth, _, tenth = byte(head, at, at + 9)
+  if first >= 0x45 and first <= 0x4f then
+    local is_fragment, length = seventh % 64 + eighth > 0, third * 256 + fourth
+    if is_fragment or not leads_to_tcp(head, tenth, at + (first - 0x40) * 4, tcp_at) then return nil end
+    return length > 0 and at + length or nil, sub(head, at + 12, at + 19)
+  elseif first >= 0x60 and first <= 0x6f and leads_to_tcp(head, seventh, at + 40, tcp_at) then
+    local length = fifth * 256 + sixth
+    return length > 0 and at + 40 + length or nil, sub(head, at + 8, at + 39)
+  end
+end
+
+-- Whether an ICMP error quotes the IP header at `at`.
+local function is_quoted(head, at)
+  return at > 28 and find(head, "^\69........\1", at - 28) or at > 48 and find(head, "^[\96-\111].....\58", at - 48)
+end
+
+local function read_tcp(head, at, stop, addresses)
+  local words, flags = byte(head, at + 12, at + 13)
+  local payload = at + floor(words / 16) * 4
+  -- Naming the members that reassembly.lua adds spares the table from growing.
+  return { at = payload - 1, size = stop > payload and stop - payload or 0, addresses = addresses,
+    seq = uint32(head, at + 4), ack = flags % 32 >= 16 and uint32(head, at + 8), is_syn = flags % 4 >= 2,
+    is_reset = flags % 8 >= 4, direction = false, position = 0, is_late = false }
+end
+
+-- The header is found by its ports. Returns the position `at` and the `size` on the wire of the payload, `seq`, `ack`,
+-- `is_syn`, `is_reset`, and the bytes of both `addresses`. Returns nil if the segment is not in the frame in one piece,
+-- because IP has reassembled it or a tunnel was decrypted. Returns false if ICMP only quotes it.
+function segments.find(frame, from, to)
+  local captured, ports = frame:len(), char(floor(from / 256), from % 256, floor(to / 256), to % 256)
+  local head = frame:raw(0, captured < MOST_HEADER_BYTES and captured or MOST_HEADER_BYTES)
+  local at = find(head, ports, 21, true)
+  while at and at + 13 <= #head do
+    for ip_at = at - 20, 1, -4 do
+      local stop, addresses = read_ip(head, ip_at, at)
+      if addresses and is_quoted(head, ip_at) then return false end
+      if addresses then return read_tcp(head, at, stop or frame:reported_len() + 1, addresses) end
+    end
+    at = find(head, ports, at + 1, true)
+  end
+end
+
+-- The position in the frame after the captured part of the payload.
+function segments.captured_end(frame, segment)
+  return math.min(segment.at + segment.size, frame:len())
+end
+
+function segments.payload(frame, segment)
+  local size = segments.captured_end(frame, segment) - segment.at
+  return size > 0 and frame:raw(segment.at, size) or ""
+end
+
+-- Returns the captured payload as a Tvb if its first byte could be that of a message's size.
+function segments.possible_message(frame, segment)
+  local size = segments.captured_end(frame, segment) - segment.at
+  return size > 0 and byte(frame:raw(segment.at, 1)) <= 15 and frame(segment.at, size):tvb()
+end
+
+-- For a segment in order. TLS does not call the dissector for the start of a record, so this follows their lengths.
+function segments.ends_in_tls_record(frame, segment)
+  local direction, position = segment.direction, segment.position
+  local record, stop = math.max(direction.next_tls_record or position, position), position + segment.size
+  while record + 5 <= stop do
+    local at = segment.at + record - position
+    local header = at + 5 <= frame:len() and frame:raw(at, 5) or ""
+    if not find(header, "^[\20-\23]\3[\0-\4]") then break end
+    record = record + 5 + byte(header, 4) * 256 + byte(header, 5)
+  end
+  direction.next_tls_record = record
+  return record > stop
+end
+
+return segments
