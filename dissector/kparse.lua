@@ -3488,30 +3488,52 @@ local HAS_LINKS = { Produce = true, Fetch = true, ShareFetch = true }
 local UNKNOWN_OUTCOMES = { REQUEST_TIMED_OUT = true, NOT_ENOUGH_REPLICAS_AFTER_APPEND = true }
 -- So many offsets of a compacted batch take as much memory as a batch.
 local OFFSETS_PER_BATCH = 25
-local changed, count, offset_count
+-- Most batches are fetched ones. Until one is needed, they are only the arguments of add() in one flat `queue`, because
+-- tables would slow down each garbage collection, and so the loading of a capture.
+local ARGUMENTS = 11
+local queue, queued, changed, count, offset_count
 
 function linked_batches.reset()
-  changed, count, offset_count = {}, 0, 0
+  queue, queued, changed, count, offset_count = {}, 0, {}, 0, 0
   linked_batches.full_since, linked_batches.compacted = nil, {}
+end
+
+-- `side` is the member of the exchange that has the kept message: "produced" or "fetched".
+local function add(side, exchange, packet, rel_ts, abs_ts, position, topic, partition, header, first, last, offsets)
+  exchange[side] = exchange[side]
+    or { packet = packet, rel_ts = rel_ts, abs_ts = abs_ts, client_id = exchange.client_id, batches = {} }
+  local kept = { message = exchange[side], topic = topic, partition = partition, header = header, first = first,
+    last = last, state = side == "produced" and "unconfirmed" or "fetched" }
+  kept.message.batches[position], changed[#changed + 1] = kept, kept
+  if not offsets then return end
+  local is_left = {}
+  for _, offset in ipairs(offsets) do is_left[offset] = true end
+  linked_batches.compacted[kept] = is_left
+end
+
+local function add_later(_, ...)
+  local list, at = queue, queued
+  list[at + 1], list[at + 2], list[at + 3], list[at + 4], list[at + 5], list[at + 6], list[at + 7], list[at + 8],
+    list[at + 9], list[at + 10], list[at + 11] = ...
+  queued = at + ARGUMENTS
+end
+
+local function add_queued()
+  if queued == 0 then return end
+  for at = 0, queued - 1, ARGUMENTS do add("fetched", table.unpack(queue, at + 1, at + ARGUMENTS)) end
+  queue, queued = {}, 0
 end
 
 -- Returns the batches that were kept or have changed their state since the last call.
 function linked_batches.take_changed()
+  add_queued()
   local taken = changed
   if #taken > 0 then changed = {} end
   return taken
 end
 
--- The member of the exchange that has the kept message.
 local function side_of(message)
   return message.is_request and "produced" or "fetched"
-end
-
-local function kept_message(message)
-  local exchange, side = message.exchange, side_of(message)
-  exchange[side] = exchange[side] or { packet = message.packet, rel_ts = message.pinfo.rel_ts,
-    abs_ts = message.pinfo.abs_ts, client_id = exchange.client_id, batches = {} }
-  return exchange[side]
 end
 
 -- Returns nil if a record cannot be read.
@@ -3521,12 +3543,6 @@ local function offsets_of(message, batch)
     offsets[#offsets + 1] = batches.offset_of(message, batch, record):tonumber()
   end)
   return not failure and offsets or nil
-end
-
-local function keep_compacted(kept, offsets)
-  local is_left = {}
-  for _, offset in ipairs(offsets) do is_left[offset] = true end
-  linked_batches.compacted[kept], offset_count = is_left, offset_count + #offsets
 end
 
 -- Whether the first pass should keep the batches of this message.
@@ -3561,15 +3577,16 @@ function linked_batches.keep(message, set, batch, failure)
     local base_offset = int64(data, start)
     first, last = batch.magic < 2 and offsets and offsets[1] or base_offset, base_offset + last_delta
   end
-  local kept = { message = kept_message(message), topic = topics.key(message), partition = message.partition,
-    header = data:sub(start + 1, start + batches.HEADER_SIZE), first = first, last = last,
-    state = is_produced and "unconfirmed" or "fetched" }
-  kept.message.batches[start - message.start], changed[#changed + 1], count = kept, kept, count + 1
-  if offsets and first + records - 1 ~= last then keep_compacted(kept, offsets) end
+  local compacted = offsets and first + records - 1 ~= last and offsets or false
+  count, offset_count = count + 1, offset_count + (compacted and #compacted or 0)
+  local add_batch, pinfo = is_produced and add or add_later, message.pinfo
+  add_batch(side_of(message), message.exchange, message.packet, pinfo.rel_ts, pinfo.abs_ts, start - message.start,
+    topics.key(message), message.partition, data:sub(start + 1, start + batches.HEADER_SIZE), first, last, compacted)
 end
 
 -- Returns the kept batch, or nil.
 function linked_batches.find(message, batch)
+  add_queued()
   local kept = message.exchange[side_of(message)]
   return kept and kept.batches[batch.start - message.start]
 end
