@@ -992,15 +992,16 @@ function connections.reset()
   by_key, servers, used_ports, other_protocols = {}, {}, {}, {}
 end
 
--- Reading a member of `pinfo` is slow, so the other functions take this copy.
-function connections.packet_of(pinfo)
-  return { pinfo = pinfo, number = pinfo.number, visited = pinfo.visited, src_port = pinfo.src_port,
-    dst_port = pinfo.dst_port }
+-- Reading a member of `pinfo` is slow, so the other functions take this copy. Its `pair` is both ports as one number.
+function connections.packet_of(pinfo, from, to)
+  from, to = from or pinfo.src_port, to or pinfo.dst_port
+  return { pinfo = pinfo, number = pinfo.number, visited = pinfo.visited, src_port = from, dst_port = to,
+    pair = from * 65536 + to }
 end
 
--- The two ports of a packet as one number, and those of the opposite direction.
+-- The pair of ports of a packet, and that of the opposite direction.
 function connections.port_pairs(packet)
-  return packet.src_port * 65536 + packet.dst_port, packet.dst_port * 65536 + packet.src_port
+  return packet.pair, packet.dst_port * 65536 + packet.src_port
 end
 
 local function endpoints(packet)
@@ -1449,7 +1450,8 @@ function modules.directions()
 -- The directions of TCP connections, as their own headers tell them apart.
 --
 -- A direction has its `runs`, the opposite direction `back`, and the position after its `syn`. It counts its `packets`,
--- and the segments that were `unread`. It has the `side` of a Kafka connection once that is known.
+-- and the segments that were `unread`. Other packets show that the bytes before `sent` were sent.
+-- It has the `side` of a Kafka connection once that is known.
 local connections = require("connections")
 local runs = require("runs")
 local directions = {}
@@ -1478,7 +1480,8 @@ end
 local function new_direction(pair, addresses)
   known[pair] = known[pair] or {}
   detach(known[pair][addresses])
-  known[pair][addresses] = { runs = runs.new(), packets = 0, unread = 0 }
+  known[pair][addresses] = { runs = runs.new(), packets = 0, unread = 0, sent = -math.huge, back = false,
+    syn = false, side = false }
   return known[pair][addresses]
 end
 
@@ -1491,12 +1494,13 @@ local function new_connection(packet, addresses)
   return direction
 end
 
--- Sequence numbers wrap, so positions count on from the last run. Returns nil for a number of another connection.
+-- Sequence numbers wrap, so positions count on from the last run. Returns nil for a number of another connection. The
+-- second result is that run, if there is one.
 function directions.position(direction, seq)
   local last = direction.runs[#direction.runs]
   if not last then return seq end
   local step = (seq - last.next + 2147483648) % 4294967296 - 2147483648
-  return step < LARGEST_JUMP and step > -LARGEST_JUMP_BACK and last.next + step or nil
+  return step < LARGEST_JUMP and step > -LARGEST_JUMP_BACK and last.next + step or nil, last
 end
 
 local function is_own_syn(direction, position)
@@ -1504,12 +1508,14 @@ local function is_own_syn(direction, position)
   return direction.syn == position or not direction.syn and (not first or position <= first.start)
 end
 
--- Returns the direction of a segment, and the position of its payload.
+-- Returns the direction of a segment, the position of its payload, and the last run.
 function directions.of(packet, segment)
-  local by_addresses, seq = known[connections.port_pairs(packet)], segment.seq + (segment.is_syn and 1 or 0)
+  local by_addresses, seq = known[packet.pair], segment.is_syn and segment.seq + 1 or segment.seq
   local direction = by_addresses and by_addresses[segment.addresses]
-  local position = direction and directions.position(direction, seq)
-  if position and (not segment.is_syn or is_own_syn(direction, position)) then return direction, position end
+  if direction then
+    local position, last = directions.position(direction, seq)
+    if position and (not segment.is_syn or is_own_syn(direction, position)) then return direction, position, last end
+  end
   return new_connection(packet, segment.addresses), seq
 end
 
@@ -4937,6 +4943,9 @@ local function examine(frame, packet, root, outcome, was_ignored)
   if exported_for then return losses.check_exported(packet, exported_for), false end
   if not is_tcp then return false, true end
   if segment and reassembly.add(frame, packet, root, segment, outcome) then
+    if segment.direction.is_plain and segment.direction.packets > FIRST_PACKETS and not segment.gaps then
+      return false, false
+    end
     segment.was_ignored = was_ignored
   else
     segment = nil
@@ -4948,20 +4957,21 @@ local function examine(frame, packet, root, outcome, was_ignored)
 end
 
 local function first_pass(frame, packet, root, outcome)
+  local has_warning, is_other = examine(frame, packet, root, outcome, ignored[packet.pair])
+  if needed[packet.pair] then return end
   local there, back = connections.port_pairs(packet)
-  local has_warning, is_other = examine(frame, packet, root, outcome, ignored[there])
   if has_warning or outcome or reassembly.has_chunks(packet.number) then
     needed[there], needed[back], ignored[there], ignored[back] = true, true, nil, nil
-  elseif is_other and not needed[there] then
+  elseif is_other then
     ignored[there], ignored[back] = true, true
     reassembly.leave_to_tcp(packet)
   end
 end
 
 function postdissector.run(frame, pinfo, root)
-  local outcome = stream.outcome
-  if not outcome and ignored[pinfo.src_port * 65536 + pinfo.dst_port] then return end
-  local packet = connections.packet_of(pinfo)
+  local outcome, from, to = stream.outcome, pinfo.src_port, pinfo.dst_port
+  if not outcome and ignored[from * 65536 + to] then return end
+  local packet = connections.packet_of(pinfo, from, to)
   stream.outcome = nil
   if packet.visited then
     notices.forget_deferred()
@@ -5019,11 +5029,11 @@ function reassembly.is_replaced(gap)
   return gap.runs ~= nil and gap.runs ~= gap.direction.runs
 end
 
--- A segment has shown that the bytes of a direction before `position` were sent.
-local function note_sent(segment, direction, position)
-  local last = direction.runs[#direction.runs]
+-- A segment has shown that the bytes of a direction before this sequence number were sent.
+local function note_sent(segment, direction, seq)
+  local position, last = directions.position(direction, seq)
   if not (last and position and position > last.next + 1) then return end -- A FIN counts as a byte.
-  direction.sent = math.max(position, direction.sent or position)
+  direction.sent = math.max(position, direction.sent)
   if direction.is_plain then direction.side.is_reordered = true end
   if direction.last_gap then return end
   direction.last_gap = {}
@@ -5098,7 +5108,7 @@ local function decode(frame, packet, root, segment, added)
   if is_broken then incomplete[packet.number] = {} end
   add_gap(segment, direction, gap)
   local last = list[#list]
-  local is_awaiting = math.max(last.resumes or 0, (direction.sent or 0) - 1) > last.next or list[2] and last.head
+  local is_awaiting = math.max(last.resumes or 0, direction.sent - 1) > last.next or list[2] and last.head
   side.in_step = last.in_step
   side.is_reordered = is_awaiting or tcp_passes_old_bytes or direction.tcp_from ~= last.next - last.size
 end
@@ -5144,7 +5154,7 @@ end
 
 -- If a direction was out of order before it was known to be plain, empties it and returns its segments.
 local function take_unread(direction)
-  if not (direction.has_gaps and direction.is_plain) or direction.unread == 0 or direction.was_passed then return end
+  if not (direction.has_gaps and direction.is_plain) or direction.was_passed then return nil end
   local found = {}
   for count = math.max(1, unread.count - MOST_UNREAD + 1), unread.count do
     local segment = unread[count % MOST_UNREAD + 1]
@@ -5181,7 +5191,7 @@ end
 
 -- Whether the dissector was given the payload itself, either alone or reassembled with segments that came before.
 local function has_payload(frame, segment, outcome)
-  if outcome.at == segment.at then return outcome.stop == segments.captured_end(frame, segment) end
+  if outcome.at == segment.at then return outcome.stop == segment.stop end
   local is_reassembled = segment.direction.has_gaps and segment.size > 0 and #outcome.data > segment.size
   return is_reassembled and outcome.data:find(segments.payload(frame, segment), 1, true)
 end
@@ -5190,16 +5200,12 @@ end
 local function identify(frame, packet, segment, outcome)
   local direction = segment.direction
   if outcome then
-    local ends_elsewhere = direction.is_plain and outcome.stop and outcome.stop ~= segments.captured_end(frame, segment)
-    if outcome.is_mixed or ends_elsewhere then return false end
+    if outcome.is_mixed or direction.is_plain and outcome.stop and outcome.stop ~= segment.stop then return false end
     if not direction.is_plain or direction.side ~= outcome.side then
       bind(direction, outcome.side, has_payload(frame, segment, outcome))
     end
-  elseif not direction.side and segment.is_late then
+  elseif not direction.side then
     recognise_late(frame, packet, segment)
-  end
-  if direction.is_plain and connections.is_foreign(direction.side.connection) then
-    direction.is_plain, direction.side.is_reordered = false, false
   end
   return true
 end
@@ -5207,30 +5213,32 @@ end
 -- For the first pass. `outcome` is that of the dissector, if it was called. Returns false if the segment cannot be
 -- followed. Otherwise it gets its `direction`, its `position`, whether it `is_late`, and the `gaps` that it reveals.
 function reassembly.add(frame, packet, root, segment, outcome)
-  local direction, position = directions.of(packet, segment)
-  local last = direction.runs[#direction.runs]
+  local direction, position, last = directions.of(packet, segment)
   segment.direction, segment.position, direction.packets = direction, position, direction.packets + 1
-  segment.is_late = segment.size > 0 and last and position < math.max(last.next, direction.sent or 0)
+  segment.is_late = segment.size > 0 and last and (position < last.next or position < direction.sent)
   if segment.is_reset then return true end
-  if not identify(frame, packet, segment, outcome) then return false end
+  if (outcome or segment.is_late) and not identify(frame, packet, segment, outcome) then return false end
+  if direction.is_plain and connections.is_foreign(direction.side.connection) then
+    direction.is_plain, direction.side.is_reordered = false, false
+  end
   if segment.is_late or last and position > last.next then direction.has_gaps = true end
   if segment.is_syn and not direction.syn then
     direction.syn = position
     add_gap(segment, direction, runs.begin(direction.runs, position))
   end
-  if segment.ack then note_sent(segment, direction.back, directions.position(direction.back, segment.ack)) end
-  local earlier = take_unread(direction)
+  if segment.ack then note_sent(segment, direction.back, segment.ack) end
+  local earlier = direction.unread > 0 and take_unread(direction)
   if segment.size > 0 and direction.is_plain then
     add_plain(frame, packet, root, segment, outcome, earlier)
   elseif segment.size > 0 then
     add_other(frame, packet, segment, outcome)
   end
-  for _, added in ipairs(earlier or NOTHING) do decode(frame, packet, root, segment, added) end
-  runs.forget_shown(direction.runs)
+  for i = 1, earlier and #earlier or 0 do decode(frame, packet, root, segment, earlier[i]) end
+  if direction.has_gaps then runs.forget_shown(direction.runs) end
   if direction.last_gap and direction.runs[#direction.runs].next + 1 >= direction.sent then
     direction.last_gap.is_closed, direction.last_gap = true, nil
   end
-  if segment.size == 0 then note_sent(segment, direction, position) end
+  if segment.size == 0 and direction.has_gaps then note_sent(segment, direction, segment.seq) end
   return true
 end
 
@@ -6073,6 +6081,7 @@ end
 -- The bytes of this entry of an outcome may be decoded again. Returns the step that shows them.
 function runs.note_shown(list, entry)
   local step = entry.step.repeats or entry.step
+  if step == entry.step then step.has_records, step.is_sound = entry.has_records, entry.is_sound end
   local key = step.kind and entry.data:sub(entry.at + 1, entry.stop)
   if key then
     list.shown[key] = list.shown[key] or {}
@@ -6101,7 +6110,7 @@ end
 local function apply(list, run, from, outcome)
   for i = 1, run.head and #outcome or 0 do
     local entry = outcome[i]
-    local step = entry.step.repeats or entry.step
+    local step = entry.step.repeats or entry
     -- A few bytes from the middle of a message can pass for a whole one, but hardly twice in a row.
     if step.has_records or step.is_sound and run.follows_sound then
       close_head(run, from + entry.offset)
@@ -6269,10 +6278,10 @@ local MOST_HEADER_BYTES, TCP, AUTHENTICATION = 384, 6, 51
 -- Hop-by-hop options, routing and destination options.
 local IPV6_EXTENSIONS = { [0] = true, [43] = true, [60] = true }
 
-local function uint32(head, at)
-  local a, b, c, d = byte(head, at, at + 3)
-  return ((a * 256 + b) * 256 + c) * 256 + d
-end
+local PORT_BYTES = setmetatable({}, { __index = function(known, port)
+  known[port] = char(floor(port / 256), port % 256)
+  return known[port]
+end })
 
 -- Whether the headers from `at` on, of which the first has this protocol, lead to a TCP header at `tcp_at`.
 local function leads_to_tcp(head, protocol, at, tcp_at)
@@ -6299,48 +6308,44 @@ end
 
 -- Whether an ICMP error quotes the IP header at `at`.
 local function is_quoted(head, at)
-  return at > 28 and find(head, "^\69........\1", at - 28) or at > 48 and find(head, "^[\96-\111].....\58", at - 48)
+  return find(head, "^\69........\1", at - 28) or at > 48 and find(head, "^[\96-\111].....\58", at - 48)
 end
 
-local function read_tcp(head, at, stop, addresses)
-  local words, flags = byte(head, at + 12, at + 13)
+local function read_tcp(head, at, stop, addresses, captured)
+  local s1, s2, s3, s4, a1, a2, a3, a4, words, flags = byte(head, at + 4, at + 13)
   local payload = at + floor(words / 16) * 4
   -- Naming the members that reassembly.lua adds spares the table from growing.
   return { at = payload - 1, size = stop > payload and stop - payload or 0, addresses = addresses,
-    seq = uint32(head, at + 4), ack = flags % 32 >= 16 and uint32(head, at + 8), is_syn = flags % 4 >= 2,
-    is_reset = flags % 8 >= 4, direction = false, position = 0, is_late = false }
+    stop = stop <= captured and stop - 1 or captured,
+    seq = ((s1 * 256 + s2) * 256 + s3) * 256 + s4, ack = flags % 32 >= 16 and ((a1 * 256 + a2) * 256 + a3) * 256 + a4,
+    is_syn = flags % 4 >= 2, is_reset = flags % 8 >= 4, direction = false, position = 0, is_late = false }
 end
 
--- The header is found by its ports. Returns the position `at` and the `size` on the wire of the payload, `seq`, `ack`,
--- `is_syn`, `is_reset`, and the bytes of both `addresses`. Returns nil if the segment is not in the frame in one piece,
--- because IP has reassembled it or a tunnel was decrypted. Returns false if ICMP only quotes it.
+-- The header is found by its ports. Returns the positions `at` and `stop` of the captured payload, its `size` on the
+-- wire, `seq`, `ack`, `is_syn`, `is_reset`, and the bytes of both `addresses`. Returns nil if the segment is not in the
+-- frame in one piece, because IP has reassembled it or a tunnel was decrypted. Returns false if ICMP only quotes it.
 function segments.find(frame, from, to)
-  local captured, ports = frame:len(), char(floor(from / 256), from % 256, floor(to / 256), to % 256)
+  local captured, ports = frame:len(), PORT_BYTES[from] .. PORT_BYTES[to]
   local head = frame:raw(0, captured < MOST_HEADER_BYTES and captured or MOST_HEADER_BYTES)
   local at = find(head, ports, 21, true)
   while at and at + 13 <= #head do
     for ip_at = at - 20, 1, -4 do
       local stop, addresses = read_ip(head, ip_at, at)
-      if addresses and is_quoted(head, ip_at) then return false end
-      if addresses then return read_tcp(head, at, stop or frame:reported_len() + 1, addresses) end
+      if addresses and ip_at > 28 and is_quoted(head, ip_at) then return false end
+      if addresses then return read_tcp(head, at, stop or frame:reported_len() + 1, addresses, captured) end
     end
     at = find(head, ports, at + 1, true)
   end
 end
 
--- The position in the frame after the captured part of the payload.
-function segments.captured_end(frame, segment)
-  return math.min(segment.at + segment.size, frame:len())
-end
-
 function segments.payload(frame, segment)
-  local size = segments.captured_end(frame, segment) - segment.at
+  local size = segment.stop - segment.at
   return size > 0 and frame:raw(segment.at, size) or ""
 end
 
 -- Returns the captured payload as a Tvb if its first byte could be that of a message's size.
 function segments.possible_message(frame, segment)
-  local size = segments.captured_end(frame, segment) - segment.at
+  local size = segment.stop - segment.at
   return size > 0 and byte(frame:raw(segment.at, 1)) <= 15 and frame(segment.at, size):tvb()
 end
 
@@ -6766,7 +6771,8 @@ local function decide(data, at, side, can_wait)
     side.found = (from_client and boundaries.next_request or boundaries.next_response)(data, at, connection)
     return { skip = side.found - at }
   end
-  return 4 + size > left and can_wait and { more = 4 + size - left } or { kind = kind }
+  return 4 + size > left and can_wait and { more = 4 + size - left }
+    or { kind = kind, exchange = false, has_end = false, from_client = false }
 end
 
 -- If the message at `at` is one of those that were shown before its neighbours arrived, returns a step that passes it.
@@ -6786,7 +6792,7 @@ local function show_message(reading, step, message, tree)
     pairing.add_response(connection, step, bytes.int32(message.data, message.start + 4), packet)
     -- TCP passes a reassembled message without the rest of its packet.
     step.precedes_fetch = not step.exchange.key and (message.stop < #message.data or message.tvb:offset() == 0)
-      and boundaries.awaits_records(connection)
+      and boundaries.awaits_records(connection) or nil
   elseif connection then
     step.exchange = { protocol_type = connection.protocol_type }
   end
@@ -6800,13 +6806,13 @@ local function show_message(reading, step, message, tree)
     notices.print(CUT, packet.number)
   end
   if not connection then return info end
-  step.has_records, step.is_sound = message.records > 0, message.is_sound
+  reading.has_records, reading.is_sound = message.records > 0, message.is_sound
   if step.kind == "request" then
     connection.client_id, connection.first_request = exchange.client_id or "", connection.first_request or packet.number
     connection.protocol_type = exchange.protocol_type
     connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
     pairing.add_request(connection, step, packet, reading.is_late)
-  elseif exchange.key and not step.has_records and (reading.follows_gap or not step.is_sound) then
+  elseif exchange.key and message.records == 0 and (reading.follows_gap or not message.is_sound) then
     pairing.keep_open(connection, exchange)
   end
   return info
@@ -6870,7 +6876,8 @@ local function split(reading, source)
     if more then break end
     if not reading.is_silent then show(reading, source, step, at, stop) end
     if side then
-      outcome[#outcome + 1] = { step = step, data = data, at = at, stop = stop, offset = outcome.size + at }
+      outcome[#outcome + 1] = { step = step, data = data, at = at, stop = stop, offset = outcome.size + at,
+        has_records = step.kind and reading.has_records, is_sound = step.kind and reading.is_sound }
     end
     at = stop
   end
@@ -6891,7 +6898,7 @@ local function begin_reading(proto, packet, root, side, outcome)
   transcript.note_packet(packet)
   if packet.visited then notices.forget_deferred() end
   return { proto = proto, packet = packet, root = root, side = side, outcome = outcome, budget = budget, infos = {},
-    tree = false, tvb = false }
+    tree = false, tvb = false, is_silent = false, has_records = false, is_sound = false }
 end
 
 local function finish_reading(reading, follows_tcp)
@@ -6909,7 +6916,9 @@ local function finish_reading(reading, follows_tcp)
 end
 
 function stream.new_outcome()
-  return { size = 0, left = 0, need = 0 }
+  -- Naming all members spares the table from growing.
+  return { size = 0, left = 0, need = 0, rest = false, is_cut = false, in_step = false, is_unsure = false,
+    packet = false, side = false, is_silent = false, is_mixed = false, data = "", at = false, stop = false }
 end
 
 -- A chunk has its `data`, or its position `at` and `size` in the frame. It lacks the last `missing` bytes. On the first
@@ -6954,8 +6963,7 @@ local function split_abandoned_start(reading, tvb, data)
 end
 
 -- The outcome of all calls in this packet. It also has the `packet`, its `side`, whether it `is_silent` or
--- `is_mixed` from several sides, the longest `data`, and the
--- positions `at` and `stop` in the frame of the last bytes that are there.
+-- `is_mixed` from several sides, the longest `data`, and the positions `at` and `stop` of the last bytes in the frame.
 local function outcome_of(packet, side, at, data)
   local outcome = stream.outcome
   if not (outcome and outcome.packet.number == packet.number) then
@@ -6963,7 +6971,7 @@ local function outcome_of(packet, side, at, data)
     outcome.packet, outcome.side, outcome.is_silent, stream.outcome = packet, side, side.is_reordered, outcome
   end
   outcome.is_mixed = outcome.is_mixed or outcome.side ~= side
-  outcome.data = #data > #(outcome.data or "") and data or outcome.data
+  if #data > #outcome.data then outcome.data = data end
   if at > 0 then outcome.at, outcome.stop = at, at + #data end
   return outcome
 end

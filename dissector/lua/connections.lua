@@ -15,15 +15,16 @@ function connections.reset()
   by_key, servers, used_ports, other_protocols = {}, {}, {}, {}
 end
 
--- Reading a member of `pinfo` is slow, so the other functions take this copy.
-function connections.packet_of(pinfo)
-  return { pinfo = pinfo, number = pinfo.number, visited = pinfo.visited, src_port = pinfo.src_port,
-    dst_port = pinfo.dst_port }
+-- Reading a member of `pinfo` is slow, so the other functions take this copy. Its `pair` is both ports as one number.
+function connections.packet_of(pinfo, from, to)
+  from, to = from or pinfo.src_port, to or pinfo.dst_port
+  return { pinfo = pinfo, number = pinfo.number, visited = pinfo.visited, src_port = from, dst_port = to,
+    pair = from * 65536 + to }
 end
 
--- The two ports of a packet as one number, and those of the opposite direction.
+-- The pair of ports of a packet, and that of the opposite direction.
 function connections.port_pairs(packet)
-  return packet.src_port * 65536 + packet.dst_port, packet.dst_port * 65536 + packet.src_port
+  return packet.pair, packet.dst_port * 65536 + packet.src_port
 end
 
 local function endpoints(packet)

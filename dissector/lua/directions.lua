@@ -2,7 +2,8 @@
 -- The directions of TCP connections, as their own headers tell them apart.
 --
 -- A direction has its `runs`, the opposite direction `back`, and the position after its `syn`. It counts its `packets`,
--- and the segments that were `unread`. It has the `side` of a Kafka connection once that is known.
+-- and the segments that were `unread`. Other packets show that the bytes before `sent` were sent.
+-- It has the `side` of a Kafka connection once that is known.
 local connections = require("connections")
 local runs = require("runs")
 local directions = {}
@@ -31,7 +32,8 @@ end
 local function new_direction(pair, addresses)
   known[pair] = known[pair] or {}
   detach(known[pair][addresses])
-  known[pair][addresses] = { runs = runs.new(), packets = 0, unread = 0 }
+  known[pair][addresses] = { runs = runs.new(), packets = 0, unread = 0, sent = -math.huge, back = false,
+    syn = false, side = false }
   return known[pair][addresses]
 end
 
@@ -44,12 +46,13 @@ local function new_connection(packet, addresses)
   return direction
 end
 
--- Sequence numbers wrap, so positions count on from the last run. Returns nil for a number of another connection.
+-- Sequence numbers wrap, so positions count on from the last run. Returns nil for a number of another connection. The
+-- second result is that run, if there is one.
 function directions.position(direction, seq)
   local last = direction.runs[#direction.runs]
   if not last then return seq end
   local step = (seq - last.next + 2147483648) % 4294967296 - 2147483648
-  return step < LARGEST_JUMP and step > -LARGEST_JUMP_BACK and last.next + step or nil
+  return step < LARGEST_JUMP and step > -LARGEST_JUMP_BACK and last.next + step or nil, last
 end
 
 local function is_own_syn(direction, position)
@@ -57,12 +60,14 @@ local function is_own_syn(direction, position)
   return direction.syn == position or not direction.syn and (not first or position <= first.start)
 end
 
--- Returns the direction of a segment, and the position of its payload.
+-- Returns the direction of a segment, the position of its payload, and the last run.
 function directions.of(packet, segment)
-  local by_addresses, seq = known[connections.port_pairs(packet)], segment.seq + (segment.is_syn and 1 or 0)
+  local by_addresses, seq = known[packet.pair], segment.is_syn and segment.seq + 1 or segment.seq
   local direction = by_addresses and by_addresses[segment.addresses]
-  local position = direction and directions.position(direction, seq)
-  if position and (not segment.is_syn or is_own_syn(direction, position)) then return direction, position end
+  if direction then
+    local position, last = directions.position(direction, seq)
+    if position and (not segment.is_syn or is_own_syn(direction, position)) then return direction, position, last end
+  end
   return new_connection(packet, segment.addresses), seq
 end
 

@@ -51,6 +51,9 @@ local function examine(frame, packet, root, outcome, was_ignored)
   if exported_for then return losses.check_exported(packet, exported_for), false end
   if not is_tcp then return false, true end
   if segment and reassembly.add(frame, packet, root, segment, outcome) then
+    if segment.direction.is_plain and segment.direction.packets > FIRST_PACKETS and not segment.gaps then
+      return false, false
+    end
     segment.was_ignored = was_ignored
   else
     segment = nil
@@ -62,20 +65,21 @@ local function examine(frame, packet, root, outcome, was_ignored)
 end
 
 local function first_pass(frame, packet, root, outcome)
+  local has_warning, is_other = examine(frame, packet, root, outcome, ignored[packet.pair])
+  if needed[packet.pair] then return end
   local there, back = connections.port_pairs(packet)
-  local has_warning, is_other = examine(frame, packet, root, outcome, ignored[there])
   if has_warning or outcome or reassembly.has_chunks(packet.number) then
     needed[there], needed[back], ignored[there], ignored[back] = true, true, nil, nil
-  elseif is_other and not needed[there] then
+  elseif is_other then
     ignored[there], ignored[back] = true, true
     reassembly.leave_to_tcp(packet)
   end
 end
 
 function postdissector.run(frame, pinfo, root)
-  local outcome = stream.outcome
-  if not outcome and ignored[pinfo.src_port * 65536 + pinfo.dst_port] then return end
-  local packet = connections.packet_of(pinfo)
+  local outcome, from, to = stream.outcome, pinfo.src_port, pinfo.dst_port
+  if not outcome and ignored[from * 65536 + to] then return end
+  local packet = connections.packet_of(pinfo, from, to)
   stream.outcome = nil
   if packet.visited then
     notices.forget_deferred()

@@ -40,11 +40,11 @@ function reassembly.is_replaced(gap)
   return gap.runs ~= nil and gap.runs ~= gap.direction.runs
 end
 
--- A segment has shown that the bytes of a direction before `position` were sent.
-local function note_sent(segment, direction, position)
-  local last = direction.runs[#direction.runs]
+-- A segment has shown that the bytes of a direction before this sequence number were sent.
+local function note_sent(segment, direction, seq)
+  local position, last = directions.position(direction, seq)
   if not (last and position and position > last.next + 1) then return end -- A FIN counts as a byte.
-  direction.sent = math.max(position, direction.sent or position)
+  direction.sent = math.max(position, direction.sent)
   if direction.is_plain then direction.side.is_reordered = true end
   if direction.last_gap then return end
   direction.last_gap = {}
@@ -119,7 +119,7 @@ local function decode(frame, packet, root, segment, added)
   if is_broken then incomplete[packet.number] = {} end
   add_gap(segment, direction, gap)
   local last = list[#list]
-  local is_awaiting = math.max(last.resumes or 0, (direction.sent or 0) - 1) > last.next or list[2] and last.head
+  local is_awaiting = math.max(last.resumes or 0, direction.sent - 1) > last.next or list[2] and last.head
   side.in_step = last.in_step
   side.is_reordered = is_awaiting or tcp_passes_old_bytes or direction.tcp_from ~= last.next - last.size
 end
@@ -165,7 +165,7 @@ end
 
 -- If a direction was out of order before it was known to be plain, empties it and returns its segments.
 local function take_unread(direction)
-  if not (direction.has_gaps and direction.is_plain) or direction.unread == 0 or direction.was_passed then return end
+  if not (direction.has_gaps and direction.is_plain) or direction.was_passed then return nil end
   local found = {}
   for count = math.max(1, unread.count - MOST_UNREAD + 1), unread.count do
     local segment = unread[count % MOST_UNREAD + 1]
@@ -202,7 +202,7 @@ end
 
 -- Whether the dissector was given the payload itself, either alone or reassembled with segments that came before.
 local function has_payload(frame, segment, outcome)
-  if outcome.at == segment.at then return outcome.stop == segments.captured_end(frame, segment) end
+  if outcome.at == segment.at then return outcome.stop == segment.stop end
   local is_reassembled = segment.direction.has_gaps and segment.size > 0 and #outcome.data > segment.size
   return is_reassembled and outcome.data:find(segments.payload(frame, segment), 1, true)
 end
@@ -211,16 +211,12 @@ end
 local function identify(frame, packet, segment, outcome)
   local direction = segment.direction
   if outcome then
-    local ends_elsewhere = direction.is_plain and outcome.stop and outcome.stop ~= segments.captured_end(frame, segment)
-    if outcome.is_mixed or ends_elsewhere then return false end
+    if outcome.is_mixed or direction.is_plain and outcome.stop and outcome.stop ~= segment.stop then return false end
     if not direction.is_plain or direction.side ~= outcome.side then
       bind(direction, outcome.side, has_payload(frame, segment, outcome))
     end
-  elseif not direction.side and segment.is_late then
+  elseif not direction.side then
     recognise_late(frame, packet, segment)
-  end
-  if direction.is_plain and connections.is_foreign(direction.side.connection) then
-    direction.is_plain, direction.side.is_reordered = false, false
   end
   return true
 end
@@ -228,30 +224,32 @@ end
 -- For the first pass. `outcome` is that of the dissector, if it was called. Returns false if the segment cannot be
 -- followed. Otherwise it gets its `direction`, its `position`, whether it `is_late`, and the `gaps` that it reveals.
 function reassembly.add(frame, packet, root, segment, outcome)
-  local direction, position = directions.of(packet, segment)
-  local last = direction.runs[#direction.runs]
+  local direction, position, last = directions.of(packet, segment)
   segment.direction, segment.position, direction.packets = direction, position, direction.packets + 1
-  segment.is_late = segment.size > 0 and last and position < math.max(last.next, direction.sent or 0)
+  segment.is_late = segment.size > 0 and last and (position < last.next or position < direction.sent)
   if segment.is_reset then return true end
-  if not identify(frame, packet, segment, outcome) then return false end
+  if (outcome or segment.is_late) and not identify(frame, packet, segment, outcome) then return false end
+  if direction.is_plain and connections.is_foreign(direction.side.connection) then
+    direction.is_plain, direction.side.is_reordered = false, false
+  end
   if segment.is_late or last and position > last.next then direction.has_gaps = true end
   if segment.is_syn and not direction.syn then
     direction.syn = position
     add_gap(segment, direction, runs.begin(direction.runs, position))
   end
-  if segment.ack then note_sent(segment, direction.back, directions.position(direction.back, segment.ack)) end
-  local earlier = take_unread(direction)
+  if segment.ack then note_sent(segment, direction.back, segment.ack) end
+  local earlier = direction.unread > 0 and take_unread(direction)
   if segment.size > 0 and direction.is_plain then
     add_plain(frame, packet, root, segment, outcome, earlier)
   elseif segment.size > 0 then
     add_other(frame, packet, segment, outcome)
   end
-  for _, added in ipairs(earlier or NOTHING) do decode(frame, packet, root, segment, added) end
-  runs.forget_shown(direction.runs)
+  for i = 1, earlier and #earlier or 0 do decode(frame, packet, root, segment, earlier[i]) end
+  if direction.has_gaps then runs.forget_shown(direction.runs) end
   if direction.last_gap and direction.runs[#direction.runs].next + 1 >= direction.sent then
     direction.last_gap.is_closed, direction.last_gap = true, nil
   end
-  if segment.size == 0 then note_sent(segment, direction, position) end
+  if segment.size == 0 and direction.has_gaps then note_sent(segment, direction, segment.seq) end
   return true
 end
 

@@ -38,6 +38,7 @@ end
 -- The bytes of this entry of an outcome may be decoded again. Returns the step that shows them.
 function runs.note_shown(list, entry)
   local step = entry.step.repeats or entry.step
+  if step == entry.step then step.has_records, step.is_sound = entry.has_records, entry.is_sound end
   local key = step.kind and entry.data:sub(entry.at + 1, entry.stop)
   if key then
     list.shown[key] = list.shown[key] or {}
@@ -66,7 +67,7 @@ end
 local function apply(list, run, from, outcome)
   for i = 1, run.head and #outcome or 0 do
     local entry = outcome[i]
-    local step = entry.step.repeats or entry.step
+    local step = entry.step.repeats or entry
     -- A few bytes from the middle of a message can pass for a whole one, but hardly twice in a row.
     if step.has_records or step.is_sound and run.follows_sound then
       close_head(run, from + entry.offset)

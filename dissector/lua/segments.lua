@@ -8,10 +8,10 @@ local MOST_HEADER_BYTES, TCP, AUTHENTICATION = 384, 6, 51
 -- Hop-by-hop options, routing and destination options.
 local IPV6_EXTENSIONS = { [0] = true, [43] = true, [60] = true }
 
-local function uint32(head, at)
-  local a, b, c, d = byte(head, at, at + 3)
-  return ((a * 256 + b) * 256 + c) * 256 + d
-end
+local PORT_BYTES = setmetatable({}, { __index = function(known, port)
+  known[port] = char(floor(port / 256), port % 256)
+  return known[port]
+end })
 
 -- Whether the headers from `at` on, of which the first has this protocol, lead to a TCP header at `tcp_at`.
 local function leads_to_tcp(head, protocol, at, tcp_at)
@@ -38,48 +38,44 @@ end
 
 -- Whether an ICMP error quotes the IP header at `at`.
 local function is_quoted(head, at)
-  return at > 28 and find(head, "^\69........\1", at - 28) or at > 48 and find(head, "^[\96-\111].....\58", at - 48)
+  return find(head, "^\69........\1", at - 28) or at > 48 and find(head, "^[\96-\111].....\58", at - 48)
 end
 
-local function read_tcp(head, at, stop, addresses)
-  local words, flags = byte(head, at + 12, at + 13)
+local function read_tcp(head, at, stop, addresses, captured)
+  local s1, s2, s3, s4, a1, a2, a3, a4, words, flags = byte(head, at + 4, at + 13)
   local payload = at + floor(words / 16) * 4
   -- Naming the members that reassembly.lua adds spares the table from growing.
   return { at = payload - 1, size = stop > payload and stop - payload or 0, addresses = addresses,
-    seq = uint32(head, at + 4), ack = flags % 32 >= 16 and uint32(head, at + 8), is_syn = flags % 4 >= 2,
-    is_reset = flags % 8 >= 4, direction = false, position = 0, is_late = false }
+    stop = stop <= captured and stop - 1 or captured,
+    seq = ((s1 * 256 + s2) * 256 + s3) * 256 + s4, ack = flags % 32 >= 16 and ((a1 * 256 + a2) * 256 + a3) * 256 + a4,
+    is_syn = flags % 4 >= 2, is_reset = flags % 8 >= 4, direction = false, position = 0, is_late = false }
 end
 
--- The header is found by its ports. Returns the position `at` and the `size` on the wire of the payload, `seq`, `ack`,
--- `is_syn`, `is_reset`, and the bytes of both `addresses`. Returns nil if the segment is not in the frame in one piece,
--- because IP has reassembled it or a tunnel was decrypted. Returns false if ICMP only quotes it.
+-- The header is found by its ports. Returns the positions `at` and `stop` of the captured payload, its `size` on the
+-- wire, `seq`, `ack`, `is_syn`, `is_reset`, and the bytes of both `addresses`. Returns nil if the segment is not in the
+-- frame in one piece, because IP has reassembled it or a tunnel was decrypted. Returns false if ICMP only quotes it.
 function segments.find(frame, from, to)
-  local captured, ports = frame:len(), char(floor(from / 256), from % 256, floor(to / 256), to % 256)
+  local captured, ports = frame:len(), PORT_BYTES[from] .. PORT_BYTES[to]
   local head = frame:raw(0, captured < MOST_HEADER_BYTES and captured or MOST_HEADER_BYTES)
   local at = find(head, ports, 21, true)
   while at and at + 13 <= #head do
     for ip_at = at - 20, 1, -4 do
       local stop, addresses = read_ip(head, ip_at, at)
-      if addresses and is_quoted(head, ip_at) then return false end
-      if addresses then return read_tcp(head, at, stop or frame:reported_len() + 1, addresses) end
+      if addresses and ip_at > 28 and is_quoted(head, ip_at) then return false end
+      if addresses then return read_tcp(head, at, stop or frame:reported_len() + 1, addresses, captured) end
     end
     at = find(head, ports, at + 1, true)
   end
 end
 
--- The position in the frame after the captured part of the payload.
-function segments.captured_end(frame, segment)
-  return math.min(segment.at + segment.size, frame:len())
-end
-
 function segments.payload(frame, segment)
-  local size = segments.captured_end(frame, segment) - segment.at
+  local size = segment.stop - segment.at
   return size > 0 and frame:raw(segment.at, size) or ""
 end
 
 -- Returns the captured payload as a Tvb if its first byte could be that of a message's size.
 function segments.possible_message(frame, segment)
-  local size = segments.captured_end(frame, segment) - segment.at
+  local size = segment.stop - segment.at
   return size > 0 and byte(frame:raw(segment.at, 1)) <= 15 and frame(segment.at, size):tvb()
 end
 

@@ -94,7 +94,8 @@ local function decide(data, at, side, can_wait)
     side.found = (from_client and boundaries.next_request or boundaries.next_response)(data, at, connection)
     return { skip = side.found - at }
   end
-  return 4 + size > left and can_wait and { more = 4 + size - left } or { kind = kind }
+  return 4 + size > left and can_wait and { more = 4 + size - left }
+    or { kind = kind, exchange = false, has_end = false, from_client = false }
 end
 
 -- If the message at `at` is one of those that were shown before its neighbours arrived, returns a step that passes it.
@@ -114,7 +115,7 @@ local function show_message(reading, step, message, tree)
     pairing.add_response(connection, step, bytes.int32(message.data, message.start + 4), packet)
     -- TCP passes a reassembled message without the rest of its packet.
     step.precedes_fetch = not step.exchange.key and (message.stop < #message.data or message.tvb:offset() == 0)
-      and boundaries.awaits_records(connection)
+      and boundaries.awaits_records(connection) or nil
   elseif connection then
     step.exchange = { protocol_type = connection.protocol_type }
   end
@@ -128,13 +129,13 @@ local function show_message(reading, step, message, tree)
     notices.print(CUT, packet.number)
   end
   if not connection then return info end
-  step.has_records, step.is_sound = message.records > 0, message.is_sound
+  reading.has_records, reading.is_sound = message.records > 0, message.is_sound
   if step.kind == "request" then
     connection.client_id, connection.first_request = exchange.client_id or "", connection.first_request or packet.number
     connection.protocol_type = exchange.protocol_type
     connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
     pairing.add_request(connection, step, packet, reading.is_late)
-  elseif exchange.key and not step.has_records and (reading.follows_gap or not step.is_sound) then
+  elseif exchange.key and message.records == 0 and (reading.follows_gap or not message.is_sound) then
     pairing.keep_open(connection, exchange)
   end
   return info
@@ -198,7 +199,8 @@ local function split(reading, source)
     if more then break end
     if not reading.is_silent then show(reading, source, step, at, stop) end
     if side then
-      outcome[#outcome + 1] = { step = step, data = data, at = at, stop = stop, offset = outcome.size + at }
+      outcome[#outcome + 1] = { step = step, data = data, at = at, stop = stop, offset = outcome.size + at,
+        has_records = step.kind and reading.has_records, is_sound = step.kind and reading.is_sound }
     end
     at = stop
   end
@@ -219,7 +221,7 @@ local function begin_reading(proto, packet, root, side, outcome)
   transcript.note_packet(packet)
   if packet.visited then notices.forget_deferred() end
   return { proto = proto, packet = packet, root = root, side = side, outcome = outcome, budget = budget, infos = {},
-    tree = false, tvb = false }
+    tree = false, tvb = false, is_silent = false, has_records = false, is_sound = false }
 end
 
 local function finish_reading(reading, follows_tcp)
@@ -237,7 +239,9 @@ local function finish_reading(reading, follows_tcp)
 end
 
 function stream.new_outcome()
-  return { size = 0, left = 0, need = 0 }
+  -- Naming all members spares the table from growing.
+  return { size = 0, left = 0, need = 0, rest = false, is_cut = false, in_step = false, is_unsure = false,
+    packet = false, side = false, is_silent = false, is_mixed = false, data = "", at = false, stop = false }
 end
 
 -- A chunk has its `data`, or its position `at` and `size` in the frame. It lacks the last `missing` bytes. On the first
@@ -282,8 +286,7 @@ local function split_abandoned_start(reading, tvb, data)
 end
 
 -- The outcome of all calls in this packet. It also has the `packet`, its `side`, whether it `is_silent` or
--- `is_mixed` from several sides, the longest `data`, and the
--- positions `at` and `stop` in the frame of the last bytes that are there.
+-- `is_mixed` from several sides, the longest `data`, and the positions `at` and `stop` of the last bytes in the frame.
 local function outcome_of(packet, side, at, data)
   local outcome = stream.outcome
   if not (outcome and outcome.packet.number == packet.number) then
@@ -291,7 +294,7 @@ local function outcome_of(packet, side, at, data)
     outcome.packet, outcome.side, outcome.is_silent, stream.outcome = packet, side, side.is_reordered, outcome
   end
   outcome.is_mixed = outcome.is_mixed or outcome.side ~= side
-  outcome.data = #data > #(outcome.data or "") and data or outcome.data
+  if #data > #outcome.data then outcome.data = data end
   if at > 0 then outcome.at, outcome.stop = at, at + #data end
   return outcome
 end
