@@ -185,9 +185,11 @@ end
 function runs.add_decoded(list, position, data, size, outcome)
   list[1] = list[1] or new_run(list, position)
   local run = list[#list]
-  local from = run.next - run.size
+  local from, need = run.next - run.size, run.need
   extend(run, data, size)
   apply(list, run, from, outcome)
+  -- TCP passes a cut segment without the start of its message.
+  if outcome.is_cut and from + need >= run.next then run.resumes = from + need end
   limit_head(run, outcome.is_cut)
   if list[2] then give_up_old_gaps(list, run) end
   return run

@@ -216,6 +216,18 @@ class Order(LuaCase):
         self.assertRegex(self.notices()[0], "packet 5: .*segment is missing")
         self.assertRegex(self.shark.read(self.path, "-q", "-z", "expert"), r"Kafka \(kparse\) +A TCP segment|KPARSE +A TCP")
 
+    def test_the_end_of_a_cut_message_begins_no_message(self):
+        """A broker sends the records of a response in a segment of their own."""
+        pcap = craft.Pcap(self.path)
+        for number in range(4):
+            request, response = fetch(number, "k", bytes(900))
+            pcap.packet(0, request)
+            pcap.packet(1, response[:60])
+            pcap.packet(1, response[60:-3], cut=800)
+            pcap.packet(1, response[-3:])
+        pcap.close()
+        self.assertEqual(self.shark.values(self.path, "kparse.request_in", "-2"), ["3", "7", "11", "15"])
+
     def test_tcp_still_reassembles(self):
         """Its reassembly is what makes the GUI export all packets of a message."""
         self.write(self.three_messages([1, 0, 2, 3, 4, 5]).frames())
