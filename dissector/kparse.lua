@@ -1707,7 +1707,7 @@ for name, row in pairs({
   remark = { "PROTOCOL", "NOTE", "Unusual, but known to occur" },
   limit = { "UNDECODED", "NOTE", "Output truncated" },
   bytesLost = { "SEQUENCE", "WARN", "Bytes missing from the capture" },
-  segmentSkipped = { "SEQUENCE", "NOTE", "A retransmitted or out-of-order segment is not decoded" },
+  segmentSkipped = { "SEQUENCE", "NOTE", "An out-of-order segment of TLS is not decoded" },
   resync = { "SEQUENCE", "WARN", "Bytes skipped to find the next message" },
   responseMissing = { "SEQUENCE", "NOTE", "The response is not in this capture" },
   errorCode = { "RESPONSE_CODE", "WARN", "The response has an error code" },
@@ -4930,7 +4930,10 @@ local function exported_name(frame)
   return frame:len() >= 12 and frame:raw(0, 12):match("^\0[\12-\14]\0.(%a[^\0]*)")
 end
 
-local function has_been_examined(direction)
+-- If a tunnel follows another beginning, the heuristic still finds it.
+local function has_been_examined(segment)
+  local direction, first_byte = segment.direction, segment.data and segment.data:byte()
+  if segment.position == direction.syn and first_byte and first_byte > segments.LARGEST_FIRST_BYTE then return true end
   return not losses.is_on or direction.packets >= (direction.syn and FIRST_PACKETS or FIRST_PACKETS_WITHOUT_SYN)
 end
 
@@ -4952,7 +4955,7 @@ local function examine(frame, packet, root, outcome, was_ignored)
     reassembly.leave_to_tcp(packet, outcome)
   end
   local has_warning = losses.check_tcp(frame, packet, segment, outcome)
-  if segment and (segment.direction.side or not has_been_examined(segment.direction)) then return has_warning, false end
+  if segment and (segment.direction.side or not has_been_examined(segment)) then return has_warning, false end
   return has_warning, not (losses.builtin_port(packet) or connections.side_of(packet))
 end
 
@@ -6274,7 +6277,8 @@ function modules.segments()
 -- Finds a TCP segment in the bytes of a frame. Lua is not given sequence numbers, and reading TCP's own fields would
 -- make Wireshark build a tree for every packet of every capture.
 local byte, char, find, sub, floor = string.byte, string.char, string.find, string.sub, math.floor
-local segments = {}
+-- A message begins with its size, which is less than 256 MiB.
+local segments = { LARGEST_FIRST_BYTE = 15 }
 
 local MOST_HEADER_BYTES, TCP, AUTHENTICATION = 384, 6, 51
 -- Hop-by-hop options, routing and destination options.
@@ -6348,7 +6352,8 @@ end
 -- Returns the captured payload as a Tvb if its first byte could be that of a message's size.
 function segments.possible_message(frame, segment)
   local size = segment.stop - segment.at
-  return size > 0 and byte(frame:raw(segment.at, 1)) <= 15 and frame(segment.at, size):tvb()
+  local may_begin = size > 0 and byte(frame:raw(segment.at, 1)) <= segments.LARGEST_FIRST_BYTE
+  return may_begin and frame(segment.at, size):tvb()
 end
 
 -- For a segment in order. TLS does not call the dissector for the start of a record, so this follows their lengths.

@@ -103,7 +103,7 @@ for name, row in pairs({
   remark = { "PROTOCOL", "NOTE", "Unusual, but known to occur" },
   limit = { "UNDECODED", "NOTE", "Output truncated" },
   bytesLost = { "SEQUENCE", "WARN", "Bytes missing from the capture" },
-  segmentSkipped = { "SEQUENCE", "NOTE", "A retransmitted or out-of-order segment is not decoded" },
+  segmentSkipped = { "SEQUENCE", "NOTE", "An out-of-order segment of TLS is not decoded" },
   resync = { "SEQUENCE", "WARN", "Bytes skipped to find the next message" },
   responseMissing = { "SEQUENCE", "NOTE", "The response is not in this capture" },
   errorCode = { "RESPONSE_CODE", "WARN", "The response has an error code" },

@@ -38,7 +38,10 @@ local function exported_name(frame)
   return frame:len() >= 12 and frame:raw(0, 12):match("^\0[\12-\14]\0.(%a[^\0]*)")
 end
 
-local function has_been_examined(direction)
+-- If a tunnel follows another beginning, the heuristic still finds it.
+local function has_been_examined(segment)
+  local direction, first_byte = segment.direction, segment.data and segment.data:byte()
+  if segment.position == direction.syn and first_byte and first_byte > segments.LARGEST_FIRST_BYTE then return true end
   return not losses.is_on or direction.packets >= (direction.syn and FIRST_PACKETS or FIRST_PACKETS_WITHOUT_SYN)
 end
 
@@ -60,7 +63,7 @@ local function examine(frame, packet, root, outcome, was_ignored)
     reassembly.leave_to_tcp(packet, outcome)
   end
   local has_warning = losses.check_tcp(frame, packet, segment, outcome)
-  if segment and (segment.direction.side or not has_been_examined(segment.direction)) then return has_warning, false end
+  if segment and (segment.direction.side or not has_been_examined(segment)) then return has_warning, false end
   return has_warning, not (losses.builtin_port(packet) or connections.side_of(packet))
 end
 

@@ -2,7 +2,8 @@
 -- Finds a TCP segment in the bytes of a frame. Lua is not given sequence numbers, and reading TCP's own fields would
 -- make Wireshark build a tree for every packet of every capture.
 local byte, char, find, sub, floor = string.byte, string.char, string.find, string.sub, math.floor
-local segments = {}
+-- A message begins with its size, which is less than 256 MiB.
+local segments = { LARGEST_FIRST_BYTE = 15 }
 
 local MOST_HEADER_BYTES, TCP, AUTHENTICATION = 384, 6, 51
 -- Hop-by-hop options, routing and destination options.
@@ -76,7 +77,8 @@ end
 -- Returns the captured payload as a Tvb if its first byte could be that of a message's size.
 function segments.possible_message(frame, segment)
   local size = segment.stop - segment.at
-  return size > 0 and byte(frame:raw(segment.at, 1)) <= 15 and frame(segment.at, size):tvb()
+  local may_begin = size > 0 and byte(frame:raw(segment.at, 1)) <= segments.LARGEST_FIRST_BYTE
+  return may_begin and frame(segment.at, size):tvb()
 end
 
 -- For a segment in order. TLS does not call the dissector for the start of a record, so this follows their lengths.

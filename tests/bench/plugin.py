@@ -84,7 +84,6 @@ def lua_file(options):
         for what, words in ("loading", ()), ("header filter", ("-Y", HEADER_FILTER)):
             compare(what, busy, *(("-d", f"tcp.port==9092-9099,{name}", *words) for name in ("kparse", "kafka")))
         compare("no Kafka", other, (), ())
-        compare("no Kafka, without loss warnings", other, ("-o", "kparse.loss_warnings:FALSE"), ())
         compare("start-up", other, ("-c", "1"), ("-c", "1"))
 
 
