@@ -5074,7 +5074,7 @@ local function add_other(frame, packet, segment, outcome)
   elseif run and run.next == position + segment.size then
     mark_incomplete(side, packet.number, segments.ends_in_tls_record(frame, segment) or side.rest)
   end
-  segment.is_late, direction.was_passed = segment.is_late and run ~= nil, direction.was_passed or outcome ~= nil
+  segment.is_late, direction.is_decoded = segment.is_late and run ~= nil, direction.is_decoded or outcome ~= nil
   add_gap(segment, direction, gap)
 end
 
@@ -5141,6 +5141,7 @@ end
 local function add_plain(frame, packet, root, segment, outcome, must_decode)
   local direction = segment.direction
   local list, stop = direction.runs, segment.position + segment.size
+  direction.is_decoded = true
   if outcome and (#list == 0 or stop >= list[#list].next) then
     direction.tcp_from = stop - (outcome.rest and #outcome.rest or 0)
   end
@@ -5155,16 +5156,16 @@ local function add_plain(frame, packet, root, segment, outcome, must_decode)
   decode(frame, packet, root, segment, segment)
 end
 
--- If a direction was out of order before it was known to be plain, empties it and returns its segments.
+-- If a direction was out of order before any of it `is_decoded`, empties it and returns its segments.
 local function take_unread(direction)
-  if not (direction.has_gaps and direction.is_plain) or direction.was_passed then return nil end
+  if not (direction.has_gaps and direction.is_plain) or direction.is_decoded then return nil end
   local found = {}
   for count = math.max(1, unread.count - MOST_UNREAD + 1), unread.count do
     local segment = unread[count % MOST_UNREAD + 1]
     if segment.direction == direction then found[#found + 1] = segment end
   end
   if #found < direction.unread then
-    direction.was_passed = true
+    direction.is_decoded = true
     return nil
   end
   direction.runs, direction.unread, direction.is_repeated = runs.new(), 0, true

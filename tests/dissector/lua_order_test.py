@@ -160,6 +160,12 @@ class Order(LuaCase):
         self.write(connection.frames())
         self.assertEqual((self.keys("-2"), self.notices("-2")), (["k0", "k1", "k2"], []))
 
+    def test_a_retransmission_after_a_late_start_is_no_gap(self):
+        connection = Connection([produce(n, f"k{n}", b"v") for n in range(4)], lambda: 1448, port=29092)
+        connection.handshake, connection.segments = [], [*connection.segments[1:], connection.segments[-1]]
+        self.write(connection.frames())
+        self.assertEqual((self.keys("-2"), self.notices("-2")), (["k1", "k2", "k3"], []))
+
     def test_a_response_before_its_request_is_paired(self):
         connection = Connection([fetch(n, f"k{n}", b"v") for n in range(3)], lambda: 1448)
         connection.segments[2:4] = connection.segments[3], connection.segments[2]
