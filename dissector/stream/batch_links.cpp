@@ -162,8 +162,22 @@ void BatchLinks::add_to_indexes(std::uint32_t index) {
   if (b.state == LinkState::refused) return;
   by_crc_.insert(crc_key(index));
   const Shape shape = !b.old_format ? Shape::batch : b.first == b.last ? Shape::message : Shape::wrapper;
-  if (b.state != LinkState::unconfirmed)
-    by_offset_.emplace(b.produced(), shape, b.partition, named(b.topic), b.last, index);
+  if (b.state == LinkState::unconfirmed) return;
+  const Topic* const topic = named(b.topic);
+  by_offset_.emplace(b.produced(), shape, b.partition, topic, b.last, index);
+  if (topic->first) without_name_[topic].push_back(index);
+}
+
+/// Links may be wanted on the first pass, before a Metadata response names a topic id.
+void BatchLinks::index_by_new_names() {
+  for (auto entry = without_name_.begin(); entry != without_name_.end();) {
+    if (named(entry->first) == entry->first) {
+      ++entry;
+      continue;
+    }
+    for (const std::uint32_t index : entry->second) add_to_indexes(index);
+    entry = without_name_.erase(entry);
+  }
 }
 
 /// The last offset of an unconfirmed batch, going by where its bytes were fetched. It is -1 if that is ambiguous.
@@ -230,6 +244,7 @@ void BatchLinks::link_by_offset(const LinkedBatch& batch, std::int64_t offset, S
 
 RecordLinks BatchLinks::links_of(const LinkedBatch& batch, const Record& record) {
   for (; indexed_ < batches_.size(); ++indexed_) add_to_indexes(indexed_);
+  if (std::exchange(last_message_, batch.message) != batch.message) index_by_new_names();
   RecordLinks links{};
   if (batch.state == LinkState::unconfirmed) {
     if (const std::int64_t last = only_fetched_offset(batch); last >= 0) link_by_crc(batch, last, links);

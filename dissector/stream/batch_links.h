@@ -80,6 +80,7 @@ class BatchLinks {
   const Topic* named(const Topic* topic);
   [[nodiscard]] CrcKey crc_key(std::uint32_t index) const;
   void add_to_indexes(std::uint32_t index);
+  void index_by_new_names();
   [[nodiscard]] std::int64_t only_fetched_offset(const LinkedBatch& batch) const;
   [[nodiscard]] bool has_one_name_and_id(const LinkedBatch& batch, std::int64_t last);
   void link_by_crc(const LinkedBatch& batch, std::int64_t last, RecordLinks& links);
@@ -94,6 +95,8 @@ class BatchLinks {
   std::set<Topic> topics_;
   std::set<CrcKey> by_crc_;
   std::set<OffsetKey> by_offset_;
+  std::map<const Topic*, std::vector<std::uint32_t>> without_name_;  ///< The batches that are indexed by a topic id.
+  const Pdu* last_message_ = nullptr;                                ///< That of the last call of links_of().
   std::uint32_t indexed_ = 0, full_since_ = 0;
   Scratch scratch_;
 };

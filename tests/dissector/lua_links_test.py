@@ -124,8 +124,8 @@ class Links(PlacesCase):
             return produce(some_batch(0), offset, topic, partition=partition, **outcome)
 
         steps = [step(partition) for partition in range(60) for _ in range(8)]
-        for names in [], [NAMES]:
-            capture = self.crafted(*names, *steps)
+        for named in steps, [NAMES, *steps], [*steps, NAMES]:
+            capture = self.crafted(*named)
             self.assertGreater(len(self.shark.values(capture, FETCHED_IN, "-2")), 50)
             self.assert_as_plugin(capture)
 

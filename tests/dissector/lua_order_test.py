@@ -38,7 +38,9 @@ def fetch(number, key, value):
 
 def ipv4(side, payload, protocol=6, fragment=0x4000):
     ends = bytes([10, 0, 0, 1 + side, 10, 0, 0, 2 - side])
-    return b"\x08\0" + struct.pack(">BBHHHBBH", 0x45, 0, 20 + len(payload), 7, fragment, 64, protocol, 0) + ends + payload
+    return (
+        b"\x08\0" + struct.pack(">BBHHHBBH", 0x45, 0, 20 + len(payload), 7, fragment, 64, protocol, 0) + ends + payload
+    )
 
 
 def ipv6_with_options(side, payload):
@@ -220,7 +222,9 @@ class Order(LuaCase):
         del connection.segments[2]
         self.write(connection.frames())
         self.assertRegex(self.notices()[0], "packet 5: .*segment is missing")
-        self.assertRegex(self.shark.read(self.path, "-q", "-z", "expert"), r"Kafka \(kparse\) +A TCP segment|KPARSE +A TCP")
+        self.assertRegex(
+            self.shark.read(self.path, "-q", "-z", "expert"), r"Kafka \(kparse\) +A TCP segment|KPARSE +A TCP"
+        )
 
     def test_the_end_of_a_cut_message_begins_no_message(self):
         """A broker sends the records of a response in a segment of their own."""
