@@ -1522,6 +1522,47 @@ end
 return directions
 end
 
+function modules.early_responses()
+-- Responses that were captured before their requests. The first pass reads such a response again when its request
+-- arrives, because offsets, links and topic names are learned only on that pass.
+local items = require("items")
+local messages = require("message")
+local pairing = require("pairing")
+local early_responses = {}
+
+-- Most responses without a request never get one, so only the latest are kept.
+local MOST_MESSAGES, MOST_BYTES = 256, 16777216
+-- `queue` has the steps from `first` to `last`, and `kept` the bytes and times of each.
+local queue, kept, first, last, size
+
+function early_responses.reset()
+  queue, kept, first, last, size = {}, {}, 1, 0, 0
+end
+
+function early_responses.keep(step, message)
+  local data, pinfo = message.data:sub(message.start + 1, message.stop), message.pinfo
+  kept[step] = { data = data, stop = message.stop - message.start, number = message.packet,
+    pinfo = { rel_ts = pinfo.rel_ts, abs_ts = pinfo.abs_ts } }
+  last, queue[last + 1], size = last + 1, step, size + #data
+  while last - first >= MOST_MESSAGES or size > MOST_BYTES do
+    size, kept[queue[first]] = size - #kept[queue[first]].data, nil
+    first, queue[first] = first + 1, nil
+  end
+end
+
+-- For the step of a request of which an earlier packet has shown that it was sent. new_message() is that of stream.lua.
+function early_responses.find(connection, request, budget, new_message)
+  local step = pairing.pair_late(connection, request)
+  local response = kept[step]
+  if not response then return end
+  local tvb = ByteArray.new(response.data, true):tvb("Earlier Kafka response")
+  local message = new_message(response, nil, tvb, response.data, 0, response.stop, budget)
+  items.without_tree(function(tree) messages.response(message, tree, step.exchange, step) end)
+end
+
+return early_responses
+end
+
 function modules.errors()
 -- The error codes of a message, each with its `place`: the topic or partition that it lies in, if any.
 local bytes = require("bytes")
@@ -2543,6 +2584,7 @@ local root, count, visible, wanted, own_dissector
 local referenced
 
 local NOTHING = {}
+local NO_TREE = setmetatable({}, { __index = function() return function() end end })
 local EVERYTHING = setmetatable({}, { __index = function(known, field)
   known[field] = true
   return true
@@ -2565,6 +2607,15 @@ function items.begin(tree, used)
   root, count, visible = tree, used, tree.visible
   wanted = visible and EVERYTHING or referenced(tree, own_dissector) and setmetatable({}, REFERENCED) or NOTHING
   items.root, items.visible, items.wanted, items.any, items.in_lists = tree, visible, wanted, wanted ~= NOTHING, 0
+end
+
+-- Runs task(tree) with a tree that discards everything.
+function items.without_tree(task)
+  local tree, used, in_lists = root, count, items.in_lists
+  visible, wanted, items.root, items.visible, items.wanted, items.any = false, NOTHING, NO_TREE, false, NOTHING, false
+  task(NO_TREE)
+  items.begin(tree, used)
+  items.in_lists = in_lists
 end
 
 local function has_room(tree)
@@ -4773,16 +4824,17 @@ function pairing.keep_open(connection, exchange)
 end
 
 -- For a request of which an earlier packet has shown that it was sent. If its response came first, later passes decode
--- that with it.
-function pairing.note_late(connection, step)
+-- that with it. Returns the response's step, or nil.
+function pairing.pair_late(connection, step)
   local exchange, response = step.exchange, step.early_response
-  if not response then return end
+  if not response then return nil end
   for i = #connection.pending, 1, -1 do
     if connection.pending[i] == exchange then table.remove(connection.pending, i) end
   end
   exchange.response_packet = response.exchange.response_packet
   response.exchange, connection.is_paired, step.early_response = exchange, true, nil
   pairing.keep_open(connection, exchange)
+  return response
 end
 
 function pairing.add_request(connection, step, packet, is_late)
@@ -4796,7 +4848,6 @@ function pairing.add_request(connection, step, packet, is_late)
   table.insert(connection.pending, exchange)
   if #connection.pending > MOST_PENDING then table.remove(connection.pending, 1) end
   step.early_response, connection.early[exchange.id] = connection.early[exchange.id], nil
-  if is_late then pairing.note_late(connection, step) end
 end
 
 return pairing
@@ -4999,7 +5050,6 @@ function modules.reassembly()
 local boundaries = require("boundaries")
 local connections = require("connections")
 local directions = require("directions")
-local pairing = require("pairing")
 local ports = require("ports")
 local runs = require("runs")
 local segments = require("segments")
@@ -5087,14 +5137,14 @@ local function lacks_requests(direction)
   return not direction.side.is_client and (direction.back.runs[2] or direction.back.last_gap)
 end
 
-local function decoder(frame, packet, root, direction, is_late)
-  return function(run, data, missing, at)
+local function decoder(frame, packet, root, direction, is_late, is_earlier)
+  return function(run, data, missing, at, earlier_from)
     local side, outcome = direction.side, stream.new_outcome()
     local chunk = { data = not at and data or nil, at = at, size = #data, missing = missing, steps = {} }
     if data == "" then chunk.data = data end
     side.in_step, side.found, side.lacks_requests = run.in_step, nil, lacks_requests(direction)
     dissect_chunk(frame, chunk, packet, root, { side = side, outcome = outcome, shown = direction.runs.shown,
-      is_late = is_late, follows_gap = run.head and run.gap })
+      is_late = is_late, follows_gap = run.head and run.gap, earlier_from = is_earlier and 0 or earlier_from })
     side.lacks_requests = nil
     if #outcome > 0 then keep_chunk(packet, chunk) end
     return outcome
@@ -5106,7 +5156,7 @@ local function decode(frame, packet, root, segment, added)
   local direction = segment.direction
   local list, side, is_late = direction.runs, direction.side, added.is_late or added ~= segment
   local run, gap, is_broken = runs.add(list, added.position, added.data or segments.payload(frame, added), added.size,
-    not added.data and added.at, decoder(frame, packet, root, direction, is_late))
+    not added.data and added.at, decoder(frame, packet, root, direction, is_late, added ~= segment))
   if run then mark_incomplete(run, packet.number, run.size > 0) end
   if is_broken then incomplete[packet.number] = {} end
   add_gap(segment, direction, gap)
@@ -5133,7 +5183,7 @@ local function take_back(packet, segment, outcome)
     local is_duplicate = runs.has(list, from + entry.offset, entry.stop - entry.at)
     entry.step.is_withdrawn = entry.step.skip or is_duplicate
     if not is_duplicate then runs.note_shown(list, entry) end
-    if segment.is_late and not is_duplicate then pairing.note_late(outcome.side.connection, entry.step) end
+    if segment.is_late and not is_duplicate then stream.note_late(outcome.side.connection, entry.step, packet) end
   end
   for _, chunk in ipairs(stream.chunks_of(outcome)) do keep_chunk(packet, chunk) end
 end
@@ -6133,8 +6183,8 @@ local function limit_head(run, is_cut)
 end
 
 -- `data` is the captured part of the next `size` bytes. `at` is its position in the frame, if it is there.
-local function feed(list, run, data, size, at, decode)
-  local from, missing = run.next, size - #data
+local function feed(list, run, data, size, at, decode, is_head)
+  local from, missing, earlier_from = run.next, size - #data, is_head and run.size
   extend(run, data, size)
   if run.resumes and run.resumes < run.next then
     local passed = run.resumes - from
@@ -6143,7 +6193,9 @@ local function feed(list, run, data, size, at, decode)
     from, run.parts[#run.parts + 1], run.size = from - run.size, data, run.size + #data
     data, at = (run.size >= run.need or missing > 0) and concat(run.parts), nil
   end
-  if data and not run.resumes then apply(list, run, from, decode(run, data, run.next - from - #data, at)) end
+  if data and not run.resumes then
+    apply(list, run, from, decode(run, data, run.next - from - #data, at, earlier_from))
+  end
   limit_head(run, missing > 0)
 end
 
@@ -6166,7 +6218,7 @@ local function join(list, run, later, decode)
     local is_aligned = run.in_step and not was_doubtful
     for _, step in ipairs(later.doubtful) do step.is_withdrawn = true end
     local size = later.head and later.next - later.start or later.head_size or 0
-    if size > 0 then feed(list, run, later.closed_head or concat(later.head), size, nil, decode) end
+    if size > 0 then feed(list, run, later.closed_head or concat(later.head), size, nil, decode, true) end
     -- Without a known start, a message that was not found again may still be a true one.
     for _, step in ipairs(is_aligned and {} or later.doubtful) do
       if step.kind and step.is_withdrawn then step.is_withdrawn, run.doubtful[#run.doubtful + 1] = false, step end
@@ -6200,7 +6252,8 @@ function runs.has(list, position, size)
   return run ~= nil and not run.head and position >= run.start + (run.head_size or 0) and position + size <= run.next
 end
 
--- Adds a segment. decode(run, data, missing, at) is called for bytes that are new, in order, and returns an outcome.
+-- Adds a segment. decode(run, data, missing, at, earlier_from) is called for new bytes in order, and returns an
+-- outcome. The bytes from `earlier_from` on, if it is given, are those of earlier segments.
 -- Returns the run that has the segment, a new gap if there is one, and whether a message has become impossible to
 -- complete. Returns nil for a duplicate.
 function runs.add(list, position, data, size, at, decode)
@@ -6695,6 +6748,7 @@ local boundaries = require("boundaries")
 local budgets = require("budgets")
 local bytes = require("bytes")
 local connections = require("connections")
+local early_responses = require("early_responses")
 local fields = require("fields")
 local items = require("items")
 local json_values = require("json_values")
@@ -6720,6 +6774,7 @@ local positions, revisited
 function stream.reset()
   steps, dissected, replaced, positions, revisited, stream.outcome = {}, {}, {}, {}, nil, nil
   messages.reset()
+  early_responses.reset()
 end
 
 function stream.was_dissected(number)
@@ -6794,6 +6849,19 @@ local function repetition(shown, data, at, side)
   return { repeats = earlier }
 end
 
+local function new_message(packet, step, tvb, data, at, stop, budget)
+  -- Naming the later members spares the table from growing.
+  return { tvb = tvb, data = data, start = at, at = at, stop = stop, cut = stop > #data, packet = packet.number,
+    redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, topics = {}, errors = {},
+    sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = step and statistics.new_tally(packet.number, step),
+    pinfo = packet.pinfo, api = false, version = 0, flexible = false }
+end
+
+-- For a step of which an earlier packet has shown that its bytes were sent.
+function stream.note_late(connection, step, packet)
+  if step.early_response then early_responses.find(connection, step, budgets.of(packet), new_message) end
+end
+
 local function show_message(reading, step, message, tree)
   local packet, connection = reading.packet, reading.side and reading.side.connection
   if connection and step.kind == "response" then
@@ -6820,18 +6888,13 @@ local function show_message(reading, step, message, tree)
     connection.protocol_type = exchange.protocol_type
     connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
     pairing.add_request(connection, step, packet, reading.is_late)
+    if reading.is_late then stream.note_late(connection, step, packet) end
+  elseif step.kind == "response" and not exchange.key then
+    early_responses.keep(step, message)
   elseif exchange.key and message.records == 0 and (reading.follows_gap or not message.is_sound) then
     pairing.keep_open(connection, exchange)
   end
   return info
-end
-
-local function new_message(packet, step, tvb, data, at, stop, budget)
-  -- Naming the later members spares the table from growing.
-  return { tvb = tvb, data = data, start = at, at = at, stop = stop, cut = stop > #data, packet = packet.number,
-    redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, topics = {}, errors = {},
-    sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = statistics.new_tally(packet.number, step),
-    pinfo = packet.pinfo, api = false, version = 0, flexible = false }
 end
 
 local function show_skip(packet, step, tree, tvb, at)
@@ -6855,7 +6918,7 @@ local function show(reading, source, step, at, stop)
   items.hidden(tree, fields.kafka, tvb, at, 0)
   reading.tree, reading.tvb = tree, tvb
   if step.kind then
-    step.has_end = stop <= source.wire
+    step.has_end = stop <= source.wire and at < (reading.earlier_from or stop)
     local message = new_message(packet, step, tvb, data, at, stop, reading.budget)
     infos[#infos + 1] = show_message(reading, step, message, tree)
   else
@@ -6931,6 +6994,7 @@ end
 
 -- A chunk has its `data`, or its position `at` and `size` in the frame. It lacks the last `missing` bytes. On the first
 -- pass, `state` has the `side`, the `outcome` to fill, the messages that were `shown`, `is_late` and `follows_gap`.
+-- Messages from the position `earlier_from` on were complete in an earlier packet, and so have no response time.
 function stream.dissect_chunk(proto, frame, chunk, packet, root, state)
   local reading = begin_reading(proto, packet, root)
   for name, value in pairs(state or {}) do reading[name] = value end

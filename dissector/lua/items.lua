@@ -14,6 +14,7 @@ local root, count, visible, wanted, own_dissector
 local referenced
 
 local NOTHING = {}
+local NO_TREE = setmetatable({}, { __index = function() return function() end end })
 local EVERYTHING = setmetatable({}, { __index = function(known, field)
   known[field] = true
   return true
@@ -36,6 +37,15 @@ function items.begin(tree, used)
   root, count, visible = tree, used, tree.visible
   wanted = visible and EVERYTHING or referenced(tree, own_dissector) and setmetatable({}, REFERENCED) or NOTHING
   items.root, items.visible, items.wanted, items.any, items.in_lists = tree, visible, wanted, wanted ~= NOTHING, 0
+end
+
+-- Runs task(tree) with a tree that discards everything.
+function items.without_tree(task)
+  local tree, used, in_lists = root, count, items.in_lists
+  visible, wanted, items.root, items.visible, items.wanted, items.any = false, NOTHING, NO_TREE, false, NOTHING, false
+  task(NO_TREE)
+  items.begin(tree, used)
+  items.in_lists = in_lists
 end
 
 local function has_room(tree)

@@ -49,16 +49,17 @@ function pairing.keep_open(connection, exchange)
 end
 
 -- For a request of which an earlier packet has shown that it was sent. If its response came first, later passes decode
--- that with it.
-function pairing.note_late(connection, step)
+-- that with it. Returns the response's step, or nil.
+function pairing.pair_late(connection, step)
   local exchange, response = step.exchange, step.early_response
-  if not response then return end
+  if not response then return nil end
   for i = #connection.pending, 1, -1 do
     if connection.pending[i] == exchange then table.remove(connection.pending, i) end
   end
   exchange.response_packet = response.exchange.response_packet
   response.exchange, connection.is_paired, step.early_response = exchange, true, nil
   pairing.keep_open(connection, exchange)
+  return response
 end
 
 function pairing.add_request(connection, step, packet, is_late)
@@ -72,7 +73,6 @@ function pairing.add_request(connection, step, packet, is_late)
   table.insert(connection.pending, exchange)
   if #connection.pending > MOST_PENDING then table.remove(connection.pending, 1) end
   step.early_response, connection.early[exchange.id] = connection.early[exchange.id], nil
-  if is_late then pairing.note_late(connection, step) end
 end
 
 return pairing

@@ -7,7 +7,6 @@
 local boundaries = require("boundaries")
 local connections = require("connections")
 local directions = require("directions")
-local pairing = require("pairing")
 local ports = require("ports")
 local runs = require("runs")
 local segments = require("segments")
@@ -95,14 +94,14 @@ local function lacks_requests(direction)
   return not direction.side.is_client and (direction.back.runs[2] or direction.back.last_gap)
 end
 
-local function decoder(frame, packet, root, direction, is_late)
-  return function(run, data, missing, at)
+local function decoder(frame, packet, root, direction, is_late, is_earlier)
+  return function(run, data, missing, at, earlier_from)
     local side, outcome = direction.side, stream.new_outcome()
     local chunk = { data = not at and data or nil, at = at, size = #data, missing = missing, steps = {} }
     if data == "" then chunk.data = data end
     side.in_step, side.found, side.lacks_requests = run.in_step, nil, lacks_requests(direction)
     dissect_chunk(frame, chunk, packet, root, { side = side, outcome = outcome, shown = direction.runs.shown,
-      is_late = is_late, follows_gap = run.head and run.gap })
+      is_late = is_late, follows_gap = run.head and run.gap, earlier_from = is_earlier and 0 or earlier_from })
     side.lacks_requests = nil
     if #outcome > 0 then keep_chunk(packet, chunk) end
     return outcome
@@ -114,7 +113,7 @@ local function decode(frame, packet, root, segment, added)
   local direction = segment.direction
   local list, side, is_late = direction.runs, direction.side, added.is_late or added ~= segment
   local run, gap, is_broken = runs.add(list, added.position, added.data or segments.payload(frame, added), added.size,
-    not added.data and added.at, decoder(frame, packet, root, direction, is_late))
+    not added.data and added.at, decoder(frame, packet, root, direction, is_late, added ~= segment))
   if run then mark_incomplete(run, packet.number, run.size > 0) end
   if is_broken then incomplete[packet.number] = {} end
   add_gap(segment, direction, gap)
@@ -141,7 +140,7 @@ local function take_back(packet, segment, outcome)
     local is_duplicate = runs.has(list, from + entry.offset, entry.stop - entry.at)
     entry.step.is_withdrawn = entry.step.skip or is_duplicate
     if not is_duplicate then runs.note_shown(list, entry) end
-    if segment.is_late and not is_duplicate then pairing.note_late(outcome.side.connection, entry.step) end
+    if segment.is_late and not is_duplicate then stream.note_late(outcome.side.connection, entry.step, packet) end
   end
   for _, chunk in ipairs(stream.chunks_of(outcome)) do keep_chunk(packet, chunk) end
 end

@@ -86,8 +86,8 @@ local function limit_head(run, is_cut)
 end
 
 -- `data` is the captured part of the next `size` bytes. `at` is its position in the frame, if it is there.
-local function feed(list, run, data, size, at, decode)
-  local from, missing = run.next, size - #data
+local function feed(list, run, data, size, at, decode, is_head)
+  local from, missing, earlier_from = run.next, size - #data, is_head and run.size
   extend(run, data, size)
   if run.resumes and run.resumes < run.next then
     local passed = run.resumes - from
@@ -96,7 +96,9 @@ local function feed(list, run, data, size, at, decode)
     from, run.parts[#run.parts + 1], run.size = from - run.size, data, run.size + #data
     data, at = (run.size >= run.need or missing > 0) and concat(run.parts), nil
   end
-  if data and not run.resumes then apply(list, run, from, decode(run, data, run.next - from - #data, at)) end
+  if data and not run.resumes then
+    apply(list, run, from, decode(run, data, run.next - from - #data, at, earlier_from))
+  end
   limit_head(run, missing > 0)
 end
 
@@ -119,7 +121,7 @@ local function join(list, run, later, decode)
     local is_aligned = run.in_step and not was_doubtful
     for _, step in ipairs(later.doubtful) do step.is_withdrawn = true end
     local size = later.head and later.next - later.start or later.head_size or 0
-    if size > 0 then feed(list, run, later.closed_head or concat(later.head), size, nil, decode) end
+    if size > 0 then feed(list, run, later.closed_head or concat(later.head), size, nil, decode, true) end
     -- Without a known start, a message that was not found again may still be a true one.
     for _, step in ipairs(is_aligned and {} or later.doubtful) do
       if step.kind and step.is_withdrawn then step.is_withdrawn, run.doubtful[#run.doubtful + 1] = false, step end
@@ -153,7 +155,8 @@ function runs.has(list, position, size)
   return run ~= nil and not run.head and position >= run.start + (run.head_size or 0) and position + size <= run.next
 end
 
--- Adds a segment. decode(run, data, missing, at) is called for bytes that are new, in order, and returns an outcome.
+-- Adds a segment. decode(run, data, missing, at, earlier_from) is called for new bytes in order, and returns an
+-- outcome. The bytes from `earlier_from` on, if it is given, are those of earlier segments.
 -- Returns the run that has the segment, a new gap if there is one, and whether a message has become impossible to
 -- complete. Returns nil for a duplicate.
 function runs.add(list, position, data, size, at, decode)

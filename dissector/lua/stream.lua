@@ -10,6 +10,7 @@ local boundaries = require("boundaries")
 local budgets = require("budgets")
 local bytes = require("bytes")
 local connections = require("connections")
+local early_responses = require("early_responses")
 local fields = require("fields")
 local items = require("items")
 local json_values = require("json_values")
@@ -35,6 +36,7 @@ local positions, revisited
 function stream.reset()
   steps, dissected, replaced, positions, revisited, stream.outcome = {}, {}, {}, {}, nil, nil
   messages.reset()
+  early_responses.reset()
 end
 
 function stream.was_dissected(number)
@@ -109,6 +111,19 @@ local function repetition(shown, data, at, side)
   return { repeats = earlier }
 end
 
+local function new_message(packet, step, tvb, data, at, stop, budget)
+  -- Naming the later members spares the table from growing.
+  return { tvb = tvb, data = data, start = at, at = at, stop = stop, cut = stop > #data, packet = packet.number,
+    redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, topics = {}, errors = {},
+    sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = step and statistics.new_tally(packet.number, step),
+    pinfo = packet.pinfo, api = false, version = 0, flexible = false }
+end
+
+-- For a step of which an earlier packet has shown that its bytes were sent.
+function stream.note_late(connection, step, packet)
+  if step.early_response then early_responses.find(connection, step, budgets.of(packet), new_message) end
+end
+
 local function show_message(reading, step, message, tree)
   local packet, connection = reading.packet, reading.side and reading.side.connection
   if connection and step.kind == "response" then
@@ -135,18 +150,13 @@ local function show_message(reading, step, message, tree)
     connection.protocol_type = exchange.protocol_type
     connection.sasl = exchange.api and exchange.api.name == "SaslHandshake" and exchange.version == 0
     pairing.add_request(connection, step, packet, reading.is_late)
+    if reading.is_late then stream.note_late(connection, step, packet) end
+  elseif step.kind == "response" and not exchange.key then
+    early_responses.keep(step, message)
   elseif exchange.key and message.records == 0 and (reading.follows_gap or not message.is_sound) then
     pairing.keep_open(connection, exchange)
   end
   return info
-end
-
-local function new_message(packet, step, tvb, data, at, stop, budget)
-  -- Naming the later members spares the table from growing.
-  return { tvb = tvb, data = data, start = at, at = at, stop = stop, cut = stop > #data, packet = packet.number,
-    redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, topics = {}, errors = {},
-    sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = statistics.new_tally(packet.number, step),
-    pinfo = packet.pinfo, api = false, version = 0, flexible = false }
 end
 
 local function show_skip(packet, step, tree, tvb, at)
@@ -170,7 +180,7 @@ local function show(reading, source, step, at, stop)
   items.hidden(tree, fields.kafka, tvb, at, 0)
   reading.tree, reading.tvb = tree, tvb
   if step.kind then
-    step.has_end = stop <= source.wire
+    step.has_end = stop <= source.wire and at < (reading.earlier_from or stop)
     local message = new_message(packet, step, tvb, data, at, stop, reading.budget)
     infos[#infos + 1] = show_message(reading, step, message, tree)
   else
@@ -246,6 +256,7 @@ end
 
 -- A chunk has its `data`, or its position `at` and `size` in the frame. It lacks the last `missing` bytes. On the first
 -- pass, `state` has the `side`, the `outcome` to fill, the messages that were `shown`, `is_late` and `follows_gap`.
+-- Messages from the position `earlier_from` on were complete in an earlier packet, and so have no response time.
 function stream.dissect_chunk(proto, frame, chunk, packet, root, state)
   local reading = begin_reading(proto, packet, root)
   for name, value in pairs(state or {}) do reading[name] = value end

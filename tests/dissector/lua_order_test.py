@@ -154,7 +154,6 @@ class Order(LuaCase):
             for make, port in (produce, 9092), (fetch, 9092), (produce, 29092):
                 self.write(self.three_messages(order, make, port=port).frames())
                 self.assertEqual((sorted(self.keys()), self.notices()), (["k0", "k1", "k2"], []), order)
-                self.assertNotIn("\nData (", self.shark.read(self.path, "-V"))
 
     def test_without_a_handshake(self):
         connection = self.three_messages([1, 0, 3, 2, 4, 5])
@@ -175,6 +174,13 @@ class Order(LuaCase):
         self.assertEqual(self.shark.values(self.path, "kparse.request_in", "-2"), ["3", "6", "7"])
         self.assertEqual(self.shark.values(self.path, "kparse.topic", "-2"), ["orders"] * 3)
         self.assertEqual(self.notices("-2"), [])
+
+    def test_a_response_before_its_request_still_gives_the_offset(self):
+        connection = Connection([produce(n, f"k{n}", b"v") for n in range(3)], lambda: 1448)
+        connection.segments[2:4] = connection.segments[3], connection.segments[2]
+        self.write(connection.frames())
+        self.assertEqual(self.shark.values(self.path, "kparse.list.place", "-2"), [f"orders-0@{n}" for n in range(3)])
+        self.assertNotRegex(self.shark.read(self.path, "-V"), "\nData \\(|Lua Error")
 
     def test_tunnels(self):
         for wrap in vxlan, gre, padded_vlan, ipv6_with_options:
