@@ -1466,15 +1466,21 @@ function directions.reset()
 end
 
 local function detach(direction)
-  if direction and direction.side then direction.side.is_reordered = false end
+  if direction and direction.side then direction.side.uses_chunks = false end
 end
 
--- Forgets the connections between the packet's ports.
+-- Forgets the connections between the packet's ports. Returns the side of one that is Kafka, or nil.
 function directions.forget(packet)
+  local side
   for _, pair in ipairs({ connections.port_pairs(packet) }) do
-    for _, direction in pairs(known[pair] or {}) do detach(direction) end
+    for _, direction in pairs(known[pair] or {}) do
+      detach(direction)
+      for _, run in ipairs(direction.runs) do run.is_gone = true end
+      side = direction.side or side
+    end
     known[pair] = nil
   end
+  return side
 end
 
 local function new_direction(pair, addresses)
@@ -1503,7 +1509,8 @@ function directions.position(direction, seq)
   return step < LARGEST_JUMP and step > -LARGEST_JUMP_BACK and last.next + step or nil, last
 end
 
-local function is_own_syn(direction, position)
+local function is_own_syn(direction, segment, position)
+  if (direction.has_ended or direction.back.has_ended) and not segment.ack then return false end
   local first = direction.runs[1]
   return direction.syn == position or not direction.syn and (not first or position <= first.start)
 end
@@ -1514,7 +1521,10 @@ function directions.of(packet, segment)
   local direction = by_addresses and by_addresses[segment.addresses]
   if direction then
     local position, last = directions.position(direction, seq)
-    if position and (not segment.is_syn or is_own_syn(direction, position)) then return direction, position, last end
+    if position and (not segment.is_syn or is_own_syn(direction, segment, position)) then
+      if segment.is_last then direction.has_ended = true end
+      return direction, position, last
+    end
   end
   return new_connection(packet, segment.addresses), seq
 end
@@ -1865,6 +1875,84 @@ return {
   {"__dlq.errors.partition","digits",true},
   {"__dlq.errors.offset","digits",true},
   {"__dlq.errors.delivery.count","digits",true},}
+end
+
+function modules.framing()
+-- Decides what the next bytes of a connection are.
+local boundaries = require("boundaries")
+local bytes = require("bytes")
+local framing = {}
+
+local LARGEST_TOKEN, LARGEST_UNCERTAIN, MOST_SEARCHED = 65536, 262144, 16
+
+-- After SaslHandshake v0, and for Kerberos in Kafka 0.9, tokens have a size but no header.
+local function is_token(data, at, connection, from_client)
+  local size = bytes.int32(data, at)
+  if size < 0 or size > LARGEST_TOKEN then return false end
+  if not from_client then return connection.sasl and #connection.pending == 0 end
+  -- The capture may lack the handshake. These are the starts of Kerberos, SCRAM and OAUTHBEARER, and all of PLAIN.
+  local token = not connection.first_request and size >= 8 and data:sub(at + 5, at + 4 + size) or ""
+  local looks_so = token:find("^\96\130") or token:find("^[ny],") or token:find("^[^\0]*\0[^\0]+\0[^\0]+$")
+  connection.sasl = (connection.sasl or looks_so) and not boundaries.is_request(data, at, false)
+  return connection.sasl
+end
+
+-- A step has the `kind` of a message, or asks for `more` bytes, or has a number of bytes to `skip`.
+local function decide(data, at, side, can_wait)
+  local left, in_step, connection, from_client = #data - at, side.in_step, side.connection, side.is_client
+  local size = left >= 4 and bytes.int32(data, at) or math.huge
+  if left < math.min(4 + size, from_client and 15 or 8) and (left < 4 or size < 2 ^ 28) then
+    return can_wait and { more = DESEGMENT_ONE_MORE_SEGMENT } or { skip = left }
+  end
+  local kind = is_token(data, at, connection, from_client) and "token"
+  if not kind and from_client then
+    kind = boundaries.is_request(data, at, at == 0 or in_step, connection.client_id) and "request"
+  elseif not kind then
+    kind = (boundaries.is_response(data, at, connection, in_step, side.lacks_requests)
+      or at == 0 and boundaries.is_fetch_response(data)) and "response"
+  end
+  kind = kind or (at > 0 and not in_step and side.found == at and (from_client and "request" or "response"))
+  side.in_step, side.found = kind and true, nil
+  -- Without its request, only its end shows that a response begins here. A new request means that it did not.
+  local may_be_response = not from_client and at == 0 and #connection.pending == 0 and size <= LARGEST_UNCERTAIN
+  if not kind and may_be_response and left < 4 + size and can_wait then return { more = DESEGMENT_ONE_MORE_SEGMENT } end
+  if not kind then
+    side.found = (from_client and boundaries.next_request or boundaries.next_response)(data, at, connection)
+    return { skip = side.found - at }
+  end
+  return 4 + size > left and can_wait and { more = 4 + size - left }
+    or { kind = kind, exchange = false, has_end = false, from_client = false }
+end
+
+-- If the message at `at` is one of those that were shown before its neighbours arrived, returns a step that passes it.
+local function repetition(shown, data, at, side)
+  local size = next(shown) and at + 4 <= #data and bytes.int32(data, at) or -1
+  local key = size >= 0 and data:sub(at + 1, at + 4 + size)
+  local earlier = shown[key] and table.remove(shown[key])
+  if not earlier then return nil end
+  if #shown[key] == 0 then shown[key] = nil end
+  side.in_step, earlier.is_withdrawn = true, false
+  return { repeats = earlier }
+end
+
+-- A response that was shown has no pending request any more, so only its bytes can end a skip.
+local function shorten_skip(step, shown, data, at)
+  local searched = 0
+  for message in pairs(shown) do
+    local found = data:find(message, at + 2, true)
+    step.skip, searched = found and math.min(step.skip, found - 1 - at) or step.skip, searched + 1
+    if searched == MOST_SEARCHED then return end
+  end
+end
+
+-- Returns the step for the bytes from `at` on. `shown` may have the messages that must not be shown again.
+function framing.next_step(data, at, side, can_wait, shown)
+  local step = shown and repetition(shown, data, at, side) or decide(data, at, side, can_wait)
+  if shown and step.skip then shorten_skip(step, shown, data, at) end
+  return step
+end
+
+return framing
 end
 
 function modules.framing_items()
@@ -3971,7 +4059,7 @@ local function fixed(name, text)
 end
 
 local function gap_text(gap)
-  if gap.direction.is_plain then return not (gap.is_closed or reassembly.is_replaced(gap)) and GAP end
+  if gap.direction.has_messages then return not (gap.is_closed or reassembly.is_replaced(gap)) and GAP end
   if tcp_reorders then return not gap.is_closed and BLOCKING_GAP end
   return TLS_GAP
 end
@@ -3992,7 +4080,7 @@ end
 -- then claimed. This one may stay with its dissector: setting pinfo.conversation would crash Wireshark at a reload.
 local function taken_warning(frame, packet, segment)
   local from, to, side = packet.src_port, packet.dst_port, segment.direction.side
-  if segment.direction.is_plain or side and side.first or ports.are_only_ours(from, to) then return nil end
+  if segment.direction.has_messages or side and side.first or ports.are_only_ours(from, to) then return nil end
   local payload = settings.heuristic and segments.possible_message(frame, segment)
   local sender = payload and boundaries.sender_of(payload)
   if not sender then return nil end
@@ -4013,7 +4101,7 @@ local function segment_warning(frame, packet, segment, outcome)
     return fixed("bytesLost", LATE_START:format(late_start.port))
   end
   local taken = not outcome and taken_warning(frame, packet, segment)
-  local is_skipped = segment.is_late and not (direction.is_plain or outcome or tcp_reorders)
+  local is_skipped = segment.is_late and not (direction.has_messages or outcome or tcp_reorders)
   if taken or not ((segment.gaps or is_skipped) and is_kafka(packet, direction)) then return taken end
   return segment.gaps and gap_warning(segment.gaps) or skipped_warning(direction)
 end
@@ -4048,13 +4136,17 @@ local function keep(packet, warning)
   return true
 end
 
--- For the first pass. `segment` is nil if it was not followed, and `outcome` if the dissector was not called. Returns
--- whether there is a warning.
-function losses.check_tcp(frame, packet, segment, outcome)
+function losses.forget(number)
+  warnings[number] = nil
+end
+
+-- For the first pass. `outcome` is nil if the dissector was not called. `segment` is nil if it cannot be followed, and
+-- a Kafka connection then has its `side`. Returns whether there is a warning.
+function losses.check_tcp(frame, packet, segment, outcome, side)
   local warning = builtin_warning(packet, segment)
   if warning or not losses.is_on then return keep(packet, warning) end
   if segment then return keep(packet, segment_warning(frame, packet, segment, outcome)) end
-  return keep(packet, outcome and unchecked_warning(outcome.side.connection))
+  return keep(packet, side and unchecked_warning(side.connection))
 end
 
 -- The same for an exported PDU that names this dissector.
@@ -4819,7 +4911,7 @@ function pairing.add_response(connection, step, id, packet)
 end
 
 -- For a response that may be only some bytes from the middle of another message.
-function pairing.keep_open(connection, exchange)
+function pairing.allow_another_response(connection, exchange)
   remember(connection, "passed", exchange.id, exchange)
 end
 
@@ -4833,7 +4925,7 @@ function pairing.pair_late(connection, step)
   end
   exchange.response_packet = response.exchange.response_packet
   response.exchange, connection.is_paired, step.early_response = exchange, true, nil
-  pairing.keep_open(connection, exchange)
+  pairing.allow_another_response(connection, exchange)
   return response
 end
 
@@ -4957,9 +5049,9 @@ local postdissector = {}
 local TCP_PORTS = 2
 -- How many packets of a direction are examined for Kafka. Without a SYN, the first ones may lie within a large message.
 local FIRST_PACKETS, FIRST_PACKETS_WITHOUT_SYN = 16, 128
--- Both are by pair of ports. A pair is `needed` once it has something to show, also on later passes.
+-- Both are by pair of ports. A pair with a message or a warning is `needed`, and is never ignored.
 local ignored, needed = {}, {}
-local proto, call_as_kparse
+local proto, call_as_kparse, last_number
 
 local function dissect_chunk(frame, chunk, packet, root, state)
   call_as_kparse(frame, packet.pinfo, root, function()
@@ -4970,7 +5062,7 @@ end
 -- call(frame, pinfo, root, task) runs a function inside the dissector of `kparse`. Returns whether there is work before
 -- the first Kafka message.
 function postdissector.reset(kparse, call)
-  ignored, needed, proto, call_as_kparse = {}, {}, kparse, call
+  ignored, needed, proto, call_as_kparse, last_number = {}, {}, kparse, call, 0
   losses.reset()
   reassembly.reset(dissect_chunk)
   return losses.is_on or not settings.give_way and ports.has_any_builtin()
@@ -4981,7 +5073,7 @@ local function exported_name(frame)
   return frame:len() >= 12 and frame:raw(0, 12):match("^\0[\12-\14]\0.(%a[^\0]*)")
 end
 
--- If a tunnel follows another beginning, the heuristic still finds it.
+-- A connection that begins with other bytes may be a tunnel. The heuristic still finds Kafka in it.
 local function has_been_examined(segment)
   local direction, first_byte = segment.direction, segment.data and segment.data:byte()
   if segment.position == direction.syn and first_byte and first_byte > segments.LARGEST_FIRST_BYTE then return true end
@@ -4990,27 +5082,30 @@ end
 
 -- Returns whether the packet has a warning, and whether later packets between its ports can be ignored.
 local function examine(frame, packet, root, outcome, was_ignored)
-  local is_tcp, segment = outcome or packet.pinfo.port_type == TCP_PORTS, nil
+  local is_tcp, segment, side = outcome or packet.pinfo.port_type == TCP_PORTS, nil, nil
   if is_tcp then segment = segments.find(frame, packet.src_port, packet.dst_port) end
   if segment == false then return false, false end
   local exported_for = not segment and exported_name(frame)
   if exported_for then return losses.check_exported(packet, exported_for), false end
   if not is_tcp then return false, true end
   if segment and reassembly.add(frame, packet, root, segment, outcome) then
-    if segment.direction.is_plain and segment.direction.packets > FIRST_PACKETS and not segment.gaps then
+    if segment.direction.has_messages and segment.direction.packets > FIRST_PACKETS and not segment.gaps then
       return false, false
     end
     segment.was_ignored = was_ignored
   else
-    segment = nil
-    reassembly.leave_to_tcp(packet, outcome)
+    segment, side = nil, reassembly.leave_to_tcp(packet, outcome)
   end
-  local has_warning = losses.check_tcp(frame, packet, segment, outcome)
+  local has_warning = losses.check_tcp(frame, packet, segment, outcome, side)
   if segment and (segment.direction.side or not has_been_examined(segment)) then return has_warning, false end
   return has_warning, not (losses.builtin_port(packet) or connections.side_of(packet))
 end
 
 local function first_pass(frame, packet, root, outcome)
+  if packet.number <= last_number then
+    for _, module in ipairs({ stream, reassembly, losses }) do module.forget(packet.number, outcome ~= nil) end
+  end
+  last_number = packet.number
   local has_warning, is_other = examine(frame, packet, root, outcome, ignored[packet.pair])
   if needed[packet.pair] then return end
   local there, back = connections.port_pairs(packet)
@@ -5045,8 +5140,8 @@ function modules.reassembly()
 -- Decodes what Wireshark's TCP withholds from the dissector: late and overlapping segments, and those that another
 -- protocol has taken.
 --
--- A direction `is_plain` if its payload is Kafka itself. Of others, such as TLS, only the gaps are found. `tcp_from` is
--- the position where TCP's own reassembly begins. While that differs from ours, the side `is_reordered`.
+-- A direction `has_messages` if its payload itself is Kafka. Of others, such as TLS, only the gaps are found.
+-- `tcp_from` is the position where TCP's own reassembly begins. While that differs from ours, the side `uses_chunks`.
 local boundaries = require("boundaries")
 local connections = require("connections")
 local directions = require("directions")
@@ -5061,13 +5156,16 @@ local reassembly = {}
 local MOST_UNREAD = 256
 local NOTHING = stream.new_outcome()
 -- `chunks` and `incomplete` are by packet number.
-local chunks, incomplete, unread, dissect_chunk, tcp_passes_old_bytes
+local chunks, incomplete, unread, dissect_chunk
+-- With some of its preferences, TCP passes duplicates, or bytes that were decoded out of order.
+local tcp_passes_duplicates, tcp_reorders
 
 -- decode(frame, chunk, packet, root, state) must call stream.dissect_chunk().
 function reassembly.reset(decode)
   chunks, incomplete, unread, dissect_chunk = {}, {}, { count = 0 }, decode
-  tcp_passes_old_bytes = get_preference("tcp.reassemble_out_of_order")
-    or not (get_preference("tcp.analyze_sequence_numbers") and get_preference("tcp.no_subdissector_on_error"))
+  tcp_reorders = get_preference("tcp.reassemble_out_of_order")
+  tcp_passes_duplicates =
+    not (get_preference("tcp.analyze_sequence_numbers") and get_preference("tcp.no_subdissector_on_error"))
   directions.reset()
 end
 
@@ -5087,7 +5185,7 @@ local function note_sent(segment, direction, seq)
   local position, last = directions.position(direction, seq)
   if not (last and position and position > last.next + 1) then return end -- A FIN counts as a byte.
   direction.sent = math.max(position, direction.sent)
-  if direction.is_plain then direction.side.is_reordered = true end
+  if direction.has_messages then direction.side.uses_chunks = true end
   if direction.last_gap then return end
   direction.last_gap = {}
   add_gap(segment, direction, direction.last_gap)
@@ -5102,13 +5200,18 @@ end
 
 -- Whether a message ends in this packet without its last bytes. That is certain only after the first pass.
 function reassembly.is_incomplete(number)
-  return incomplete[number] and not incomplete[number].is_joined
+  return incomplete[number] and not incomplete[number].is_gone
 end
 
--- For a packet whose segment cannot be followed.
+function reassembly.forget(number)
+  chunks[number], incomplete[number] = nil, nil
+end
+
+-- For a packet whose segment cannot be followed. Returns a side of its Kafka connection, or nil.
 function reassembly.leave_to_tcp(packet, outcome)
-  directions.forget(packet)
+  local side = directions.forget(packet)
   if outcome then mark_incomplete(outcome.side, packet.number, outcome.rest) end
+  return outcome and outcome.side or side
 end
 
 local function decode_nothing() return NOTHING end
@@ -5163,21 +5266,23 @@ local function decode(frame, packet, root, segment, added)
   local last = list[#list]
   local is_awaiting = math.max(last.resumes or 0, direction.sent - 1) > last.next or list[2] and last.head
   side.in_step = last.in_step
-  side.is_reordered = is_awaiting or tcp_passes_old_bytes or direction.tcp_from ~= last.next - last.size
+  local is_unreliable = tcp_passes_duplicates or tcp_reorders and direction.has_gaps
+  side.uses_chunks = is_awaiting or is_unreliable or direction.tcp_from ~= last.next - last.size
 end
 
 -- Whether the dissector has decoded just what follows the last run.
 local function is_decoded_in_order(segment, outcome)
   local list = segment.direction.runs
   local last = list[#list]
-  if not outcome or outcome.is_silent or last and last.next ~= segment.position then return false end
-  if outcome.is_unsure and lacks_requests(segment.direction) then return false end
+  if not outcome or outcome.is_silent or tcp_passes_duplicates then return false end
+  if last and last.next ~= segment.position then return false end
+  if outcome.was_out_of_step and lacks_requests(segment.direction) then return false end
   return outcome.is_cut or outcome.size == (last and last.size or 0) + segment.size
 end
 
 -- The dissector has decoded a segment without knowing that it is out of order. Its new messages must not be shown
 -- again, and the rest is withdrawn. TCP may pass other bytes on later passes, so the messages become chunks.
-local function take_back(packet, segment, outcome)
+local function reconcile(packet, segment, outcome)
   local list, from = segment.direction.runs, segment.position + segment.size - outcome.size
   for _, entry in ipairs(outcome) do
     local is_duplicate = runs.has(list, from + entry.offset, entry.stop - entry.at)
@@ -5202,13 +5307,13 @@ local function add_plain(frame, packet, root, segment, outcome, must_decode)
     return mark_incomplete(run, packet.number, run.size > 0)
   end
   stream.replace(packet.number)
-  if outcome and not outcome.is_silent then take_back(packet, segment, outcome) end
+  if outcome and not outcome.is_silent then reconcile(packet, segment, outcome) end
   decode(frame, packet, root, segment, segment)
 end
 
 -- If a direction was out of order before any of it `is_decoded`, empties it and returns its segments.
 local function take_unread(direction)
-  if not (direction.has_gaps and direction.is_plain) or direction.is_decoded then return nil end
+  if not (direction.has_gaps and direction.has_messages) or direction.is_decoded then return nil end
   local found = {}
   for count = math.max(1, unread.count - MOST_UNREAD + 1), unread.count do
     local segment = unread[count % MOST_UNREAD + 1]
@@ -5223,18 +5328,18 @@ local function take_unread(direction)
   return found
 end
 
-local function bind(direction, side, is_plain)
+local function bind(direction, side, has_messages)
   local back, opposite = direction.back, side.connection.sides[not side.is_client]
   direction.side, back.side = side, opposite
-  if not is_plain then return end
-  direction.is_plain, back.is_plain = true, back.is_plain or not opposite.rest
+  if not has_messages then return end
+  direction.has_messages, back.has_messages = true, back.has_messages or not opposite.rest
   mark_incomplete(side, nil, false)
 end
 
--- The heuristic sees no late segment, so one that begins a message is recognised here.
-local function recognise_late(frame, packet, segment)
+-- Recognises a connection by a segment that TCP has withheld from the dissector and from the heuristic.
+local function recognise_withheld(frame, packet, segment)
   local from, to = packet.src_port, packet.dst_port
-  local may_search = settings.heuristic and not settings.give_way
+  local may_search = segment.is_late and settings.heuristic and not settings.give_way
     and not (ports.other_dissector(from) or ports.other_dissector(to))
   local payload = (may_search or ports.are_only_ours(from, to)) and segments.possible_message(frame, segment)
   local sender = payload and boundaries.sender_of(payload)
@@ -5254,12 +5359,13 @@ end
 local function identify(frame, packet, segment, outcome)
   local direction = segment.direction
   if outcome then
-    if outcome.is_mixed or direction.is_plain and outcome.stop and outcome.stop ~= segment.stop then return false end
-    if not direction.is_plain or direction.side ~= outcome.side then
+    local ends_elsewhere = direction.has_messages and outcome.stop and outcome.stop ~= segment.stop
+    if outcome.is_mixed or ends_elsewhere then return false end
+    if not direction.has_messages or direction.side ~= outcome.side then
       bind(direction, outcome.side, has_payload(frame, segment, outcome))
     end
   elseif not direction.side then
-    recognise_late(frame, packet, segment)
+    recognise_withheld(frame, packet, segment)
   end
   return true
 end
@@ -5271,9 +5377,10 @@ function reassembly.add(frame, packet, root, segment, outcome)
   segment.direction, segment.position, direction.packets = direction, position, direction.packets + 1
   segment.is_late = segment.size > 0 and last and (position < last.next or position < direction.sent)
   if segment.is_reset then return true end
-  if (outcome or segment.is_late) and not identify(frame, packet, segment, outcome) then return false end
-  if direction.is_plain and connections.is_foreign(direction.side.connection) then
-    direction.is_plain, direction.side.is_reordered = false, false
+  local is_first = segment.size > 0 and position == direction.syn
+  if (outcome or segment.is_late or is_first) and not identify(frame, packet, segment, outcome) then return false end
+  if direction.has_messages and connections.is_foreign(direction.side.connection) then
+    direction.has_messages, direction.side.uses_chunks = false, false
   end
   if segment.is_late or last and position > last.next then direction.has_gaps = true end
   if segment.is_syn and not direction.syn then
@@ -5282,7 +5389,7 @@ function reassembly.add(frame, packet, root, segment, outcome)
   end
   if segment.ack then note_sent(segment, direction.back, segment.ack) end
   local earlier = direction.unread > 0 and take_unread(direction)
-  if segment.size > 0 and direction.is_plain then
+  if segment.size > 0 and direction.has_messages then
     add_plain(frame, packet, root, segment, outcome, earlier)
   elseif segment.size > 0 then
     add_other(frame, packet, segment, outcome)
@@ -6109,7 +6216,9 @@ local runs = {}
 
 -- A gap is given up after so many bytes, which is more than a TCP window, or after so many later gaps.
 runs.WINDOW = 33554432
-local MOST_RUNS = 1024
+local MOST_RUNS, MOST_PIECES = 1024, 64
+-- Two messages in a row that decode prove a boundary, or six of which only the sizes fit.
+local DECODED, FRAMED, CERTAIN = 3, 1, 6
 
 -- `shown` has the steps of the messages that may be decoded a second time, by their bytes.
 function runs.new()
@@ -6165,13 +6274,13 @@ local function apply(list, run, from, outcome)
   for i = 1, run.head and #outcome or 0 do
     local entry = outcome[i]
     local step = entry.step.repeats or entry
-    -- A few bytes from the middle of a message can pass for a whole one, but hardly twice in a row.
-    if step.has_records or step.is_sound and run.follows_sound then
+    -- A few bytes from the middle of a message can pass for a whole one, but hardly several times in a row.
+    run.evidence = entry.step.skip and 0 or (run.evidence or 0) + (step.is_sound and DECODED or FRAMED)
+    if step.has_records or run.evidence >= CERTAIN then
       close_head(run, from + entry.offset)
       break
     end
     table.insert(run.doubtful, runs.note_shown(list, entry))
-    run.follows_sound = step.is_sound
   end
   local rest, stop = outcome.rest, run.next - outcome.left
   run.parts, run.size, run.need = rest and { rest }, rest and #rest or 0, outcome.need
@@ -6207,11 +6316,13 @@ end
 -- Returns whether a message stays incomplete nevertheless.
 local function join(list, run, later, decode)
   if later.gap then later.gap.is_closed = true end
-  later.is_joined = true
+  later.is_gone = true
   local was_doubtful = run.head ~= nil
   if was_doubtful and not (run.in_step or run.resumes) and run.size == 0 then
     -- Searching the same bytes again would find nothing new.
     append(run.head, later.head or { later.closed_head })
+    if #run.head > MOST_PIECES then run.head = { concat(run.head) } end
+    if #run.doubtful < #later.doubtful then run.doubtful, later.doubtful = later.doubtful, run.doubtful end
     append(run.doubtful, later.doubtful)
     if not later.head then close_head(run, later.start + (later.head_size or 0)) end
   else
@@ -6219,7 +6330,7 @@ local function join(list, run, later, decode)
     for _, step in ipairs(later.doubtful) do step.is_withdrawn = true end
     local size = later.head and later.next - later.start or later.head_size or 0
     if size > 0 then feed(list, run, later.closed_head or concat(later.head), size, nil, decode, true) end
-    -- Without a known start, a message that was not found again may still be a true one.
+    -- If the earlier run is not at a known boundary, its search may have missed a true message.
     for _, step in ipairs(is_aligned and {} or later.doubtful) do
       if step.kind and step.is_withdrawn then step.is_withdrawn, run.doubtful[#run.doubtful + 1] = false, step end
     end
@@ -6378,12 +6489,14 @@ local function read_tcp(head, at, stop, addresses, captured)
   return { at = payload - 1, size = stop > payload and stop - payload or 0, addresses = addresses,
     stop = stop <= captured and stop - 1 or captured,
     seq = ((s1 * 256 + s2) * 256 + s3) * 256 + s4, ack = flags % 32 >= 16 and ((a1 * 256 + a2) * 256 + a3) * 256 + a4,
-    is_syn = flags % 4 >= 2, is_reset = flags % 8 >= 4, direction = false, position = 0, is_late = false }
+    is_syn = flags % 4 >= 2, is_reset = flags % 8 >= 4, is_last = flags % 8 >= 4 or flags % 2 == 1,
+    direction = false, position = 0, is_late = false }
 end
 
 -- The header is found by its ports. Returns the positions `at` and `stop` of the captured payload, its `size` on the
--- wire, `seq`, `ack`, `is_syn`, `is_reset`, and the bytes of both `addresses`. Returns nil if the segment is not in the
--- frame in one piece, because IP has reassembled it or a tunnel was decrypted. Returns false if ICMP only quotes it.
+-- wire, `seq`, `ack`, `is_syn`, `is_reset`, `is_last`, and the bytes of both `addresses`. Returns nil if the segment is
+-- not in the frame in one piece, because IP has reassembled it or a tunnel was decrypted. Returns false if ICMP only
+-- quotes it.
 function segments.find(frame, from, to)
   local captured, ports = frame:len(), PORT_BYTES[from] .. PORT_BYTES[to]
   local head = frame:raw(0, captured < MOST_HEADER_BYTES and captured or MOST_HEADER_BYTES)
@@ -6742,7 +6855,7 @@ function modules.stream()
 --
 -- The bytes come from Wireshark's TCP or TLS, or in `chunks` from reassembly.lua where TCP has lost their order. That
 -- module gets the `outcome` of each: a list of the steps with their bytes, the `size` on the wire and how much of it is
--- `left`, the `rest` that waits until there are `need` bytes, `is_cut`, `in_step`, and `is_unsure` if it was ever
+-- `left`, the `rest` that waits until there are `need` bytes, `is_cut`, `in_step`, and `was_out_of_step` if it was ever
 -- out of step.
 local boundaries = require("boundaries")
 local budgets = require("budgets")
@@ -6750,6 +6863,7 @@ local bytes = require("bytes")
 local connections = require("connections")
 local early_responses = require("early_responses")
 local fields = require("fields")
+local framing = require("framing")
 local items = require("items")
 local json_values = require("json_values")
 local messages = require("message")
@@ -6760,7 +6874,6 @@ local statistics = require("statistics")
 local transcript = require("transcript")
 local stream = {}
 
-local LARGEST_TOKEN, LARGEST_UNCERTAIN = 65536, 262144
 local FRAME_LIMIT = 268435456
 -- What was not decoded on the first pass is not decoded later.
 local END = {}
@@ -6786,6 +6899,12 @@ function stream.replace(number)
   replaced[number] = true
 end
 
+-- With a read filter, a packet gets the number of one that was dropped.
+function stream.forget(number, is_dissected)
+  positions[number] = nil
+  if not is_dissected then dissected[number], replaced[number] = nil, nil end
+end
+
 function stream.keep_position(outcome)
   positions[outcome.packet.number] = outcome.at * FRAME_LIMIT + outcome.stop
 end
@@ -6797,56 +6916,6 @@ function stream.withheld_chunk(number)
   if not position then return nil end
   local at = math.floor(position / FRAME_LIMIT)
   return { at = at, size = position % FRAME_LIMIT - at, missing = 0 }
-end
-
--- After SaslHandshake v0, and for Kerberos in Kafka 0.9, tokens have a size but no header.
-local function is_token(data, at, connection, from_client)
-  local size = bytes.int32(data, at)
-  if size < 0 or size > LARGEST_TOKEN then return false end
-  if not from_client then return connection.sasl and #connection.pending == 0 end
-  -- The capture may lack the handshake. These are the starts of Kerberos, SCRAM and OAUTHBEARER, and all of PLAIN.
-  local token = not connection.first_request and size >= 8 and data:sub(at + 5, at + 4 + size) or ""
-  local looks_so = token:find("^\96\130") or token:find("^[ny],") or token:find("^[^\0]*\0[^\0]+\0[^\0]+$")
-  connection.sasl = (connection.sasl or looks_so) and not boundaries.is_request(data, at, false)
-  return connection.sasl
-end
-
--- A step has the `kind` of a message, or asks for `more` bytes, or has a number of bytes to `skip`.
-local function decide(data, at, side, can_wait)
-  local left, in_step, connection, from_client = #data - at, side.in_step, side.connection, side.is_client
-  local size = left >= 4 and bytes.int32(data, at) or math.huge
-  if left < math.min(4 + size, from_client and 15 or 8) and (left < 4 or size < 2 ^ 28) then
-    return can_wait and { more = DESEGMENT_ONE_MORE_SEGMENT } or { skip = left }
-  end
-  local kind = is_token(data, at, connection, from_client) and "token"
-  if not kind and from_client then
-    kind = boundaries.is_request(data, at, at == 0 or in_step, connection.client_id) and "request"
-  elseif not kind then
-    kind = (boundaries.is_response(data, at, connection, in_step, side.lacks_requests)
-      or at == 0 and boundaries.is_fetch_response(data)) and "response"
-  end
-  kind = kind or (at > 0 and not in_step and side.found == at and (from_client and "request" or "response"))
-  side.in_step, side.found = kind and true, nil
-  -- Without its request, only its end shows that a response begins here. A new request means that it did not.
-  local may_be_response = not from_client and at == 0 and #connection.pending == 0 and size <= LARGEST_UNCERTAIN
-  if not kind and may_be_response and left < 4 + size and can_wait then return { more = DESEGMENT_ONE_MORE_SEGMENT } end
-  if not kind then
-    side.found = (from_client and boundaries.next_request or boundaries.next_response)(data, at, connection)
-    return { skip = side.found - at }
-  end
-  return 4 + size > left and can_wait and { more = 4 + size - left }
-    or { kind = kind, exchange = false, has_end = false, from_client = false }
-end
-
--- If the message at `at` is one of those that were shown before its neighbours arrived, returns a step that passes it.
-local function repetition(shown, data, at, side)
-  local size = next(shown) and at + 4 <= #data and bytes.int32(data, at) or -1
-  local key = size >= 0 and data:sub(at + 1, at + 4 + size)
-  local earlier = shown[key] and table.remove(shown[key])
-  if not earlier then return nil end
-  if #shown[key] == 0 then shown[key] = nil end
-  side.in_step, earlier.is_withdrawn = true, false
-  return { repeats = earlier }
 end
 
 local function new_message(packet, step, tvb, data, at, stop, budget)
@@ -6892,7 +6961,7 @@ local function show_message(reading, step, message, tree)
   elseif step.kind == "response" and not exchange.key then
     early_responses.keep(step, message)
   elseif exchange.key and message.records == 0 and (reading.follows_gap or not message.is_sound) then
-    pairing.keep_open(connection, exchange)
+    pairing.allow_another_response(connection, exchange)
   end
   return info
 end
@@ -6935,10 +7004,10 @@ local function split(reading, source)
   local number = packet.number
   while at < #data do
     local key = offset and ("%d %d "):format(number, offset + at) .. data:sub(at + 1, at + 12) or at
-    local step = not side and (kept[key] or END)
-      or reading.shown and repetition(reading.shown, data, at, side) or decide(data, at, side, source.can_wait)
+    local step = side and framing.next_step(data, at, side, source.can_wait, reading.shown) or kept[key] or END
     if side then
-      kept[key], step.from_client, outcome.is_unsure = step, side.is_client, outcome.is_unsure or not side.in_step
+      kept[key], step.from_client = step, side.is_client
+      if not side.in_step then outcome.was_out_of_step = true end
     end
     if step == END then return #data end
     if packet.visited and offset and offset > 0 and not source.frame then revisited = number end
@@ -6988,7 +7057,7 @@ end
 
 function stream.new_outcome()
   -- Naming all members spares the table from growing.
-  return { size = 0, left = 0, need = 0, rest = false, is_cut = false, in_step = false, is_unsure = false,
+  return { size = 0, left = 0, need = 0, rest = false, is_cut = false, in_step = false, was_out_of_step = false,
     packet = false, side = false, is_silent = false, is_mixed = false, data = "", at = false, stop = false }
 end
 
@@ -7004,7 +7073,8 @@ function stream.dissect_chunk(proto, frame, chunk, packet, root, state)
   finish_reading(reading, true)
 end
 
--- Returns chunks that show the same on later passes as the dissector has shown in this outcome.
+-- Returns chunks that show the same on later passes as the dissector has shown in this outcome. They count as cut, so
+-- that no message waits for more.
 function stream.chunks_of(outcome)
   local chunks, last_data = {}, nil
   for _, entry in ipairs(outcome) do
@@ -7040,7 +7110,7 @@ local function outcome_of(packet, side, at, data)
   local outcome = stream.outcome
   if not (outcome and outcome.packet.number == packet.number) then
     outcome = stream.new_outcome()
-    outcome.packet, outcome.side, outcome.is_silent, stream.outcome = packet, side, side.is_reordered, outcome
+    outcome.packet, outcome.side, outcome.is_silent, stream.outcome = packet, side, side.uses_chunks, outcome
   end
   outcome.is_mixed = outcome.is_mixed or outcome.side ~= side
   if #data > #outcome.data then outcome.data = data end
@@ -7054,15 +7124,15 @@ local function copy_of(side)
     in_step = side.in_step }
 end
 
--- While a side `is_reordered`, its messages come in chunks. TCP is still told where they end, because only its
+-- While a side `uses_chunks`, its messages come in chunks. TCP is still told where they end, because only its
 -- reassembly makes Wireshark export all packets of a message.
 function stream.dissect(proto, tvb, data, packet, root)
   local pinfo, number, side = packet.pinfo, packet.number, not packet.visited and connections.sender_of(packet, data)
   if side then
-    dissected[number], replaced[number], side.first = true, side.is_reordered or nil, side.first or number
+    dissected[number], replaced[number], side.first = true, side.uses_chunks or nil, side.first or number
   end
   local offset = tvb:offset()
-  local reading = begin_reading(proto, packet, root, side and (side.is_reordered and copy_of(side) or side),
+  local reading = begin_reading(proto, packet, root, side and (side.uses_chunks and copy_of(side) or side),
     side and outcome_of(packet, side, offset, data))
   reading.is_silent = replaced[number]
   local wire = tvb:reported_len()

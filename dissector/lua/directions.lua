@@ -18,15 +18,21 @@ function directions.reset()
 end
 
 local function detach(direction)
-  if direction and direction.side then direction.side.is_reordered = false end
+  if direction and direction.side then direction.side.uses_chunks = false end
 end
 
--- Forgets the connections between the packet's ports.
+-- Forgets the connections between the packet's ports. Returns the side of one that is Kafka, or nil.
 function directions.forget(packet)
+  local side
   for _, pair in ipairs({ connections.port_pairs(packet) }) do
-    for _, direction in pairs(known[pair] or {}) do detach(direction) end
+    for _, direction in pairs(known[pair] or {}) do
+      detach(direction)
+      for _, run in ipairs(direction.runs) do run.is_gone = true end
+      side = direction.side or side
+    end
     known[pair] = nil
   end
+  return side
 end
 
 local function new_direction(pair, addresses)
@@ -55,7 +61,8 @@ function directions.position(direction, seq)
   return step < LARGEST_JUMP and step > -LARGEST_JUMP_BACK and last.next + step or nil, last
 end
 
-local function is_own_syn(direction, position)
+local function is_own_syn(direction, segment, position)
+  if (direction.has_ended or direction.back.has_ended) and not segment.ack then return false end
   local first = direction.runs[1]
   return direction.syn == position or not direction.syn and (not first or position <= first.start)
 end
@@ -66,7 +73,10 @@ function directions.of(packet, segment)
   local direction = by_addresses and by_addresses[segment.addresses]
   if direction then
     local position, last = directions.position(direction, seq)
-    if position and (not segment.is_syn or is_own_syn(direction, position)) then return direction, position, last end
+    if position and (not segment.is_syn or is_own_syn(direction, segment, position)) then
+      if segment.is_last then direction.has_ended = true end
+      return direction, position, last
+    end
   end
   return new_connection(packet, segment.addresses), seq
 end

@@ -49,7 +49,7 @@ local function fixed(name, text)
 end
 
 local function gap_text(gap)
-  if gap.direction.is_plain then return not (gap.is_closed or reassembly.is_replaced(gap)) and GAP end
+  if gap.direction.has_messages then return not (gap.is_closed or reassembly.is_replaced(gap)) and GAP end
   if tcp_reorders then return not gap.is_closed and BLOCKING_GAP end
   return TLS_GAP
 end
@@ -70,7 +70,7 @@ end
 -- then claimed. This one may stay with its dissector: setting pinfo.conversation would crash Wireshark at a reload.
 local function taken_warning(frame, packet, segment)
   local from, to, side = packet.src_port, packet.dst_port, segment.direction.side
-  if segment.direction.is_plain or side and side.first or ports.are_only_ours(from, to) then return nil end
+  if segment.direction.has_messages or side and side.first or ports.are_only_ours(from, to) then return nil end
   local payload = settings.heuristic and segments.possible_message(frame, segment)
   local sender = payload and boundaries.sender_of(payload)
   if not sender then return nil end
@@ -91,7 +91,7 @@ local function segment_warning(frame, packet, segment, outcome)
     return fixed("bytesLost", LATE_START:format(late_start.port))
   end
   local taken = not outcome and taken_warning(frame, packet, segment)
-  local is_skipped = segment.is_late and not (direction.is_plain or outcome or tcp_reorders)
+  local is_skipped = segment.is_late and not (direction.has_messages or outcome or tcp_reorders)
   if taken or not ((segment.gaps or is_skipped) and is_kafka(packet, direction)) then return taken end
   return segment.gaps and gap_warning(segment.gaps) or skipped_warning(direction)
 end
@@ -126,13 +126,17 @@ local function keep(packet, warning)
   return true
 end
 
--- For the first pass. `segment` is nil if it was not followed, and `outcome` if the dissector was not called. Returns
--- whether there is a warning.
-function losses.check_tcp(frame, packet, segment, outcome)
+function losses.forget(number)
+  warnings[number] = nil
+end
+
+-- For the first pass. `outcome` is nil if the dissector was not called. `segment` is nil if it cannot be followed, and
+-- a Kafka connection then has its `side`. Returns whether there is a warning.
+function losses.check_tcp(frame, packet, segment, outcome, side)
   local warning = builtin_warning(packet, segment)
   if warning or not losses.is_on then return keep(packet, warning) end
   if segment then return keep(packet, segment_warning(frame, packet, segment, outcome)) end
-  return keep(packet, outcome and unchecked_warning(outcome.side.connection))
+  return keep(packet, side and unchecked_warning(side.connection))
 end
 
 -- The same for an exported PDU that names this dissector.

@@ -44,7 +44,7 @@ function pairing.add_response(connection, step, id, packet)
 end
 
 -- For a response that may be only some bytes from the middle of another message.
-function pairing.keep_open(connection, exchange)
+function pairing.allow_another_response(connection, exchange)
   remember(connection, "passed", exchange.id, exchange)
 end
 
@@ -58,7 +58,7 @@ function pairing.pair_late(connection, step)
   end
   exchange.response_packet = response.exchange.response_packet
   response.exchange, connection.is_paired, step.early_response = exchange, true, nil
-  pairing.keep_open(connection, exchange)
+  pairing.allow_another_response(connection, exchange)
   return response
 end
 

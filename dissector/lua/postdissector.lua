@@ -14,9 +14,9 @@ local postdissector = {}
 local TCP_PORTS = 2
 -- How many packets of a direction are examined for Kafka. Without a SYN, the first ones may lie within a large message.
 local FIRST_PACKETS, FIRST_PACKETS_WITHOUT_SYN = 16, 128
--- Both are by pair of ports. A pair is `needed` once it has something to show, also on later passes.
+-- Both are by pair of ports. A pair with a message or a warning is `needed`, and is never ignored.
 local ignored, needed = {}, {}
-local proto, call_as_kparse
+local proto, call_as_kparse, last_number
 
 local function dissect_chunk(frame, chunk, packet, root, state)
   call_as_kparse(frame, packet.pinfo, root, function()
@@ -27,7 +27,7 @@ end
 -- call(frame, pinfo, root, task) runs a function inside the dissector of `kparse`. Returns whether there is work before
 -- the first Kafka message.
 function postdissector.reset(kparse, call)
-  ignored, needed, proto, call_as_kparse = {}, {}, kparse, call
+  ignored, needed, proto, call_as_kparse, last_number = {}, {}, kparse, call, 0
   losses.reset()
   reassembly.reset(dissect_chunk)
   return losses.is_on or not settings.give_way and ports.has_any_builtin()
@@ -38,7 +38,7 @@ local function exported_name(frame)
   return frame:len() >= 12 and frame:raw(0, 12):match("^\0[\12-\14]\0.(%a[^\0]*)")
 end
 
--- If a tunnel follows another beginning, the heuristic still finds it.
+-- A connection that begins with other bytes may be a tunnel. The heuristic still finds Kafka in it.
 local function has_been_examined(segment)
   local direction, first_byte = segment.direction, segment.data and segment.data:byte()
   if segment.position == direction.syn and first_byte and first_byte > segments.LARGEST_FIRST_BYTE then return true end
@@ -47,27 +47,30 @@ end
 
 -- Returns whether the packet has a warning, and whether later packets between its ports can be ignored.
 local function examine(frame, packet, root, outcome, was_ignored)
-  local is_tcp, segment = outcome or packet.pinfo.port_type == TCP_PORTS, nil
+  local is_tcp, segment, side = outcome or packet.pinfo.port_type == TCP_PORTS, nil, nil
   if is_tcp then segment = segments.find(frame, packet.src_port, packet.dst_port) end
   if segment == false then return false, false end
   local exported_for = not segment and exported_name(frame)
   if exported_for then return losses.check_exported(packet, exported_for), false end
   if not is_tcp then return false, true end
   if segment and reassembly.add(frame, packet, root, segment, outcome) then
-    if segment.direction.is_plain and segment.direction.packets > FIRST_PACKETS and not segment.gaps then
+    if segment.direction.has_messages and segment.direction.packets > FIRST_PACKETS and not segment.gaps then
       return false, false
     end
     segment.was_ignored = was_ignored
   else
-    segment = nil
-    reassembly.leave_to_tcp(packet, outcome)
+    segment, side = nil, reassembly.leave_to_tcp(packet, outcome)
   end
-  local has_warning = losses.check_tcp(frame, packet, segment, outcome)
+  local has_warning = losses.check_tcp(frame, packet, segment, outcome, side)
   if segment and (segment.direction.side or not has_been_examined(segment)) then return has_warning, false end
   return has_warning, not (losses.builtin_port(packet) or connections.side_of(packet))
 end
 
 local function first_pass(frame, packet, root, outcome)
+  if packet.number <= last_number then
+    for _, module in ipairs({ stream, reassembly, losses }) do module.forget(packet.number, outcome ~= nil) end
+  end
+  last_number = packet.number
   local has_warning, is_other = examine(frame, packet, root, outcome, ignored[packet.pair])
   if needed[packet.pair] then return end
   local there, back = connections.port_pairs(packet)

@@ -2,8 +2,8 @@
 -- Decodes what Wireshark's TCP withholds from the dissector: late and overlapping segments, and those that another
 -- protocol has taken.
 --
--- A direction `is_plain` if its payload is Kafka itself. Of others, such as TLS, only the gaps are found. `tcp_from` is
--- the position where TCP's own reassembly begins. While that differs from ours, the side `is_reordered`.
+-- A direction `has_messages` if its payload itself is Kafka. Of others, such as TLS, only the gaps are found.
+-- `tcp_from` is the position where TCP's own reassembly begins. While that differs from ours, the side `uses_chunks`.
 local boundaries = require("boundaries")
 local connections = require("connections")
 local directions = require("directions")
@@ -18,13 +18,16 @@ local reassembly = {}
 local MOST_UNREAD = 256
 local NOTHING = stream.new_outcome()
 -- `chunks` and `incomplete` are by packet number.
-local chunks, incomplete, unread, dissect_chunk, tcp_passes_old_bytes
+local chunks, incomplete, unread, dissect_chunk
+-- With some of its preferences, TCP passes duplicates, or bytes that were decoded out of order.
+local tcp_passes_duplicates, tcp_reorders
 
 -- decode(frame, chunk, packet, root, state) must call stream.dissect_chunk().
 function reassembly.reset(decode)
   chunks, incomplete, unread, dissect_chunk = {}, {}, { count = 0 }, decode
-  tcp_passes_old_bytes = get_preference("tcp.reassemble_out_of_order")
-    or not (get_preference("tcp.analyze_sequence_numbers") and get_preference("tcp.no_subdissector_on_error"))
+  tcp_reorders = get_preference("tcp.reassemble_out_of_order")
+  tcp_passes_duplicates =
+    not (get_preference("tcp.analyze_sequence_numbers") and get_preference("tcp.no_subdissector_on_error"))
   directions.reset()
 end
 
@@ -44,7 +47,7 @@ local function note_sent(segment, direction, seq)
   local position, last = directions.position(direction, seq)
   if not (last and position and position > last.next + 1) then return end -- A FIN counts as a byte.
   direction.sent = math.max(position, direction.sent)
-  if direction.is_plain then direction.side.is_reordered = true end
+  if direction.has_messages then direction.side.uses_chunks = true end
   if direction.last_gap then return end
   direction.last_gap = {}
   add_gap(segment, direction, direction.last_gap)
@@ -59,13 +62,18 @@ end
 
 -- Whether a message ends in this packet without its last bytes. That is certain only after the first pass.
 function reassembly.is_incomplete(number)
-  return incomplete[number] and not incomplete[number].is_joined
+  return incomplete[number] and not incomplete[number].is_gone
 end
 
--- For a packet whose segment cannot be followed.
+function reassembly.forget(number)
+  chunks[number], incomplete[number] = nil, nil
+end
+
+-- For a packet whose segment cannot be followed. Returns a side of its Kafka connection, or nil.
 function reassembly.leave_to_tcp(packet, outcome)
-  directions.forget(packet)
+  local side = directions.forget(packet)
   if outcome then mark_incomplete(outcome.side, packet.number, outcome.rest) end
+  return outcome and outcome.side or side
 end
 
 local function decode_nothing() return NOTHING end
@@ -120,21 +128,23 @@ local function decode(frame, packet, root, segment, added)
   local last = list[#list]
   local is_awaiting = math.max(last.resumes or 0, direction.sent - 1) > last.next or list[2] and last.head
   side.in_step = last.in_step
-  side.is_reordered = is_awaiting or tcp_passes_old_bytes or direction.tcp_from ~= last.next - last.size
+  local is_unreliable = tcp_passes_duplicates or tcp_reorders and direction.has_gaps
+  side.uses_chunks = is_awaiting or is_unreliable or direction.tcp_from ~= last.next - last.size
 end
 
 -- Whether the dissector has decoded just what follows the last run.
 local function is_decoded_in_order(segment, outcome)
   local list = segment.direction.runs
   local last = list[#list]
-  if not outcome or outcome.is_silent or last and last.next ~= segment.position then return false end
-  if outcome.is_unsure and lacks_requests(segment.direction) then return false end
+  if not outcome or outcome.is_silent or tcp_passes_duplicates then return false end
+  if last and last.next ~= segment.position then return false end
+  if outcome.was_out_of_step and lacks_requests(segment.direction) then return false end
   return outcome.is_cut or outcome.size == (last and last.size or 0) + segment.size
 end
 
 -- The dissector has decoded a segment without knowing that it is out of order. Its new messages must not be shown
 -- again, and the rest is withdrawn. TCP may pass other bytes on later passes, so the messages become chunks.
-local function take_back(packet, segment, outcome)
+local function reconcile(packet, segment, outcome)
   local list, from = segment.direction.runs, segment.position + segment.size - outcome.size
   for _, entry in ipairs(outcome) do
     local is_duplicate = runs.has(list, from + entry.offset, entry.stop - entry.at)
@@ -159,13 +169,13 @@ local function add_plain(frame, packet, root, segment, outcome, must_decode)
     return mark_incomplete(run, packet.number, run.size > 0)
   end
   stream.replace(packet.number)
-  if outcome and not outcome.is_silent then take_back(packet, segment, outcome) end
+  if outcome and not outcome.is_silent then reconcile(packet, segment, outcome) end
   decode(frame, packet, root, segment, segment)
 end
 
 -- If a direction was out of order before any of it `is_decoded`, empties it and returns its segments.
 local function take_unread(direction)
-  if not (direction.has_gaps and direction.is_plain) or direction.is_decoded then return nil end
+  if not (direction.has_gaps and direction.has_messages) or direction.is_decoded then return nil end
   local found = {}
   for count = math.max(1, unread.count - MOST_UNREAD + 1), unread.count do
     local segment = unread[count % MOST_UNREAD + 1]
@@ -180,18 +190,18 @@ local function take_unread(direction)
   return found
 end
 
-local function bind(direction, side, is_plain)
+local function bind(direction, side, has_messages)
   local back, opposite = direction.back, side.connection.sides[not side.is_client]
   direction.side, back.side = side, opposite
-  if not is_plain then return end
-  direction.is_plain, back.is_plain = true, back.is_plain or not opposite.rest
+  if not has_messages then return end
+  direction.has_messages, back.has_messages = true, back.has_messages or not opposite.rest
   mark_incomplete(side, nil, false)
 end
 
--- The heuristic sees no late segment, so one that begins a message is recognised here.
-local function recognise_late(frame, packet, segment)
+-- Recognises a connection by a segment that TCP has withheld from the dissector and from the heuristic.
+local function recognise_withheld(frame, packet, segment)
   local from, to = packet.src_port, packet.dst_port
-  local may_search = settings.heuristic and not settings.give_way
+  local may_search = segment.is_late and settings.heuristic and not settings.give_way
     and not (ports.other_dissector(from) or ports.other_dissector(to))
   local payload = (may_search or ports.are_only_ours(from, to)) and segments.possible_message(frame, segment)
   local sender = payload and boundaries.sender_of(payload)
@@ -211,12 +221,13 @@ end
 local function identify(frame, packet, segment, outcome)
   local direction = segment.direction
   if outcome then
-    if outcome.is_mixed or direction.is_plain and outcome.stop and outcome.stop ~= segment.stop then return false end
-    if not direction.is_plain or direction.side ~= outcome.side then
+    local ends_elsewhere = direction.has_messages and outcome.stop and outcome.stop ~= segment.stop
+    if outcome.is_mixed or ends_elsewhere then return false end
+    if not direction.has_messages or direction.side ~= outcome.side then
       bind(direction, outcome.side, has_payload(frame, segment, outcome))
     end
   elseif not direction.side then
-    recognise_late(frame, packet, segment)
+    recognise_withheld(frame, packet, segment)
   end
   return true
 end
@@ -228,9 +239,10 @@ function reassembly.add(frame, packet, root, segment, outcome)
   segment.direction, segment.position, direction.packets = direction, position, direction.packets + 1
   segment.is_late = segment.size > 0 and last and (position < last.next or position < direction.sent)
   if segment.is_reset then return true end
-  if (outcome or segment.is_late) and not identify(frame, packet, segment, outcome) then return false end
-  if direction.is_plain and connections.is_foreign(direction.side.connection) then
-    direction.is_plain, direction.side.is_reordered = false, false
+  local is_first = segment.size > 0 and position == direction.syn
+  if (outcome or segment.is_late or is_first) and not identify(frame, packet, segment, outcome) then return false end
+  if direction.has_messages and connections.is_foreign(direction.side.connection) then
+    direction.has_messages, direction.side.uses_chunks = false, false
   end
   if segment.is_late or last and position > last.next then direction.has_gaps = true end
   if segment.is_syn and not direction.syn then
@@ -239,7 +251,7 @@ function reassembly.add(frame, packet, root, segment, outcome)
   end
   if segment.ack then note_sent(segment, direction.back, segment.ack) end
   local earlier = direction.unread > 0 and take_unread(direction)
-  if segment.size > 0 and direction.is_plain then
+  if segment.size > 0 and direction.has_messages then
     add_plain(frame, packet, root, segment, outcome, earlier)
   elseif segment.size > 0 then
     add_other(frame, packet, segment, outcome)

@@ -12,7 +12,9 @@ local runs = {}
 
 -- A gap is given up after so many bytes, which is more than a TCP window, or after so many later gaps.
 runs.WINDOW = 33554432
-local MOST_RUNS = 1024
+local MOST_RUNS, MOST_PIECES = 1024, 64
+-- Two messages in a row that decode prove a boundary, or six of which only the sizes fit.
+local DECODED, FRAMED, CERTAIN = 3, 1, 6
 
 -- `shown` has the steps of the messages that may be decoded a second time, by their bytes.
 function runs.new()
@@ -68,13 +70,13 @@ local function apply(list, run, from, outcome)
   for i = 1, run.head and #outcome or 0 do
     local entry = outcome[i]
     local step = entry.step.repeats or entry
-    -- A few bytes from the middle of a message can pass for a whole one, but hardly twice in a row.
-    if step.has_records or step.is_sound and run.follows_sound then
+    -- A few bytes from the middle of a message can pass for a whole one, but hardly several times in a row.
+    run.evidence = entry.step.skip and 0 or (run.evidence or 0) + (step.is_sound and DECODED or FRAMED)
+    if step.has_records or run.evidence >= CERTAIN then
       close_head(run, from + entry.offset)
       break
     end
     table.insert(run.doubtful, runs.note_shown(list, entry))
-    run.follows_sound = step.is_sound
   end
   local rest, stop = outcome.rest, run.next - outcome.left
   run.parts, run.size, run.need = rest and { rest }, rest and #rest or 0, outcome.need
@@ -110,11 +112,13 @@ end
 -- Returns whether a message stays incomplete nevertheless.
 local function join(list, run, later, decode)
   if later.gap then later.gap.is_closed = true end
-  later.is_joined = true
+  later.is_gone = true
   local was_doubtful = run.head ~= nil
   if was_doubtful and not (run.in_step or run.resumes) and run.size == 0 then
     -- Searching the same bytes again would find nothing new.
     append(run.head, later.head or { later.closed_head })
+    if #run.head > MOST_PIECES then run.head = { concat(run.head) } end
+    if #run.doubtful < #later.doubtful then run.doubtful, later.doubtful = later.doubtful, run.doubtful end
     append(run.doubtful, later.doubtful)
     if not later.head then close_head(run, later.start + (later.head_size or 0)) end
   else
@@ -122,7 +126,7 @@ local function join(list, run, later, decode)
     for _, step in ipairs(later.doubtful) do step.is_withdrawn = true end
     local size = later.head and later.next - later.start or later.head_size or 0
     if size > 0 then feed(list, run, later.closed_head or concat(later.head), size, nil, decode, true) end
-    -- Without a known start, a message that was not found again may still be a true one.
+    -- If the earlier run is not at a known boundary, its search may have missed a true message.
     for _, step in ipairs(is_aligned and {} or later.doubtful) do
       if step.kind and step.is_withdrawn then step.is_withdrawn, run.doubtful[#run.doubtful + 1] = false, step end
     end

@@ -49,12 +49,14 @@ local function read_tcp(head, at, stop, addresses, captured)
   return { at = payload - 1, size = stop > payload and stop - payload or 0, addresses = addresses,
     stop = stop <= captured and stop - 1 or captured,
     seq = ((s1 * 256 + s2) * 256 + s3) * 256 + s4, ack = flags % 32 >= 16 and ((a1 * 256 + a2) * 256 + a3) * 256 + a4,
-    is_syn = flags % 4 >= 2, is_reset = flags % 8 >= 4, direction = false, position = 0, is_late = false }
+    is_syn = flags % 4 >= 2, is_reset = flags % 8 >= 4, is_last = flags % 8 >= 4 or flags % 2 == 1,
+    direction = false, position = 0, is_late = false }
 end
 
 -- The header is found by its ports. Returns the positions `at` and `stop` of the captured payload, its `size` on the
--- wire, `seq`, `ack`, `is_syn`, `is_reset`, and the bytes of both `addresses`. Returns nil if the segment is not in the
--- frame in one piece, because IP has reassembled it or a tunnel was decrypted. Returns false if ICMP only quotes it.
+-- wire, `seq`, `ack`, `is_syn`, `is_reset`, `is_last`, and the bytes of both `addresses`. Returns nil if the segment is
+-- not in the frame in one piece, because IP has reassembled it or a tunnel was decrypted. Returns false if ICMP only
+-- quotes it.
 function segments.find(frame, from, to)
   local captured, ports = frame:len(), PORT_BYTES[from] .. PORT_BYTES[to]
   local head = frame:raw(0, captured < MOST_HEADER_BYTES and captured or MOST_HEADER_BYTES)

@@ -4,7 +4,7 @@
 --
 -- The bytes come from Wireshark's TCP or TLS, or in `chunks` from reassembly.lua where TCP has lost their order. That
 -- module gets the `outcome` of each: a list of the steps with their bytes, the `size` on the wire and how much of it is
--- `left`, the `rest` that waits until there are `need` bytes, `is_cut`, `in_step`, and `is_unsure` if it was ever
+-- `left`, the `rest` that waits until there are `need` bytes, `is_cut`, `in_step`, and `was_out_of_step` if it was ever
 -- out of step.
 local boundaries = require("boundaries")
 local budgets = require("budgets")
@@ -12,6 +12,7 @@ local bytes = require("bytes")
 local connections = require("connections")
 local early_responses = require("early_responses")
 local fields = require("fields")
+local framing = require("framing")
 local items = require("items")
 local json_values = require("json_values")
 local messages = require("message")
@@ -22,7 +23,6 @@ local statistics = require("statistics")
 local transcript = require("transcript")
 local stream = {}
 
-local LARGEST_TOKEN, LARGEST_UNCERTAIN = 65536, 262144
 local FRAME_LIMIT = 268435456
 -- What was not decoded on the first pass is not decoded later.
 local END = {}
@@ -48,6 +48,12 @@ function stream.replace(number)
   replaced[number] = true
 end
 
+-- With a read filter, a packet gets the number of one that was dropped.
+function stream.forget(number, is_dissected)
+  positions[number] = nil
+  if not is_dissected then dissected[number], replaced[number] = nil, nil end
+end
+
 function stream.keep_position(outcome)
   positions[outcome.packet.number] = outcome.at * FRAME_LIMIT + outcome.stop
 end
@@ -59,56 +65,6 @@ function stream.withheld_chunk(number)
   if not position then return nil end
   local at = math.floor(position / FRAME_LIMIT)
   return { at = at, size = position % FRAME_LIMIT - at, missing = 0 }
-end
-
--- After SaslHandshake v0, and for Kerberos in Kafka 0.9, tokens have a size but no header.
-local function is_token(data, at, connection, from_client)
-  local size = bytes.int32(data, at)
-  if size < 0 or size > LARGEST_TOKEN then return false end
-  if not from_client then return connection.sasl and #connection.pending == 0 end
-  -- The capture may lack the handshake. These are the starts of Kerberos, SCRAM and OAUTHBEARER, and all of PLAIN.
-  local token = not connection.first_request and size >= 8 and data:sub(at + 5, at + 4 + size) or ""
-  local looks_so = token:find("^\96\130") or token:find("^[ny],") or token:find("^[^\0]*\0[^\0]+\0[^\0]+$")
-  connection.sasl = (connection.sasl or looks_so) and not boundaries.is_request(data, at, false)
-  return connection.sasl
-end
-
--- A step has the `kind` of a message, or asks for `more` bytes, or has a number of bytes to `skip`.
-local function decide(data, at, side, can_wait)
-  local left, in_step, connection, from_client = #data - at, side.in_step, side.connection, side.is_client
-  local size = left >= 4 and bytes.int32(data, at) or math.huge
-  if left < math.min(4 + size, from_client and 15 or 8) and (left < 4 or size < 2 ^ 28) then
-    return can_wait and { more = DESEGMENT_ONE_MORE_SEGMENT } or { skip = left }
-  end
-  local kind = is_token(data, at, connection, from_client) and "token"
-  if not kind and from_client then
-    kind = boundaries.is_request(data, at, at == 0 or in_step, connection.client_id) and "request"
-  elseif not kind then
-    kind = (boundaries.is_response(data, at, connection, in_step, side.lacks_requests)
-      or at == 0 and boundaries.is_fetch_response(data)) and "response"
-  end
-  kind = kind or (at > 0 and not in_step and side.found == at and (from_client and "request" or "response"))
-  side.in_step, side.found = kind and true, nil
-  -- Without its request, only its end shows that a response begins here. A new request means that it did not.
-  local may_be_response = not from_client and at == 0 and #connection.pending == 0 and size <= LARGEST_UNCERTAIN
-  if not kind and may_be_response and left < 4 + size and can_wait then return { more = DESEGMENT_ONE_MORE_SEGMENT } end
-  if not kind then
-    side.found = (from_client and boundaries.next_request or boundaries.next_response)(data, at, connection)
-    return { skip = side.found - at }
-  end
-  return 4 + size > left and can_wait and { more = 4 + size - left }
-    or { kind = kind, exchange = false, has_end = false, from_client = false }
-end
-
--- If the message at `at` is one of those that were shown before its neighbours arrived, returns a step that passes it.
-local function repetition(shown, data, at, side)
-  local size = next(shown) and at + 4 <= #data and bytes.int32(data, at) or -1
-  local key = size >= 0 and data:sub(at + 1, at + 4 + size)
-  local earlier = shown[key] and table.remove(shown[key])
-  if not earlier then return nil end
-  if #shown[key] == 0 then shown[key] = nil end
-  side.in_step, earlier.is_withdrawn = true, false
-  return { repeats = earlier }
 end
 
 local function new_message(packet, step, tvb, data, at, stop, budget)
@@ -154,7 +110,7 @@ local function show_message(reading, step, message, tree)
   elseif step.kind == "response" and not exchange.key then
     early_responses.keep(step, message)
   elseif exchange.key and message.records == 0 and (reading.follows_gap or not message.is_sound) then
-    pairing.keep_open(connection, exchange)
+    pairing.allow_another_response(connection, exchange)
   end
   return info
 end
@@ -197,10 +153,10 @@ local function split(reading, source)
   local number = packet.number
   while at < #data do
     local key = offset and ("%d %d "):format(number, offset + at) .. data:sub(at + 1, at + 12) or at
-    local step = not side and (kept[key] or END)
-      or reading.shown and repetition(reading.shown, data, at, side) or decide(data, at, side, source.can_wait)
+    local step = side and framing.next_step(data, at, side, source.can_wait, reading.shown) or kept[key] or END
     if side then
-      kept[key], step.from_client, outcome.is_unsure = step, side.is_client, outcome.is_unsure or not side.in_step
+      kept[key], step.from_client = step, side.is_client
+      if not side.in_step then outcome.was_out_of_step = true end
     end
     if step == END then return #data end
     if packet.visited and offset and offset > 0 and not source.frame then revisited = number end
@@ -250,7 +206,7 @@ end
 
 function stream.new_outcome()
   -- Naming all members spares the table from growing.
-  return { size = 0, left = 0, need = 0, rest = false, is_cut = false, in_step = false, is_unsure = false,
+  return { size = 0, left = 0, need = 0, rest = false, is_cut = false, in_step = false, was_out_of_step = false,
     packet = false, side = false, is_silent = false, is_mixed = false, data = "", at = false, stop = false }
 end
 
@@ -266,7 +222,8 @@ function stream.dissect_chunk(proto, frame, chunk, packet, root, state)
   finish_reading(reading, true)
 end
 
--- Returns chunks that show the same on later passes as the dissector has shown in this outcome.
+-- Returns chunks that show the same on later passes as the dissector has shown in this outcome. They count as cut, so
+-- that no message waits for more.
 function stream.chunks_of(outcome)
   local chunks, last_data = {}, nil
   for _, entry in ipairs(outcome) do
@@ -302,7 +259,7 @@ local function outcome_of(packet, side, at, data)
   local outcome = stream.outcome
   if not (outcome and outcome.packet.number == packet.number) then
     outcome = stream.new_outcome()
-    outcome.packet, outcome.side, outcome.is_silent, stream.outcome = packet, side, side.is_reordered, outcome
+    outcome.packet, outcome.side, outcome.is_silent, stream.outcome = packet, side, side.uses_chunks, outcome
   end
   outcome.is_mixed = outcome.is_mixed or outcome.side ~= side
   if #data > #outcome.data then outcome.data = data end
@@ -316,15 +273,15 @@ local function copy_of(side)
     in_step = side.in_step }
 end
 
--- While a side `is_reordered`, its messages come in chunks. TCP is still told where they end, because only its
+-- While a side `uses_chunks`, its messages come in chunks. TCP is still told where they end, because only its
 -- reassembly makes Wireshark export all packets of a message.
 function stream.dissect(proto, tvb, data, packet, root)
   local pinfo, number, side = packet.pinfo, packet.number, not packet.visited and connections.sender_of(packet, data)
   if side then
-    dissected[number], replaced[number], side.first = true, side.is_reordered or nil, side.first or number
+    dissected[number], replaced[number], side.first = true, side.uses_chunks or nil, side.first or number
   end
   local offset = tvb:offset()
-  local reading = begin_reading(proto, packet, root, side and (side.is_reordered and copy_of(side) or side),
+  local reading = begin_reading(proto, packet, root, side and (side.uses_chunks and copy_of(side) or side),
     side and outcome_of(packet, side, offset, data))
   reading.is_silent = replaced[number]
   local wire = tvb:reported_len()

@@ -2,6 +2,7 @@
 #include "message_text.h"
 
 #include <algorithm>
+#include <cstring>
 #include <cinttypes>
 
 #include "body_values.h"
@@ -151,7 +152,10 @@ const char* summary_of(const Body& body, packet_info* pinfo) {
   // Beside an error, a healthy topic would look like the one that failed.
   if (!summary.has_placed_error) append_topics(line, summary);
   if (summary.has_records || summary.records.records > 0) append_records(line, summary.records);
-  return wmem_strbuf_get_str(line);
+  // tshark prints the Info column as it is, and names from a capture must not steer a terminal.
+  char* const text = wmem_strbuf_finalize(line);
+  std::replace_if(text, text + std::strlen(text), [](char c) { return g_ascii_iscntrl(c); }, '?');
+  return text;
 }
 
 }  // namespace kparse::dissector

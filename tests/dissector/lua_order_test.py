@@ -14,7 +14,7 @@ REORDER = ("-o", "tcp.reassemble_out_of_order:TRUE")
 NO_ANALYSIS = ("-o", "tcp.analyze_sequence_numbers:FALSE")
 NO_WARNINGS = ("-o", "kparse.loss_warnings:FALSE")
 LOSSES = "kparse.bytesLost || kparse.resync || kparse.segmentSkipped"
-SYN, ACK, DATA = 0x02, 0x10, 0x18
+FIN, SYN, ACK, DATA = 0x01, 0x02, 0x10, 0x18
 
 
 def batch(key, value):
@@ -141,7 +141,7 @@ class Order(LuaCase):
             disorder(rng, connection)
             frames, expected = frames + connection.frames(), expected + keys
         # TCP tells late segments from retransmissions by their delay.
-        for microseconds, options in (10, ()), (20000, ()), (10, REORDER), (10, NO_WARNINGS):
+        for microseconds, options in (10, ()), (20000, ()), (10, REORDER), (10, NO_ANALYSIS):
             with self.subTest(microseconds=microseconds, options=options):
                 self.write(frames, microseconds)
                 found = Counter(self.keys("-2", *options))
@@ -182,6 +182,28 @@ class Order(LuaCase):
         self.assertEqual(self.shark.values(self.path, "kparse.list.place", "-2"), [f"orders-0@{n}" for n in range(3)])
         self.assertNotRegex(self.shark.read(self.path, "-V"), "\nData \\(|Lua Error")
 
+    def test_a_read_filter_moves_no_record_to_another_packet(self):
+        first = self.three_messages([0, 1, 3, 2, 4, 5]).frames()
+        other = Connection([produce(n, f"other{n}", b"v") for n in range(3)], lambda: 1448, 50001).frames()
+        self.write([frame for pair in zip(first, other, strict=True) for frame in pair])
+        self.assertEqual(self.keys("-2", "-R", "tcp.port == 50001"), ["other0", "other1", "other2"])
+
+    def test_a_new_connection_may_have_the_same_numbers(self):
+        frames = []
+        for name, first_seq in ("a", 90000), ("b", 90000), ("c", 1000):
+            connection = Connection([produce(0, name, b"v")], lambda: 1448, first_seq=first_seq)
+            connection.segments.append((0, len(connection.streams[0]), b"", len(connection.streams[1]), FIN | ACK))
+            frames += connection.frames()
+        self.write(frames)
+        self.assertEqual((self.keys("-2"), self.notices("-2")), (["a", "b", "c"], []))
+
+    def test_a_retransmission_behind_a_proxy_header(self):
+        header = b"PROXY TCP4 10.1.1.1 10.0.0.2 1234 9092\r\n"
+        connection = Connection([(header, b""), *(produce(n, f"k{n}", b"v") for n in range(3))], lambda: 1448)
+        connection.segments.append(connection.segments[3])
+        self.write(connection.frames())
+        self.assertEqual(self.keys("-2"), ["k0", "k1", "k2"])
+
     def test_tunnels(self):
         for wrap in vxlan, gre, padded_vlan, ipv6_with_options:
             self.write(self.three_messages([0, 1, 3, 2, 5, 4]).frames(wrap))
@@ -190,14 +212,15 @@ class Order(LuaCase):
             self.assertIn("segment is missing", self.notices()[0])
 
     def test_ip_fragments_are_decoded_in_order_with_a_notice(self):
-        frames = []
-        for index, (side, segment) in enumerate(self.three_messages(range(6)).tcp()):
-            pieces = [(segment[:64], 0x2000), (segment[64:], 8)] if index == 4 else [(segment, 0)]
-            frames += [ipv4(side, piece, fragment=fragment) for piece, fragment in pieces]
-        self.write(frames)
-        self.assertEqual(self.keys("-2"), ["k0", "k1", "k2"])
-        (notice,) = self.notices("-2")
-        self.assertIn("fragmented", notice)
+        for fragmented in 4, 5:
+            frames = []
+            for index, (side, segment) in enumerate(self.three_messages(range(6)).tcp()):
+                pieces = [(segment[:64], 0x2000), (segment[64:], 8)] if index == fragmented else [(segment, 0)]
+                frames += [ipv4(side, piece, fragment=fragment) for piece, fragment in pieces]
+            self.write(frames)
+            self.assertEqual(self.keys("-2"), ["k0", "k1", "k2"])
+            (notice,) = self.notices("-2")
+            self.assertIn("fragmented", notice)
 
     def test_a_quoted_segment_is_no_segment(self):
         frames = self.three_messages([0, 1, 2, 3, 4, 5]).frames()

@@ -68,6 +68,7 @@ def test_errors_stay_with_their_partitions(c):
     equal(produced(orders=[0, 0], payments=[0, 6]), (f"{NOT_LEADER} (payments-1)", [f"payments-1: {NOT_LEADER}"]))
     equal(produced(orders=[0, 0]), ("orders [0-1]", []))
     equal(produced(orders=[999]), ("error 999 (orders-0)", ["orders-0: error 999"]))
+    equal(produced(**{"a\x1b[2J\nb": [0]})[0], "a?[2J?b [0]")
     info, found = produced(payments=[6], stock=[6, 6, 6, 6])
     equal((info, len(found)), (f"{NOT_LEADER} (payments-0, stock-0 and 3 more)", 5))
 
