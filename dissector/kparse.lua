@@ -5082,12 +5082,11 @@ end
 
 -- Returns whether the packet has a warning, and whether later packets between its ports can be ignored.
 local function examine(frame, packet, root, outcome, was_ignored)
-  local is_tcp, segment, side = outcome or packet.pinfo.port_type == TCP_PORTS, nil, nil
-  if is_tcp then segment = segments.find(frame, packet.src_port, packet.dst_port) end
+  local segment, side = segments.find(frame, packet.src_port, packet.dst_port), nil
   if segment == false then return false, false end
   local exported_for = not segment and exported_name(frame)
   if exported_for then return losses.check_exported(packet, exported_for), false end
-  if not is_tcp then return false, true end
+  if not (segment or outcome or packet.pinfo.port_type == TCP_PORTS) then return false, true end
   if segment and reassembly.add(frame, packet, root, segment, outcome) then
     if segment.direction.has_messages and segment.direction.packets > FIRST_PACKETS and not segment.gaps then
       return false, false
@@ -5222,8 +5221,9 @@ local function add_other(frame, packet, segment, outcome)
   local side = direction.side
   if not side then
     direction.unread, unread.count = direction.unread + 1, unread.count + 1
-    unread[unread.count % MOST_UNREAD + 1] = segment
     segment.data = segments.payload(frame, segment)
+    unread[unread.count % MOST_UNREAD + 1] =
+      { direction = direction, position = position, size = segment.size, data = segment.data }
   elseif run and run.next == position + segment.size then
     mark_incomplete(side, packet.number, segments.ends_in_tls_record(frame, segment) or side.rest)
   end
@@ -5388,6 +5388,7 @@ function reassembly.add(frame, packet, root, segment, outcome)
     add_gap(segment, direction, runs.begin(direction.runs, position))
   end
   if segment.ack then note_sent(segment, direction.back, segment.ack) end
+  if segment.size == 0 and not direction.has_gaps then return true end
   local earlier = direction.unread > 0 and take_unread(direction)
   if segment.size > 0 and direction.has_messages then
     add_plain(frame, packet, root, segment, outcome, earlier)
@@ -5399,7 +5400,7 @@ function reassembly.add(frame, packet, root, segment, outcome)
   if direction.last_gap and direction.runs[#direction.runs].next + 1 >= direction.sent then
     direction.last_gap.is_closed, direction.last_gap = true, nil
   end
-  if segment.size == 0 and direction.has_gaps then note_sent(segment, direction, segment.seq) end
+  if segment.size == 0 then note_sent(segment, direction, segment.seq) end
   return true
 end
 
@@ -6378,7 +6379,8 @@ function runs.add(list, position, data, size, at, decode)
   while true do
     local later = list[i + 1]
     local from, to = run.next - position, later and math.min(size, later.start - position) or size
-    if from < to then feed(list, run, data:sub(from + 1, to), to - from, at and at + from, decode) end
+    local part = to - from == size and data or data:sub(from + 1, to)
+    if from < to then feed(list, run, part, to - from, at and at + from, decode) end
     if not (later and later.start == run.next) then break end
     is_broken = join(list, run, table.remove(list, i + 1), decode) or is_broken
   end
@@ -6445,7 +6447,7 @@ local byte, char, find, sub, floor = string.byte, string.char, string.find, stri
 -- A message begins with its size, which is less than 256 MiB.
 local segments = { LARGEST_FIRST_BYTE = 15 }
 
-local MOST_HEADER_BYTES, TCP, AUTHENTICATION = 384, 6, 51
+local USUAL_HEADER_BYTES, MOST_HEADER_BYTES, TCP, AUTHENTICATION = 80, 384, 6, 51
 -- Hop-by-hop options, routing and destination options.
 local IPV6_EXTENSIONS = { [0] = true, [43] = true, [60] = true }
 
@@ -6482,24 +6484,23 @@ local function is_quoted(head, at)
   return find(head, "^\69........\1", at - 28) or at > 48 and find(head, "^[\96-\111].....\58", at - 48)
 end
 
+-- A new table for each packet would make the garbage collector run much more often.
+local found = {}
+
 local function read_tcp(head, at, stop, addresses, captured)
   local s1, s2, s3, s4, a1, a2, a3, a4, words, flags = byte(head, at + 4, at + 13)
-  local payload = at + floor(words / 16) * 4
-  -- Naming the members that reassembly.lua adds spares the table from growing.
-  return { at = payload - 1, size = stop > payload and stop - payload or 0, addresses = addresses,
-    stop = stop <= captured and stop - 1 or captured,
-    seq = ((s1 * 256 + s2) * 256 + s3) * 256 + s4, ack = flags % 32 >= 16 and ((a1 * 256 + a2) * 256 + a3) * 256 + a4,
-    is_syn = flags % 4 >= 2, is_reset = flags % 8 >= 4, is_last = flags % 8 >= 4 or flags % 2 == 1,
-    direction = false, position = 0, is_late = false }
+  local payload, segment = at + floor(words / 16) * 4, found
+  segment.at, segment.stop = payload - 1, stop <= captured and stop - 1 or captured
+  segment.size, segment.addresses = stop > payload and stop - payload or 0, addresses
+  segment.seq = ((s1 * 256 + s2) * 256 + s3) * 256 + s4
+  segment.ack = flags % 32 >= 16 and ((a1 * 256 + a2) * 256 + a3) * 256 + a4
+  segment.is_syn, segment.is_reset, segment.is_last = flags % 4 >= 2, flags % 8 >= 4, flags % 8 >= 4 or flags % 2 == 1
+  segment.data, segment.gaps, segment.was_ignored = false, false, false
+  return segment
 end
 
--- The header is found by its ports. Returns the positions `at` and `stop` of the captured payload, its `size` on the
--- wire, `seq`, `ack`, `is_syn`, `is_reset`, `is_last`, and the bytes of both `addresses`. Returns nil if the segment is
--- not in the frame in one piece, because IP has reassembled it or a tunnel was decrypted. Returns false if ICMP only
--- quotes it.
-function segments.find(frame, from, to)
-  local captured, ports = frame:len(), PORT_BYTES[from] .. PORT_BYTES[to]
-  local head = frame:raw(0, captured < MOST_HEADER_BYTES and captured or MOST_HEADER_BYTES)
+local function search(frame, captured, ports, size)
+  local head = frame:raw(0, captured < size and captured or size)
   local at = find(head, ports, 21, true)
   while at and at + 13 <= #head do
     for ip_at = at - 20, 1, -4 do
@@ -6509,6 +6510,17 @@ function segments.find(frame, from, to)
     end
     at = find(head, ports, at + 1, true)
   end
+end
+
+-- The header is found by its ports. Returns the positions `at` and `stop` of the captured payload, its `size` on the
+-- wire, `seq`, `ack`, `is_syn`, `is_reset`, `is_last`, and the bytes of both `addresses`. Returns nil if the segment is
+-- not in the frame in one piece, because IP has reassembled it or a tunnel was decrypted. Returns false if ICMP only
+-- quotes it. The result is valid until the next call.
+function segments.find(frame, from, to)
+  local captured, ports = frame:len(), PORT_BYTES[from] .. PORT_BYTES[to]
+  local segment = search(frame, captured, ports, USUAL_HEADER_BYTES)
+  if segment ~= nil then return segment end
+  return search(frame, captured, ports, MOST_HEADER_BYTES)
 end
 
 function segments.payload(frame, segment)

@@ -47,12 +47,11 @@ end
 
 -- Returns whether the packet has a warning, and whether later packets between its ports can be ignored.
 local function examine(frame, packet, root, outcome, was_ignored)
-  local is_tcp, segment, side = outcome or packet.pinfo.port_type == TCP_PORTS, nil, nil
-  if is_tcp then segment = segments.find(frame, packet.src_port, packet.dst_port) end
+  local segment, side = segments.find(frame, packet.src_port, packet.dst_port), nil
   if segment == false then return false, false end
   local exported_for = not segment and exported_name(frame)
   if exported_for then return losses.check_exported(packet, exported_for), false end
-  if not is_tcp then return false, true end
+  if not (segment or outcome or packet.pinfo.port_type == TCP_PORTS) then return false, true end
   if segment and reassembly.add(frame, packet, root, segment, outcome) then
     if segment.direction.has_messages and segment.direction.packets > FIRST_PACKETS and not segment.gaps then
       return false, false

@@ -84,8 +84,9 @@ local function add_other(frame, packet, segment, outcome)
   local side = direction.side
   if not side then
     direction.unread, unread.count = direction.unread + 1, unread.count + 1
-    unread[unread.count % MOST_UNREAD + 1] = segment
     segment.data = segments.payload(frame, segment)
+    unread[unread.count % MOST_UNREAD + 1] =
+      { direction = direction, position = position, size = segment.size, data = segment.data }
   elseif run and run.next == position + segment.size then
     mark_incomplete(side, packet.number, segments.ends_in_tls_record(frame, segment) or side.rest)
   end
@@ -250,6 +251,7 @@ function reassembly.add(frame, packet, root, segment, outcome)
     add_gap(segment, direction, runs.begin(direction.runs, position))
   end
   if segment.ack then note_sent(segment, direction.back, segment.ack) end
+  if segment.size == 0 and not direction.has_gaps then return true end
   local earlier = direction.unread > 0 and take_unread(direction)
   if segment.size > 0 and direction.has_messages then
     add_plain(frame, packet, root, segment, outcome, earlier)
@@ -261,7 +263,7 @@ function reassembly.add(frame, packet, root, segment, outcome)
   if direction.last_gap and direction.runs[#direction.runs].next + 1 >= direction.sent then
     direction.last_gap.is_closed, direction.last_gap = true, nil
   end
-  if segment.size == 0 and direction.has_gaps then note_sent(segment, direction, segment.seq) end
+  if segment.size == 0 then note_sent(segment, direction, segment.seq) end
   return true
 end
 

@@ -174,7 +174,8 @@ function runs.add(list, position, data, size, at, decode)
   while true do
     local later = list[i + 1]
     local from, to = run.next - position, later and math.min(size, later.start - position) or size
-    if from < to then feed(list, run, data:sub(from + 1, to), to - from, at and at + from, decode) end
+    local part = to - from == size and data or data:sub(from + 1, to)
+    if from < to then feed(list, run, part, to - from, at and at + from, decode) end
     if not (later and later.start == run.next) then break end
     is_broken = join(list, run, table.remove(list, i + 1), decode) or is_broken
   end
