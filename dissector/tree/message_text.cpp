@@ -2,8 +2,8 @@
 #include "message_text.h"
 
 #include <algorithm>
-#include <cstring>
 #include <cinttypes>
+#include <cstring>
 
 #include "body_values.h"
 #include "error_place.h"
@@ -154,7 +154,8 @@ const char* summary_of(const Body& body, packet_info* pinfo) {
   if (summary.has_records || summary.records.records > 0) append_records(line, summary.records);
   // tshark prints the Info column as it is, and names from a capture must not steer a terminal.
   char* const text = wmem_strbuf_finalize(line);
-  std::replace_if(text, text + std::strlen(text), [](char c) { return g_ascii_iscntrl(c); }, '?');
+  std::replace_if(
+      text, text + std::strlen(text), [](char c) { return g_ascii_iscntrl(c); }, '?');
   return text;
 }
 

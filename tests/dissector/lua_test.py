@@ -117,7 +117,7 @@ class Lua(LuaCase):
         self.assertIn("original capture", str(self.messages(self.path, "-Y", "kparse.builtin")))
 
     def test_no_tree_is_built(self):
-        """A tree for every packet would double the time of any capture. Another script sees whether TCP's fields are filled."""
+        """That would double the time of any capture. Another script sees whether TCP's fields are filled."""
         probe = Path(self.shark.folder("home/.local/lib/wireshark/plugins"), "probe.lua")
         probe.write_text("""local probe = Proto("probe", "Probe")
             function probe.dissector(_, _, tree) print(tree:referenced(Dissector.get("tcp"))) end

@@ -30,5 +30,6 @@ EXCEPTIONS = {
     "conformance_cases_need_output": "It runs the checks of the cases on empty output.",
     "incidents_conventions": "It reads the detectors' source files.",
     "lint_real_advice": "It checks the advice in the source files against Kafka's tools.",
+    "wireshark_lua_order": "It tests the Lua dissector.",
     "wireshark_lua_fuzz": "It fuzzes the Lua dissector.",
 }
