@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "checks/diagnose/record_integers.h"
 #include "kparse/schema.h"
 
 namespace kparse::diagnose {
@@ -56,6 +57,7 @@ struct Site {
   bool counts_records = false;   ///< The number in a batch's header, which is a value in all other respects.
   bool null_is_foreign = false;  ///< Only the assumed version allows null here.
   bool holds_batches = false;    ///< The length of a message's records.
+  RecordInteger record_integer = RecordInteger::none;
 };
 
 /// If several forms fit equally well, the earlier one is the likelier.
@@ -74,6 +76,8 @@ enum class Form : std::uint8_t {
   classic,
   compact,  ///< parameter: the bias.
   little_endian,
+  utf16,     ///< A header's key is UTF-16, and its length counts code units.
+  integers,  ///< Assumption::integers says how each integer of a record is written.
   extra_field,
   null_marker,      ///< parameter: a WrongNull.
   negative_length,  ///< Of a header's key, whether or not its bytes follow.
@@ -109,6 +113,7 @@ struct Assumption {
   Scope scope = Scope::groups;
   std::uint32_t where = group::all;  ///< The groups, the field_key() or the number of the occurrence.
   bool other_header = false;         ///< With other_version: the header is that version's too.
+  IntegerEncodings integers = {};
 };
 
 [[nodiscard]] constexpr std::uint32_t field_key(const Site& site) noexcept {

@@ -35,10 +35,13 @@ enum class BatchField : std::uint8_t {
   headers,
   header_key,
   header_value,
+  header_end,
   end,
 };
 
 static_assert(static_cast<std::size_t>(BatchField::length) == std::size(batch_format::fields));
+
+constexpr std::int64_t year_2500 = 16'725'225'600'000;
 
 /// For the fields up to `headers`.
 std::string_view field_name(std::size_t id) noexcept {
@@ -77,6 +80,11 @@ Site fixed_site(BatchField id, std::uint8_t width, std::int64_t default_value = 
           .default_value = default_value};
 }
 
+RecordInteger record_integer_of(BatchField id) noexcept {
+  if (id == BatchField::length) return RecordInteger::length;
+  return static_cast<RecordInteger>(static_cast<int>(id) - static_cast<int>(BatchField::record_attributes));
+}
+
 Site varint_site(BatchField id, Role role, Groups group, std::uint8_t width = 4) noexcept {
   const bool nullable = role == Role::bytes_length;
   return {.id = static_cast<std::uint32_t>(id),
@@ -84,7 +92,16 @@ Site varint_site(BatchField id, Role role, Groups group, std::uint8_t width = 4)
           .group = group,
           .encoding = {Encoding::Format::zigzag_varint, width},
           .nullable = nullable,
-          .default_value = nullable ? -1 : 0};
+          .default_value = nullable ? -1 : 0,
+          .record_integer = record_integer_of(id)};
+}
+
+/// Authors who know flexible versions may end each structure with an empty tag buffer.
+void read_end(Probe& probe, BatchField id, Groups group) {
+  const Site site{.id = static_cast<std::uint32_t>(id), .role = Role::end, .group = group};
+  if (probe.enter(site) != Form::extra_tags) return;
+  const std::size_t start = probe.position();
+  if (probe.require(text(probe.take(1)) == std::string_view("\0", 1))) probe.edit(site, Form::extra_tags, start);
 }
 
 std::int64_t named_number(Probe& probe, std::string_view name, const Site& site) {
@@ -109,38 +126,39 @@ void read_headers(Probe& probe) {
       probe.require(probe.counted(key).has_value());
     }
     named_bytes(probe, "value", varint_site(BatchField::header_value, Role::bytes_length, group::bytes));
+    read_end(probe, BatchField::header_end, group::nested_tags);
   }
 }
 
-/// Returns its offset delta.
-std::int64_t read_record(Probe& probe, std::int64_t index) {
+void read_record(Probe& probe, std::int64_t index, bool has_gaps) {
   const Probe::Step step(probe, "records", index);
   Probe::Region region;
   {
     const Probe::Step name(probe, "length");
     region = probe.begin_region(varint_site(BatchField::length, Role::size, group::values));
   }
-  std::int64_t offset_delta = 0;
   read_in_order(probe, BatchField::record_attributes, BatchField::headers, [&](BatchField id) {
     if (id == BatchField::record_attributes) {
       Site attributes = fixed_site(id, 1);
       attributes.group = 0;
       probe.expect(probe.number(attributes) == 0);
     } else if (id == BatchField::timestamp_delta) {
-      probe.number(varint_site(id, Role::value, group::values, 8));
+      const std::int64_t delta = probe.number(varint_site(id, Role::value, group::values, 8));
+      if (probe.assumption().form == Form::integers) probe.require(delta >= -year_2500 && delta <= year_2500);
     } else if (id == BatchField::offset_delta) {
       Site delta = varint_site(id, Role::value, group::values);
       delta.default_value = index;
-      offset_delta = probe.number(delta);
+      // Compaction leaves gaps, so other offsets are possible.
+      const std::int64_t offset = probe.number(delta);
+      has_gaps&& offset >= index ? probe.doubt(offset != index) : probe.doubt_record(offset != index);
     } else if (id == BatchField::headers) {
       read_headers(probe);
     } else {
       (void)probe.counted(varint_site(id, Role::bytes_length, group::bytes));
     }
   });
-  probe.enter({.id = static_cast<std::uint32_t>(BatchField::end), .role = Role::end});
+  read_end(probe, BatchField::end, group::top_tags);
   probe.end_region(region);
-  return offset_delta;
 }
 
 /// The fields of a batch between its length and its records.
@@ -149,7 +167,6 @@ class BatchHeader {
   explicit BatchHeader(Probe& probe) {
     read_in_order(probe, BatchField::leader_epoch, BatchField::count, [&](BatchField id) { read(probe, id); });
     using enum BatchField;
-    constexpr std::int64_t year_2500 = 16'725'225'600'000;
     probe.doubt(get(leader_epoch) < -1);
     for (const BatchField time : {base_timestamp, max_timestamp}) probe.doubt(get(time) < -1 || get(time) > year_2500);
     probe.doubt(get(last_offset_delta) + 1 != get(count));
@@ -192,16 +209,15 @@ bool may_follow_batch(Bytes rest) noexcept {
 
 }  // namespace
 
-void read_record_list(Probe& probe, std::int64_t count) {
+void read_record_list(Probe& probe, std::int64_t count, bool has_gaps) {
   probe.require(count >= 0 && probe.has_room_for(count));
   for (std::int64_t index = 0; index < count && probe.ok(); ++index) {
     probe.begin_element(static_cast<std::uint32_t>(BatchField::count));
-    // Compaction leaves gaps, so other offsets are possible.
-    probe.doubt(read_record(probe, index) != index);
+    read_record(probe, index, has_gaps);
   }
 }
 
-void BatchSubject::read_payload(Probe& probe, Codec codec, std::int64_t count) {
+void BatchSubject::read_payload(Probe& probe, Codec codec, std::int64_t count, bool has_gaps) {
   const std::size_t start = probe.position();
   const Bytes payload = probe.take(probe.rest().size());
   if (payload.data() != payload_.data() || payload.size() != payload_.size() || codec != codec_) {
@@ -216,7 +232,7 @@ void BatchSubject::read_payload(Probe& probe, Codec codec, std::int64_t count) {
     probe.require(false);
     return;
   }
-  probe.inside(start, *opened_, [&] { read_record_list(probe, count); });
+  probe.inside(start, *opened_, [&] { read_record_list(probe, count, has_gaps); });
 }
 
 void BatchSubject::read(Probe& probe) {
@@ -237,7 +253,8 @@ void BatchSubject::read(Probe& probe) {
   const std::int64_t count = header.get(BatchField::count);
   const Codec codec = header.codec();
   if (!probe.expect(count > 0)) return;
-  codec == Codec::none ? read_record_list(probe, count) : read_payload(probe, codec, count);
+  const bool has_gaps = header.get(BatchField::last_offset_delta) >= count;
+  codec == Codec::none ? read_record_list(probe, count, has_gaps) : read_payload(probe, codec, count, has_gaps);
   probe.end_region(region);
   if (!probe.ok()) return;
 

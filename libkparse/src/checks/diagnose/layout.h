@@ -71,7 +71,7 @@ class BatchSubject final : public Subject {
   [[nodiscard]] Bytes decompressed() const noexcept { return opened_.value_or(Bytes()); }
 
  private:
-  void read_payload(Probe& probe, Codec codec, std::int64_t count);
+  void read_payload(Probe& probe, Codec codec, std::int64_t count, bool has_gaps);
 
   Bytes bytes_;
   std::int64_t index_;
@@ -84,7 +84,7 @@ class BatchSubject final : public Subject {
 /// Larger batches are not searched.
 inline constexpr DecompressLimits decompress_limits{.max_out = 16U << 20};
 
-/// Reads `count` records of format 2.
-void read_record_list(Probe& probe, std::int64_t count);
+/// Reads `count` records of format 2. `has_gaps`: the batch spans more offsets than that.
+void read_record_list(Probe& probe, std::int64_t count, bool has_gaps = false);
 
 }  // namespace kparse::diagnose

@@ -87,6 +87,8 @@ bool can_occur(Form form, int parameter, const Site& site) noexcept {
       return (is_length(role) || (role == Role::size && parameter == 0)) && e.format == Format::fixed;
     case Form::little_endian:
       return is_number && e.format == Format::fixed && e.width > 1;
+    case Form::utf16:
+      return is_header_key(site);
     case Form::extra_field:
       return role == Role::absent;
     case Form::null_marker:
@@ -145,6 +147,11 @@ void Probe::doubt(bool odd) {
   if (++reading_.oddities == 1 && options_.trace && ok()) reading_.first_oddity = reading_.stop;
 }
 
+void Probe::doubt_record(bool odd) {
+  if (assumption_.form == Form::integers) require(!odd);
+  doubt(odd);
+}
+
 bool Probe::spend(std::uint64_t steps) noexcept {
   const bool enough = steps_ > steps;
   steps_ = enough ? steps_ - steps : 0;
@@ -173,6 +180,10 @@ Form Probe::form_at(const Site& site) const noexcept {
       if (shift_ != Shift::none && site.group != group::header && can_occur(form, 1, site)) return form;
     return Form::none;
   }
+  if (a.form == Form::integers) {
+    const auto integer = static_cast<std::size_t>(site.record_integer);
+    return integer < a.integers.size() && a.integers[integer] != nullptr ? Form::integers : Form::none;
+  }
   const bool in_scope = a.scope == Assumption::Scope::groups  ? (site.group & a.where) != 0
                         : a.scope == Assumption::Scope::field ? field_key(site) == a.where
                                                               : occurrence_ == a.where;
@@ -183,6 +194,8 @@ Form Probe::enter(const Site& site) {
   if (!spend(1)) return Form::none;
   const Form form = form_at(site);
   ++occurrence_;
+  if (site.record_integer != RecordInteger::none)
+    reading_.reached[static_cast<std::size_t>(site.record_integer)] = occurrence_;
   if (options_.sites != nullptr) options_.sites->push_back(site);
   if (options_.trace && site.role != Role::absent && spend(1)) reading_.stop = edit_at(site, form, at_);
   if (form != Form::extra_bytes) return form;
@@ -317,7 +330,19 @@ void Probe::correct_number(const Site& site, Form form, std::size_t start, std::
     if (options_.splices != nullptr) options_.splices->replace(start, at_ - start, right);
   } else if (right != text(bytes_.subspan(start, at_ - start))) {
     edit(site, form, start, right);
+    if (form != Form::integers) return;
+    std::uint32_t& first = reading_.deviates[static_cast<std::size_t>(site.record_integer)];
+    if (first == 0) first = occurrence_;
   }
+}
+
+std::int64_t Probe::deviating_integer(const Site& site) noexcept {
+  const IntegerEncoding& encoding = *assumption_.integers[static_cast<std::size_t>(site.record_integer)];
+  if (encoding.layout == IntegerEncoding::Layout::absent) return site.default_value;
+  const ReadInteger read = read_integer(encoding, rest()).value_or(ReadInteger());
+  require(read.size > 0 && (site.encoding.width == 8 || std::in_range<std::int32_t>(read.value)));
+  take(read.size);
+  return read.value;
 }
 
 std::int64_t Probe::number(const Site& site, Form form) {
@@ -325,6 +350,10 @@ std::int64_t Probe::number(const Site& site, Form form) {
   std::int64_t value = site.default_value;
   if (const auto meant = form == Form::null_marker ? wrong_null(site) : std::nullopt) {
     value = *meant;
+  } else if (form == Form::integers) {
+    value = deviating_integer(site);
+  } else if (form == Form::missing && is_header_count(site)) {
+    value = headers_in(rest()).value_or(0);
   } else if (form != Form::missing && form != Form::missing_tags) {
     const Encoding encoding = written_as(site, form);
     value = read(encoding);
@@ -347,6 +376,8 @@ std::int64_t Probe::number(const Site& site, Form form) {
   const bool is_first = reading_.edits == 0;
   correct_number(site, form, start, value);
   if (value != written && is_first) reading_.first.written = written, reading_.first.value = value;
+  if (site.record_integer >= RecordInteger::key_length && site.record_integer != RecordInteger::none)
+    reading_.lengths = (reading_.lengths + static_cast<std::uint64_t>(value) + 2) * 0x9e3779b97f4a7c15U;
   if (site.integer) {
     doubt(!is_plausible(site.mark, value));
     reading_.magnitude += (std::bit_width(static_cast<std::uint64_t>(value < 0 ? ~value : value)) + 7U) / 8U;
@@ -380,8 +411,27 @@ std::int64_t Probe::bytes_of_batches(std::int64_t written) noexcept {
   return total > 0 ? total : written;
 }
 
+/// Only ASCII is tried, since its zero bytes are what shows the encoding.
+std::optional<Bytes> Probe::utf16_text(const Site& site) {
+  const std::size_t start = at_;
+  const std::int64_t units = read(site.encoding);
+  if (!require(units >= 0 && units <= max_string) || !spend(static_cast<std::uint64_t>(units) / 8)) return std::nullopt;
+  const Bytes content = take(2 * static_cast<std::uint64_t>(units));
+  const std::size_t high = !content.empty() && content[0] == 0 ? 0 : 1;
+  std::string ascii;
+  for (std::size_t at = 0; at < content.size() && ok(); at += 2) {
+    const std::uint8_t low = content[at + 1 - high];
+    require(content[at + high] == 0 && low >= ' ' && low < 0x7f);
+    ascii += static_cast<char>(low);
+  }
+  if (units > 0) edit(site, Form::utf16, start, encoded(units, site.encoding) + ascii);
+  return content;
+}
+
 std::optional<Bytes> Probe::counted(const Site& site) {
-  const std::int64_t length = number(site);
+  const Form form = enter(site);
+  if (form == Form::utf16) return utf16_text(site);
+  const std::int64_t length = number(site, form);
   if (length < 0) {
     expect(length == -1 && site.nullable);
     return std::nullopt;
@@ -390,7 +440,7 @@ std::optional<Bytes> Probe::counted(const Site& site) {
   require(length <= max_string);
   const Bytes content = take(static_cast<std::uint64_t>(length));
   if (spend(content.size() / 16)) expect(is_utf8(text(content)));
-  doubt(!is_plausible_text(text(content)));
+  doubt_record(!is_plausible_text(text(content)) || (content.empty() && is_header_key(site)));
   return content;
 }
 

@@ -28,6 +28,9 @@ struct Edit {
   std::string_view neighbour = {};  ///< The name of the field that this one is swapped with.
 };
 
+/// For each RecordInteger, the number of a site, counted from 1. It is 0 for none.
+using IntegerSites = std::array<std::uint32_t, record_integer_count>;
+
 /// What one reading has found.
 struct Reading {
   bool fits = false;
@@ -43,6 +46,9 @@ struct Reading {
   Edit first;                        ///< Its path and right bytes are set only when tracing.
   Edit stop;                         ///< Likewise: the last site that was read.
   std::optional<Edit> first_oddity;  ///< Only when tracing.
+  IntegerSites reached = {};         ///< The last site of each integer.
+  IntegerSites deviates = {};        ///< Under Form::integers: the first site whose bytes are wrong.
+  std::uint64_t lengths = 0;         ///< A hash of the lengths and counts in records.
 };
 
 class Probe {
@@ -87,6 +93,8 @@ class Probe {
   bool expect(bool condition);
   bool spend(std::uint64_t steps) noexcept;
   void doubt(bool odd);
+  /// The same, but under Form::integers it ends the reading, because so many encodings could fit by chance.
+  void doubt_record(bool odd);
 
   /// Begins a site, and returns the mistake that is assumed there. The functions below do that themselves.
   Form enter(const Site& site);
@@ -154,6 +162,8 @@ class Probe {
   std::optional<std::int64_t> wrong_null(const Site& site) noexcept;
   std::int64_t true_count(const Site& site, std::int64_t written);
   void correct_number(const Site& site, Form form, std::size_t start, std::int64_t value);
+  std::int64_t deviating_integer(const Site& site) noexcept;
+  std::optional<Bytes> utf16_text(const Site& site);
   void skip_extra_bytes(const Site& site);
   std::int64_t bytes_of_characters(std::int64_t count) noexcept;
   std::int64_t bytes_of_batches(std::int64_t written) noexcept;

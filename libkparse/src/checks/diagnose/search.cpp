@@ -5,6 +5,8 @@
 #include <set>
 #include <tuple>
 
+#include "checks/diagnose/integer_search.h"
+
 namespace kparse::diagnose {
 namespace {
 
@@ -36,6 +38,7 @@ constexpr Variant variants[] = {{Form::missing_tags},
                                 {Form::compact, 1},
                                 {Form::compact, 0},
                                 {Form::little_endian},
+                                {Form::utf16},
                                 {Form::extra_field, 0, false},
                                 {Form::null_marker, null_as_zero},
                                 {Form::null_marker, null_as_int8},
@@ -256,6 +259,25 @@ void keep_verified(Subject& subject, std::vector<Fit>& fits, std::uint64_t& step
   fits = std::move(verified);
 }
 
+/// Whether one mistake explains the bytes so well that several need not be tried.
+bool is_convincing(const Fit& fit) noexcept {
+  return fit.reading.oddities == 0 && fit.assumption.form != Form::extra_bytes && !is_far_fetched(fit);
+}
+
+void add_integers(Subject& subject, std::vector<Fit>& fits, std::uint64_t& steps) {
+  std::optional<Fit> fit = search_integers(subject, steps);
+  if (!fit) return;
+  const auto says_the_same = [&](const Fit& other) { return has_same_edits(*fit, other); };
+  if (std::ranges::any_of(fits, says_the_same)) return;
+  // An extra field that reads as plausibly is the simpler mistake.
+  const auto plausibility = [](const Fit& of) { return std::pair(of.reading.oddities, of.reading.magnitude); };
+  const auto own = plausibility(*fit);
+  const bool has_rival = std::ranges::any_of(fits, [&](const Fit& other) { return plausibility(other) <= own; });
+  std::vector<Fit> found{std::move(*fit)};
+  keep_verified(subject, found, steps);
+  if (!found.empty()) fits.insert(has_rival ? fits.end() : fits.begin(), std::move(found.front()));
+}
+
 }  // namespace
 
 Reading read_with(Subject& subject, const Assumption& assumption, std::uint64_t& steps, const Probe::Options& options) {
@@ -279,6 +301,7 @@ std::optional<std::string> corrected_by(Subject& subject, const Assumption& assu
 std::vector<Candidate> search(Subject& subject, std::uint64_t& steps) {
   std::vector<Fit> all = Search(subject, steps).run();
   keep_verified(subject, all, steps);
+  if (std::ranges::none_of(all, is_convincing)) add_integers(subject, all, steps);
   std::vector<const Fit*> fits;
   for (const Fit& fit : all)
     if (std::ranges::none_of(all, [&](const Fit& other) { return restates(fit, other); })) fits.push_back(&fit);
@@ -309,7 +332,10 @@ std::string_view kind_of(const Fit& fit) noexcept {
       return form == Form::classic || form == Form::missing_tags ? "classic-length" : "compact-length";
     }
     case Form::characters:
+    case Form::utf16:
       return "characters";
+    case Form::integers:
+      return fit.assumption.integers[static_cast<std::size_t>(site.record_integer)]->kind;
     case Form::counts_itself:
       return "counts-itself";
     case Form::no_plus_one:

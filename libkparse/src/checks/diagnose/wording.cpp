@@ -113,9 +113,14 @@ std::string single_clause(const Fit& fit, const Message* message, int version) {
     case Form::extra_tags:
       if (edit.path == "header" && message != nullptr && message->name == "ApiVersionsResponse")
         return "the response header has a tag buffer, which it must not have for this API";
+      if (message == nullptr) return edit.path + " ends in a tag buffer, which records and headers never have";
       return struct_name(edit, message) + " has a tag buffer that this version does not allow";
     case Form::characters:
       return name + " counts characters instead of UTF-8 bytes";
+    case Form::utf16:
+      return edit.path + " is UTF-16 instead of UTF-8, and its length counts characters";
+    case Form::integers:
+      return describe(fit.assumption.integers);
     case Form::counts_itself:
       return name + (parameter == 0 ? " counts its own bytes" : " counts its own bytes and those of baseOffset");
     case Form::no_plus_one:
@@ -175,6 +180,9 @@ std::string clause_of(const Candidate& candidate, const Message* message, int ve
   if (best.assumption.form == Form::other_flexibility)
     return "the body has " + flexibility_text(best.reading.first.form) + ", but v" + std::to_string(version) +
            (kind_of(best) == "classic-length" ? " is flexible" : " is not flexible");
+  if (best.assumption.form == Form::integers)
+    return single_clause(best, message, version) + " (first in " + best.reading.first.path +
+           (more == 0 ? ")" : ", and in " + places);
   return single_clause(best, message, version) + (more == 0 ? "" : " (also in " + places);
 }
 
