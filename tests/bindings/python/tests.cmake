@@ -12,7 +12,7 @@ kparse_unoptimised(option_tables)
 add_test(NAME python_keywords COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/keywords.py
          $<TARGET_FILE:option_tables>)
 
-foreach(test package tables distributed credentials manual)
+foreach(test package codecs tables distributed credentials manual)
   add_test(NAME python_${test} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/environment.py
            ${PROJECT_BINARY_DIR} ${CMAKE_CURRENT_LIST_DIR}/${test}_test.py)
   set_tests_properties(python_${test} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 1200 ENVIRONMENT KPARSE_SHARED=${shared})

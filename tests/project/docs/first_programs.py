@@ -16,6 +16,9 @@ for name, page in (("request_headers", "README.md"), ("capture_headers", "docs/l
     program = sample(name)
     assert program.count("\n") <= 16 and program.count('#include "kparse') == 1, program
     assert program in (ROOT / page).read_text("utf-8"), program
+for name in ("xerial", "header_set"):
+    program = sample(name)
+    assert program.count(";") <= 5 and program in (ROOT / "docs/guide.md").read_text("utf-8"), program
 assert "samples/code/request_headers.cpp)" in (ROOT / "docs/library/README.md").read_text("utf-8")
 
 SLIPS = """#include "kparse/for_each_record.h"

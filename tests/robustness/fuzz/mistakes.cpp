@@ -7,6 +7,8 @@
 #include "input.h"
 #include "kparse/check.h"
 #include "kparse/convert.h"
+#include "kparse/diagnosis.h"
+#include "kparse/header_set.h"
 #include "targets.h"
 
 namespace kparse::fuzz {
@@ -25,6 +27,17 @@ void check_mistake(const Mistake& mistake, Bytes bytes) {
   const std::string real = to_hex(bytes.subspan(mistake.excerpt_offset, mistake.excerpt.size() / 2));
   KPARSE_HOLDS(
       std::ranges::equal(mistake.excerpt, real, [](char shown, char c) { return shown == c || shown == '*'; }));
+}
+
+void check_header_set(Bytes bytes) {
+  const auto decoded = decode_header_set(bytes);
+  KPARSE_HOLDS(decode_header_set(encode_header_set(decoded.data).data).data == decoded.data);
+  const auto [found, error] = diagnose_header_set(bytes);
+  KPARSE_HOLDS(error.code == decoded.error.code && found.empty() == !error && found.size() <= 3);
+  for (const Mistake& mistake : found) {
+    check_mistake(mistake, bytes);
+    KPARSE_HOLDS(mistake.field.starts_with("headers"));
+  }
 }
 
 using Buffer = std::vector<std::uint8_t>;
@@ -64,6 +77,7 @@ void mistakes(Bytes data) {
   constexpr auto produce_v3 = "\0\0\0\3\0\0\0\7\0\1c\xff\xff\0\1\0\0\0\1\0\0\0\1\0\1t\0\0\0\1\0\0\0\0"sv;
   Input input(data);
   const std::uint8_t choice = input.u8();
+  if (choice % 16 == 3) return check_header_set(Copy(input.rest()));
   const bool is_records = choice % 4 == 2, is_response = choice % 4 == 1, has_size = (choice & 4) != 0;
   const int api_key = is_response ? input.u8() : 0;
   const int version = is_response ? input.u8() : 0;

@@ -2,6 +2,7 @@
 // Whichever allocation fails, the core library reports Code::noMemory, does not blame the data, and does not leak.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <fstream>
 #include <map>
 #include <memory>
@@ -270,6 +271,21 @@ TEST(NoMemory, Tls12) {
   std::string key_log;
   for (const capture::Secret& secret : capture::read_secrets(samples + file)) key_log += secret.data;
   fail_each_allocation_of_tls(file, key_log);
+}
+
+TEST(NoMemory, HeaderSetsAndXerial) {
+  const HeaderSet headers = {{"a name that is too long to be stored inline", "x"}};
+  const std::string set = encode_header_set(headers).data, packed = encode_xerial(set).data;
+  const auto calls = [&] {
+    start_counting_allocations();
+    const auto diagnosis = diagnose_header_set("\x01\x02h\x02x");
+    // Sorting does without its buffer.
+    if (!diagnosis.data.empty() && a_nothrow_allocation_has_failed()) return diagnosis.data[0].kind == "not-zigzag";
+    const Error errors[] = {diagnosis.error, encode_header_set(headers).error, decode_header_set(set).error,
+                            encode_xerial(set).error, decode_xerial(packed).error};
+    return std::ranges::count(errors, Code::noMemory, &Error::code) > 0;
+  };
+  EXPECT_GT(fail_each_allocation(calls, Allocations::first_of_each_call_stack), 10u);
 }
 
 TEST(NoMemory, WritingAProduceRequest) {

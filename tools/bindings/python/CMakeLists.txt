@@ -11,12 +11,18 @@ execute_process(COMMAND ${Python_EXECUTABLE} -m nanobind --cmake_dir
   OUTPUT_VARIABLE nanobind_ROOT OUTPUT_STRIP_TRAILING_WHITESPACE)
 find_package(nanobind CONFIG REQUIRED)
 
-nanobind_add_module(kparse_python NB_SUPPRESS_WARNINGS module.cpp interpreter.cpp rows.cpp)
+nanobind_add_module(kparse_python NB_SUPPRESS_WARNINGS module.cpp codecs.cpp interpreter.cpp rows.cpp)
 set_target_properties(kparse_python PROPERTIES OUTPUT_NAME _native)
-target_include_directories(kparse_python PRIVATE ../.. ../c/include ../../../libkparse/src)
+target_include_directories(kparse_python PRIVATE ../.. ../c/include ../../../libkparse/include ../../../libkparse/src)
 if(KPARSE_C_LIBRARY)
-  cmake_path(REPLACE_FILENAME KPARSE_C_LIBRARY libkparse.a OUTPUT_VARIABLE core)  # for the platform folder
-  target_link_libraries(kparse_python PRIVATE ${KPARSE_C_LIBRARY} ${core})
+  cmake_path(REPLACE_FILENAME KPARSE_C_LIBRARY libkparse.a OUTPUT_VARIABLE core)  # for platform and codecs.cpp
+  find_package(PkgConfig REQUIRED)
+  pkg_check_modules(CODECS REQUIRED snappy liblz4 libzstd)
+  # libkparse.a uses one of these for gzip.
+  pkg_check_modules(ISAL QUIET libisal)
+  pkg_check_modules(ZLIB QUIET zlib)
+  target_link_libraries(kparse_python PRIVATE ${KPARSE_C_LIBRARY} ${core} ${CODECS_LINK_LIBRARIES}
+    ${ISAL_LINK_LIBRARIES} ${ZLIB_LINK_LIBRARIES})
   return()
 endif()
 

@@ -12,6 +12,7 @@
 #include <nanobind/stl/vector.h>
 
 #include "base/support/url.h"
+#include "bindings/python/codecs.h"
 #include "bindings/python/interpreter.h"
 #include "bindings/python/rows.h"
 
@@ -231,5 +232,6 @@ NB_MODULE(_native, m) {
   nb::set_leak_warnings(false);
   kparse::python::remember_main_thread();
   kparse::python::define_functions(m);
+  kparse::python::define_codecs(m);
   kparse::python::define_classes(m);
 }

@@ -11,6 +11,7 @@ lists them with their types. For many machines, see ``kparse.distributed``.
 """
 
 from . import _native, keywords
+from ._codecs import decode_header_set, decode_xerial, encode_header_set, encode_xerial
 from ._messages import check, check_exchange, decode, decode_all, encode
 from ._reports import Report, merge, report, save
 from ._results import CaptureWarning, DataError, Error, InputError, UsageError
@@ -30,7 +31,11 @@ __all__ = [
     "check_exchange",
     "decode",
     "decode_all",
+    "decode_header_set",
+    "decode_xerial",
     "encode",
+    "encode_header_set",
+    "encode_xerial",
     "findings",
     "frames",
     "keywords",

@@ -57,6 +57,7 @@ def decode_all(data: bytes | bytearray | memoryview, **options: Unpack[DecodeOpt
         if located:
             first = min(located, key=lambda finding: finding["severity"] != "error")
             error.field, error.offset = first["field"], first["offset"]
+            error.kind = next((mistake["kind"] for mistake in first.get("mistakes", ())), None)
         raise
     return messages
 

@@ -38,14 +38,16 @@ class MissingInputError(InputError, FileNotFoundError):
 
 
 class DataError(Error, ValueError):
-    """A message or a saved summary is invalid."""
+    """A message, a header set, a compressed payload or a saved summary is invalid."""
 
     __module__ = "kparse"
 
+    kind: str | None = None
+    """For bytes that do not decode: the kind of the likeliest mistake, such as "not-zigzag", if it is known."""
     field: str | None = None
-    """For bytes that decode() refuses: the path of the field that has the mistake, if it is known."""
+    """The path of the field that has the mistake, if it is known."""
     offset: int | None = None
-    """Its position in bytes, from the start of its message."""
+    """Its position in bytes, from the start of its message, header set or payload."""
 
 
 class CaptureWarning(UserWarning):

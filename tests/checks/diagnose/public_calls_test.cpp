@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: MIT
+// The calls of kparse/diagnosis.h. Source of the right bytes: Kafka's documentation, "Record Header".
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "kparse/convert.h"
+#include "kparse/diagnosis.h"
+#include "kparse/header_set.h"
+
+namespace kparse::test {
+namespace {
+
+std::string unspaced_hex(std::string hex) {
+  std::erase(hex, ' ');
+  std::string bytes(hex.size() / 2, '\0');
+  EXPECT_TRUE(read_hex(hex, reinterpret_cast<std::uint8_t*>(bytes.data())));
+  return bytes;
+}
+
+TEST(DiagnoseHeaderSet, RightBytesHaveNoMistake) {
+  for (const char* hex : {"00", "06 0261 0231 0261 01 0262 00", "8200 0268 0278"}) {
+    const auto [mistakes, error] = diagnose_header_set(unspaced_hex(hex));
+    EXPECT_TRUE(mistakes.empty() && !error) << hex;
+  }
+}
+
+TEST(DiagnoseHeaderSet, NamesTheMistakeInTermsOfTheSet) {
+  const struct {
+    const char *hex, *kind, *field;
+    std::uint64_t offset, length;
+    const char* expected;
+  } cases[] = {{"01 046964 0a68656c6c6f", "not-zigzag", "headers", 0, 1, "02"},
+               {"00000001 046964 0a68656c6c6f", "width", "headers", 0, 4, "02"},
+               {"02 00026964 0a68656c6c6f", "width", "headers[0].key", 1, 2, "04"},
+               {"04 046964 0b68656c6c6f20776f726c64 0261 0162", "not-zigzag", "headers[0].value", 4, 1, "16"},
+               {"06 046964 0a68656c6c6f 046964 0a68656c6c6f", "wrong-count", "headers", 0, 1, "04"},
+               {"", "missing-field", "headers", 0, 0, "00"}};
+  for (const auto& planted : cases) {
+    SCOPED_TRACE(planted.hex);
+    const std::string bytes = unspaced_hex(planted.hex);
+    const auto [mistakes, error] = diagnose_header_set(bytes);
+    EXPECT_EQ(error.code, decode_header_set(bytes).error.code);
+    ASSERT_FALSE(mistakes.empty());
+    const Mistake& mistake = mistakes[0];
+    EXPECT_EQ(mistake.kind, planted.kind) << mistake.message;
+    EXPECT_EQ(mistake.field, planted.field);
+    EXPECT_EQ(mistake.offset, planted.offset);
+    EXPECT_EQ(mistake.length, planted.length);
+    EXPECT_EQ(mistake.expected, planted.expected);
+    EXPECT_EQ(mistake.excerpt_offset, 0U);
+    EXPECT_EQ(unspaced_hex(mistake.excerpt), bytes.substr(0, mistake.excerpt.size() / 2));
+  }
+}
+
+TEST(DiagnoseHeaderSet, NeverBlamesAFieldOutsideTheSet) {
+  const std::string right = unspaced_hex("06 046964 0a68656c6c6f 0261 01 0262 00");
+  for (std::size_t at = 0; at < right.size(); ++at)
+    for (const char byte : {'\x00', '\x01', '\x02', '\x05', '\x80', '\xff'})
+      for (const std::string& bytes : {right.substr(0, at) + byte + right.substr(at + 1), right.substr(0, at) + byte}) {
+        const auto [mistakes, error] = diagnose_header_set(bytes);
+        EXPECT_EQ(mistakes.empty(), !error);
+        for (const Mistake& mistake : mistakes) {
+          EXPECT_TRUE(mistake.field.starts_with("headers")) << mistake.field;
+          EXPECT_EQ(mistake.message.find("records["), std::string::npos) << mistake.message;
+          EXPECT_LE(mistake.offset + mistake.length, bytes.size());
+          EXPECT_EQ(unspaced_hex(mistake.excerpt), bytes.substr(mistake.excerpt_offset, mistake.excerpt.size() / 2));
+        }
+      }
+}
+
+}  // namespace
+}  // namespace kparse::test
