@@ -45,6 +45,20 @@ std::string integer_text(const TreeNode& row) {
   return name.empty() ? std::to_string(row.integer) : fmt::format("{} ({})", row.integer, name);
 }
 
+/// Java reads any negative length as null, but the protocol defines only -1.
+std::string null_text(std::int64_t length) { return length == -1 ? "null" : fmt::format("invalid length {}", length); }
+
+/// The length in a null field of a message. A compact one is a varint of 0, which may be padded.
+std::int64_t length_of_null(Bytes field) noexcept {
+  if ((field.size() != 2 && field.size() != 4) || field[0] < 0x80) return -1;
+  const auto is_padding = [](std::uint8_t byte) { return byte == 0x80; };
+  if (field.back() == 0 && std::ranges::all_of(field.first(field.size() - 1), is_padding)) return -1;
+  return field.size() == 2 ? load_be<std::int16_t>(field.data()) : load_be<std::int32_t>(field.data());
+}
+
+/// A header's name cannot be null.
+bool is_invalid_name(const EntryField& f) noexcept { return f.name == "header key" && f.number < 0; }
+
 Bytes take_bytes(Bytes& rest, std::size_t size) {
   const Bytes taken = rest.first(std::min(size, rest.size()));
   rest = rest.subspan(taken.size());
@@ -173,7 +187,7 @@ void HexView::leaf(const TreeNode& node, Bytes bytes, std::size_t depth, const s
     return row(own, depth, name + " = (redacted)", true);
   switch (node.what) {
     case What::null:
-      return show("null");
+      return show(null_text(length_of_null(own)));
     case What::boolean:
       return show(node.integer != 0 ? "true" : "false");
     case What::integer:
@@ -273,10 +287,14 @@ void HexView::batch(Bytes bytes, std::size_t depth) {
 
 bool HexView::record(Bytes& rest, std::size_t depth, std::string_view title, bool hide_data) {
   row({}, depth, paint_(Style::cyan, title));
-  EntryFields entry(rest, [&](const EntryField& f) { entry_field(f, depth + 1, hide_data); });
-  const bool whole = entry.record();
-  rest = entry.rest();
-  return whole;
+  bool broken = false;
+  EntryFields entry(rest, [&](const EntryField& f) {
+    if (broken) return;
+    entry_field(f, depth + 1, hide_data);
+    rest = rest.subspan(f.encoded.size());
+    broken = is_invalid_name(f);
+  });
+  return entry.record() && !broken;
 }
 
 void HexView::key_and_value(Bytes& rest, std::size_t depth) {
@@ -288,7 +306,8 @@ void HexView::key_and_value(Bytes& rest, std::size_t depth) {
 void HexView::entry_field(const EntryField& f, std::size_t depth, bool hide_data) {
   const bool hidden = hide_data && !f.data.empty();
   std::string value = std::to_string(f.number);
-  if (f.is_data) value = f.number < 0 ? "null" : data_text(f.data);
+  if (f.is_data) value = f.number < 0 ? null_text(f.number) : data_text(f.data);
+  if (is_invalid_name(f)) value = fmt::format("invalid length {}", f.number);
   if (hidden) value = "(redacted)";
   if (f.is_cut()) value += fmt::format(" (only {} of {} bytes)", f.data.size(), f.number);
   row(f.encoded, depth, fmt::format("{} = {}", paint_(Style::cyan, f.name), value), hidden);

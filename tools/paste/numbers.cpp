@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "kparse/convert.h"
+#include "paste/comments.h"
 #include "paste/paste.h"
 #include "process/words.h"
 
@@ -83,23 +84,9 @@ std::optional<NumberShape> shape_of(std::string_view text) {
   return numbers && shape.count > 0 ? std::optional(shape) : std::nullopt;
 }
 
-std::string without_comments(std::string_view text) {
-  std::string out;
-  while (!text.empty()) {
-    if (take_prefix(text, "/*")) {
-      text.remove_prefix(std::min(text.find("*/"), text.size()));
-      take_prefix(text, "*/");
-    } else if (text.starts_with("//") || text.starts_with('#')) {
-      take_line(text);
-    } else {
-      out += text[0];
-      text.remove_prefix(1);
-    }
-  }
-  return out;
-}
-
 }  // namespace
+
+bool is_numbers(std::string_view text) { return shape_of(text).has_value(); }
 
 std::optional<PasteResult> read_numbers(std::string_view text, bool decimal_first) {
   const auto shape = shape_of(text);

@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "kparse/convert.h"
+#include "paste/comments.h"
 #include "process/words.h"
 
 namespace kparse::cli {
@@ -79,7 +80,7 @@ std::string without_labels(std::string_view text) {
   while (!text.empty()) {
     std::string_view line = trimmed(take_line(text));
     take_while(line, [](char c) { return c == '>' || c == ' '; });
-    if (line.starts_with('#') || line.starts_with("//")) continue;
+    if (line.starts_with('#') || (line.starts_with("//") && contains(line, " "))) continue;  // Not base64.
     for (const std::string_view end : {"] ", "| ", ": ", "= ", "="}) {
       const std::size_t at = line.rfind(end);
       if (at == std::string_view::npos || !has_word(line.substr(0, at))) continue;
@@ -167,12 +168,21 @@ std::optional<PasteResult> read_abbreviated(std::string_view digits) {
 
 PasteResult read_any_form(const std::string& text) {
   // A literal may contain brackets, and a dump's text column anything.
-  std::optional<PasteResult> result;
-  for (const auto form : {read_hex_dump, read_yaml_stream, read_string_literals, read_arrays})
-    if (!result) result = form(text);
+  std::optional<PasteResult> result = read_gdb_dump(text);
+  if (!result) result = read_hex_dump(text);
+  if (result && !result->may_be_plain_hex) return *result;
+  // A comment may contain anything too, but "//" is also base64.
+  if (const auto numbers = commented_numbers(text); numbers && (contains(text, " ") || !base64_bytes(text)))
+    return read_any_form(*numbers);
+  const auto code = with_repeats_expanded(without_comments_after_strings(text));
+  if (!code) return paste_error("'<repeats ...>' stands for too many bytes");
+  for (const auto form : {read_yaml_stream, read_string_literals, read_arrays})
+    if (!result) result = form(*code);
   if (result && !result->may_be_plain_hex) return *result;
 
-  const std::string bare = without_labels(unquoted(text));
+  const std::string inside = unquoted(*code);
+  const auto commented = contains(inside, " ") ? commented_numbers(inside) : std::nullopt;
+  const std::string bare = commented ? *commented : without_labels(inside);
   std::optional<PasteResult> numbers = read_numbers(bare, false);
   if (result) {
     std::vector<Paste>& readings = result->readings;

@@ -33,12 +33,19 @@ struct PasteResult {
 
 /// Lines that start with an offset: Wireshark, tcpdump, xxd, hexdump, od, Netty.
 [[nodiscard]] std::optional<PasteResult> read_hex_dump(std::string_view text);
+/// Lines that start with an address, from gdb's command x.
+[[nodiscard]] std::optional<PasteResult> read_gdb_dump(std::string_view text);
 /// Strings with backslash escapes.
 [[nodiscard]] std::optional<PasteResult> read_string_literals(std::string_view text);
 /// Numbers in brackets or braces.
 [[nodiscard]] std::optional<PasteResult> read_arrays(std::string_view text);
 /// Hex or decimal numbers with any separators. `decimal_first` says which is likelier if both fit.
 [[nodiscard]] std::optional<PasteResult> read_numbers(std::string_view text, bool decimal_first);
+
+/// Whether read_numbers() takes the text to be of its kind.
+[[nodiscard]] bool is_numbers(std::string_view text);
+/// Writes out what gdb's command print abbreviates as "<repeats 20 times>". Nothing if the result is too large.
+[[nodiscard]] std::optional<std::string> with_repeats_expanded(std::string_view text);
 
 /// The warning for a text of which only the start was printed.
 inline constexpr std::string_view ends_abbreviated = "the text ends in '...', so bytes are missing";

@@ -92,6 +92,8 @@ class TypedHeaders(KparseCase):
         missed = []
         for at, (name, _) in enumerate(headers):
             printed = lines[at][lines[at].index(f"  {name}=") + 2 : -len("  last=x")]
+            if values[at] in (b"", b"null"):
+                printed = printed.replace('"', "")  # As the shell does.
             if f" {lines[at].split('  ', 2)[2]}\n" not in self.run_kparse(
                 "records", "--full", "--header", printed, capture
             ):

@@ -42,6 +42,7 @@ void encode_line(const Json& line, EncodeJob job, JobEncoder& encoder, Writer& b
   if (wrong.empty() && json == line.MemberEnd()) wrong = "'json' is missing";
   bytes.clear();
   if (wrong.empty()) wrong = encoder.run(job, json->value, bytes);
+  if (wrong.empty()) wrong = encoder.name_error();
   if (!wrong.empty()) return say_error(out, wrong);
   if (encoder.error()) {
     write_error(out, encoder.error());

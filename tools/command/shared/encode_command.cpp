@@ -134,6 +134,10 @@ class Encode final : public Command {
     if (const std::string wrong = encoder.run(job, d, bytes); !wrong.empty())
       return usage_error(context, "encode", wrong);
     for (const auto& n : encoder.notes()) context.diagnostics.warning(source, place(n.field) + n.message);
+    if (!encoder.name_error().empty()) {
+      context.diagnostics.error(source, encoder.name_error());
+      return status_findings;
+    }
     if (encoder.error()) {
       char path[512], message[512];
       context.diagnostics.error(source, fmt::format("{}{}{}", place(path_of(encoder.error().place, path)),

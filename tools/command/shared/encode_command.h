@@ -34,6 +34,8 @@ class JobEncoder {
   /// encoded; nothing is appended then.
   [[nodiscard]] std::string run(const EncodeJob&, const rapidjson::Value&, Writer&);
   [[nodiscard]] const EncodeError& error() const noexcept { return error_; }
+  /// Which member is ambiguous or repeats a field, or "". Nothing is appended then either.
+  [[nodiscard]] const std::string& name_error() const noexcept { return name_error_; }
 
   /// A member that left no trace in the bytes.
   struct Note {
@@ -50,6 +52,7 @@ class JobEncoder {
   JsonSource source_;
   Encoder encoder_;
   EncodeError error_;
+  std::string name_error_;
   std::vector<Note> notes_;
 };
 

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "command/shared/batch.h"
 #include "command/shared/encode_command.h"
+#include "command/shared/field_spellings.h"
 #include "command/shared/message_name.h"
 
 namespace kparse::cli {
@@ -16,14 +19,20 @@ std::string path(const FieldPlace& place) {
 /// The API key and the version default to those of the message, not to the schema's 0.
 void complete_request_header(const rapidjson::Value& given, int api_key, int version, rapidjson::Document& to) {
   to.CopyFrom(given, to.GetAllocator());
-  if (!to.HasMember("requestApiKey")) to.AddMember("requestApiKey", api_key, to.GetAllocator());
-  if (!to.HasMember("requestApiVersion")) to.AddMember("requestApiVersion", version, to.GetAllocator());
+  const auto has = [&given](std::string_view name) {
+    return std::any_of(given.MemberBegin(), given.MemberEnd(), [name](const auto& member) {
+      return is_same_field_name({member.name.GetString(), member.name.GetStringLength()}, name);
+    });
+  };
+  if (!has("requestApiKey")) to.AddMember("requestApiKey", api_key, to.GetAllocator());
+  if (!has("requestApiVersion")) to.AddMember("requestApiVersion", version, to.GetAllocator());
 }
 
 }  // namespace
 
 std::string JobEncoder::run(const EncodeJob& job, const rapidjson::Value& json, Writer& out) {
   error_ = {};
+  name_error_.clear();
   notes_.clear();
   encoder_.fill_defaults(job.defaults);
   const Message* m = nullptr;
@@ -34,6 +43,8 @@ std::string JobEncoder::run(const EncodeJob& job, const rapidjson::Value& json, 
 }
 
 bool JobEncoder::part(const Message& m, int version, const rapidjson::Value& json, Writer& out) {
+  name_error_ = respell_fields(m, version, json, source_);
+  if (!name_error_.empty()) return false;
   error_ = encoder_.message(m, version, JsonSource::value(json), out);
   for (const Ignored& i : encoder_.ignored()) {
     std::string field = path(i.place);

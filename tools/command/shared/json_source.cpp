@@ -26,7 +26,8 @@ Value JsonSource::element(const Value& array, std::size_t n) const noexcept {
 
 ValueMember JsonSource::member(const Value& object, std::size_t n) const noexcept {
   const auto m = json_of(object).MemberBegin() + static_cast<std::ptrdiff_t>(n);
-  return {string_of(m->name), value(m->value)};
+  const auto renamed = names_.find(&m->name);
+  return {renamed != names_.end() ? renamed->second : string_of(m->name), value(m->value)};
 }
 
 }  // namespace kparse::cli

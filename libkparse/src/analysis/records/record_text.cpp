@@ -9,6 +9,7 @@
 #include "kparse/convert.h"
 #include "kparse/enums.h"
 #include "analysis/render/human.h"
+#include "analysis/render/null_text.h"
 #include "analysis/render/short_escapes.h"
 
 namespace kparse::analysis {
@@ -94,6 +95,7 @@ void RecordText::append_shown(Bytes bytes, std::size_t width) {
   std::string other;
   std::string_view s = text(head);
   if (bytes_ != BytesAs::text || printable_ascii_prefix(s) != size) s = other = encoded(head, width);
+  if (needs_quotes(s)) s = other = fmt::format("\"{}\"", s);
   if (s.size() <= width && size == bytes.size()) return (void)item_.append(s);
   // Cut between characters: a continuation byte never begins what is left out.
   std::size_t n = std::min(s.size(), width);

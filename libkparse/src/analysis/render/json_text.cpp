@@ -6,6 +6,7 @@
 
 #include "kparse/schema.h"
 #include "base/support/json_dom.h"
+#include "analysis/render/null_text.h"
 #include "analysis/render/short_escapes.h"
 
 #include <charconv>
@@ -59,9 +60,10 @@ class IndentedLines : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, Ind
   bool Double(double v) { return number(v); }
   bool String(const char* at, SizeType size, bool) {
     const std::string_view text(at, size);
-    if (size > 0 && printable_ascii_prefix(text) == size) return scalar(text);
+    if (needs_quotes(text)) return scalar('"' + std::string(text) + '"');
+    if (printable_ascii_prefix(text) == size) return scalar(text);
     if (open_.back().shape == Shape::object && text.find('\n') != text.npos) return lines(text);
-    return scalar(size > 0 ? printable(text) : "\"\"");
+    return scalar(printable(text));
   }
   bool Key(const char* at, SizeType size, bool) {
     error_code_ = std::string_view(at, size).ends_with("rrorCode");

@@ -9,6 +9,7 @@
 #include <chrono>
 #include <cmath>
 
+#include "base/support/ascii.h"
 #include "kparse/convert.h"
 #include "kparse/text.h"
 #include "protocol/headers/amqp_value.h"
@@ -74,6 +75,25 @@ constexpr HeaderType header_types[] = {
 
 consteval const HeaderType* type_named(std::string_view name) {
   return std::ranges::find(header_types, name, &HeaderType::name);
+}
+
+struct JavaType {
+  std::string_view name;
+  const HeaderType* type;
+};
+
+/// Java's types and Kafka's serializers, where their names differ from ours.
+constexpr JavaType java_types[] = {
+    {"byte", type_named("int8")},       {"short", type_named("int16")},      {"integer", type_named("int32")},
+    {"long", type_named("int64")},      {"boolean", type_named("bool")},     {"byte[]", type_named("bytes")},
+    {"bytearray", type_named("bytes")}, {"bytebuffer", type_named("bytes")},
+};
+
+bool take_suffix(std::string_view& text, std::string_view suffix) noexcept {
+  if (text.size() < suffix.size() || !equal_ignoring_case(text.substr(text.size() - suffix.size()), suffix))
+    return false;
+  text.remove_suffix(suffix.size());
+  return true;
 }
 
 struct FrameworkHeader {
@@ -180,8 +200,16 @@ HeaderValue HeaderValue::of_uuid(Bytes value) noexcept {
 }
 
 const HeaderType* find_header_type(std::string_view name) noexcept {
-  const HeaderType* const found = std::ranges::find(header_types, name, &HeaderType::name);
-  return found == std::end(header_types) ? nullptr : found;
+  for (const std::string_view package :
+       {"java.lang.", "java.util.", "java.nio.", "org.apache.kafka.common.serialization."})
+    if (name.starts_with(package)) name.remove_prefix(package.size());
+  const bool serializer = take_suffix(name, "deserializer") || take_suffix(name, "serializer");
+  if (serializer && equal_ignoring_case(name, "uuid")) return type_named("string");  // Kafka writes a UUID as text.
+  for (const HeaderType& type : header_types)
+    if (equal_ignoring_case(name, type.name)) return &type;
+  for (const JavaType& java : java_types)
+    if (equal_ignoring_case(name, java.name)) return java.type;
+  return nullptr;
 }
 
 std::string header_type_names() {
