@@ -35,6 +35,9 @@ TEST(DiagnoseHeaderSet, NamesTheMistakeInTermsOfTheSet) {
                {"02 00026964 0a68656c6c6f", "width", "headers[0].key", 1, 2, "04"},
                {"04 046964 0b68656c6c6f20776f726c64 0261 0162", "not-zigzag", "headers[0].value", 4, 1, "16"},
                {"06 046964 0a68656c6c6f 046964 0a68656c6c6f", "wrong-count", "headers", 0, 1, "04"},
+               {"01 046964 00", "not-zigzag", "headers", 0, 1, "02"},
+               {"0001 046964 00", "width", "headers", 0, 2, "02"},
+               {"02 026964 0568656c6c6f", "not-zigzag", "headers[0].key", 1, 1, "04"},
                {"", "missing-field", "headers", 0, 0, "00"}};
   for (const auto& planted : cases) {
     SCOPED_TRACE(planted.hex);

@@ -19,13 +19,19 @@ namespace {
 
 /// The batch ends with `set`. It is empty if the set is too large for a batch.
 Writer batch_around(Bytes set, Scratch& scratch) {
-  // The attributes, both deltas, a key and a value. Unlike nulls, these fit few other encodings of their lengths.
-  constexpr std::string_view before_headers("\0\0\0\6key\12value", 13);
-  Writer record, batch;
-  record.uvarlong(std::uint64_t{before_headers.size() + set.size()} * 2);
-  record.text(before_headers);
+  // A misread length of the key or the value must not lead into the set, where it could fit by chance and hide the real
+  // mistake. So the value is longer than any usual set, and no integer can be read from its bytes.
+  constexpr std::string_view up_to_value("\0\0\0\6key", 7);
+  constexpr std::size_t shortest = 64, longest = 64U << 10;
+  const std::string value(std::clamp(set.size() + 1, shortest, longest), '\xff');
+  Writer start, record, batch;
+  start.text(up_to_value);
+  start.varint(static_cast<std::int32_t>(value.size()));
+  start.text(value);
+  record.varlong(static_cast<std::int64_t>(start.size() + set.size()));
+  record.bytes(start.view());
   record.bytes(set);
-  if (!record.ok()) throw_no_memory();
+  if (!start.ok() || !record.ok()) throw_no_memory();
   RecordWriter writer;
   writer.begin({.last_offset_delta = 0, .wrong = {.count = 1, .surplus = record.view()}});
   throw_if_no_memory(writer.finish(scratch, batch));
@@ -53,7 +59,7 @@ bool shorten_paths(std::string& in) {
   replace_each(in, "header count of " + record + ".headers", "header count");
   replace_each(in, record + ".headers", "headers");
   if (in.find(record + '.') != std::string::npos) return false;
-  replace_each(in, record, "headers");
+  replace_each(in, record, in == record ? "headers" : "the header set");
   return in.find("batches[") == std::string::npos;
 }
 
