@@ -7,6 +7,7 @@
 #include "input.h"
 #include "kparse/check.h"
 #include "kparse/convert.h"
+#include "kparse/crc.h"
 #include "kparse/diagnosis.h"
 #include "kparse/header_set.h"
 #include "targets.h"
@@ -70,6 +71,20 @@ std::vector<diagnose::Diagnosis> search(const diagnose::MessageBytes& input, con
   return diagnoser.batches_in(*header.api->request, header.version, content, content.subspan(header.size), options);
 }
 
+/// The searches accept only what a checksum confirms, and a mutation never keeps that right.
+Buffer sealed(Bytes batch, bool is_wanted) {
+  constexpr std::size_t length_at = 8, magic_at = 16, crc_at = 17, checked_from = 21;
+  Buffer all(batch.begin(), batch.end());
+  if (!is_wanted || all.size() < checked_from) return all;
+  const auto store = [&all](std::size_t at, std::size_t value) {
+    for (std::size_t i = 0; i < 4; ++i) all[at + i] = static_cast<std::uint8_t>(value >> (24 - 8 * i));
+  };
+  all[magic_at] = 2;
+  store(length_at, all.size() - length_at - 4);
+  store(crc_at, crc32c(batch.subspan(checked_from)));
+  return all;
+}
+
 }  // namespace
 
 void mistakes(Bytes data) {
@@ -82,7 +97,7 @@ void mistakes(Bytes data) {
   const int api_key = is_response ? input.u8() : 0;
   const int version = is_response ? input.u8() : 0;
   // A mutation seldom keeps a size field right, so most inputs get theirs here.
-  const Copy bytes(is_records ? sized("", sized(produce_v3, input.rest()))
+  const Copy bytes(is_records ? sized("", sized(produce_v3, sealed(input.rest(), choice >= 192)))
                    : has_size ? Buffer(input.rest().begin(), input.rest().end())
                               : sized("", input.rest()));
   LintOptions options;

@@ -144,7 +144,10 @@ void read_record(Probe& probe, std::int64_t index, bool has_gaps) {
       probe.expect(probe.number(attributes) == 0);
     } else if (id == BatchField::timestamp_delta) {
       const std::int64_t delta = probe.number(varint_site(id, Role::value, group::values, 8));
-      if (probe.assumption().form == Form::integers) probe.require(delta >= -year_2500 && delta <= year_2500);
+      // Any bytes can pass for a timestamp, but the base timestamp is that of the first record.
+      const bool deviates =
+          probe.assumption().integers[static_cast<std::size_t>(RecordInteger::timestamp_delta)] != nullptr;
+      if (deviates) probe.require(index == 0 && !has_gaps ? delta == 0 : delta >= -year_2500 && delta <= year_2500);
     } else if (id == BatchField::offset_delta) {
       Site delta = varint_site(id, Role::value, group::values);
       delta.default_value = index;

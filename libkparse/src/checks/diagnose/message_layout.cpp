@@ -361,8 +361,9 @@ void MessageSubject::read(Probe& probe) {
     const bool only_size = valid_so_far_ || input_.extent == Extent::cut;
     reading.end = probe.position();
     reading.fits = ends_well(probe, frame.size.has_value()) && (!only_size || reading.first.site.group == group::size);
-    // A few known clients add up to four bytes to their messages, and the capture may end among them.
-    if (input_.extent == Extent::cut && form == Form::any_size)
+    // A few known clients add up to four bytes to their requests, and the capture may end among them.
+    if (input_.extent == Extent::cut && form == Form::any_size &&
+        (message_ == nullptr || message_->kind == Kind::request))
       reading.fits = reading.fits && reading.first.written > reading.first.value + 4;
     return;
   }

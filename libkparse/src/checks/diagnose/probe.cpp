@@ -440,7 +440,8 @@ std::optional<Bytes> Probe::counted(const Site& site) {
   require(length <= max_string);
   const Bytes content = take(static_cast<std::uint64_t>(length));
   if (spend(content.size() / 16)) expect(is_utf8(text(content)));
-  doubt_record(!is_plausible_text(text(content)) || (content.empty() && is_header_key(site)));
+  doubt_record(!is_plausible_text(text(content)) ||
+               (content.empty() && is_header_key(site) && form != Form::negative_length));
   return content;
 }
 

@@ -46,6 +46,18 @@ struct StreamCounter final : FramingVisitor {
 
 }  // namespace
 
+std::size_t stray_xerial_bytes(const Batch& batch) noexcept {
+  constexpr std::size_t header = 16, length_field = 4;
+  if (batch.codec != Codec::snappy || !batch.xerial || batch.payload.size() < header || !sound(batch)) return 0;
+  Bytes rest = batch.payload.subspan(header);
+  while (rest.size() >= length_field) {
+    const std::size_t size = load_be<std::uint32_t>(rest.data());
+    if (size > rest.size() - length_field) return 0;  // Another stream begins.
+    rest = rest.subspan(length_field + size);
+  }
+  return rest.size();
+}
+
 std::int32_t count_streams(const Batch& batch) {
   const bool possible = batch.codec == Codec::gzip ? may_have_members(batch)
                         : batch.codec == Codec::snappy

@@ -12,6 +12,9 @@ namespace kparse::lint {
 /// Nearly every single stream is recognized from a few bytes. Throws std::bad_alloc.
 [[nodiscard]] std::int32_t count_streams(const Batch& batch);
 
+/// The up to three bytes after the last block of one xerial stream, which snappy-java ignores.
+[[nodiscard]] std::size_t stray_xerial_bytes(const Batch& batch) noexcept;
+
 /// Java and kparse stop after the first LZ4 frame, so the records seem to end early.
 [[nodiscard]] inline bool has_unread_frames(const Batch& batch) {
   return batch.codec == Codec::lz4 && count_streams(batch) > 1;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "checks/lint/passes/diagnosis_rules.h"
+#include "checks/lint/records/broker_outcome.h"
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
 #include "kparse/api_key.h"
@@ -70,6 +71,7 @@ bool Diagnoses::is_selected(std::string_view rule) const noexcept {
 void Diagnoses::reset() noexcept {
   message_.reset();
   batch_.reset();
+  outcome_.clear();
   of_message_ = of_batch_ = {};
   reporting_ = nullptr;
   used_ = rest_is_misread_ = unframed_ = false;
@@ -197,6 +199,7 @@ std::vector<Mistake> Diagnoses::mistakes_for(int rule, std::string& sentence) {
                                                          : nullptr;
   if (diagnosis == nullptr) return {};
   if (diagnosis->is_explained()) sentence += " Likely cause: " + diagnosis->text();
+  if (field_ != nullptr && !unframed_) sentence += outcome_;
   return diagnosis->mistakes;
 }
 
@@ -218,6 +221,7 @@ void Diagnoses::report(std::string_view rule, const Diagnosis& diagnosis, Sympto
   if (desk_.found(entry_of(number).info, number, place)) {
     Text message;
     message << subject << ": " << diagnosis.text();
+    if (diagnosis.message == nullptr) message << outcome_;
     desk_.say(std::move(message));
   }
   reporting_ = nullptr;
@@ -321,6 +325,8 @@ void Diagnoses::diagnose_batch(std::uint64_t position, std::int32_t index, const
   batch_.emplace(diagnoser_.batch(bytes_of_batch(position, index), batch, error));
   // What follows a batch with a wrong length or header is no batch.
   batch_ends_field_ = batch == nullptr || !batch->readable || (batch->crc_checked && !batch->crc_valid);
+  if (!batch_ends_field_ && batch->magic == 2 && field_->via == Via::produce && !batch_->mistakes.empty())
+    outcome_ = ' ' + std::string(broker_outcome(*batch, error));
 }
 
 void Diagnoses::report_batch() {
@@ -329,6 +335,7 @@ void Diagnoses::report_batch() {
   if (!rule.empty()) rest_is_misread_ = batch_ends_field_;
   if (batch_ && !batch_->mistakes.empty() && desk_.frames().request != nullptr) note_malformed_request();
   batch_.reset();
+  outcome_.clear();
   of_batch_ = {};
 }
 

@@ -8,6 +8,7 @@
 
 #include <bitset>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "checks/diagnose/diagnoser.h"
@@ -126,6 +127,7 @@ class Diagnoses {
   const Error* error_ = nullptr;
   Phase phase_ = Phase::header;
   bool searches_partial_ = false, wants_notes_ = false, used_ = false;
+  std::string outcome_;  ///< What a broker does with the current batch, with a space before it. It may be empty.
   bool batch_ends_field_ = false, rest_is_misread_ = false, unframed_ = false;
 };
 

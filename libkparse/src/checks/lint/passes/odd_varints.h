@@ -19,6 +19,7 @@ struct OddVarints {
   };
   Found overlong;                              ///< its last byte is 0, and isn't its only one
   Found too_big;                               ///< it says bits that its type doesn't have; readers drop them
+  Found odd_null;                              ///< A length below -1, which Java reads as null.
 };
 
 /// `opened`: the records of a batch of magic 2.

@@ -34,6 +34,7 @@ bool regular(const BatchFacts& f, const Frames& frames) noexcept {
   if (f.odd_delta_at >= 0 || f.unordered_at >= 0 || f.largest_headers > routine_headers) return false;
   if (b.timestamp_type != TimestampType::CreateTime || b.max_timestamp != f.max_time) return false;
   if (!f.odd_varints.overlong.encoding.empty() || !f.odd_varints.too_big.encoding.empty()) return false;
+  if (!f.odd_varints.odd_null.encoding.empty()) return false;
   if (!frames.request) return true;
   // What only a producer is blamed for.
   if (f.empty_values > 0 || f.min_time <= 0 || (b.producer_id >= 0 && b.base_sequence < 0)) return false;

@@ -45,7 +45,7 @@ KPARSE_RULE(BatchCount, Needs::message, .id = "KP-BATCH-COUNT", .severity = Seve
             .fix =
                 "Write the actual record count. Check whether a record was added or dropped after the header was "
                 "written.",
-            .example = "Batch at orders-0: batches[0].count is 3, but 2 records follow.",
+            .example = "Batch at orders-0: batches[0].count is 3, but 2 records follow. Kafka refuses this batch.",
             .sources = "KAFKA-5031; kafka#3156");
 
 }  // namespace kparse::lint::kp_batch_count

@@ -81,7 +81,7 @@ KPARSE_RULE(CodecMismatch, WithContent{Needs::message},
             .why = "Consumers cannot get past this batch.",
             .fix = "In the producer, compress only the records, which follow the record count, with the codec that "
                    "the attributes name.",
-            .example = "Batch at orders-0 offset 0 is marked as zstd but contains zeros only.",
+            .example = "Batch at orders-0 offset 0 is marked as zstd but contains zeros only. Kafka refuses this batch.",
             .sources = "kafkajs#911; kafkajs#971");
 
 }  // namespace kparse::lint::kp_codec_mismatch

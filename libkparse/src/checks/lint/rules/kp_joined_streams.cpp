@@ -12,6 +12,14 @@ class JoinedStreams final : public BatchRule {
   void end_packed_batch(const RecordsSeen& r, const BatchFacts& f, const Error& /*error*/) override {
     const Codec codec = f.batch.codec;
     if (!f.complete && codec != Codec::lz4) return;
+    if (const std::uint64_t stray = stray_xerial_bytes(f.batch); stray > 0) {
+      const auto message = [&](Text& t, const Partition& at) {
+        t << "Batch at " << at << " offset " << f.batch.base_offset << " has " << Counted{stray, "byte", "bytes"}
+          << " after its last xerial block. Kafka stores it, and Java reads it, but librdkafka rejects the batch.";
+      };
+      found(r, message, 1, "stray bytes");
+      return;
+    }
     const std::int32_t streams = count_streams(f.batch);
     if (streams < 2) return;
     const auto message = [&](Text& t, const Partition& at) {
@@ -29,8 +37,8 @@ class JoinedStreams final : public BatchRule {
 KPARSE_RULE(JoinedStreams, WithContent{Needs::message}, .id = "KP-JOINED-STREAMS", .severity = Severity::error,
             .scope = RuleScope::batch,
             .condition =
-                "A compressed payload has more than one gzip member, xerial snappy stream or LZ4 frame. For zstd, see "
-                "KP-ZSTD-FRAMES.",
+                "A compressed payload has more than one gzip member, xerial snappy stream or LZ4 frame, or bytes after "
+                "its last xerial block. For zstd, see KP-ZSTD-FRAMES.",
             .why =
                 "Brokers use Java's readers, so they accept such gzip and snappy batches and may store them unchanged. "
                 "Consumers based on librdkafka then stop at that batch, with gzip even without an error. No Java "

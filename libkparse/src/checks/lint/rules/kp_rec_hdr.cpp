@@ -34,7 +34,7 @@ KPARSE_RULE(RecHdr, Needs::message, .id = "KP-REC-HDR", .severity = Severity::er
             .why = "The broker rejects the batch with INVALID_RECORD (87), and readers that do not validate it "
                    "misread the rest.",
             .fix = "Check the headers, and the lengths before them. The header count is a zigzag varint, 0 if there are none, and names must not be null.",
-            .example = "Record 0 of the batch at orders-0: the header count is -27.",
+            .example = "Record 0 of the batch at orders-0: the header count is -27. Kafka refuses this batch.",
             .sources = "kafka-ts#7; kafkajs#911");
 
 }  // namespace kparse::lint::kp_rec_hdr

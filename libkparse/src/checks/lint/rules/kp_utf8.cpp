@@ -23,7 +23,9 @@ class Utf8 final : public Rule {
   }
 
   bool wants_header(std::string_view name) override {
-    return !name.empty() && name.find('\0') == name.npos && !plain_utf8(name);
+    // Redaction fills names with zeros.
+    if (name.find('\0') != name.npos) return name.find_first_not_of('\0') != name.npos;
+    return !name.empty() && !plain_utf8(name);
   }
   void on_header(const RecordsSeen& seen, const Batch&, const HeaderSeen& h) override {
     const std::string name = topic(seen.topic);
@@ -57,14 +59,21 @@ class Utf8 final : public Rule {
     const std::string what = subject(frames()).text(), cause = what + ' ' + where;
     hit({.topic = topic_name, .partition = partition, .cause = cause,
          .stable_cause = field_cause(subject(frames()), topic_name.empty() ? std::string_view(where) : "records")},
-        [&](Text& t) { t << what << ": " << where << " is not valid UTF-8: " << (value.empty() ? "(redacted)" : "") << Hex{value, 32} << "."; });
+        [&](Text& t) {
+      if (!topic_name.empty() && std::ranges::count(value, 0) > 0) {
+        t << what << ": " << where << " contains NUL bytes, as UTF-16 does: " << Hex{value, 32}
+          << ". Kafka stores it, but librdkafka's consumers see only the part before the first.";
+      } else {
+        t << what << ": " << where << " is not valid UTF-8: " << (value.empty() ? "(redacted)" : "") << Hex{value, 32} << ".";
+      }
+    });
   }
 };
 
 }  // namespace
 
 KPARSE_RULE(Utf8, Needs::message, .id = "KP-UTF8", .severity = Severity::warning, .scope = RuleScope::frame,
-            .condition = "A string field or a record header name is not valid UTF-8. Bytes fields, record keys and "
+            .condition = "A string field or a record header name is not valid UTF-8, or such a name contains NUL. Bytes fields, record keys and "
                          "values are not checked.",
             .why = "Java substitutes replacement characters and other clients throw an exception, so names no longer "
                    "match.",

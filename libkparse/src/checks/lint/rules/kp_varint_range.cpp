@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
+#include "checks/lint/records/batch_rule.h"
 #include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_varint_range {
@@ -34,6 +35,9 @@ class VarintRange final : public Rule {
       const std::string before = f.record > 0 ? " (" + std::to_string(f.record) + " records before it)" : std::string();
       return say(f.where + before, f.encoding, seen.topic, seen.partition);
     }
+    // In a record that does not decode, such a length may be any misread bytes.
+    if (const OddVarints::Found& f = b.odd_varints.odd_null; !f.encoding.empty() && !e && sound(b.batch))
+      return report_odd_null(seen, f);
     if (e.code != Code::badVarint) return;
     // Inside compressed data the place counts from the first byte of what was packed.
     const Bytes all = b.batch.codec == Codec::none ? seen.records : b.batch.opened;
@@ -50,6 +54,16 @@ class VarintRange final : public Rule {
     if (offset >= all.size()) return {};
     const Bytes rest = all.subspan(static_cast<std::size_t>(offset));
     return rest.first(std::min<std::size_t>(rest.size(), 11));
+  }
+
+  void report_odd_null(const RecordsSeen& seen, const OddVarints::Found& f) {
+    const std::string name = topic(seen.topic), cause = subject(frames()).text() + " null";
+    hit({.topic = name, .partition = seen.partition, .cause = cause,
+         .stable_cause = field_cause(subject(frames()), "records")},
+        [&](Text& text) {
+      text << "The varint for " << f.where << " is below -1: " << Hex{f.encoding} << ". Null is 01. Kafka stores such "
+           << "a batch, and Java reads null, but librdkafka's consumers get none of its records.";
+    });
   }
 
   void error(const Error& e, bool whole, Bytes body) {
@@ -75,9 +89,9 @@ class VarintRange final : public Rule {
 KPARSE_RULE(VarintRange, Needs::message,
             .id = "KP-VARINT-RANGE", .severity = Severity::error, .scope = RuleScope::frame,
             .condition = "A varint takes more than 5 bytes for a 32-bit field or more than 10 for a 64-bit field "
-                         "(timestamp deltas), or its value is out of range. In batches, the range is checked only in "
+                         "(timestamp deltas), or its value is out of range, as is a length below -1 in a record. In batches, the range is checked only in "
                          "the first two records, and after 4096 batches only in one batch in 16.",
-            .why = "The reader cannot continue, and most throw an exception.",
+            .why = "The reader cannot continue, and most throw an exception. Only Java takes any negative length for null.",
             .fix = "Write standard varints: unsigned in message bodies and zig-zag in records. They have 32 bits, or "
                    "64 for timestamp deltas.",
             .example = "The varint for topics is too large for its type: ff ff ff ff ff 01.",
