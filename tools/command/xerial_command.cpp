@@ -16,16 +16,44 @@
 #include "paste/paste.h"
 #include "paste/readings.h"
 #include "paste/recognise.h"
+#include "checks/diagnose/snappy_payload.h"
 #include "kparse/compress.h"
+#include "kparse/framing.h"
 #include "analysis/render/human.h"
 
 namespace kparse::cli {
 namespace {
 
 constexpr std::int32_t swapped_one = 0x01000000;
-constexpr std::size_t framing_header = 16;
+constexpr std::size_t xerial_header_size = 16;
 
 std::string_view as_text(Bytes b) { return text(b); }
+
+/// The blocks of a xerial stream that has been read without error.
+struct Blocks final : FramingVisitor {
+  std::vector<std::size_t> sizes;  ///< Of the first ones, as compressed.
+  std::size_t count = 0, largest = 0, surplus = 0;
+
+  explicit Blocks(Bytes stream) {
+    sizes.reserve(listed);
+    (void)read_framing(Codec::snappy, stream, *this);  // Only gzip can fail.
+  }
+
+  void part(const FramingPart& p) noexcept override {
+    if (p.kind == FramingPart::Kind::unreadable) surplus = p.size;
+    if (p.kind != FramingPart::Kind::data) return;
+    if (++count <= listed) sizes.push_back(p.size);
+    largest = std::max(largest, p.size);
+  }
+
+  [[nodiscard]] std::string text() const {
+    if (count == 0) return "0 blocks";
+    return fmt::format("{} block{} of {}{} compressed bytes{}", count, count == 1 ? "" : "s", fmt::join(sizes, ", "),
+                       count > listed ? ", ..." : "", count > listed ? fmt::format(" (at most {})", largest) : "");
+  }
+
+  static constexpr std::size_t listed = 16;
+};
 
 class XerialCommand final : public Command {
  public:
@@ -96,7 +124,8 @@ class XerialCommand final : public Command {
     if (likeness(context, bytes) > 0) return decode(context, bytes);
     const PasteResult paste = read_pasted_file(std::string(as_text(bytes)));
     const bool is_paste = hex_ || (paste.recognised && recognise_bytes(bytes).advice.empty());
-    return is_paste ? decode_paste(context, paste) : decode(context, bytes);
+    const bool is_other_text = !paste.recognised && recognise_bytes(bytes).advice.empty();
+    return is_paste || is_other_text ? decode_paste(context, paste) : decode(context, bytes);
   }
 
  private:
@@ -118,7 +147,7 @@ class XerialCommand final : public Command {
 
   int decode_paste(Context& context, const PasteResult& result) {
     if (result.readings.empty()) {
-      context.diagnostics.error(name(), result.recognised ? result.error : "not hex, a hex dump, base64 or a byte array");
+      context.diagnostics.error(name(), result.recognised ? result.error : "this is text, but not hex, a hex dump, base64 or a byte array");
       return status_findings;
     }
     const auto joined = [](const Paste& paste) { return fmt::format("{}", fmt::join(paste.chunks, "")); };
@@ -127,9 +156,10 @@ class XerialCommand final : public Command {
     return decode(context, bytes_of(joined(best)));
   }
 
-  int failed(Context& context, const Error& e) const {
-    context.diagnostics.error(
-        name(), fmt::format("{} at byte {}: {} bytes needed, {} there", name_of(e.code), e.offset, e.need, e.have));
+  int failed(Context& context, const Mistake& mistake) const {
+    std::string place = fmt::format("at byte {}", mistake.offset);
+    if (!mistake.expected.empty()) place += (mistake.length == 0 ? ": insert " : ": should be ") + mistake.expected;
+    context.diagnostics.error(name(), fmt::format("{} ({})", mistake.message, place));
     return status_findings;
   }
 
@@ -142,7 +172,10 @@ class XerialCommand final : public Command {
   int encode(Context& context, Bytes bytes, const CompressOptions& how) {
     Scratch scratch;
     Writer out;
-    if (const Error e = compress(Codec::snappy, bytes, scratch, out, how)) return failed(context, e);
+    if (const Error e = compress(Codec::snappy, bytes, scratch, out, how)) {
+      context.diagnostics.error(name(), e.code == Code::noMemory ? "out of memory" : "too large for snappy");
+      return status_findings;
+    }
     write(context, out.view());
     return status_done;
   }
@@ -151,35 +184,31 @@ class XerialCommand final : public Command {
     Scratch scratch;
     const Decompressed out = decompressed(context, bytes, scratch);
     const Recognised other = out.error ? recognise_bytes(bytes) : Recognised{};
+    const Mistake mistake = out.error ? diagnose::diagnose_snappy(bytes, out.error) : Mistake{};
+    const bool is_explained = out.error && mistake.kind != "unexplained";
     if (!other.advice.empty() && other.kind != Recognised::Kind::xerial) {
       context.diagnostics.error(name(), other.advice);
       return status_findings;
     }
-    if (const std::string unusual = unusual_xerial_versions(bytes); !unusual.empty()) context.diagnostics.warning(name(), unusual);
+    // With a mistake in the header, other bytes are where the versions should be.
+    const bool has_versions = !is_explained || mistake.offset >= xerial_header_size;
+    if (const std::string unusual = unusual_xerial_versions(bytes); has_versions && !unusual.empty())
+      context.diagnostics.warning(name(), unusual);
     write(context, out.data);
     if (out.error) {
       if (!out.data.empty()) context.files->mark_incomplete("the input is damaged");
-      return failed(context, out.error);
+      return failed(context, mistake);
     }
     if (!out.xerial) {
       context.diagnostics.detail(name(), fmt::format("one raw block, {} bytes", out.data.size()));
       return status_done;
     }
-    if (const std::size_t ignored = surplus(bytes))
-      context.diagnostics.warning(
-          name(), fmt::format("{} bytes at the end are no block: ignored, as snappy-java does", ignored));
-    context.diagnostics.detail(name(), fmt::format("xerial framing, {} bytes", out.data.size()));
+    const Blocks blocks(bytes);
+    if (blocks.surplus > 0)
+      context.diagnostics.warning(name(), fmt::format("{} bytes at the end are no block: snappy-java ignores them, but "
+                                                      "librdkafka and kafka-python fail", blocks.surplus));
+    context.diagnostics.detail(name(), fmt::format("xerial framing, {} bytes in {}", out.data.size(), blocks.text()));
     return status_done;
-  }
-
-  /// Bytes after the last block of a framing that was read without error.
-  static std::size_t surplus(Bytes bytes) {
-    std::size_t at = framing_header;
-    while (bytes.size() - at >= 4) {
-      const auto length = load_be<std::int32_t>(bytes.data() + at);
-      at += length < 0 ? framing_header : 4 + static_cast<std::size_t>(length);  // negative: the header once more
-    }
-    return bytes.size() - at;
   }
 
   std::string what_, input_ = "-", block_size_;

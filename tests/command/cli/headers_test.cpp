@@ -289,6 +289,20 @@ TEST(Xerial, FilesAndBlocks) {
   EXPECT_NE(more.err.find("2 bytes at the end"), std::string::npos) << more.err;
 }
 
+TEST(Xerial, ExplainsTheFraming) {
+  const std::string header = "82534e41505059000000000100000001", block = "051068656c6c6f";
+  const auto said = [](const std::string& input, int status) {
+    const Result r = run({"xerial", "decode", "-v"}, input);
+    EXPECT_EQ(r.status, status) << r.err;
+    return r.err;
+  };
+  EXPECT_NE(said(header + "00000007" + block + "00000003010021", 0).find("6 bytes in 2 blocks of 7, 3 compressed"),
+            std::string::npos);
+  EXPECT_NE(said(header + "07000000" + block, 1).find("big-endian (at byte 16: should be 00000007)"), std::string::npos);
+  EXPECT_NE(said("00000007" + block, 1).find("header is missing"), std::string::npos);
+  EXPECT_NE(said("Where are my bytes?", 1).find("this is text"), std::string::npos);
+}
+
 TEST(Xerial, Mistakes) {
   EXPECT_EQ(run({"xerial"}).status, 2);
   EXPECT_EQ(run({"xerial", "squeeze"}).status, 2);

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "checks/diagnose/diagnoser.h"
+#include "checks/diagnose/snappy_payload.h"
 #include "input.h"
 #include "kparse/check.h"
 #include "kparse/convert.h"
@@ -40,6 +41,9 @@ void check_header_set(Bytes bytes) {
     KPARSE_HOLDS(mistake.field.starts_with("headers"));
   }
 }
+
+using namespace std::string_view_literals;
+constexpr auto produce_v3 = "\0\0\0\3\0\0\0\7\0\1c\xff\xff\0\1\0\0\0\1\0\0\0\1\0\1t\0\0\0\1\0\0\0\0"sv;
 
 using Buffer = std::vector<std::uint8_t>;
 
@@ -85,14 +89,28 @@ Buffer sealed(Bytes batch, bool is_wanted) {
   return all;
 }
 
+/// By itself, and in a batch. `choice` has the codec and the number of records.
+void check_payload(std::uint8_t choice, Bytes payload) {
+  constexpr std::size_t codec_at = 22, header_size = 61;
+  static Scratch scratch;
+  if (const Error error = decompress(Codec::snappy, payload, scratch, {.max_out = 1U << 20}).error)
+    check_mistake(diagnose::diagnose_snappy(payload, error), payload);
+  Buffer batch(header_size);
+  batch[codec_at] = static_cast<std::uint8_t>(choice % 5);
+  batch.back() = static_cast<std::uint8_t>(1 + choice / 5 % 3);
+  batch.insert(batch.end(), payload.begin(), payload.end());
+  const Copy request(sized("", sized(produce_v3, sealed(batch, true))));
+  for (const diagnose::Diagnosis& diagnosis : search({.bytes = request}, {.max_batch = 1U << 20}))
+    for (const Mistake& mistake : diagnosis.mistakes) check_mistake(mistake, request);
+}
+
 }  // namespace
 
 void mistakes(Bytes data) {
-  using namespace std::string_view_literals;
-  constexpr auto produce_v3 = "\0\0\0\3\0\0\0\7\0\1c\xff\xff\0\1\0\0\0\1\0\0\0\1\0\1t\0\0\0\1\0\0\0\0"sv;
   Input input(data);
   const std::uint8_t choice = input.u8();
   if (choice % 16 == 3) return check_header_set(Copy(input.rest()));
+  if (choice % 8 == 7) return check_payload(choice / 8, Copy(input.rest()));
   const bool is_records = choice % 4 == 2, is_response = choice % 4 == 1, has_size = (choice & 4) != 0;
   const int api_key = is_response ? input.u8() : 0;
   const int version = is_response ? input.u8() : 0;

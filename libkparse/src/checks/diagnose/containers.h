@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Records that are compressed with another codec, or in another container, than their batch says.
+// Records that are compressed with another codec, in another container, or more or less often than their batch says.
 #pragma once
 
 #include <cstdint>
@@ -23,5 +23,8 @@ struct ContainerMistake {
 /// `bytes` are those of the whole batch.
 [[nodiscard]] std::optional<ContainerMistake> find_container_mistake(const Batch& batch, Bytes bytes, Scratch& scratch,
                                                                      std::uint64_t& steps);
+
+/// `content` as snappy in xerial framing. Snappy is quick, and all formats have it.
+[[nodiscard]] std::string snappy_of(Bytes content);
 
 }  // namespace kparse::diagnose

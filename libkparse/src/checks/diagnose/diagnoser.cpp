@@ -7,6 +7,7 @@
 
 #include "checks/diagnose/containers.h"
 #include "checks/diagnose/crc_explanation.h"
+#include "checks/diagnose/excerpt.h"
 #include "checks/diagnose/verify.h"
 #include "checks/diagnose/wording.h"
 #include "kparse/api_key.h"
@@ -16,27 +17,6 @@ namespace kparse::diagnose {
 namespace {
 
 constexpr std::size_t size_field = 4, max_other_fields = 8;
-
-/// The bytes that excerpts come from.
-struct Source {
-  Bytes bytes;
-  std::size_t hidden = 0;  ///< See BatchBytes.
-  std::size_t secret_from = SIZE_MAX;
-};
-
-/// `offset` counts in the source's bytes.
-void locate(Mistake& mistake, const Source& source, std::size_t offset, std::size_t length, std::string_view right) {
-  constexpr std::size_t before = 8, most = 20, longest_correction = 64;
-  const std::size_t from = offset - std::min(offset, before);
-  for (std::size_t at = from; at < std::min(from + most, source.bytes.size()); ++at)
-    mistake.excerpt += at < source.secret_from ? to_hex(source.bytes.subspan(at, 1)) : "**";
-  mistake.excerpt_offset = source.hidden + from;
-  mistake.offset = source.hidden + offset;
-  mistake.length = length;
-  // The right bytes of a field would reveal its wrong ones. Swapped fields may have any size.
-  if ((length == 0 || offset + length <= source.secret_from) && right.size() <= longest_correction)
-    mistake.expected = to_hex(bytes_of(right));
-}
 
 /// Reading again with paths costs no more than the search did, so it has steps of its own.
 Reading trace(Subject& subject, const Assumption& assumption, bool lenient = false) {

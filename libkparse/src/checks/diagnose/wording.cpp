@@ -7,9 +7,10 @@
 #include "kparse/convert.h"
 
 namespace kparse::diagnose {
-namespace {
 
 std::string bytes_text(std::uint64_t count) { return std::to_string(count) + (count == 1 ? " byte" : " bytes"); }
+
+namespace {
 
 /// "the request header", "the body" or a path.
 std::string struct_name(const Edit& edit, const Message* message) {

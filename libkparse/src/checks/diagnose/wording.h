@@ -9,6 +9,9 @@
 
 namespace kparse::diagnose {
 
+/// "1 byte", "2 bytes"
+[[nodiscard]] std::string bytes_text(std::uint64_t count);
+
 /// Mistake::message. The first fit must have been traced. `message` is null for a batch.
 [[nodiscard]] std::string clause_of(const Candidate& candidate, const Message* message, int version);
 

@@ -9,9 +9,9 @@ namespace kparse::lint {
 namespace {
 
 constexpr std::string_view symptom_rules[] = {
-    "KP-BATCH-COUNT",  "KP-BATCH-LEN",   "KP-BATCH-MAGIC", "KP-CODEC-MISMATCH", "KP-CODEC-UNKNOWN", "KP-CRC",
-    "KP-FRAME-DESYNC", "KP-FRAME-SHORT", "KP-FRAME-TRAIL", "KP-FRAME-UNDER",    "KP-NULL-ARRAY",    "KP-NULL-STRING",
-    "KP-REC-HDR",      "KP-REC-LEN",     "KP-REC-TRUNC",   "KP-VARINT-RANGE"};
+    "KP-BATCH-COUNT",  "KP-BATCH-LEN",   "KP-BATCH-MAGIC", "KP-CODEC-MISMATCH", "KP-CODEC-UNKNOWN",   "KP-CRC",
+    "KP-FRAME-DESYNC", "KP-FRAME-SHORT", "KP-FRAME-TRAIL", "KP-FRAME-UNDER",    "KP-NULL-ARRAY",      "KP-NULL-STRING",
+    "KP-REC-HDR",      "KP-REC-LEN",     "KP-REC-TRUNC",   "KP-VARINT-RANGE",   "KP-COMPRESSED-TWICE"};
 constexpr std::string_view header_rules[] = {"KP-CRED-IN-CLEAR", "KP-FRAME-BIG-REQ",  "KP-FRAME-BIG-REQ-NEAR",
                                              "KP-FRAME-BIG-RSP", "KP-FRAME-TRUNC",    "KP-TAG-ORDER",
                                              "KP-TAG-UNKNOWN",   "KP-VARINT-OVERLONG"};
@@ -51,6 +51,7 @@ std::string_view rule_of_batch(const diagnose::Diagnosis& d) {
   if (!d.is_explained() || d.mistakes.front().kind == "crc") return {};
   const Mistake& m = d.mistakes.front();
   if (m.kind == "codec" || m.kind == "container" || m.kind == "block-length") return "KP-CODEC-MISMATCH";
+  if (m.kind == "compressed-twice") return "KP-COMPRESSED-TWICE";
   if (m.field.ends_with(".batchLength")) return "KP-BATCH-LEN";
   if (m.field.ends_with(".count")) return "KP-BATCH-COUNT";
   if (m.field.find(".headers") != std::string::npos) return "KP-REC-HDR";
