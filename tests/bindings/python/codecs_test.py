@@ -65,6 +65,11 @@ class Xerial(unittest.TestCase):
         self.assertEqual(kparse.decode_xerial(XERIAL), b"")
         self.assertEqual(kparse.decode_xerial(b"\x05\x10hello"), b"hello")
 
+    def test_the_mistake_is_named(self) -> None:
+        with self.assertRaisesRegex(kparse.DataError, "little-endian") as caught:
+            kparse.decode_xerial(XERIAL + bytes.fromhex("07000000 051068656c6c6f"))
+        self.assertEqual((caught.exception.kind, caught.exception.offset), ("block-length", 16))
+
     def test_errors(self) -> None:
         with self.assertRaises(kparse.DataError) as caught:
             kparse.decode_xerial(XERIAL + bytes.fromhex("00000005 030868656c 00000004 02046c"))

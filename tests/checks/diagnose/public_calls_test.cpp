@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
-// The calls of kparse/diagnosis.h. Source of the right bytes: Kafka's documentation, "Record Header".
+// The calls of kparse/diagnosis.h. Source of the right bytes: Kafka's documentation, "Record Header",
+// and snappy-java's SnappyOutputStream.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -70,6 +71,23 @@ TEST(DiagnoseHeaderSet, NeverBlamesAFieldOutsideTheSet) {
           EXPECT_EQ(unspaced_hex(mistake.excerpt), bytes.substr(mistake.excerpt_offset, mistake.excerpt.size() / 2));
         }
       }
+}
+
+TEST(DiagnoseXerial, NamesTheMistake) {
+  const std::string header = "82534e4150505900 00000001 00000001", block = "051068656c6c6f";
+  const auto [mistakes, error] = diagnose_xerial(unspaced_hex(header + "07000000" + block));
+  EXPECT_EQ(error.code, Code::truncated);
+  ASSERT_EQ(mistakes.size(), 1U);
+  EXPECT_EQ(mistakes[0].kind, "block-length");
+  EXPECT_EQ(mistakes[0].offset, 16U);
+  EXPECT_EQ(mistakes[0].expected, "00000007");
+
+  const std::string right = unspaced_hex(header + "00000007" + block);
+  EXPECT_TRUE(diagnose_xerial(right).data.empty() && !diagnose_xerial(right).error);
+  const auto limited = diagnose_xerial(right, {.max_out = 4});
+  EXPECT_EQ(limited.error.code, Code::tooLarge);
+  EXPECT_TRUE(limited.data.empty());
+  EXPECT_EQ(diagnose_xerial("").data.at(0).kind, "unexplained");
 }
 
 }  // namespace

@@ -276,13 +276,19 @@ TEST(NoMemory, Tls12) {
 TEST(NoMemory, HeaderSetsAndXerial) {
   const HeaderSet headers = {{"a name that is too long to be stored inline", "x"}};
   const std::string set = encode_header_set(headers).data, packed = encode_xerial(set).data;
+  const std::string headless = packed.substr(16);
   const auto calls = [&] {
     start_counting_allocations();
-    const auto diagnosis = diagnose_header_set("\x01\x02h\x02x");
+    const auto of_set = diagnose_header_set("\x01\x02h\x02x"), of_payload = diagnose_xerial(headless);
     // Sorting does without its buffer.
-    if (!diagnosis.data.empty() && a_nothrow_allocation_has_failed()) return diagnosis.data[0].kind == "not-zigzag";
-    const Error errors[] = {diagnosis.error, encode_header_set(headers).error, decode_header_set(set).error,
-                            encode_xerial(set).error, decode_xerial(packed).error};
+    if (!of_set.data.empty() && !of_payload.data.empty() && a_nothrow_allocation_has_failed())
+      return of_set.data[0].kind == "not-zigzag" && of_payload.data[0].kind == "container";
+    const Error errors[] = {of_set.error,
+                            of_payload.error,
+                            encode_header_set(headers).error,
+                            decode_header_set(set).error,
+                            encode_xerial(set).error,
+                            decode_xerial(packed).error};
     return std::ranges::count(errors, Code::noMemory, &Error::code) > 0;
   };
   EXPECT_GT(fail_each_allocation(calls, Allocations::first_of_each_call_stack), 10u);

@@ -54,6 +54,9 @@ void define_codecs(nb::module_& module) {
   module.def("decode_xerial", [](const nb::bytes& data, std::uint64_t max_size) {
     return run_codec([max_size, view = view_of(data)] { return decode_xerial(view, {.max_out = max_size}); });
   });
+  module.def("diagnose_xerial", [](const nb::bytes& data, std::uint64_t max_size) {
+    return run_codec([max_size, view = view_of(data)] { return diagnose_xerial(view, {.max_out = max_size}); });
+  });
   module.def("encode_header_set", [](const std::vector<std::pair<nb::bytes, std::optional<nb::bytes>>>& pairs) {
     HeaderSet headers;
     for (const auto& [name, value] : pairs)

@@ -85,13 +85,13 @@ def encode_xerial(data: Content, *, block_size: int = 32 << 10) -> bytes:
 def decode_xerial(data: Buffer, *, max_size: int = 256 << 20) -> bytes:
     """Decompresses snappy in xerial framing or, like Kafka, one raw snappy block.
 
-    Raises DataError if the bytes are invalid, or hold more than `max_size` bytes. For invalid bytes, its ``result``
-    has the content of the blocks before the error.
+    Raises DataError if the bytes are invalid, or hold more than `max_size` bytes. For invalid bytes, it names the
+    encoder's mistake, and its ``result`` has the content of the blocks before the error.
     """
     if not 0 <= max_size < 1 << 63:
         raise UsageError("max_size must be from 0 to 2**63 - 1")
     data = _as_bytes(data)
     content, error = _native.decode_xerial(data, max_size)
     if error:
-        raise _invalid(error, [], content)
+        raise _invalid(error, _native.diagnose_xerial(data, max_size)[0], content)
     return content
