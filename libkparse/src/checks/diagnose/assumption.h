@@ -120,6 +120,10 @@ struct Assumption {
   return site.id << 4 | static_cast<std::uint32_t>(site.role);
 }
 
+[[nodiscard]] constexpr bool is_length(Role role) noexcept {
+  return role == Role::string_length || role == Role::bytes_length || role == Role::count;
+}
+
 // Only records have zigzag varints, and their only array and only string are these.
 [[nodiscard]] constexpr bool is_header_count(const Site& site) noexcept {
   return site.role == Role::count && site.encoding.format == Encoding::Format::zigzag_varint;

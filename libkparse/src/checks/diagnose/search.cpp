@@ -261,7 +261,10 @@ void keep_verified(Subject& subject, std::vector<Fit>& fits, std::uint64_t& step
 
 /// Whether one mistake explains the bytes so well that several need not be tried.
 bool is_convincing(const Fit& fit) noexcept {
-  return fit.reading.oddities == 0 && fit.assumption.form != Form::extra_bytes && !is_far_fetched(fit);
+  // These two take as many bytes as they need.
+  const Form form = fit.assumption.form;
+  const bool is_loose = form == Form::extra_bytes || (form == Form::negative_length && fit.reading.first.value > 0);
+  return fit.reading.oddities == 0 && !is_loose && !is_far_fetched(fit);
 }
 
 void add_integers(Subject& subject, std::vector<Fit>& fits, std::uint64_t& steps) {
