@@ -209,6 +209,14 @@ TEST(SnappyDiagnosis, BlamesNoFramingForDamageOrNoise) {
   }
 }
 
+TEST(SnappyDiagnosis, FindsNoBlocksInsideADamagedOne) {
+  // The content reads as a length of 1 and a block of one byte.
+  const std::string lookalike = raw("ab" + big(1) + "cdefgh") + "\1\0z"s;
+  EXPECT_EQ(mistake_of(header() + big(99) + lookalike.substr(1)).kind, "unexplained");
+  const std::string block = raw("abcdefgh"), sized = big(block.size()) + block;
+  EXPECT_EQ(mistake_of(header() + sized + big(0x7700) + "\xff" + block.substr(1) + sized).kind, "unexplained");
+}
+
 TEST(LayerDiagnosis, SeesThroughEveryCodec) {
   Random random(5);  // NOLINT(cert-*): the test must be repeatable.
   const std::string plain = records(random, 3), fields = last_fields(3);

@@ -102,7 +102,8 @@ class BlockFinder {
 void each_block_sequence(Bytes payload, std::uint64_t& steps, const std::function<void(const SnappyBlocks&)>& use) {
   BlockFinder finder(payload, steps);
   const auto offer = [&](const SnappyBlocks& blocks, std::size_t fewest) {
-    if (blocks.size() >= fewest && spend(steps, steps_of_block * blocks.size())) use(blocks);
+    const std::size_t trailer = payload.size() - blocks.back().end;  // It may be searched for padding.
+    if (blocks.size() >= fewest && spend(steps, steps_of_block * blocks.size() + trailer / 256)) use(blocks);
   };
   for (std::size_t head = 0; head <= longest_head; ++head) {
     const std::optional<SnappyBlock> first = finder.at(head);

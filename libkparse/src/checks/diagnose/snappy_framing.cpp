@@ -288,7 +288,7 @@ class Comparer {
       what = "a length of " + std::string(trailer()[0] == 0 ? "0" : "-1") + ", but xerial framing has no end mark";
     else if (trailer().size() > 4 && trailer().find_first_not_of('\0') == std::string_view::npos)
       what += " of zeros";
-    const bool is_known = what != bytes_text(trailer().size());
+    const bool is_known = what != other_bytes(trailer());
     (is_known ? result_.recognized : result_.unknown_trailer) += trailer().size();
     add("the last snappy block is followed by " + what, trailer_start_, trailer().size());
   }

@@ -141,22 +141,39 @@ class SnappySearch {
   [[nodiscard]] bool is_evident(const SnappyBlocks& blocks, const FramingComparison& comparison,
                                 std::size_t accounted) const {
     const std::size_t unknown = payload_.size() - accounted;
-    const bool skips_damaged_block = !parts_.empty() && blocks.size() != parts_.size();
     const bool may_be_cut = comparison.unknown_trailer > (comparison.differences == 1 ? 0U : 8U);
-    if (may_be_cut || skips_damaged_block || unknown > accounted) return false;
+    if (may_be_cut || may_skip_damaged_block(blocks) || unknown > accounted) return false;
     if (!parts_.empty() && !are_padded_alike(blocks)) return false;
     if (!comparison.has_lengths && !is_regular(blocks, unknown)) return false;
+    // Records are full of bytes that read as a tiny block and its length.
+    const std::size_t largest = std::ranges::max(blocks, {}, &SnappyBlock::uncompressed).uncompressed;
+    if (unknown > 0 && largest < 4) return false;
     // Each of these holds by chance about once in 256 times, or less.
     std::size_t coincidences = blocks.size() + comparison.recognized;
     for (const SnappyBlock& block : blocks) coincidences += block.copies / 2;
     return coincidences >= (unknown == 0 ? 2U : 4U);
   }
 
+  [[nodiscard]] bool may_skip_damaged_block(const SnappyBlocks& blocks) const {
+    constexpr std::size_t room_for_block = 13;  // Two lengths, and a block of three literal bytes.
+    if (!parts_.empty() && blocks.size() != parts_.size()) return true;
+    const std::string_view all = text(payload_);
+    std::size_t end = all.starts_with(xerial_header) ? xerial_header.size() : blocks.front().start;
+    for (const SnappyBlock& block : blocks) {
+      const std::string_view gap = all.substr(end, block.start - end);
+      if (gap.size() >= room_for_block && gap.find("SNAPPY") == std::string_view::npos) return true;
+      end = block.end;
+    }
+    return false;
+  }
+
   /// Parts of a damaged block may be valid blocks, but they leave bytes of any number between and after them.
   [[nodiscard]] bool is_regular(const SnappyBlocks& blocks, std::size_t unknown) const {
     if (blocks.back().end != payload_.size()) return false;
-    if (framing_of(Codec::snappy, payload_) == Framing::xerial) return unknown == 0 || unknown == 4 * blocks.size();
-    return unknown == 0 || blocks.size() == 1;
+    if (unknown == 0) return true;
+    if (framing_of(Codec::snappy, payload_) != Framing::xerial) return blocks.size() == 1;
+    const auto lacks_length = [](const SnappyBlock& a, const SnappyBlock& b) { return b.start - a.end != 4; };
+    return unknown == 4 * blocks.size() && std::ranges::adjacent_find(blocks, lacks_length) == blocks.end();
   }
 
   /// Damage can make a block end early, but an encoder adds the same to every block.
