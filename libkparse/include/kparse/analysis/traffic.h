@@ -242,6 +242,10 @@ struct ServerRow {
   std::string address;  ///< "ip:port"
   std::uint64_t connections = 0, requests = 0, responses = 0;
   std::uint64_t request_bytes = 0, response_bytes = 0;
+  /// By the key of a known API: the lowest and the highest version that its ApiVersions responses advertised. Empty if
+  /// none was captured.
+  std::map<std::int16_t, std::pair<std::int16_t, std::int16_t>> versions = {};
+  bool versions_changed = false;  ///< The responses differed, and `versions` covers all of them.
 
   [[nodiscard]] std::uint64_t weight() const noexcept { return connections; }
   void merge(ServerRow&& other);

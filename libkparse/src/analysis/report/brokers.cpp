@@ -33,6 +33,13 @@ void ServerRow::merge(ServerRow&& o) {
   responses += o.responses;
   request_bytes += o.request_bytes;
   response_bytes += o.response_bytes;
+  const bool differ = !versions.empty() && !o.versions.empty() && versions != o.versions;
+  versions_changed = versions_changed || o.versions_changed || differ;
+  for (const auto& [key, range] : o.versions) {
+    auto& [lowest, highest] = versions.try_emplace(key, range).first->second;
+    lowest = std::min(lowest, range.first);
+    highest = std::max(highest, range.second);
+  }
 }
 
 void EndpointRow::merge(EndpointRow&& o) {

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <list>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,6 +17,7 @@
 #include "kparse/prefetch.h"
 #include "kparse/request_map.h"
 #include "analysis/report/tables.h"
+#include "analysis/report/version_ranges.h"
 
 namespace kparse::analysis::report {
 
@@ -91,6 +93,7 @@ class ConversationState {
   std::optional<bool> follower;  ///< Known from the first whole Fetch request on.
   bool authenticated = false, refused = false;
   std::string mechanism, principal;
+  std::shared_ptr<const VersionRanges> versions;  ///< Of its last successful ApiVersions response, or null.
 
  private:
   Client& find_client(const Request&, ClientTable&, KeyBuilder&);

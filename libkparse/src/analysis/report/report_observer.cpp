@@ -144,6 +144,8 @@ void ReportObserver::begin_response(const ConversationInfo& info, const Response
 
 void ReportObserver::end_response(const ConversationInfo& info, const Response& r, const Error& error) {
   frame_error(r.frame, error, false);
+  if (r.api_key == api_key::api_versions && !error && !now_.failed) [[unlikely]]
+    now_.conversation->versions = version_ranges_.read(r);
   if (r.matched) {
     if (now_.failed) [[unlikely]]
       ++now_.api->failed;
@@ -463,12 +465,14 @@ void ReportObserver::close(ConversationState& c, std::string_view proxied, Repor
   key.clear().text(c.server);
   if (ServerTable::Slot* slot = data.servers.find_or_add(key.view())) {
     ServerRow& row = slot->row;
-    row.address = c.server;
-    ++row.connections;
-    row.requests += c.requests;
-    row.responses += c.responses;
-    row.request_bytes += c.request_bytes;
-    row.response_bytes += c.response_bytes;
+    const bool has_new_versions = c.versions && *c.versions != row.versions;
+    row.merge({.address = c.server,
+               .connections = 1,
+               .requests = c.requests,
+               .responses = c.responses,
+               .request_bytes = c.request_bytes,
+               .response_bytes = c.response_bytes,
+               .versions = has_new_versions ? *c.versions : VersionRanges()});
   }
   c.close(proxied, data.clients, key);
 }

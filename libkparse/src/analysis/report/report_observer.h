@@ -125,6 +125,7 @@ class ReportObserver final : public Analyzer, RoutineObserver {
   const model::Connections* traffic_ = nullptr;
   std::array<EndpointTable::Slot*, 64> brokers_{};  ///< short cut, by id
   std::string last_group_;  ///< told in this frame
+  VersionRangeReader version_ranges_;
   Current now_;
 };
 

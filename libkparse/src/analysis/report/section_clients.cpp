@@ -9,6 +9,7 @@
 
 #include "analysis/render/human.h"
 #include "analysis/report/report.h"
+#include "analysis/report/section_versions.h"
 #include "analysis/report/text_parts.h"
 #include "analysis/render/sort_rows.h"
 
@@ -166,6 +167,7 @@ void text_clients(Page& page, const Report& r) {
   const auto internal = std::stable_partition(rows.begin(), rows.end(), [&](const ClientRow& c) { return !is_internal(r, c); });
   text_client_table(page, r, "Client", {rows.begin(), internal});
   if (r.shows_brokers_traffic()) text_client_table(page, r, "Inter-broker client", {internal, rows.end()});
+  if (r.least_rows == SIZE_MAX) text_versions(page, r, rows);
 }
 
 }  // namespace kparse::analysis::report

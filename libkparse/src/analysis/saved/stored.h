@@ -95,7 +95,8 @@ KPARSE_STORED(report::ClientHeaderRow, owner, name, kind, type, count, repeats, 
 KPARSE_STORED(report::ClientIdentity, name, software, software_version, authenticated, refused, mechanism, principal);
 KPARSE_STORED(report::ClientRow, identity, connections, calls, hosts, proxied, servers);
 KPARSE_STORED(report::GroupRow, group, mentions, calls, errors, members, clients, coordinators);
-KPARSE_STORED(report::ServerRow, address, connections, requests, responses, request_bytes, response_bytes);
+KPARSE_STORED(report::ServerRow, address, connections, requests, responses, request_bytes, response_bytes, versions,
+              versions_changed);
 KPARSE_STORED(report::EndpointRow, id, host, port, mentions);
 KPARSE_STORED(report::ErrorRow, api_key, code, topic, partition, group, count, first, first_client, clients);
 KPARSE_STORED(report::TlsRow, server, version, suite, sni, alpn, conversations, opened, resumed, sealed, opened_bytes,
