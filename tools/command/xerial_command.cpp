@@ -205,7 +205,7 @@ class XerialCommand final : public Command {
     }
     const Blocks blocks(bytes);
     if (blocks.surplus > 0)
-      context.diagnostics.warning(name(), fmt::format("{} bytes at the end are no block: snappy-java ignores them, but "
+      context.diagnostics.warning(name(), fmt::format("the last block is followed by stray bytes ({}): snappy-java ignores them, but "
                                                       "librdkafka and kafka-python fail", blocks.surplus));
     context.diagnostics.detail(name(), fmt::format("xerial framing, {} bytes in {}", out.data.size(), blocks.text()));
     return status_done;

@@ -32,18 +32,22 @@ class CommentReader {
   std::size_t after_last_block_;
 };
 
-/// These markers also separate bytes, so they start comments only if words follow one of them.
+/// These markers also separate bytes, so they start comments only if words follow one of them, or if several lines
+/// have one each, after a space.
 bool starts_comments(std::string_view marker, std::string_view text) {
+  std::size_t lines = 0, lines_with_one = 0;
   while (!text.empty()) {
     std::string_view line = take_line(text);
     const std::size_t at = line.find(marker);
     if (at == std::string_view::npos) continue;
+    ++lines;
+    lines_with_one += at > 0 && contains(" \t", line.substr(at - 1, 1)) && line.rfind(marker) == at ? 1 : 0;
     line.remove_prefix(at);
     take_while(line, [marker](char c) { return c == marker[0]; });
     line = line.substr(0, line.find(marker));
     if (std::ranges::any_of(line, is_letter) && !is_numbers(line)) return true;
   }
-  return false;
+  return lines > 1 && lines_with_one == lines;
 }
 
 std::string without_line_ends(std::string_view marker, std::string_view text) {

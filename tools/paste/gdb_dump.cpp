@@ -21,6 +21,7 @@ struct MemoryLine {
   std::vector<std::string_view> values;
   bool after_prompt = false;
   bool only_gdb = false;  ///< No hex dump looks like this.
+  bool has_symbol = false;
 };
 
 bool is_blank(char c) noexcept { return c == ' ' || c == '\t'; }
@@ -51,7 +52,7 @@ std::optional<MemoryLine> parse_memory_line(std::string_view line) {
   if (!address || digits.size() < offset_digits || !take_prefix(text, ":")) return std::nullopt;
   if (const auto dump = parse_dump_line(line); dump && dump->has_text) return std::nullopt;
 
-  MemoryLine result{.address = *address, .values = values_in(text)};
+  MemoryLine result{.address = *address, .values = values_in(text), .has_symbol = has_symbol};
   if (result.values.empty()) return std::nullopt;
   const std::string_view first = result.values[0];
   const bool is_number = first.starts_with('-') || is_digit(first[0]);
@@ -150,11 +151,14 @@ std::optional<PasteResult> read_gdb_dump(std::string_view text) {
       lines.push_back(std::move(*line));
     }
   }
-  if (std::ranges::none_of(lines, &MemoryLine::only_gdb)) return std::nullopt;
+  if (std::ranges::none_of(lines, &MemoryLine::only_gdb) || lines[0].address == 0) return std::nullopt;
+  // A single line may be one of a log, with a pointer before bytes in any form.
+  const bool is_certain = lines.size() > 1 || lines[0].has_symbol || lines[0].after_prompt;
   MemoryReader reader;
   for (auto first = lines.begin(); first != lines.end();) {
     const auto last = std::find_if(first + 1, lines.end(), [](const MemoryLine& line) { return line.after_prompt; });
-    if (std::string wrong = reader.read({first, last}); !wrong.empty()) return paste_error(std::move(wrong));
+    if (std::string wrong = reader.read({first, last}); !wrong.empty())
+      return is_certain ? std::optional(paste_error(std::move(wrong))) : std::nullopt;
     first = last;
   }
   return reader.result();

@@ -69,7 +69,13 @@ class AuthorsInput(KparseCase):
         self.run_kparse("decode", "0x4020 <buffer>:\t0\t0\t0\t14", status=3)
         self.assertIn("x/COUNTxb", self.said)
 
+    def test_a_pointer_in_a_log_is_no_dump_of_gdb(self) -> None:
+        for data in " ".join(map(str, REQUEST)), ", ".join(f"{byte:#04x}" for byte in REQUEST), "0x" + REQUEST.hex():
+            self.expect_request(f"buf 0x7ffd1234: {data}")
+        self.expect_request("\n".join(f"{at:#06x}:\t" + REQUEST[at : at + 8].hex("\t") for at in (0, 8, 16)))
+
     def test_comments(self) -> None:
+        self.expect_request("\n".join(f"{digits} ; {len(digits)}" for digits, _ in FIELDS))
         for style in ("  # {}", "#{}", " // {}", " /* {} */", " ; {}", " -- {}"):
             for separator in ("", " "):
                 lines = [bytes.fromhex(d).hex(" ").replace(" ", separator) + style.format(c) for d, c in FIELDS]

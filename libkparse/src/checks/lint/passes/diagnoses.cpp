@@ -325,8 +325,11 @@ void Diagnoses::diagnose_batch(std::uint64_t position, std::int32_t index, const
   batch_.emplace(diagnoser_.batch(bytes_of_batch(position, index), batch, error));
   // What follows a batch with a wrong length or header is no batch.
   batch_ends_field_ = batch == nullptr || !batch->readable || (batch->crc_checked && !batch->crc_valid);
-  if (!batch_ends_field_ && batch->magic == 2 && field_->via == Via::produce && !batch_->mistakes.empty())
-    outcome_ = ' ' + std::string(broker_outcome(*batch, error));
+  if (!batch_ends_field_ && batch->magic == 2 && field_->via == Via::produce && !batch_->mistakes.empty()) {
+    const bool is_alone =
+        static_cast<std::size_t>(batch->batch_length) + detail::log_overhead == field_->records.size();
+    outcome_ = ' ' + std::string(broker_outcome(*batch, error, is_alone));
+  }
 }
 
 void Diagnoses::report_batch() {

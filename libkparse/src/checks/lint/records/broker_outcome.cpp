@@ -24,7 +24,8 @@ class FieldSkipper {
   void skip_record(std::int32_t index) noexcept {
     number();  // The length.
     skip(1);
-    number();  // The timestamp delta.
+    std::uint64_t timestamp_delta = 0;
+    if (at_ != nullptr) at_ = read_uvarlong(at_, end_, timestamp_delta);
     require(number() == index);
     skip(number());
     skip(number());
@@ -39,8 +40,8 @@ class FieldSkipper {
   }
 
   std::int64_t number() noexcept {
-    std::uint64_t bits = 0;
-    if (at_ != nullptr) at_ = read_uvarlong(at_, end_, bits);
+    std::uint32_t bits = 0;
+    if (at_ != nullptr) at_ = read_uvarint(at_, end_, bits);
     return zigzag(bits);
   }
   void skip(std::int64_t size) noexcept {
@@ -57,10 +58,11 @@ class FieldSkipper {
 
 }  // namespace
 
-std::string_view broker_outcome(const Batch& batch, const Error& error) noexcept {
+std::string_view broker_outcome(const Batch& batch, const Error& error, bool is_alone) noexcept {
   const bool is_decompressed = batch.codec != Codec::none && error.limit != Limit::payload && !batch.opened.empty();
-  if (is_decompressed && FieldSkipper(batch.opened).fills(batch.count))
-    return "Kafka stores this batch unless it recompresses it, and consumers then stop there.";
+  const bool has_right_header = is_alone && std::int64_t{batch.last_offset_delta} + 1 == batch.count;
+  if (is_decompressed && has_right_header && FieldSkipper(batch.opened).fills(batch.count))
+    return "Kafka does not check the lengths of compressed records, so it can store this batch. Consumers stop there.";
   return "Kafka refuses this batch.";
 }
 

@@ -45,7 +45,7 @@ KPARSE_RULE(JoinedStreams, WithContent{Needs::message}, .id = "KP-JOINED-STREAMS
                 "reader gets the records after the first LZ4 frame.",
             .fix =
                 "In the producer, compress all records of a batch as one stream: do not finish or restart the "
-                "compressor between records.",
+                "compressor between records, and write nothing after its end.",
             .example =
                 "Batch at orders-0 offset 0 has 2 concatenated gzip members: Java reads them all, but librdkafka only "
                 "the first.",

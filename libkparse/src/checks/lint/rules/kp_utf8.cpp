@@ -61,8 +61,8 @@ class Utf8 final : public Rule {
          .stable_cause = field_cause(subject(frames()), topic_name.empty() ? std::string_view(where) : "records")},
         [&](Text& t) {
       if (!topic_name.empty() && std::ranges::count(value, 0) > 0) {
-        t << what << ": " << where << " contains NUL bytes, as UTF-16 does: " << Hex{value, 32}
-          << ". Kafka stores it, but librdkafka's consumers see only the part before the first.";
+        t << what << ": " << where << " contains NUL: " << Hex{value, 32}
+          << ". Kafka stores it, but librdkafka's consumers see only the part before the first NUL.";
       } else {
         t << what << ": " << where << " is not valid UTF-8: " << (value.empty() ? "(redacted)" : "") << Hex{value, 32} << ".";
       }
@@ -77,7 +77,7 @@ KPARSE_RULE(Utf8, Needs::message, .id = "KP-UTF8", .severity = Severity::warning
                          "values are not checked.",
             .why = "Java substitutes replacement characters and other clients throw an exception, so names no longer "
                    "match.",
-            .fix = "Encode strings as UTF-8.",
+            .fix = "Encode strings as UTF-8, not UTF-16, and without a terminating NUL.",
             .example = "Metadata v4: topics.name is not valid UTF-8: 6f 72 64 e9 72 73.",
             .sources = "Kafka's protocol guide: strings are UTF-8", .instead = instead);
 

@@ -61,8 +61,8 @@ class VarintRange final : public Rule {
     hit({.topic = name, .partition = seen.partition, .cause = cause,
          .stable_cause = field_cause(subject(frames()), "records")},
         [&](Text& text) {
-      text << "The varint for " << f.where << " is below -1: " << Hex{f.encoding} << ". Null is 01. Kafka stores such "
-           << "a batch, and Java reads null, but librdkafka's consumers get none of its records.";
+      text << "The varint for " << f.where << " is below -1: " << Hex{f.encoding} << ". Write null as 01 (-1). Kafka "
+           << "stores such a batch, and Java reads null, but librdkafka's consumers get none of its records.";
     });
   }
 
