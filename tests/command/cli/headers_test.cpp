@@ -286,7 +286,7 @@ TEST(Xerial, FilesAndBlocks) {
   EXPECT_FALSE(cut.out.empty());  // what came before
   const Result more = run({"xerial", "decode"}, read_file(packed) + "xx");
   EXPECT_EQ(more.status, 0);
-  EXPECT_NE(more.err.find("2 bytes at the end"), std::string::npos) << more.err;
+  EXPECT_NE(more.err.find("stray bytes (2)"), std::string::npos) << more.err;
 }
 
 TEST(Xerial, ExplainsTheFraming) {

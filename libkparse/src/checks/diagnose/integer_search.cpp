@@ -118,6 +118,8 @@ class IntegerSearch {
 }  // namespace
 
 std::optional<Fit> search_integers(Subject& subject, std::uint64_t& steps) {
+  // Records that decode can often be read in other ways too, as when only their compression is at fault.
+  if (const Reading as_is = read_with(subject, {}, steps); as_is.fits || as_is.decodes) return std::nullopt;
   return IntegerSearch(subject, steps).run();
 }
 
