@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/report/version_ranges.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "kparse/node.h"
@@ -15,8 +14,7 @@ namespace listed_api = node::api_versions_response::api_keys;
 VersionRangeReader::VersionRangeReader()
     : programs_(interest_in({listed_api::api_key, listed_api::min_version, listed_api::max_version})) {}
 
-std::shared_ptr<const VersionRanges> VersionRangeReader::read(const Response& response) {
-  if (!response.known || response.api == nullptr) return nullptr;
+std::shared_ptr<const VersionRanges> VersionRangeReader::decode(const Response& response) {
   VersionRanges ranges;
   std::int16_t key = -1, lowest = 0;
   const auto add = [&](const FieldValue& value) {
@@ -26,12 +24,18 @@ std::shared_ptr<const VersionRanges> VersionRangeReader::read(const Response& re
     if (value.node == listed_api::max_version && find_api(key) != nullptr) ranges[key] = {lowest, number};
   };
   if (read_fields(programs_.require(*response.api->response, response.version), response.body, add)) return nullptr;
-  const auto is_same = [&ranges](const auto& known) { return known && *known == ranges; };
-  const auto place =
-      std::min<std::ptrdiff_t>(std::ranges::find_if(recent_, is_same) - recent_.begin(), std::ssize(recent_) - 1);
-  std::rotate(recent_.begin(), recent_.begin() + place, recent_.begin() + place + 1);
-  if (!is_same(recent_.front())) recent_.front() = std::make_shared<const VersionRanges>(std::move(ranges));
-  return recent_.front();
+  return std::make_shared<const VersionRanges>(std::move(ranges));
+}
+
+std::shared_ptr<const VersionRanges> VersionRangeReader::read(const Response& response) {
+  constexpr std::size_t largest_kept = 16U << 10;
+  if (!response.known || response.api == nullptr) return nullptr;
+  const std::string_view body = text(response.body);
+  for (const Decoded& known : recent_)
+    if (known.version == response.version && known.body == body) return known.ranges;
+  auto ranges = decode(response);
+  if (body.size() <= largest_kept) recent_[decoded_++ % recent_.size()] = {response.version, std::string(body), ranges};
+  return ranges;
 }
 
 }  // namespace kparse::analysis::report

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <memory>
+#include <string>
 
 #include "kparse/analysis/traffic.h"
 #include "kparse/connection.h"
@@ -21,8 +22,17 @@ class VersionRangeReader {
   [[nodiscard]] std::shared_ptr<const VersionRanges> read(const Response& response);
 
  private:
+  struct Decoded {
+    std::int16_t version = -1;
+    std::string body;
+    std::shared_ptr<const VersionRanges> ranges;
+  };
+
+  [[nodiscard]] std::shared_ptr<const VersionRanges> decode(const Response& response);
+
   ProgramSet programs_;
-  std::array<std::shared_ptr<const VersionRanges>, 8> recent_;  ///< The latest first.
+  std::array<Decoded, 16> recent_;  ///< A broker gives every connection the same bytes.
+  std::size_t decoded_ = 0;
 };
 
 }  // namespace kparse::analysis::report
