@@ -226,17 +226,18 @@ TEST(LayerDiagnosis, SeesThroughEveryCodec) {
     EXPECT_FALSE(compress(codec, bytes_of(bytes), scratch, out));
     return std::string(text(out.view()));
   };
+  const std::string counted = big(3) + plain, sized = fields + "size";
   const auto codecs = {Codec::gzip, Codec::snappy, Codec::lz4, Codec::zstd};
   for (const Codec codec : codecs) {
     for (const Codec inner : codecs)
       EXPECT_EQ(mistake_of(codec, fields + packed(codec, packed(inner, plain))).message,
                 "the records are compressed twice: " + std::string(name_of(inner)) + " inside " +
                     std::string(name_of(codec)));
-    EXPECT_EQ(mistake_of(codec, fields + packed(codec, big(3) + plain)).message,
+    EXPECT_EQ(mistake_of(codec, fields + packed(codec, counted)).message,
               "the compressed data repeats the record count before the records");
-    EXPECT_EQ(mistake_of(codec, fields.substr(0, fields.size() - 4) + packed(codec, big(3) + plain)).message,
+    EXPECT_EQ(mistake_of(codec, fields.substr(0, fields.size() - 4) + packed(codec, counted)).message,
               "the compressed data includes the record count, but only the records may be compressed");
-    EXPECT_NE(mistake_of(codec, fields + "size" + packed(codec, plain)).message.find("preceded by 4 bytes"),
+    EXPECT_NE(mistake_of(codec, sized + packed(codec, plain)).message.find("preceded by 4 bytes"),
               std::string::npos);
   }
 }
