@@ -8,11 +8,9 @@
 #include <vector>
 
 #include "decoded_values.h"
-#include "kparse/convert.h"
 #include "preferences.h"
 #include "protocol/dump/record_match.h"
 #include "typed_header_items.h"
-#include "value_kind.h"
 
 namespace kparse::dissector {
 namespace {
@@ -40,18 +38,6 @@ struct ActiveFilter {
     }
   }
 
-  /// People copy a header from the tree, which writes "name: value", and bytes without "0x".
-  static void add_header_as_in_tree(std::vector<std::string>& headers) {
-    if (headers.empty()) return;
-    std::string copied = headers.front();
-    const std::size_t colon = copied.find(": ");
-    if (colon >= copied.find('=')) return;
-    headers.push_back(copied.replace(colon, 2, "="));
-    std::vector<std::uint8_t> bytes((copied.size() - colon - 1) / 2);
-    if (read_hex(copied.substr(colon + 1), bytes.data()) && !is_text(bytes))
-      headers.push_back(copied.insert(colon + 1, "0x"));
-  }
-
   void read(const char* preference, const char* value, std::vector<std::string>& list) {
     // Wireshark trims a preference when it reads its file, but not in its dialog.
     const std::string_view typed = value ? value : "";
@@ -76,8 +62,6 @@ void load_record_filter() {
   filter.read("kparse.without_header", preferences.without_header, filter.without_headers);
   if (filter.text.empty()) return;
   if (!filter.topics.empty()) filter.split_topics();
-  ActiveFilter::add_header_as_in_tree(filter.headers);
-  ActiveFilter::add_header_as_in_tree(filter.without_headers);
   filter.matcher.emplace(filter.keys, std::span<const std::string>(), filter.headers, &header_types());
   const std::span<const std::string> any;
   if (!filter.without_headers.empty()) filter.excluded.emplace(any, any, filter.without_headers, &header_types());

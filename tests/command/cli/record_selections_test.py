@@ -73,10 +73,24 @@ class Crafted(Selections):
     def test_three_options_take_the_same_forms(self):
         capture = self.capture(client("shop", 1, produce({"ta": "1", "tb": "x y"}, {"tb": None}, {"-it's": "1"}, {})))
         forms = {"ta": 3, "t*": 2, "t?": 2, "*": 1, "*=1": 2, "tb=x *": 3, "ta=0x31": 3, "tb=null": 3, "-it's": 3}
+        forms |= {"ta: 1": 3, "t?: x y": 3, "ta: 2": 4, "ta:1": 4}
         for form, lacking in (forms | {"TA": 4, "ta,tb": 4, "ta=": 4}).items():
             with self.subTest(form):
                 self.assertEqual(self.missing(form, capture), lacking)
                 self.assertEqual(len(self.records(f"--header={form}", capture)), 4 - lacking)
+
+    def test_a_colon_may_be_in_a_name_or_before_a_value(self):
+        records = {"a: b": "1"}, {"a": "b"}, {"a": "k=v"}, {"a": {"hex": "00ff"}}
+        capture = self.capture(client("shop", 1, produce(*records)))
+        for form, lacking in {"a: b": 2, "a: b=1": 3, "a: k=v": 3, "a: 00ff": 3, "a=00ff": 4, "a: 62": 4}.items():
+            with self.subTest(form):
+                self.assertEqual(self.missing(form, capture), lacking)
+                self.assertEqual(len(self.records(f"--header={form}", capture)), 4 - lacking)
+        self.assertIn("write NAME=VALUE", self.run_kparse("headers", "--require", "a:b", capture, status=1))
+        capture = self.capture(client("shop", 1, produce({"a: b": "1", "c": "1"})))
+        self.run_kparse("extract", "--redact", capture, "-o", "b.pcapng")
+        self.run_kparse("headers", "--require", "a: b", "b.pcapng")
+        self.run_kparse("headers", "--require", "c: 1", "b.pcapng", status=3)
 
     def test_the_command_keeps_filters_and_exemptions(self):
         capture = self.capture(

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/support/utf8_of.h"
+#include "base/wire/utf8.h"
 #include "kparse/convert.h"
 #include "platform/search.h"
 #include "protocol/dump/typed_headers.h"
@@ -148,6 +149,14 @@ RecordMatcher::RecordMatcher(std::span<const std::string> keys, std::span<const 
     const std::size_t equals = header.find('=');
     headers_.push_back({header.substr(0, equals), std::nullopt});
     if (equals != std::string_view::npos) headers_.back().value.emplace(header.substr(equals + 1));
+    // Wireshark's tree writes "name: value", and bytes without "0x". A name may contain ": ", so both readings match.
+    const std::size_t colon = header.find(": ");
+    if (colon >= equals) continue;
+    Wanted value(header.substr(colon + 2));
+    std::string bytes(value.text.size() / 2, '\0');
+    if (read_hex(value.text, reinterpret_cast<std::uint8_t*>(bytes.data())) && !printable_lines(bytes))
+      value.binary = std::move(bytes);
+    headers_.push_back({header.substr(0, colon), std::move(value)});
   }
 }
 

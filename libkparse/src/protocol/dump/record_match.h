@@ -43,9 +43,14 @@ class TopicMatcher {
   std::vector<std::array<std::uint8_t, 16>> ids_;  ///< A value that looks like an id may also be a name.
 };
 
+/// Whether RecordMatcher compares a value for this header.
+[[nodiscard]] inline bool has_header_value(std::string_view form) noexcept {
+  return form.find('=') != std::string_view::npos || form.find(": ") != std::string_view::npos;
+}
+
 /// Whether RecordMatcher takes this header for one exact name, with any value.
 [[nodiscard]] inline bool is_plain_header(std::string_view form) noexcept {
-  return form.find_first_of("*?=") == std::string_view::npos;
+  return form.find_first_of("*?") == std::string_view::npos && !has_header_value(form);
 }
 
 class HeaderTypes;
@@ -54,8 +59,8 @@ class HeaderValue;
 /// A record must match one entry of each list that is not empty.
 class RecordMatcher {
  public:
-  /// The strings must outlive this object. A header is NAME or NAME=VALUE, and matches by its bytes or by its typed
-  /// value. `types` may be null, and must otherwise outlive this object too.
+  /// The strings must outlive this object. A header is NAME, NAME=VALUE or "NAME: VALUE", and matches by its bytes or
+  /// by its typed value. `types` may be null, and must otherwise outlive this object too.
   RecordMatcher(std::span<const std::string> keys, std::span<const std::string> values,
                 std::span<const std::string> headers, const HeaderTypes* types = nullptr);
 
