@@ -78,6 +78,55 @@ class HeaderReport(KparseCase):
         self.assertEqual(notes, [("omitted", "10.0.0.2", ["tenant"], 2), ("caseOnly", None, ["TraceId", "traceId"], 1)])
         self.assertTrue(self.run_kparse("headers", capture).startswith("What stands out"))
 
+    def test_only_a_consumer_that_got_what_was_produced_takes_one_line(self):
+        full, bare = {"tenant": "acme", "id": "1"}, {"id": "2"}
+        others = {
+            "fewer": fetch(bare, bare),
+            "rarer": fetch(full, bare, bare),
+            "more": fetch(full | {"x": ""}, bare),
+            "longer": fetch(full | {"tenant": "acme2"}, bare),
+            "nulls": fetch(full, {"id": None}),
+            "alone": fetch(full, bare, topic="other"),
+        }
+        capture = self.capture(
+            client("shop", 1, produce(full, bare)),
+            client("twice", 2, fetch(full, bare, full, bare)),
+            *(client(name, host, step) for host, (name, step) in enumerate(others.items(), 3)),
+        )
+        text = self.run_kparse("headers", capture)
+        self.assertEqual(
+            [line for line in text.splitlines() if "twice" in line or "as produced" in line],
+            ["  Consumer twice (10.0.0.2) got 4 records with header names and shares as produced."],
+        )
+        for name in others:
+            self.assertRegex(text, rf"\n  {name} \(10.0.0.\d\) +\d  id ")
+        self.assertRegex(self.run_kparse("headers", "--all", capture), r"twice \(10.0.0.2\) +4  id ")
+
+    def test_many_headers_of_one_convention_take_two_rows(self):
+        letter = {f"kafka_dlt-{i}": "x" for i in range(9)} | {"kafka_dlt-odd": None, "tenant": "a"}
+        capture = self.capture(client("shop", 1, produce(letter)))
+        text = self.run_kparse("headers", capture)
+        self.assertRegex(text, r"kafka_dlt-0 .*\n +… 8 more \(see --all\) +100 % +dead letter\n.*-odd .*\n +tenant ")
+        self.assertEqual(self.run_kparse("headers", "--all", capture).count("kafka_dlt-"), 10)
+
+    def test_require_has_tables_only_with_all(self):
+        capture = self.craft("a.pcapng", {"steps": [produce({"a": "1"}), {"gap": 100}, produce({"a": "1"})]})
+        text = self.run_kparse("headers", "--require", "a", capture, status=3)
+        self.assertRegex(text, r"(?s)^Required header a: inconclusive.*\nNot seen:")
+        self.assertNotIn("Producer", text)
+        self.assertIn("Producer", self.run_kparse("headers", "--require", "a", "--all", capture, status=3))
+
+    def test_headers_inside_values(self):
+        embedded = b"\xff\x01\x06tenant" + (6).to_bytes(4, "big") + b'"acme"payload'
+        records = [{"value": {"hex": embedded.hex()}}, {"value": "plain"}]
+        capture = self.capture(client("shop", 1, produce(records=records), produce({}, topic="other")))
+        sentence = "orders: 50.0 % of the records carry headers in their value (Spring's embedded headers)"
+        text = self.run_kparse("headers", capture)
+        self.assertIn(sentence, text)
+        self.assertIn("Headers only inside values: orders\nNo headers: other\n", text)
+        self.assertNotIn("Nothing stands out", text)
+        self.assertIn(sentence, self.run_kparse("headers", "--require", "tenant", capture, status=1))
+
     def test_odd_values(self):
         usual = [["traceparent", TRACE], ["b3", TRACE[3:-3]], ["kafka_deliveryAttempt", {"hex": "00000001"}]]
         broken = [["traceparent", "x" * 55], ["b3", "y" * 49], usual[2]]
@@ -99,6 +148,7 @@ class HeaderReport(KparseCase):
             "id": [1, "text", 2, 3, 1, 2, 0, packets[2]],
         }
         self.assertEqual(rows, expected)
+        self.assertRegex(self.run_kparse("headers", capture), "^What stands out\n.* b3.* traceparent are malformed")
 
     def test_require(self):
         marker = produce({}, control=True, transactional=True, producerId=1, records=[{"control": "COMMIT"}])

@@ -39,6 +39,10 @@ class CarrierTally {
   };
   /// `records`: without control records; `values`: those of them that have one.
   [[nodiscard]] std::vector<Agreed> agreed(std::uint64_t records, std::uint64_t values) const;
+  /// The records that look like this convention, however few they are.
+  [[nodiscard]] std::uint64_t count(Carrier carrier) const noexcept {
+    return count_of(static_cast<std::size_t>(carrier));
+  }
 
  private:
   friend struct Stored<CarrierTally>;

@@ -51,13 +51,6 @@ std::string codecs_shown(const TopicRow& row) {
   return out;
 }
 
-/// What its records look like; Kafka's own topics are known better.
-std::vector<CarrierTally::Agreed> looks_like(const NamedTopic& t) {
-  if (is_internal_topic(t.label.name)) return {};
-  const std::uint64_t records = t.row.records();
-  return t.row.carriers.agreed(records, records - std::min(records, t.row.null_values));
-}
-
 std::string looks_shown(const CarrierTally::Agreed& a) {
   std::string ids;
   for (const std::uint64_t id : a.ids) ids += fmt::format("{}{}", ids.empty() ? ", id " : " ", id);
@@ -137,6 +130,12 @@ void text_record_totals(Page& page, const Report& r) {
 }
 
 }  // namespace
+
+std::vector<CarrierTally::Agreed> looks_like(const NamedTopic& t) {
+  if (is_internal_topic(t.label.name)) return {};
+  const std::uint64_t records = t.row.records();
+  return t.row.carriers.agreed(records, records - std::min(records, t.row.null_values));
+}
 
 void describe_topics(Fields& f, const Report& r) {
   std::set<std::string_view> inferred;

@@ -47,6 +47,8 @@ void and_more(Page&, std::size_t shown, std::size_t all, std::string_view what, 
 
 /// "98.2 %" of so many records; a count where that is more than there are: names that only look the same.
 [[nodiscard]] std::string share(std::uint64_t n, std::uint64_t records);
+/// The conventions that nearly all records of a topic follow. Kafka's own topics have none.
+[[nodiscard]] std::vector<CarrierTally::Agreed> looks_like(const NamedTopic&);
 /// The convention as people call it; a user's kind as he calls it; "" for what isn't worth a word.
 [[nodiscard]] std::string_view kind_title(std::string_view kind);
 

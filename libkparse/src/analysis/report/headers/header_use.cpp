@@ -2,6 +2,7 @@
 #include "analysis/report/headers/header_use.h"
 
 #include <algorithm>
+#include <numeric>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -131,8 +132,13 @@ std::string why_records_were_missed(const Report& report) {
   return undecoded ? "a message could not be decoded" : "";
 }
 
+/// Whether `form` is the name of a header in all the client's records, although its ": " may also introduce a value.
+bool is_name_in_all(const ClientUse& client, const std::string& form) {
+  return form.find('=') == std::string::npos && client.lacking(form) == 0U;
+}
+
 std::optional<std::uint64_t> records_not_matching(const ClientUse& client, const std::string& form) {
-  if (is_plain_header(form)) return client.lacking(form);
+  if (is_plain_header(form) || is_name_in_all(client, form)) return client.lacking(form);
   const TopicClientRow& row = client.row;
   const auto found = row.header_matches.find(form);
   const auto [others, matching] = found != row.header_matches.end() ? found->second : std::array<std::uint64_t, 2>{};
@@ -191,6 +197,25 @@ Copy TopicUse::main_copy() const {
   return sum(Copy::fetched).records > 0 ? Copy::fetched : Copy::replicated;
 }
 
+bool TopicUse::is_as_produced(const ClientUse& client) const {
+  const TopicClientRow& produced = sum(Copy::produced);
+  // Reduced fractions compare exactly, and cannot overflow as cross products can.
+  const auto same_share = [&](std::uint64_t got, std::uint64_t sent) {
+    const std::uint64_t a = std::gcd(got, client.row.records), b = std::gcd(sent, produced.records);
+    return got / a == sent / b && client.row.records / a == produced.records / b;
+  };
+  const auto same_header = [&](const auto& got_entry, const auto& sent_entry) {
+    const ClientHeaderRow &got = got_entry.second, &sent = sent_entry.second;
+    const bool same_counts = same_share(got.count, sent.count) && same_share(got.repeats, sent.repeats) &&
+                             same_share(got.nulls, sent.nulls) && same_share(got.malformed, sent.malformed);
+    const bool same_sizes = got.min_size >= sent.min_size && got.max_size <= sent.max_size &&
+                            (got.count != sent.count || got.value_bytes == sent.value_bytes);
+    return got.name == sent.name && got.type == sent.type && same_counts && same_sizes;
+  };
+  return produced.records > 0 && same_share(client.row.with_headers, produced.with_headers) &&
+         std::ranges::equal(client.headers, produced_headers, same_header);
+}
+
 HeaderUse::HeaderUse(const Summary& summary) {
   const Traffic& traffic = summary.traffic.value();
   // A topic may be known by name in some messages and by id in others.
@@ -218,6 +243,8 @@ HeaderUse::HeaderUse(const Summary& summary) {
     client.has_all_names = has_all_names || bytes == client.row.header_bytes;
     TopicUse& topic = topics.at(std::get<0>(key));
     topic.sums.at(static_cast<std::size_t>(client.row.copy)).merge(TopicClientRow(client.row));
+    if (client.row.copy == Copy::produced)
+      for (const auto& [name, header] : client.headers) topic.produced_headers[name].merge(ClientHeaderRow(header));
     topic.clients.push_back(std::move(client));
   }
   has_all_clients = unattributed == 0 && traffic.topics.left_out + traffic.topics.too_long == 0;
@@ -242,7 +269,9 @@ std::optional<std::uint64_t> ClientUse::lacking(std::string_view name) const {
 RequiredHeader check_required(const Report& report, const std::string& form) {
   const HeaderUse& use = report.header_use;
   RequiredHeader required{.name = url::without_credentials(form)};
-  if (form.find('=') != std::string::npos && extract_mark::of_inputs(report.summary).content) {
+  const bool is_name =
+      form.find('=') == std::string::npos && std::ranges::count(report.headers, form, &NamedHeader::name) > 0;
+  if (has_header_value(form) && !is_name && extract_mark::of_inputs(report.summary).content) {
     required.doubt = "the values of headers are redacted";
     return required;
   }

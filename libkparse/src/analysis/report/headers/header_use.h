@@ -36,10 +36,14 @@ struct TopicUse {
   TopicLabel label;
   std::vector<ClientUse> clients;        ///< By copy, client id and host. Each has records.
   std::array<TopicClientRow, 3> sums{};  ///< By Copy.
+  std::map<std::string, ClientHeaderRow, std::less<>> produced_headers;  ///< By name, summed over the producers.
 
   [[nodiscard]] const TopicClientRow& sum(Copy copy) const { return sums.at(static_cast<std::size_t>(copy)); }
   /// The first kind of copy that the topic has.
   [[nodiscard]] Copy main_copy() const;
+  /// Whether a client's records have the produced header names, in the same shares and with sizes that were produced.
+  /// Values are not kept, so they are not compared. False if no producer was captured.
+  [[nodiscard]] bool is_as_produced(const ClientUse& client) const;
 };
 
 /// Its pointers lead into a HeaderUse and its Summary.

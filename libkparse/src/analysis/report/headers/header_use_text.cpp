@@ -10,6 +10,7 @@
 #include "analysis/report/headers/header_use.h"
 #include "analysis/report/missing_records.h"
 #include "analysis/report/text_parts.h"
+#include "protocol/dump/record_match.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -17,6 +18,9 @@ namespace {
 // Without --all.
 constexpr std::size_t most_listed_topics = 20, most_listed_clients = 8, most_listed_headers = 20,
                       most_listed_notes = 10;
+
+/// A dead letter has about ten headers of one convention, which fill a screen. Trace and event headers are fewer.
+constexpr std::size_t least_grouped_headers = 8;
 
 std::string client_on_host(const TopicClientRow& row) { return fmt::format("{} ({})", shown(row.client), row.host); }
 
@@ -64,12 +68,32 @@ std::string packet_cell(const Report& report, const Stamp& at) {
   return report.summary.inputs.size() > 1 ? fmt::format("{} of {}", number, capture_shown(report, at)) : number;
 }
 
+/// Keeps only the first of many headers that have one convention, one share and no odd values. Returns for each
+/// such header how many were removed.
+std::map<const ClientHeaderRow*, std::size_t> group_conventions(std::vector<const ClientHeaderRow*>& headers) {
+  std::map<std::pair<std::string_view, std::uint64_t>, std::vector<const ClientHeaderRow*>> groups;
+  for (const ClientHeaderRow* header : headers)
+    if (!kind_title(header->kind).empty() && odd_values(*header).empty())
+      groups[{header->kind, header->records()}].push_back(header);
+  std::map<const ClientHeaderRow*, std::size_t> kept;
+  std::set<const ClientHeaderRow*> removed;
+  for (const auto& [key, group] : groups) {
+    if (group.size() < least_grouped_headers) continue;
+    kept[group.front()] = group.size() - 1;
+    removed.insert(group.begin() + 1, group.end());
+  }
+  std::erase_if(headers, [&](const ClientHeaderRow* header) { return removed.contains(header); });
+  return kept;
+}
+
 void add_client_rows(Table& table, const Report& report, const ClientUse& client) {
   const TopicClientRow& row = client.row;
   std::vector<const ClientHeaderRow*> headers;
   headers.reserve(client.headers.size());
   for (const auto& entry : client.headers) headers.push_back(&entry.second);
   sort_rows(headers, [](const ClientHeaderRow* a, const ClientHeaderRow* b) { return a->records() > b->records(); });
+  std::map<const ClientHeaderRow*, std::size_t> grouped;
+  if (report.least_rows == 0) grouped = group_conventions(headers);
   std::string who = client_on_host(row), records = human_count(row.records);
   if (row.with_headers == 0) table.row({who, records, "(no headers)", "", "", "", packet_cell(report, row.first)});
   if (row.with_headers > 0 && headers.empty()) table.row({who, records, "(left out)"});
@@ -81,6 +105,9 @@ void add_client_rows(Table& table, const Report& report, const ClientUse& client
                sizes_shown(*header),
                packet_cell(report, header->first_odd.packet != 0 ? header->first_odd : header->first),
                odd_values(*header)});
+    if (grouped.contains(header))
+      table.row({"", "", fmt::format("… {} more (see --all)", human_count(grouped.at(header))),
+                 share(header->records(), row.records), shown(convention, 40)});
   }
   if (most < headers.size())
     table.row({"", "", fmt::format("… {} more (see --all)", human_count(headers.size() - most))});
@@ -96,9 +123,13 @@ std::vector<const ClientUse*> busiest_clients(const TopicUse& topic, Copy copy) 
 
 void compose_copies(Page& page, const Report& report, const TopicUse& topic, Copy copy) {
   constexpr std::array<const char*, 3> roles = {"Producer", "Consumer", "Follower"};
-  const std::vector<const ClientUse*> clients = busiest_clients(topic, copy);
-  if (clients.empty()) return;
-  Table table({{roles.at(static_cast<std::size_t>(copy))},
+  const char* const role = roles.at(static_cast<std::size_t>(copy));
+  const HeaderUse& use = report.header_use;
+  const bool folds = copy != Copy::produced && report.least_rows == 0 && use.has_all_clients && use.has_all_names;
+  std::vector<const ClientUse*> clients, folded;
+  for (const ClientUse* client : busiest_clients(topic, copy))
+    (folds && topic.is_as_produced(*client) ? folded : clients).push_back(client);
+  Table table({{role},
                {"records", Align::right},
                key_column("header"),
                {"share", Align::right},
@@ -108,8 +139,13 @@ void compose_copies(Page& page, const Report& report, const TopicUse& topic, Cop
                text_column("")});
   const std::size_t most = std::min(clients.size(), report.rows_shown(most_listed_clients));
   for (const ClientUse* client : std::span(clients).first(most)) add_client_rows(table, report, *client);
-  page.table(table);
+  if (!table.empty()) page.table(table);
   and_more(page, most, clients.size(), "clients");
+  const std::size_t most_folded = std::min(folded.size(), most_listed_clients);
+  for (const ClientUse* client : std::span(folded).first(most_folded))
+    page.line(2, "{} {} got {} with header names and shares as produced.", role, client_on_host(client->row),
+              plural(client->row.records, "record"));
+  and_more(page, most_folded, folded.size(), "such clients");
 }
 
 void compose_topic_use(Page& page, const Report& report, const TopicUse& topic) {
@@ -124,6 +160,42 @@ void compose_topic_use(Page& page, const Report& report, const TopicUse& topic) 
   compose_copies(page, report, topic, Copy::produced);
   compose_copies(page, report, topic, Copy::fetched);
   if (report.least_rows > 0 || main.copy == Copy::replicated) compose_copies(page, report, topic, Copy::replicated);
+}
+
+/// By topic, a sentence for each convention that puts headers into its values.
+std::multimap<std::string, std::string> embedded_header_sentences(const Report& report) {
+  std::multimap<std::string, std::string> sentences;
+  for (const NamedTopic& topic : report.topics) {
+    const std::vector<CarrierTally::Agreed> agreed = looks_like(topic);
+    for (const Carrier convention : {Carrier::spring_embedded, Carrier::linkedin, Carrier::string_map}) {
+      const std::uint64_t values = topic.row.carriers.count(convention);
+      const bool is_shown = info_of(convention).confidence == Confidence::certain
+                                ? values > 0
+                                : std::ranges::count(agreed, convention, &CarrierTally::Agreed::carrier) > 0;
+      if (!is_shown) continue;
+      sentences.emplace(
+          topic.label.shown(),
+          fmt::format("{}: {} of the records carry headers in their value ({}); see kparse records --recognise.",
+                      shown(topic.label.shown()), share(values, topic.row.records()), info_of(convention).title));
+    }
+  }
+  return sentences;
+}
+
+/// What stands out besides HeaderUse::notes: malformed headers, and headers inside values.
+std::vector<std::string> value_sentences(const Report& report) {
+  std::vector<std::string> sentences;
+  for (const auto& [name, topic] : report.header_use.topics) {
+    std::set<std::string> malformed;
+    for (const ClientUse& client : topic.clients)
+      for (const auto& [header_name, header] : client.headers)
+        if (header.malformed > 0) malformed.insert(header_name_shown(header_name));
+    if (!malformed.empty())
+      sentences.push_back(fmt::format("{}: some values of {} are malformed.", shown(name),
+                                      listed({malformed.begin(), malformed.end()}, 8)));
+  }
+  for (auto& [topic, sentence] : embedded_header_sentences(report)) sentences.push_back(std::move(sentence));
+  return sentences;
 }
 
 /// "all 768 produced and 20 fetched records"
@@ -168,8 +240,10 @@ void compose_required(Page& page, const Report& report, const RequiredHeader& re
   for (const RequiredHeader::Lack& lack : std::span(required.lacks).first(most))
     page.paragraph(sentence_of(required, lack), 4, "  - ");
   and_more(page, most, required.lacks.size(), "clients");
-  if (required.name.find(',') < required.name.find('='))
+  if (required.name.find(',') < std::min(required.name.find('='), required.name.find(": ")))
     page.line(2, Style::yellow, "The comma is part of the name. For several headers, repeat --require.");
+  if (is_plain_header(required.name) && required.name.find(':') != std::string::npos)
+    page.line(2, Style::yellow, "The colon is part of the name. For a value, write NAME=VALUE.");
   if (!required.doubt.empty()) page.line(2, Style::yellow, fmt::format("There may be more: {}.", required.doubt));
   const MissingRecords missing = missing_records(report, required, options);
   page.line(2, Style::dim, missing.introduction);
@@ -227,12 +301,13 @@ void compose_header_notes(Page& page, const Report& report, std::size_t most) {
 
 void compose_client_headers(Page& page, const Report& report) {
   std::vector<const TopicUse*> topics;
-  std::vector<std::string> bare;
+  std::vector<std::string> bare, only_embedded;
+  const auto embedded = embedded_header_sentences(report);
   for (const auto& [name, topic] : report.header_use.topics) {
     if (std::ranges::any_of(topic.sums, [](const TopicClientRow& sum) { return sum.with_headers > 0; }))
       topics.push_back(&topic);
     else
-      bare.push_back(shown(name));
+      (embedded.contains(name) ? only_embedded : bare).push_back(shown(name));
   }
   sort_rows(topics, [](const TopicUse* a, const TopicUse* b) {
     return std::pair(a->main_copy(), b->sum(b->main_copy()).records) <
@@ -241,19 +316,22 @@ void compose_client_headers(Page& page, const Report& report) {
   const std::size_t most = std::min(topics.size(), report.rows_shown(most_listed_topics));
   for (const TopicUse* topic : std::span(topics).first(most)) compose_topic_use(page, report, *topic);
   and_more(page, most, topics.size(), "topics with headers");
-  if (bare.empty()) return;
-  page.blank();
-  page.paragraph(listed(bare, report.rows_shown(most_listed_topics)), 2, "No headers: ");
+  if (!bare.empty() || !only_embedded.empty()) page.blank();
+  const std::size_t most_names = report.rows_shown(most_listed_topics);
+  if (!only_embedded.empty()) page.paragraph(listed(only_embedded, most_names), 2, "Headers only inside values: ");
+  if (!bare.empty()) page.paragraph(listed(bare, most_names), 2, "No headers: ");
 }
 
 void compose_header_view(Page& page, const Report& report, const RenderOptions& options) {
   page.section("headers");
   const HeaderUse& use = report.header_use;
   const bool passed = compose_verdicts(page, report, options);
-  const bool has_notes = !use.notes.empty() || copies_lose_headers(report);
+  const bool has_tables = options.required_headers.empty() || options.all;
+  const std::vector<std::string> on_values = value_sentences(report);
+  const bool has_notes = !use.notes.empty() || !on_values.empty() || copies_lose_headers(report);
   if (!has_notes && (!use.has_all_clients || !use.has_all_names)) {
     page.line(0, Style::yellow, "Some clients or header names were left out. Nothing stands out among the others.");
-  } else if (!has_notes && passed) {
+  } else if (!has_notes && passed && has_tables) {
     page.line(0, Style::plain,
               use.topics.empty() ? "No records were seen."
                                  : "Nothing stands out among the headers of the records that were seen.");
@@ -262,9 +340,14 @@ void compose_header_view(Page& page, const Report& report, const RenderOptions& 
     page.heading(styled(Style::bold, "What stands out"));
     text_copy_notes(page, report);
     compose_header_notes(page, report, most_listed_notes);
+    const std::size_t most = std::min(on_values.size(), report.rows_shown(most_listed_notes));
+    for (const std::string& sentence : std::span(on_values).first(most)) page.paragraph(sentence, 4, "  - ");
+    and_more(page, most, on_values.size(), "notes on values");
   }
-  text_copies(page, report);
-  compose_client_headers(page, report);
+  if (has_tables) {
+    text_copies(page, report);
+    compose_client_headers(page, report);
+  }
   page.section("seen");
   page.blank();
   text_seen(page, report);
