@@ -10,10 +10,10 @@
 #include "options/command.h"
 #include "command/has_result.h"
 #include "command/incident_gate.h"
-#include "command/separate_analyses.h"
 #include "command/table_option.h"
 #include "options/option_kinds.h"
 #include "options/report_setup.h"
+#include "options/separate_analyses.h"
 #include "analysis/render/json_renderer.h"
 #include "platform/descriptors.h"
 
@@ -29,6 +29,7 @@ class ReportCommand final : public Command {
                         "  kparse report --format json *.pcap | jq '.apis[] | [.api, .latencyMs.p99]'\n"
                         "  kparse report --topic orders --client checkout capture.pcap.gz\n"
                         "  kparse report --separate --table summary -o nightly.csv captures/\n"
+                        "  kparse report --separate --format html -o nightly.html captures/\n"
                         "  kparse report --from 08:02:00 --to 08:05:00 --all capture.pcap\n"
                         "To divide a large capture among several runs, use --shard and --save, and then kparse merge.\n",
             .formats = {Format::text, Format::json, Format::html, Format::csv},
@@ -63,10 +64,6 @@ class ReportCommand final : public Command {
   ResultTraits result_traits() const noexcept override { return {.cover_any_traffic = true}; }
 
   int run(Context& context) override {
-    if (context.options.separate && context.options.format == Format::html) {
-      context.diagnostics.error("", "--format html writes one page: leave out --separate, or run kparse once for each capture");
-      return status_usage;
-    }
     gate_.explain_missing_files(context, context.options.captures);
     if (const int wrong = setup_.load(context)) return wrong;
     if (context.options.separate) return run_separately(context);
@@ -107,6 +104,10 @@ class ReportCommand final : public Command {
   }
 
   int run_separately(Context& context) {
+    if (context.options.format == Format::html)
+      return write_overview(context, setup_, [&](const Summary& summary, int of_input) {
+        return judge(context, summary, of_input);
+      });
     int status = status_done;
     JsonRenderer json(context.out);
     const bool as_json = context.options.format == Format::json;

@@ -5,11 +5,12 @@
 import base64
 import json
 import shutil
+import subprocess
 import sys
 
 from browser import Browser
 from cluster import Cluster
-from hostile_page import MARKUP, hostile_capture
+from hostile_page import HOSTILE_NAME, MARKUP, hostile_capture, night_of_captures
 from kit.incident_run import SAMPLE, Run
 
 if not shutil.which("chromium"):
@@ -26,6 +27,10 @@ SORT = """(() => {
   [...table.rows[0].cells].find(cell => cell.textContent == %r).querySelector('button').click();
   return [...table.tBodies[0].rows].map(row => row.cells[0].textContent);
 })()"""
+CLICK_BAR = """new Promise(done => {
+  addEventListener('hashchange', () => done());
+  document.querySelector('svg a[href="%s"]').dispatchEvent(new MouseEvent('click', {bubbles: true}));
+})"""
 TOO_WIDE = """(() => {
   for (const details of document.querySelectorAll('details')) details.open = true;
   return [document.documentElement, ...document.querySelectorAll('nav, .scroll')]
@@ -91,5 +96,29 @@ for capture in (SAMPLE, capture_with_long_names(), *(SAMPLE.parents[1] / "captur
 check_loaded("hostile", hostile, 380)
 run.equal("no element comes from a name", browser.evaluate("document.querySelectorAll('img').length"), 0)
 run.expect("names stay text", MARKUP in browser.evaluate("document.querySelector('#verdict').innerText"))
+
+overview = run.folder / "overview.html"
+subprocess.run([run.kparse, "report", "--separate", "--format", "html", "-o", overview, night_of_captures(run)])
+browser.open(overview, 1280)
+urls = [event["request"]["url"] for event in browser.reported("Network.requestWillBeSent")]
+run.equal("the overview's requests", [url for url in urls if not url.startswith("data:")], [overview.as_uri()])
+NAMES = "[...document.querySelectorAll('tbody summary')].map(name => name.textContent)"
+SHOWN = "document.body.innerText"
+worst_first = browser.evaluate(NAMES)
+run.equal("names of files stay text", worst_first[:2], [HOSTILE_NAME, SAMPLE.name])
+browser.evaluate(SORT % ("Capture", "Produce p99"))
+run.equal("the slowest capture", browser.evaluate(NAMES)[0], SAMPLE.name)
+browser.evaluate(SORT % ("Capture", "verdict"))
+run.equal("the worst first again", browser.evaluate(NAMES), worst_first)
+run.expect("the details are closed", MARKUP not in browser.evaluate(SHOWN))
+browser.evaluate("document.querySelector('tbody summary').click()")
+run.expect("one click shows a capture's incidents, as text", MARKUP in browser.evaluate(SHOWN))
+sentence = report["incidents"][0]["summary"]
+run.expect("and no others", sentence not in browser.evaluate(SHOWN))
+browser.evaluate(CLICK_BAR % "#capture-2")
+run.expect("a bar opens its capture", sentence in browser.evaluate(SHOWN))
+run.equal("no element comes from the overview's names", browser.evaluate("document.querySelectorAll('img').length"), 0)
+run.equal("the overview scrolls sideways", browser.evaluate(TOO_WIDE), [])
+run.equal("the overview's problems", browser.reported(*PROBLEMS), [])
 browser.close()
 run.finish()

@@ -2,8 +2,10 @@
 """A capture whose names try to become markup, for the tests of the HTML report."""
 
 import json
+import shutil
 
 from cluster import Cluster
+from kit.incident_run import SAMPLE
 
 MARKUP = "</script></title>\"'><img src=//x.invalid onerror=alert(1)>"
 
@@ -20,3 +22,18 @@ def hostile_capture(run):
     for name in ("events", "reader-b", "readers", "writer", "ledger-tx"):
         text = text.replace(f'"{name}"', json.dumps(f"{name[:1]}{len(name)}{MARKUP}"))
     return run.craft("hostile", json.loads(text)).rename(run.folder / "it's <b>&.pcapng")
+
+
+# A file name cannot have a slash.
+HOSTILE_NAME = "\"'><img src=x onerror=alert(1)>&amp;.pcapng"
+
+
+def night_of_captures(run):
+    """A folder with incidents, healthy and encrypted traffic, and a file that is no capture."""
+    folder = run.folder / "night"
+    folder.mkdir()
+    for path in (SAMPLE, SAMPLE.parents[1] / "captures/otel-traceparent.pcap", SAMPLE.parents[1] / "tls/tls13.pcap"):
+        shutil.copy(path, folder)
+    hostile_capture(run).rename(folder / HOSTILE_NAME)
+    (folder / "notes.pcap").write_text("This is no capture.")
+    return folder

@@ -2,64 +2,17 @@
 # SPDX-License-Identifier: MIT
 """The HTML report is one safe file that has everything without its script."""
 
-import base64
-import hashlib
 import json
 import shlex
-import subprocess
-from collections import defaultdict
-from html.parser import HTMLParser
 
 from hostile_page import MARKUP, hostile_capture
+from html_page import Page, check_safe
 from kit.incident_run import SAMPLE, TESTS, Run
 
 run = Run()
-EMPTY = {"meta", "link"}
 
-
-class Page(HTMLParser):
-    def __init__(self, *arguments):
-        super().__init__()
-        self.source = run.run("report", "--format", "html", *arguments).stdout
-        self.open, self.elements, self.texts, self.balanced = [], [], defaultdict(list), True
-        self.feed(self.source)
-        self.text = " ".join(t for tag, texts in self.texts.items() if tag not in ("script", "style") for t in texts)
-
-    def handle_starttag(self, tag, attributes):
-        self.elements.append((tag, dict(attributes)))
-        if tag not in EMPTY:
-            self.open.append(tag)
-
-    def handle_endtag(self, tag):
-        self.balanced &= bool(self.open) and self.open.pop() == tag
-
-    def handle_data(self, data):
-        self.texts[self.open[-1] if self.open else ""].append(data)
-
-    def all(self, tag):
-        return [attributes for name, attributes in self.elements if name == tag]
-
-
-def check_safe(name, page):
-    run.expect(f"{name}: its tags are balanced", page.balanced and not page.open)
-    run.expect(f"{name}: under 1 MB", len(page.source.encode()) < 1_000_000, len(page.source))
-    attributes = [item for _, attributes in page.elements for item in attributes.items()]
-    run.equal(f"{name}: handlers and sources", [k for k, _ in attributes if k.startswith(("on", "src", "style"))], [])
-    run.equal(f"{name}: links", [v for k, v in attributes if k == "href" and not v.startswith(("#", "data:"))], [])
-    ids = {v for k, v in attributes if k == "id"}
-    run.equal(f"{name}: dead links", [v for k, v in attributes if k == "href" and v[0] == "#" and v[1:] not in ids], [])
-    (policy,) = (m["content"] for m in page.all("meta") if m.get("http-equiv") == "Content-Security-Policy")
-    run.expect(
-        f"{name}: the policy denies by default", policy.startswith("default-src 'none';") and "unsafe" not in policy
-    )
-    for tag in ("style", "script"):
-        (content,) = page.texts[tag]
-        digest = base64.b64encode(hashlib.sha256(content.encode()).digest()).decode()
-        run.expect(f"{name}: the policy allows its {tag}", f"{tag}-src 'sha256-{digest}';" in policy, policy)
-
-
-page = Page(SAMPLE)
-check_safe("sample", page)
+page = Page(run, SAMPLE)
+check_safe(run, "sample", page)
 sections = [section["id"] for section in page.all("section")]
 run.equal("the order", sections[:4], ["verdict", "timeline", "findings", "applications"])
 run.expect("the other sections", {"latency", "topics", "groups", "headers", "clients"} <= set(sections), sections)
@@ -73,8 +26,8 @@ run.equal("a command for each finding", len(commands), len(findings))
 run.expect("the filter has the finding's packet", str(findings[0]["packet"]) in filters[1], filters[1])
 
 capture = hostile_capture(run)
-page = Page("--details", "--filter", "port 9092", capture)
-check_safe("hostile", page)
+page = Page(run, "--details", "--filter", "port 9092", capture)
+check_safe(run, "hostile", page)
 run.equal("no element comes from a name", page.all("img"), [])
 run.expect("names stay text", page.text.count(MARKUP) >= 5, page.text.count(MARKUP))
 run.expect("no record contents", "secret-" not in page.source)
@@ -85,17 +38,13 @@ shown = json.loads(run.run(*words[1:], "--format", "json").stdout)["findings"]
 run.expect("the command shows the finding", shown and all(f["rule"] in words for f in shown), words)
 
 for path in sorted((TESTS.parent / "samples").glob("[ct]*/*.pcap*")):
-    check_safe(path.name, Page(path))
+    check_safe(run, path.name, Page(run, path))
 if run.shared:
     for path in sorted((run.shared / "incidents").glob("*.zst")):
-        check_safe(path.name, Page(path))
-run.expect("--brief says what it skipped", "Incidents were not looked for" in Page("--brief", SAMPLE).text)
+        check_safe(run, path.name, Page(run, path))
+run.expect("--brief says what it skipped", "Incidents were not looked for" in Page(run, "--brief", SAMPLE).text)
 run.expect(
     "encrypted traffic is not called healthy",
-    "the result is inconclusive" in Page(TESTS.parent / "samples/tls/tls13.pcap").text,
+    "the result is inconclusive" in Page(run, TESTS.parent / "samples/tls/tls13.pcap").text,
 )
-separate = subprocess.run(
-    [run.kparse, "report", "--format", "html", "--separate", SAMPLE], capture_output=True, text=True
-)
-run.equal("--separate is refused", (separate.returncode, separate.stdout), (2, ""))
 run.finish()

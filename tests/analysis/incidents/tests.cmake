@@ -2,7 +2,7 @@
 # Incidents, the timeline and the HTML report, through the command.
 foreach(script simulated real_captures timeline symptoms identities retransmissions html harm error_codes bursty_groups
                windows readers under_way conventions addresses nodes first_screen applications logged_work time_split next_steps
-               failure_facts culprits figures victims claims)
+               failure_facts culprits figures victims claims overview charts)
   kparse_script_test(incidents_${script} ${script}_test.py ${shared}/captures)
 endforeach()
 kparse_script_test(incidents_browser browser_test.py)

@@ -161,6 +161,7 @@ TEST(CInterface, NothingRepeatsTheCredentialsOfAUrl) {
   const kparse_saved saved{url, "x", 1};
   take(kparse_merge(&saved, 1, nullptr, nullptr, &summary));
   take(kparse_find_hosts(paths));
+  take(kparse_separate_html(paths, nullptr, nullptr));
   EXPECT_TRUE(has(all, "https://host/a"));
   EXPECT_FALSE(has(all, "hunter2"));
 }

@@ -58,6 +58,14 @@ class Reports(PythonCase):
         self.assertEqual(report.to_text(), self.run_kparse("report", JAVA))
         self.assertEqual(copy.deepcopy(report), report)
 
+    def test_separate_reports_have_the_page_of_the_command(self):
+        reports = kparse.report([JAVA, CLUSTER], separate=True, brief=False)
+        self.assertEqual(reports.to_html(), self.run_kparse("report", "--separate", "--format", "html", JAVA, CLUSTER))
+        self.assertIn(html.escape(reports.to_html()), reports._repr_html_())
+        with self.assertRaises(kparse.InputError) as raised:
+            kparse.report([JAVA, self.folder / "missing.pcap"], separate=True)
+        self.assertIn(">unreadable<", raised.exception.result.to_html())
+
     def test_save_and_merge(self):
         files = [self.folder / f"{shard}.kps" for shard in range(2)]
         for shard, file in enumerate(files):

@@ -14,6 +14,7 @@
 #include "bindings/c/summary.h"
 #include "kparse/analysis/inputs.h"
 #include "options/option_kinds.h"
+#include "options/separate_analyses.h"
 
 using namespace kparse;
 using namespace kparse::c;
@@ -21,12 +22,13 @@ using namespace kparse::c;
 namespace {
 
 /// `work` gets the loaded setup and returns an exit status.
-Result run_report(const char* const* paths, const char* const* options, const Callbacks& callbacks,
+Result run_report(const char* const* paths, const char* const* options, const Callbacks& callbacks, bool separate,
                   const std::function<int(const cli::ReportSetup&, cli::Context&)>& work) {
   ReportInvocation report;
   Invocation& call = report.call;
   if (const int wrong = call.parse(words_of(options))) return call.take_result(wrong);
   if (const int wrong = call.set_captures(words_of(paths))) return call.take_result(wrong);
+  call.options().separate = separate;
   return run_stoppable(call, callbacks, [&] {
     return call.take_result(call.run([&](cli::Context& context) {
       const int wrong = report.setup.load(context);
@@ -81,7 +83,7 @@ kparse_result* kparse_analyze(const char* const* paths, const char* const* optio
                               kparse_summary** summary) {
   const Callbacks own(callbacks);
   return entry(summary, [&](auto& made) {
-    return run_report(paths, options, own, [&](const cli::ReportSetup& setup, cli::Context& context) {
+    return run_report(paths, options, own, false, [&](const cli::ReportSetup& setup, cli::Context& context) {
       made = std::make_unique<kparse_summary>();
       made->view = setup.view();
       const int status = setup.analyze(context, context.options.captures, made->summary);
@@ -92,10 +94,23 @@ kparse_result* kparse_analyze(const char* const* paths, const char* const* optio
   });
 }
 
+kparse_result* kparse_separate_html(const char* const* paths, const char* const* options,
+                                    const kparse_callbacks* callbacks) {
+  const Callbacks own(callbacks);
+  return entry([&] {
+    return run_report(paths, options, own, true, [](const cli::ReportSetup& setup, cli::Context& context) {
+      return cli::write_overview(context, setup, [&](const Summary& summary, int status) {
+        for (const std::string& sentence : summary.run.unmatched) context.diagnostics.warning("", sentence);
+        return status;
+      });
+    });
+  });
+}
+
 kparse_result* kparse_save(const char* const* paths, const char* const* options, const kparse_callbacks* callbacks) {
   const Callbacks own(callbacks);
   return entry([&] {
-    return run_report(paths, options, own, [](const cli::ReportSetup& setup, cli::Context& context) {
+    return run_report(paths, options, own, false, [](const cli::ReportSetup& setup, cli::Context& context) {
       Part part;
       const int status = setup.analyze(context, part);
       if (status != cli::status_usage) (void)cli::exit_status(save_part(part, context.out));

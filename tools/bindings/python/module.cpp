@@ -181,6 +181,11 @@ void define_functions(nb::module_& m) {
     const kparse_callbacks callbacks = make_callbacks();
     return run([&] { return kparse_save(c_paths.data(), c_options.data(), &callbacks); });
   });
+  m.def("separate_html", [](const Words& paths, const Words& options) {
+    const auto c_paths = c_list(paths), c_options = c_list(options);
+    const kparse_callbacks callbacks = make_callbacks();
+    return run([&] { return kparse_separate_html(c_paths.data(), c_options.data(), &callbacks); });
+  });
   m.def("check_output",
         [](const nb::bytes& output, const std::string& table, const Words& paths, const Words& options) {
           const auto c_paths = c_list(paths), c_options = c_list(options);

@@ -64,6 +64,9 @@ struct Row {
   /// got no response counts with the time that it was seen to wait, if that is at least a second beyond what it allows.
   /// For a topic, it is the latency of Produce.
   Histogram latency;
+  /// Only for a broker. Of the same requests, those that were still waiting when a bucket ended: `max` is the age of
+  /// the oldest then. `count` is not used.
+  Buckets<Sample> waiting = {};
 };
 
 struct GroupLag {
@@ -128,6 +131,7 @@ struct Timeline {
     f(timeline.total.buckets);
     for (auto& [role, row] : timeline.roles) f(row.buckets);
     for (auto& [address, row] : timeline.brokers) f(row.buckets);
+    for (auto& [address, row] : timeline.brokers) f(row.waiting);
     for (auto& [key, row] : timeline.apis) f(row.buckets);
     for (auto& [topic, row] : timeline.topics) f(row.buckets);
     for (auto& [group, lag] : timeline.groups) f(lag.buckets);

@@ -11,6 +11,8 @@
 
 #include "analysis/common/most_important.h"
 #include "analysis/common/phrases.h"
+#include "analysis/html/axis.h"
+#include "analysis/html/steps.h"
 #include "analysis/render/html.h"
 #include "analysis/render/sparkline.h"
 #include "analysis/report/text_parts.h"
@@ -25,34 +27,16 @@ using timeline::Values;
 /// The style sheet has as many colours.
 constexpr std::size_t max_lines = 8;
 constexpr std::size_t max_marked_incidents = 20;
-constexpr int plot_height = 120;
 
 struct ChartLine {
   std::string name;
   Values values;
+  std::vector<Point> points = {};
 };
 
 double sum_of_values(const Values& values) {
   return std::accumulate(values.begin(), values.end(), 0.0,
                          [](double sum, const auto& v) { return sum + v.value_or(0); });
-}
-
-/// The next of 1, 2, 4, 6, 8, 10, 20 and so on, whose halves are round too.
-double round_up(double value) {
-  const double magnitude = std::pow(10.0, std::floor(std::log10(value)));
-  for (const double factor : {1.0, 2.0, 4.0, 6.0, 8.0})
-    if (value <= factor * magnitude) return factor * magnitude;
-  return 10 * magnitude;
-}
-
-std::string short_number(double value) {
-  if (value >= 1e9) return fmt::format("{:g} G", value / 1e9);
-  if (value >= 1e6) return fmt::format("{:g} M", value / 1e6);
-  return value >= 1e3 ? fmt::format("{:g} k", value / 1e3) : fmt::format("{:g}", value);
-}
-
-std::string short_duration(double ms) {
-  return ms >= 1000 ? fmt::format("{:g} s", ms / 1000) : fmt::format("{:g} ms", ms);
 }
 
 class Charts {
@@ -98,9 +82,6 @@ class Charts {
 
   /// `rate`: the values are counts for each bucket, and are shown for each second. `durations`: they are milliseconds.
   void lines(std::string_view title, std::vector<ChartLine> all, bool rate, bool durations) {
-    // The capture covers only a part of the first and the last bucket, so their rates would be too low.
-    for (ChartLine& line : all)
-      if (rate && line.values.size() >= 16) line.values.front() = line.values.back() = std::nullopt;
     const auto is_zero = [](const ChartLine& line) { return highest(line.values) <= 0; };
     // With few lines, each keeps its colour in all charts.
     if (all.size() > max_lines) std::erase_if(all, is_zero);
@@ -108,9 +89,15 @@ class Charts {
     const std::vector<std::size_t> shown = most_important(all, max_lines, [rate](const ChartLine& line) {
       return rate ? sum_of_values(line.values) : highest(line.values);
     });
-    const double scale = rate ? 1 / step_ : 1;
+    std::vector<const Values*> series;
+    series.reserve(shown.size());
+    for (const std::size_t i : shown) series.push_back(&all[i].values);
+    const Steps steps = rate ? Steps(view_.timeline).steady_for(series) : Steps(view_.timeline);
     double top = 0;
-    for (const std::size_t i : shown) top = std::max(top, highest(all[i].values) * scale);
+    for (const std::size_t i : shown) {
+      all[i].points = rate ? steps.rates(all[i].values) : steps.maxima(all[i].values);
+      for (const Point& point : all[i].points) top = std::max(top, point.value.value_or(0));
+    }
     top = round_up(top);
     out_ += fmt::format("<figure><figcaption><b>{}</b>", title);
     for (std::size_t n = 0; n < shown.size(); ++n)
@@ -119,21 +106,14 @@ class Charts {
             fmt::format(R"(<span><i class="c{}"></i>{}</span>)", n, html_text(report::shown(all[shown[n]].name, 40)));
     if (all.size() > shown.size())
       out_ += fmt::format(R"(<span class="dim">{} smaller ones are not shown</span>)", all.size() - shown.size());
+    out_ += fmt::format(R"(<span class="dim">steps of {}</span>)", short_duration(steps.seconds() * 1000));
     begin_plot(title, plot_height);
     bands(plot_height, false);
-    for (const int half : {0, 1, 2}) {
-      const double value = top * half / 2;
-      const int y = plot_height - half * plot_height / 2;
-      out_ += fmt::format(
-          R"(<line class="grid" x2="100%" y1="{0}" y2="{0}"/><text class="y" x="-6" y="{1}">{2}</text>)", y, y + 4,
-          half == 0   ? "0"
-          : durations ? short_duration(value)
-                      : short_number(value));
-    }
+    out_ += y_axis(top, durations);
     out_ += fmt::format(R"(<svg height="{0}" viewBox="0 0 {1} {0}" preserveAspectRatio="none">)", plot_height,
                         view_.size());
     for (std::size_t n = 0; n < shown.size(); ++n)
-      if (!is_zero(all[shown[n]])) path(all[shown[n]], n, plot_height * scale / top);
+      if (!is_zero(all[shown[n]])) path(all[shown[n]], n, plot_height / top);
     out_ += "</svg>";
     end_plot(plot_height);
   }
@@ -229,18 +209,22 @@ class Charts {
     }
   }
 
-  /// Where nothing was measured, the line has a gap. A lone value is a dot, thanks to the round line caps.
+  /// Where nothing was measured, the line has a gap. A value between two gaps is a dot, thanks to the round line caps.
   void path(const ChartLine& line, std::size_t colour, double pixels_per_unit) {
-    out_ += fmt::format(R"(<path class="c{}" d=")", colour);
-    bool drawing = false;
-    for (std::size_t x = 0; x < line.values.size(); ++x) {
-      const std::optional<double>& value = line.values[x];
-      if (value)
-        out_ += fmt::format("{}{}.5 {:.1f}{}", drawing ? "L" : "M", x,
-                            plot_height - std::max(*value, 0.0) * pixels_per_unit, drawing ? "" : "h0");
-      drawing = value.has_value();
+    std::string lines, dots;
+    const auto measured = [&line](std::size_t i) { return i < line.points.size() && line.points[i].value; };
+    for (std::size_t i = 0; i < line.points.size(); ++i) {
+      const auto& [x, value] = line.points[i];
+      if (!value) continue;
+      const std::string place = fmt::format("{} {:.1f}", x, plot_height - *value * pixels_per_unit);
+      const bool continues = i > 0 && measured(i - 1);
+      lines += (continues ? "L" : "M") + place;
+      if (!continues && !measured(i + 1)) dots += fmt::format("M{}h0", place);
     }
-    out_ += fmt::format(R"("><title>{}</title></path>)", html_text(report::shown(line.name, 80)));
+    for (const auto& [style, data] : {std::pair("", &lines), std::pair(" dot", &dots)})
+      if (!data->empty())
+        out_ += fmt::format(R"(<path class="c{}{}" d="{}"><title>{}</title></path>)", colour, style, *data,
+                            html_text(report::shown(line.name, 80)));
   }
 
   const timeline::View& view_;
@@ -285,13 +269,13 @@ std::string charts(const timeline::View& view, const analysis::incidents::Verdic
   Charts page(view, incidents);
   page.events();
   page.lines("Responses per second", counts_by_broker(&Counts::responses), true, false);
-  page.lines("Highest latency", by_broker([&](const timeline::Row& row) { return view.max_latency_ms(row); }), false,
-             true);
+  page.lines("Highest latency, or age of the oldest waiting request",
+             by_broker([&](const timeline::Row& row) { return view.longest_wait_ms(row); }), false, true);
   page.heat_map();
   page.lines("Records produced per second", std::move(topics), true, false);
   page.lines("Consumer lag, in records", std::move(groups), false, false);
   page.lines("Error responses per second", counts_by_broker(&Counts::errors), true, false);
-  page.lines("Throttle time", counts_by_broker(&Counts::throttle_ms), false, true);
+  page.lines("Throttle time per second", counts_by_broker(&Counts::throttle_ms), true, true);
   page.lines("Bytes per second", std::move(bytes), true, false);
   return page.take();
 }

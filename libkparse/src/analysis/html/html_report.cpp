@@ -64,23 +64,28 @@ std::string hash_source(std::string_view hex) {
   return valid ? fmt::format("'sha256-{}'", base64_text(hash)) : "'none'";
 }
 
-std::string head(const Content& content) {
-  const bool any = content.incidents != nullptr && !content.incidents->list.empty();
+}  // namespace
+
+std::string page_head(const std::string& title) {
   return fmt::format(R"(<!DOCTYPE html>
 <html lang="en"><head><meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src {}; script-src {}; img-src data:; base-uri 'none'; form-action 'none'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="generator" content="kparse {}">
 <link rel="icon" href="data:,">
-<title>{}{}</title>
+<title>{}</title>
 <style>{}</style></head>
 )",
-                     hash_source(assets::style_hash), hash_source(assets::script_hash), KPARSE_VERSION_STRING,
-                     any ? html_text(content.incidents->list.front().cause) + " in " : "",
-                     html_text(report::files_shown(content.summary.run.inputs)), assets::style);
+                     hash_source(assets::style_hash), hash_source(assets::script_hash), KPARSE_VERSION_STRING, title,
+                     assets::style);
 }
 
-}  // namespace
+std::string page_end() {
+  return fmt::format(
+      "</main>\n<footer>kparse {}. Times are in UTC. This page has no record keys, values or header values.</footer>\n"
+      "<script>{}</script></body></html>\n",
+      KPARSE_VERSION_STRING, assets::script);
+}
 
 void write_report(const Content& content, Output& out) {
   TextSections text(content.text);
@@ -92,7 +97,7 @@ void write_report(const Content& content, Output& out) {
   const std::string cards = content.incidents != nullptr
                                 ? incident_cards(*content.incidents, content.summary, content.report, content.options)
                                 : "<p class=\"card summary low\">Incidents were not looked for.</p>\n";
-  std::string verdict = several ? incident_list(*content.incidents, content.summary.run) : cards;
+  std::string verdict = several ? incident_list(*content.incidents, content.summary.run, true) : cards;
   verdict += "<div class=\"unseen\">" + text.take({"troubled", "operations", "seen"}) + "</div>\n";
   std::vector<Part> parts = {
       {"verdict", "What happened", std::move(verdict)},
@@ -109,16 +114,15 @@ void write_report(const Content& content, Output& out) {
   parts.push_back({"details", "Details", text.rest()});
   std::erase_if(parts, [](const Part& part) { return part.html.empty(); });
 
-  out.write(head(content));
+  const bool any = content.incidents != nullptr && !content.incidents->list.empty();
+  out.write(page_head((any ? html_text(content.incidents->list.front().cause) + " in " : "") +
+                      html_text(report::files_shown(content.summary.run.inputs))));
   out.write("<body><header><h1>Kafka traffic report</h1>\n" + inputs + "</header>\n<nav>");
   for (const Part& part : parts) out.write(fmt::format("<a href=\"#{}\">{}</a>", part.id, part.title));
   out.write("</nav>\n<main>\n");
   for (const Part& part : parts)
     out.write(fmt::format("<section id=\"{}\"><h2>{}</h2>\n{}</section>\n", part.id, part.title, part.html));
-  out.write(fmt::format(
-      "</main>\n<footer>kparse {}. Times are in UTC. This page has no record keys, values or header values.</footer>\n"
-      "<script>{}</script></body></html>\n",
-      KPARSE_VERSION_STRING, assets::script));
+  out.write(page_end());
 }
 
 }  // namespace kparse::analysis::html

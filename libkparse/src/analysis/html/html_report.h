@@ -2,6 +2,8 @@
 // The report as one HTML file, which loads nothing and reads well without scripts.
 #pragma once
 
+#include <string>
+
 #include "analysis/incidents/verdict.h"
 #include "analysis/timeline/timeline_view.h"
 #include "kparse/analysis/document.h"
@@ -21,5 +23,10 @@ struct Content {
 };
 
 void write_report(const Content& content, Output& out);
+
+/// Everything before <body>. `title` is HTML.
+[[nodiscard]] std::string page_head(const std::string& title);
+/// Everything from </main> on.
+[[nodiscard]] std::string page_end();
 
 }  // namespace kparse::analysis::html

@@ -37,6 +37,9 @@ for (const heading of document.querySelectorAll("th")) {
   heading.append(button);
 }
 
+// A bar of a chart leads to its capture's row.
+addEventListener("hashchange", () => document.querySelector("tr:target details")?.setAttribute("open", ""));
+
 addEventListener("beforeprint", () => {
   for (const details of document.querySelectorAll("td > details")) details.open = true;
 });

@@ -95,14 +95,6 @@ std::string card(const Incident& incident, std::size_t number, const Summary& su
   return html + "</article>\n";
 }
 
-/// A finding may need all captures, since a connection can span files.
-std::string capture_words(std::vector<std::string> captures) {
-  if (captures.size() > max_files_named) return " CAPTURE...";
-  for (std::string& name : captures)
-    name = names_descriptor(name) ? "CAPTURE" : name.starts_with('-') ? fmt::format("./{}", name) : name;
-  return shell_words(captures);
-}
-
 std::string suggested_commands(const Finding& f, const Found& found, const RenderOptions& options) {
   const bool only_selection = options.lint_words.empty() && options.frames_words.empty();
   const std::string captures = capture_words(options.capture_words.empty() ? found.captures : options.capture_words);
@@ -141,15 +133,22 @@ std::string finding_row(const Finding& f, const Found& found, const RunStats& ru
 
 }  // namespace
 
-std::string incident_list(const Incidents& found, const RunStats& run) {
-  std::string html = "<ol class=\"card overview\">\n";
+std::string capture_words(std::vector<std::string> captures) {
+  if (captures.size() > max_files_named) return " CAPTURE...";
+  for (std::string& name : captures)
+    name = names_descriptor(name) ? "CAPTURE" : name.starts_with('-') ? fmt::format("./{}", name) : name;
+  return shell_words(captures);
+}
+
+std::string incident_list(const Incidents& found, const RunStats& run, bool linked) {
+  const bool any_high = std::ranges::any_of(found.list, &Incident::high_confidence);
+  std::string html = fmt::format("<ol class=\"card overview{}\">\n", any_high ? "" : " low");
   for (std::size_t i = 0; i < std::min(found.list.size(), max_cards); ++i) {
     const Incident& incident = found.list[i];
-    const std::string who = report::shown(incidents::culprit_label(incident.culprit), 80);
-    html +=
-        fmt::format("<li><time>{}</time> <a href=\"#incident-{}\">{}</a>{}{}</li>\n",
-                    incidents::period_text(incident, run), i + 1, html_text(incident.cause),
-                    incident.high_confidence() ? "" : " (low confidence)", who.empty() ? "" : ": " + html_text(who));
+    const std::string cause = html_text(incident.cause);
+    html += fmt::format("<li><time>{}</time> <b>{}</b>{}<p>{}</p></li>\n", incidents::period_text(incident, run),
+                        linked ? fmt::format("<a href=\"#incident-{}\">{}</a>", i + 1, cause) : cause,
+                        incident.high_confidence() ? "" : " (low confidence)", html_text(incident.summary));
   }
   return html + "</ol>\n" + omitted(max_cards, found.list.size(), "incidents");
 }

@@ -24,7 +24,10 @@ inline constexpr std::size_t max_rows = 100;
 [[nodiscard]] std::string header_table(const report::Report& report);
 [[nodiscard]] std::string findings_table(const Summary& summary, const analysis::incidents::Verdict* verdict,
                                          const RenderOptions& options);
-/// One line for each incident, with a link to its card.
-[[nodiscard]] std::string incident_list(const Incidents& found, const RunStats& run);
+/// The time, cause and sentence of each incident. With `linked`, each cause is a link to its card.
+[[nodiscard]] std::string incident_list(const Incidents& found, const RunStats& run, bool linked);
+
+/// The captures as the last words of a suggested command. This is not HTML.
+[[nodiscard]] std::string capture_words(std::vector<std::string> captures);
 
 }  // namespace kparse::analysis::html

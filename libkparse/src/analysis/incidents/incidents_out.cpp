@@ -140,7 +140,7 @@ std::string period_text(const Incident& incident, const RunStats& run) {
 std::string culprit_label(const Culprit& culprit) {
   std::vector<std::string> names;
   if (!culprit.group.empty()) names.push_back("group " + culprit.group);
-  if (!culprit.client_id.empty()) names.push_back(culprit.client_id);
+  if (!culprit.client_id.empty() && culprit.client_id != culprit.group) names.push_back(culprit.client_id);
   if (names.empty() && !culprit.transactional_id.empty()) names.push_back(culprit.transactional_id);
   if (culprit.broker) names.push_back(fmt::format("broker {}", *culprit.broker));
   if (names.empty() && !culprit.address.empty()) names.push_back(culprit.address);

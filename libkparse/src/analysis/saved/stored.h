@@ -108,7 +108,7 @@ KPARSE_STORED(report::SlowExchange, api_key, version, latency_ns, first_byte_ns,
 
 KPARSE_STORED(timeline::Timeline, doublings, first, end, total, roles, brokers, apis, topics, heat_map, rebalances,
               leader_changes, groups, lags, unanswered, apis_by_role, internal_clients, limits);
-KPARSE_STORED(timeline::Row, buckets, latency);
+KPARSE_STORED(timeline::Row, buckets, latency, waiting);
 KPARSE_STORED(timeline::Buckets<timeline::Counts>, first, values);
 KPARSE_STORED(timeline::Buckets<timeline::Sample>, first, values);
 KPARSE_STORED(timeline::Counts, requests, responses, errors, request_bytes, response_bytes, produced, fetched,

@@ -36,6 +36,7 @@ void add_buckets(Buckets<Bucket>& to, const Buckets<Bucket>& from, int doublings
 inline void add_row(Row& to, const Row& from) {
   add_buckets(to.buckets, from.buckets);
   to.latency.merge(from.latency);
+  add_buckets(to.waiting, from.waiting);
 }
 
 template <class Bucket>

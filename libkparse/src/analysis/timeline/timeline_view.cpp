@@ -85,6 +85,14 @@ Values View::max_latency_ms(const Row& row) const {
   });
 }
 
+Values View::longest_wait_ms(const Row& row) const {
+  Values longest = values(row.waiting, [](const Sample& s) {
+    return s.max > 0 ? std::optional(static_cast<double>(s.max) / 1e6) : std::nullopt;
+  });
+  std::ranges::transform(longest, max_latency_ms(row), longest.begin(), std::ranges::max);
+  return longest;
+}
+
 Values View::mean_latency_ms(const Row& row) const {
   return values(row.buckets, [](const Counts& c) {
     return c.timed > 0 ? std::optional(static_cast<double>(c.latency_sum) / static_cast<double>(c.timed) / 1e6)

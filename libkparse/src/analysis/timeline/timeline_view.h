@@ -69,6 +69,8 @@ struct View {
   [[nodiscard]] Values counts(const Row& row, std::uint64_t Counts::*member) const;
   [[nodiscard]] Values counts(const Buckets<Sample>& buckets) const;
   [[nodiscard]] Values max_latency_ms(const Row& row) const;
+  /// The highest latency, or the age of the oldest waiting request if that is more. `row` must be a broker's.
+  [[nodiscard]] Values longest_wait_ms(const Row& row) const;
   [[nodiscard]] Values mean_latency_ms(const Row& row) const;
   [[nodiscard]] Values lag(const GroupLag& group) const;
   /// "orders-3"

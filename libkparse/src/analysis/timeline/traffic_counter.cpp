@@ -24,6 +24,7 @@ TrafficCounter::TrafficCounter(Model& model, const report::Seen& seen, Timeline&
       seen_(seen),
       timeline_(timeline),
       brokers_(model),
+      waiting_(model),
       topics_(model),
       topic_quota_(budget_.rows(report::TopicRow::max_rows)),
       internal_(model) {
@@ -80,6 +81,16 @@ void TrafficCounter::add_to_heat_map(std::int64_t latency_ns) {
   bucket_at(timeline_.heat_map[level], step >> timeline_.doublings).merge({1, latency_ns});
 }
 
+void TrafficCounter::add_wait(const model::Server* server, std::int64_t from_ns, std::int64_t to_ns) {
+  if (server == nullptr) return;
+  Waiting& waiting = waiting_[*server];
+  if (const int more = timeline_.doublings - std::exchange(waiting.doublings, timeline_.doublings); more > 0)
+    add_buckets(waiting.buckets, std::exchange(waiting.buckets, {}), more);
+  const std::int64_t step = timeline_.step_ns();
+  for (std::int64_t n = std::max(from_ns / step, timeline_.first); n < timeline_.end && n * step < to_ns; ++n)
+    bucket_at(waiting.buckets, n).merge({0, std::min((n + 1) * step, to_ns) - from_ns});
+}
+
 inline void TrafficCounter::end_message() {
   records_ = {};
   produced_to_.clear();
@@ -124,6 +135,8 @@ void TrafficCounter::end_response(const ConversationInfo& /*c*/, const Response&
   if (!response.matched) return end_message();
   for (PackedRow* topic : produced_to_) count(*topic, topic->at(moment_));
   if (timed) add_to_heat_map(response.latency_ns);
+  if (const std::int64_t now_ns = traffic_.now.time_ns; timed && response.latency_ns > now_ns - from_ns_) [[unlikely]]
+    add_wait(traffic_.connection->to, now_ns - response.latency_ns, now_ns);
   ++kind.api.responses;
   kind.api.response_bytes += bytes;
   kind.api.failed += failed;
@@ -175,6 +188,7 @@ void TrafficCounter::on_no_response(const model::NoResponse& r) {
   add_latency(kind_of(request.api_key, request.purpose).row, waited_ns);
   add_latency(row_of(r.server), waited_ns);
   add_to_heat_map(waited_ns);
+  add_wait(r.server, request.sent_ns, request.sent_ns + waited_ns);
   timeline_.unanswered.push_back({.api_key = request.api_key,
                                   .version = request.version,
                                   .waited_ns = waited_ns,
@@ -195,7 +209,10 @@ void TrafficCounter::add_results(Timeline& copy) const {
     if (kind.api.requests + kind.api.responses > 0) (copy.apis_by_role[{role, key}] = kind.api).key = key;
   }
   brokers_.each([&](const model::Server& server, const PackedRow& row) {
-    row.add_to(broker_row(copy, server.address, budget_), copy.doublings);
+    Row& to = broker_row(copy, server.address, budget_);
+    row.add_to(to, copy.doublings);
+    if (const Waiting* const waiting = waiting_.find(server))
+      add_buckets(to.waiting, waiting->buckets, copy.doublings - waiting->doublings);
   });
   topics_.each([&](const model::Topic& topic, const TopicCounts& counts) {
     const model::Topic& same = topic.joined != nullptr ? *topic.joined : topic;

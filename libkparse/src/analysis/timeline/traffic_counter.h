@@ -38,6 +38,11 @@ class TrafficCounter final : public Observer {
     PackedRow row;
     bool by_id = false;
   };
+  /// Row::waiting, in the buckets that the timeline had when a wait was last added.
+  struct Waiting {
+    Buckets<Sample> buckets;
+    int doublings = 0;
+  };
   struct Records {
     std::uint64_t produced = 0, fetched = 0, replicated = 0;
   };
@@ -50,6 +55,7 @@ class TrafficCounter final : public Observer {
   /// Returns the row's current bucket, after adding the records of the message.
   Counts& add_records(PackedRow& row);
   void add_latency(PackedRow& row, std::int64_t latency_ns);
+  void add_wait(const model::Server* server, std::int64_t from_ns, std::int64_t to_ns);
   void add_to_heat_map(std::int64_t latency_ns);
   void end_message();
 
@@ -71,6 +77,7 @@ class TrafficCounter final : public Observer {
   std::map<std::size_t, Kind> kinds_;
   std::array<Kind*, 512> usual_kinds_{};
   model::Slot<model::Server, PackedRow> brokers_;
+  model::Slot<model::Server, Waiting> waiting_;
   model::Slot<model::Topic, TopicCounts> topics_;
   Quota topic_quota_;
   PackedRow other_brokers_, other_topics_;

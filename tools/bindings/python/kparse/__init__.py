@@ -13,7 +13,7 @@ lists them with their types. For many machines, see ``kparse.distributed``.
 from . import _native, keywords
 from ._codecs import decode_header_set, decode_xerial, encode_header_set, encode_xerial
 from ._messages import check, check_exchange, decode, decode_all, encode
-from ._reports import Report, merge, report, save
+from ._reports import Report, SeparateReports, merge, report, save
 from ._results import CaptureWarning, DataError, Error, InputError, UsageError
 from ._tables import Table, findings, frames, records, timeline
 
@@ -25,6 +25,7 @@ __all__ = [
     "Error",
     "InputError",
     "Report",
+    "SeparateReports",
     "Table",
     "UsageError",
     "check",

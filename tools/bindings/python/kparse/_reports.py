@@ -6,7 +6,7 @@ import html
 import json
 import os
 from collections.abc import Iterator
-from typing import Any, Unpack
+from typing import Any, Literal, Unpack, overload
 
 from . import _native
 from ._files import has_earlier_result, is_no_result, kept_error, replaced
@@ -14,6 +14,14 @@ from ._options import Path, Paths, option_words, path_list, path_words
 from ._results import Status, checked, exception, warn
 from ._urls import shown_argument
 from .keywords import ReportOptions
+
+
+def _framed(page: str) -> str:
+    """The frame keeps the page's styles and script apart from the notebook's."""
+    return (
+        '<iframe title="kparse report" sandbox="allow-scripts" style="width:100%;height:40em;border:0" '
+        f'srcdoc="{html.escape(page)}"></iframe>'
+    )
 
 
 class Report(dict[str, Any]):
@@ -52,22 +60,42 @@ class Report(dict[str, Any]):
         return data
 
     def _repr_html_(self) -> str:
-        # The frame keeps the page's styles and script apart from the notebook's.
-        return (
-            '<iframe title="kparse report" sandbox="allow-scripts" style="width:100%;height:40em;border:0" '
-            f'srcdoc="{html.escape(self.to_html())}"></iframe>'
-        )
+        return _framed(self.to_html())
 
     def __reduce__(self) -> tuple[Any, ...]:
         """A copy or a pickle is a plain dict."""
         return dict, (dict(self),)
 
 
-def report(paths: Paths, **options: Unpack[ReportOptions]) -> Report:
+class SeparateReports:
+    """The result of ``report(paths, separate=True)``. A notebook shows its page."""
+
+    __module__ = "kparse"
+
+    def __init__(self, page: bytes) -> None:
+        self._page = page
+
+    def to_html(self) -> str:
+        """The page of ``kparse report --separate --format html``, with a row for each capture."""
+        return self._page.decode()
+
+    def _repr_html_(self) -> str:
+        return _framed(self.to_html())
+
+
+@overload
+def report(paths: Paths, *, separate: Literal[False] = False, **options: Unpack[ReportOptions]) -> Report: ...
+@overload
+def report(paths: Paths, *, separate: Literal[True], **options: Unpack[ReportOptions]) -> SeparateReports: ...
+def report(paths: Paths, *, separate: bool = False, **options: Unpack[ReportOptions]) -> Report | SeparateReports:
     """Analyses captures as ``kparse report`` does: files, directories, archives or patterns, as one timeline.
 
+    With ``separate``, it analyses each capture on its own, and the result is one page about all of them.
     Raises InputError if a file cannot be read. Its ``result`` is the report of the others.
     """
+    if separate:
+        result = _native.separate_html(path_words(paths), option_words(options))
+        return SeparateReports(checked(result, SeparateReports(result[3]) if result[3] else None))
     summary = _native.Summary()
     result = summary.analyze(path_words(paths), option_words(options))
     made = Report(summary) if summary else None

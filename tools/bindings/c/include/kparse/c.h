@@ -113,6 +113,10 @@ KPARSE_C_API kparse_result* kparse_summary_render(const kparse_summary* summary,
 KPARSE_C_API kparse_result* kparse_summary_rename(kparse_summary* summary, const char* from, const char* to);
 KPARSE_C_API void kparse_summary_free(kparse_summary* summary);
 
+/* As `kparse report --separate --format html`. The data is the page, also if some captures could not be read. */
+KPARSE_C_API kparse_result* kparse_separate_html(const char* const* paths, const char* const* options,
+                                                 const kparse_callbacks* callbacks);
+
 /* As `kparse report --save`. The data is the content of the file. */
 KPARSE_C_API kparse_result* kparse_save(const char* const* paths, const char* const* options,
                                         const kparse_callbacks* callbacks);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "command/separate_analyses.h"
+#include "options/separate_analyses.h"
 
 #include <algorithm>
 #include <chrono>
@@ -8,6 +8,7 @@
 #include <string>
 #include <system_error>
 
+#include "analysis/html/overview.h"
 #include "analysis/pipeline/reading.h"
 #include "options/inputs.h"
 #include "platform/files.h"
@@ -170,6 +171,24 @@ int SeparateAnalyses::take_next(Summary& summary) {
   if (job->failure) std::rethrow_exception(job->failure);
   summary = std::move(job->summary);
   return job->status;
+}
+
+int write_overview(Context& context, const ReportSetup& setup, const std::function<int(const Summary&, int)>& judge) {
+  html::Overview page(setup.view());
+  for (const auto& [name, why] : context.options.refused_inputs) page.add_unreadable(name, why);
+  SeparateAnalyses analyses(context, setup);
+  int status = status_done;
+  std::size_t left = context.options.captures.size();
+  for (bool stopped = false; left > 0 && !stopped; --left) {
+    Summary summary;
+    const int of_input = analyses.take_next(summary);
+    const int of_capture = judge(summary, of_input);
+    if (of_capture == status_usage) return status_usage;
+    status = std::max({status, of_capture, exit_status(page.add(summary))});
+    stopped = summary.run.stopped;
+  }
+  page.write(context.out, left);
+  return status;
 }
 
 }  // namespace kparse::cli

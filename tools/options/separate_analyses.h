@@ -6,6 +6,7 @@
 #include <condition_variable>
 #include <cstddef>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <thread>
@@ -50,5 +51,10 @@ class SeparateAnalyses {
   unsigned busy_threads_ = 0;
   bool abandoned_ = false;
 };
+
+/// Writes the page of `report --separate --format html`, and returns the highest ExitStatus. `judge` gets each summary
+/// with the status of its input, and returns the status of that capture.
+[[nodiscard]] int write_overview(Context& context, const ReportSetup& setup,
+                                 const std::function<int(const Summary&, int)>& judge);
 
 }  // namespace kparse::cli
