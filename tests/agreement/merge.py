@@ -16,7 +16,8 @@ from kit.tally import conclude
 # What isn't a sum: of all captures together, or named only where the capture tells.
 MAX = {"max", "lastTimestamp", "partitions"}
 MIN = {"firstTimestamp"}
-BETWEEN = {"p50", "p90", "p99", "mean"}
+BETWEEN = {"p50", "p90", "p99", "mean", "queuedMeanMs"}
+PARTS_OF_A_MEAN = {"queuedBehind"}
 SAME = {"brokerId", "port"}
 # What a row is; topics that are named only in one capture, and have their id too in another, are the same. Everything else of it is counted, united or said by each of its parts alike.
 KEYS = {
@@ -46,7 +47,7 @@ def number(v):
 def compare(where, whole, parts, wrong, key=""):
     """`parts`: the values of those captures that have one."""
     parts = [p for p in parts if p is not None]
-    if key in LIMITS or key in FIRST:
+    if key in LIMITS | FIRST | PARTS_OF_A_MEAN:
         return
     if not parts:
         if whole is not None:

@@ -104,7 +104,7 @@ SHARED = {
 # Members whose object has data as its keys, such as the names of errors or releases.
 MAPS = {
     *("acknowledged", "acks", "alerts", "apis", "codecs", "errors", "framings", "headers", "otherConversations"),
-    *("releases", "sealed", "unstableVersions", "values", "versions"),
+    *("queuedBehind", "releases", "sealed", "unstableVersions", "values", "versions"),
 }
 # Members whose form is given by Kafka's schemas or by the captured data.
 FREE_FORM = {"assignment", "body", "default", "keyDecoded", "valueDecoded", "keyReadable", "valueReadable"}

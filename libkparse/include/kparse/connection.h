@@ -80,6 +80,13 @@ struct Response {
 
   bool request_cut = false;  ///< Unless `request_whole`: the snapshot length has cut it, but it is Frame::timed().
 
+  /// The API key of the earlier requests that took most of `queued_ns`. -1 if there were none, or if the capture does
+  /// not show them, as when it lacks packets of their responses.
+  std::int16_t queued_behind = -1;
+  /// If timed(): the part of `latency_ns` until the previous response was complete. A broker handles the requests of a
+  /// connection one at a time. Without `queued_behind`, it is only an upper bound.
+  std::int64_t queued_ns = 0;
+
   /// Whether `latency_ns` is a measurement. It is not if the capture lacks packets of either frame, or has the response
   /// before the request.
   [[nodiscard]] bool timed() const noexcept {

@@ -198,8 +198,9 @@ class Files(PartsCase):
         merged = self.merged(HERE / "version1-0.kps", HERE / "version1-1.kps")
         single = self.report("--details", SAMPLES / "kraft-two-nodes.pcapng")
         self.assertEqual(merged["merged"]["parts"], 2)
+        newer = {"clusterId", "queuedMeanMs", "queuedBehind"}
         for name in ("apis", "topics", "clients", "brokers", "groups", "peakLag", "timeline", "details"):
-            self.assert_same(merged[name], single[name], PLACES | {"clusterId"})  # Version 1 has no cluster ids.
+            self.assert_same(merged[name], single[name], PLACES | newer)
         self.assertGreater(len(merged["apis"]), 5)
 
 

@@ -57,6 +57,7 @@ OTHERS = {
 DATA = {
     "report": {
         "versions",
+        "queuedBehind",
         "errors",
         "codecs",
         "framings",

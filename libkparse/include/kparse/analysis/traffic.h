@@ -39,6 +39,10 @@ struct ApiRow {
   Histogram first_byte;                                 ///< Of the same responses.
   Histogram other_latency;                              ///< Of the empty long polls.
   std::uint64_t long_polls = 0;                         ///< Empty ones: see is_empty_long_poll().
+  /// The sum of Response::queued_ns in `own_latency`, by Response::queued_behind where that is known.
+  std::map<std::int16_t, std::int64_t> queued_behind = {};
+  /// The responses that `queued_behind` covers. Summaries of release 0.6.0 or an earlier one add none.
+  std::uint64_t queue_measured = 0;
 
   /// Of all responses that are Response::timed().
   [[nodiscard]] Histogram latency() const;

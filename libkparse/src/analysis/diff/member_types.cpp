@@ -14,7 +14,8 @@ namespace {
 
 /// "@NAME" begins a kind of object, and "TYPE:" is followed by its members of that type. Every object may also have the
 /// members of "any". A type is a kind of object, "[TYPE" for a list, "{TYPE" for a map, or one of these: number, text
-/// and flag, which may be null; count and name, which may not, because that would be read as 0 or "".
+/// and flag, which may be null; count and name, which may not, because that would be read as 0 or "". "{ms" is a
+/// map of numbers that may be null itself.
 constexpr std::string_view report_members = R"(
 @report       number: schemaVersion  text: kparse notJudged  seen: seen  timeline: timeline  guarantees: guarantees
               verdict: verdict  details: details  merged: merged  network: network  [report: shards  [name: captures  [limit: limits
@@ -51,8 +52,9 @@ constexpr std::string_view report_members = R"(
 @work         number: attempts completed failed unknown  flag: partial
 @reader       number: partitions partitionsMeasured sentAgain broker lag behindMs  text: trend  flag: partial
               behindAtLeast
-@api          count: requests responses failed requestBytes responseBytes longPolls  number: unanswered
+@api          count: requests responses failed requestBytes responseBytes longPolls  number: unanswered queuedMeanMs
               flag: longPoll  {count: versions errors  distribution: latencyMs ownLatencyMs firstByteMs
+              {ms: queuedBehind
 @topic        {count: headers codecs framings  flow: produced fetched  distribution: recordBytes recordsPerBatch
               number: partitions nullKeys nullValues recordsWithHeaders firstTimestamp lastTimestamp
               [carrier: looksLike  [client: producers consumers
@@ -111,11 +113,12 @@ std::string_view found_type(const JsonValue& value) {
 std::pair<bool, std::string_view> has_type(const JsonValue& value, std::string_view type) {
   if (type == "count") return {value.IsNumber() && value.GetDouble() >= 0, "a count"};
   if (type == "name") return {value.IsString(), "text"};
-  if (type == "number") return {value.IsNumber() || value.IsNull(), "a number"};
+  if (type == "number" || type == "ms") return {value.IsNumber() || value.IsNull(), "a number"};
   if (type == "text") return {value.IsString() || value.IsNull(), "text"};
   if (type == "flag") return {value.IsBool() || value.IsNull(), "true or false"};
   if (type.starts_with('[')) return {value.IsArray(), "a list"};
-  const bool optional = type == "distribution" || type == "timeline" || type == "culprit" || type == "guarantees";
+  const bool optional =
+      type == "distribution" || type == "timeline" || type == "culprit" || type == "guarantees" || type == "{ms";
   return {value.IsObject() || (optional && value.IsNull()), "an object"};
 }
 

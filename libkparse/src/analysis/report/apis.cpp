@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/report/tables.h"
+#include "kparse/saturate.h"
 
 namespace kparse::analysis::report {
 
@@ -22,6 +23,8 @@ void ApiRow::merge(ApiRow&& o) {
   own_latency.merge(o.own_latency);
   first_byte.merge(o.first_byte);
   long_polls += o.long_polls;
+  for (const auto& [ahead, ns] : o.queued_behind) queued_behind[ahead] = saturated_sum(queued_behind[ahead], ns);
+  queue_measured += o.queue_measured;
 }
 
 LiveApi& Apis::look_up(std::int16_t key) {

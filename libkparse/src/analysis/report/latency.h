@@ -7,6 +7,7 @@
 #include "kparse/analysis/traffic.h"
 #include "kparse/connection.h"
 #include "kparse/long_poll.h"
+#include "kparse/saturate.h"
 
 namespace kparse::analysis::report {
 
@@ -26,6 +27,11 @@ namespace kparse::analysis::report {
   }
   api.own_latency.add(r.latency_ns);
   api.first_byte.add(r.first_byte_ns);
+  ++api.queue_measured;
+  if (r.queued_behind >= 0) {
+    std::int64_t& sum_ns = api.queued_behind[r.queued_behind];
+    sum_ns = saturated_sum(sum_ns, r.queued_ns);
+  }
   return true;
 }
 

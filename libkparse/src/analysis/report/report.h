@@ -145,6 +145,8 @@ void describe_hosts(Fields&, std::string_view name, const ClientSet&);
 void text_totals(Page&, const Report&);
 void text_seen(Page&, const Report&);
 void text_apis(Page&, const Report&);
+/// A note for the table of latencies by broker. It needs Report::timeline.
+void text_queued_by_broker(Page&, const Report&);
 void text_errors(Page&, const Report&);
 void text_topics(Page&, const Report&);
 void text_inferred(Page&, const TopicNames& inferred);

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
+#include <cmath>
+#include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "analysis/common/broker_speed.h"
 #include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
@@ -31,6 +35,48 @@ bool slow_to_finish(const ApiRow& a) {
   if (a.own_latency.count() == 0) return false;
   const std::int64_t last = a.own_latency.percentile(99), first = a.first_byte.percentile(99);
   return last - first > last / 10 && last - first > 1'000'000;
+}
+
+/// False if a summary from an older release has contributed latencies.
+bool knows_queue(const ApiRow& a) { return a.queue_measured > 0 && a.queue_measured == a.own_latency.count(); }
+
+/// The part of the mean of ApiRow::own_latency that was spent behind earlier requests.
+double mean_queued_ns(const ApiRow& a) {
+  double sum_ns = 0;
+  for (const auto& entry : a.queued_behind) sum_ns += static_cast<double>(entry.second);
+  return knows_queue(a) ? sum_ns / static_cast<double>(a.queue_measured) : 0;
+}
+
+bool is_much_queued(const ApiRow& a, const Report& r) {
+  /// From here on, the latency says more about the earlier requests than about this API.
+  constexpr double least_share = 0.5;
+  /// Healthy clients pipeline requests, which then wait a few milliseconds for each other.
+  constexpr double least_mean_ns = 20e6;
+  /// When a consumer starts or stops, a few of its requests wait for one long poll each, by default up to 500 ms.
+  constexpr double least_sum_ns = 2e9;
+  /// If p90 is below this share of the mean, a few requests in a stall make the mean, and only --all mentions them.
+  constexpr double least_p90_share = 0.9;
+  const double queued_ns = mean_queued_ns(a), mean_ns = a.own_latency.mean();
+  if (!r.shows_all() && static_cast<double>(a.own_latency.percentile(90)) < least_p90_share * mean_ns) return false;
+  return queued_ns >= least_mean_ns && queued_ns >= least_share * mean_ns &&
+         queued_ns * static_cast<double>(a.queue_measured) >= least_sum_ns;
+}
+
+std::string queue_sentence(const ApiRow& a) {
+  /// The APIs that are named account for all of the time but this share.
+  constexpr double unnamed_share = 0.1;
+  const double queued_ns = mean_queued_ns(a), mean_ns = a.own_latency.mean();
+  std::vector<std::pair<std::int16_t, std::int64_t>> ahead(a.queued_behind.begin(), a.queued_behind.end());
+  sort_rows(ahead, [](const auto& x, const auto& y) { return x.second > y.second; });
+  std::string names;
+  double rest_ns = queued_ns;
+  for (const auto& [key, ns] : ahead) {
+    if (rest_ns < unnamed_share * queued_ns) break;
+    names += (names.empty() ? "" : " or ") + api_name(key);
+    rest_ns -= static_cast<double>(ns) / static_cast<double>(a.queue_measured);
+  }
+  return fmt::format("{} spent {:.0f} % of its latency (mean {}) behind earlier {} requests on the same connection.",
+                     api_name(a.key), std::floor(100 * queued_ns / mean_ns), brief_duration(std::llround(mean_ns)), names);
 }
 
 std::vector<std::string> remarks(const ApiRow& a, bool of_clients, bool cut) {
@@ -67,6 +113,11 @@ void describe_api(Fields& f, const ApiRow& a) {
   f.percentiles("firstByteMs", a.first_byte, in_ms);
   f.flag("longPoll", a.long_polls > 0);
   f.count("longPolls", a.long_polls);
+  f.add("queuedMeanMs", FieldType::milliseconds, in_ms(mean_queued_ns(a)), knows_queue(a));
+  if (!knows_queue(a)) return f.add("queuedBehind", FieldType::milliseconds, {}, false);
+  f.each("queuedBehind", Nesting::map, a.queued_behind, [&](const auto& entry) {
+    f.add(api_name(entry.first), FieldType::milliseconds, in_ms(static_cast<double>(entry.second) / static_cast<double>(a.queue_measured)));
+  });
 }
 
 void describe_apis(Fields& f, const Report& r) {
@@ -75,8 +126,9 @@ void describe_apis(Fields& f, const Report& r) {
 
 namespace {
 
-void text_api_table(Page& page, const char* title, std::vector<const ApiRow*> rows, bool cut, bool of_clients = false) {
+void text_api_table(Page& page, const Report& r, const char* title, std::vector<const ApiRow*> rows, bool of_clients = false) {
   if (rows.empty()) return;
+  const bool cut = r.data.seen.cut_bytes > 0;
   sort_rows(rows, [](const ApiRow* a, const ApiRow* b) { return a->requests > b->requests; });
   const bool silence = std::any_of(rows.begin(), rows.end(), [](const ApiRow* a) { return a->unanswered() > 0; });
   std::vector<Column> columns = {{title}, {"requests", Align::right}, {"errors", Align::right}, {"p50", Align::right},
@@ -96,10 +148,22 @@ void text_api_table(Page& page, const char* title, std::vector<const ApiRow*> ro
   for (const ApiRow* a : rows) {
     const std::vector<std::string> words = remarks(*a, of_clients, cut);
     if (!words.empty()) page.items(0, api_name(a->key) + ": ", words);
+    if (is_much_queued(*a, r)) page.paragraph(queue_sentence(*a), 0);
   }
 }
 
 }  // namespace
+
+void text_queued_by_broker(Page& page, const Report& r) {
+  std::set<std::string> names;
+  for (const auto& [key, row] : r.timeline->apis_by_role) {
+    // The latencies by broker leave out most of these.
+    const bool may_wait = waits_for_members(row.key) || row.key == api_key::fetch || row.key == api_key::share_fetch;
+    if (!may_wait && is_much_queued(row, r)) names.insert(api_name(row.key));
+  }
+  if (names.empty()) return;
+  page.paragraph(fmt::format("The latencies by broker include time behind earlier requests on the same connection ({}).", fmt::join(names, ", ")), 0);
+}
 
 void text_apis(Page& page, const Report& r) {
   using timeline::Role;
@@ -109,11 +173,10 @@ void text_apis(Page& page, const Report& r) {
   } else {
     for (const auto& [key, row] : r.data.apis) rows[Role::application].push_back(&row);
   }
-  const bool cut = r.data.seen.cut_bytes > 0;
-  text_api_table(page, "API", rows[Role::application], cut, r.timeline != nullptr);
+  text_api_table(page, r, "API", rows[Role::application], r.timeline != nullptr);
   if (!r.shows_brokers_traffic()) return;
-  text_api_table(page, "Replication API", rows[Role::replication], cut);
-  text_api_table(page, "Controller API", rows[Role::controller], cut);
+  text_api_table(page, r, "Replication API", rows[Role::replication]);
+  text_api_table(page, r, "Controller API", rows[Role::controller]);
 }
 
 }  // namespace kparse::analysis::report

@@ -80,7 +80,7 @@ KPARSE_STORED(report::Seen, conversations, kafka_conversations, one_way, roles_g
               records_snapshot, key_bytes, value_bytes, header_bytes, compressed_bytes, uncompressed_bytes,
               resyncs_at_start, batches_redacted);
 KPARSE_STORED(report::ApiRow, key, requests, responses, no_answer_due, failed, request_bytes, response_bytes, versions,
-              errors, own_latency, first_byte, other_latency, long_polls);
+              errors, own_latency, first_byte, other_latency, long_polls, queued_behind, queue_measured);
 KPARSE_STORED(report::TopicFlow, records, control_records, batches, bytes, clients);
 KPARSE_STORED(report::TopicRow, topic, mentions, produced, fetched, codecs, record_bytes, records_per_batch, partitions,
               null_keys, null_values, with_headers, first_timestamp, last_timestamp, carriers, framings);

@@ -7,6 +7,7 @@
 #include "stream/frame/fit.h"
 #include "stream/frame/head.h"
 #include "stream/frame/pending.h"
+#include "stream/frame/request_queue.h"
 #include "stream/frame/produce_acks.h"
 #include "stream/frame/sasl.h"
 #include "kparse/api_key.h"
@@ -87,6 +88,7 @@ struct Tracker::State {
   const std::uint8_t* head_of = nullptr;  // where `head` stands; nullptr: it is of no use
   PendingTable pending;
   std::uint64_t responses_end = 0;  // the stream offset after the newest frame of the server; 0: unknown
+  frame::RequestQueue queue;
   SaslPhase sasl;
   RequestHead head;  // the one read last, for plausible(): nearly always its frame is the next to come
 
@@ -257,11 +259,15 @@ Tracker::Got Tracker::server(const Frame& f, Response& r, SaslToken& t, bool may
   r.frame = f;
   r.header_whole = has_id;
   r.correlation_id = id;
-  if (at == PendingTable::none) return Got::message;
+  if (at == PendingTable::none) {
+    s.queue.add(r);
+    return Got::message;
+  }
   const Pending p = s.pending.at(at);
   s.pending.match(at, r);
   s.answered(f, p, r);
   s.pending.answer(at);
+  s.queue.add(r);
   if (p.key == api_key::sasl_handshake && p.version == 0) {
     const bool refused = r.body.size() >= 2 && load_be<std::int16_t>(r.body.data()) != 0;
     s.sasl.answered(r.serial, !refused);
@@ -341,6 +347,7 @@ std::size_t Tracker::State::routine_responses(const FrameRun& run, ConnectionHan
       break;
     responses_end = run.offset_exact ? r.frame.offset + 4 + b.size() : 0;
     r.body = b.subspan(length);
+    queue.add(r);
     handler.on_response(r);
     if (pending.any_given_up()) [[unlikely]]
       tell_unanswered(handler);

@@ -38,20 +38,16 @@ class LatencyRule : public Rule {
   }
 
   void end_response(const Conn& c, const Response& r, const Error&) override {
-    State& s = state_[c];
-    const std::int64_t before = s.completed_ns;
-    s.completed_ns = std::max(s.completed_ns, r.frame.completed.time_ns);
     const Asked* const asked = frames().asked;
     if (r.timed() && asked && r.frame.whole() && asked->whole) {
       Latency l;
       l.ms = static_cast<double>(r.latency_ns) / 1e6;
       l.first_ms = static_cast<double>(r.first_byte_ns) / 1e6;
-      if (before > r.request_completed.time_ns)
-        l.behind_ms = static_cast<double>(before - r.request_completed.time_ns) / 1e6;
+      l.behind_ms = static_cast<double>(r.queued_ns) / 1e6;
       l.wait_ms = static_cast<double>(c.allowed_wait_ms(*asked)) + throttle_ms_;
       // The request is gone; brokers time out at the producer's request.timeout.ms, by default 30 s.
       if (r.api_key == api_key::produce && asked->acks == -1 && timed_out_) l.wait_ms += produce_timeout_ms;
-      follow_queue(s, r, before, l);
+      follow_queue(state_[c], r, l);
       for (LatencyRule* rule : family_) rule->answered(c, r, l);
     }
     throttle_ms_ = 0;
@@ -70,19 +66,19 @@ class LatencyRule : public Rule {
  private:
   static constexpr double produce_timeout_ms = 30'000;
   struct State {
-    std::int64_t completed_ns = 0;   ///< the newest answer
     std::int64_t waited_ns = 0;      ///< the newest response to a request that asked to wait
     std::int64_t slowest_ns = 0;     ///< the response with the longest net() of those that requests may still be behind
     double slowest_ms = 0;
   };
 
-  static void follow_queue(State& s, const Response& r, std::int64_t before_ns, Latency& l) noexcept {
+  static void follow_queue(State& s, const Response& r, Latency& l) noexcept {
     const std::int64_t sent_ns = r.request_completed.time_ns, since_ns = std::max(sent_ns, s.waited_ns);
+    const std::int64_t before_ns = sent_ns + r.queued_ns;
     if (before_ns > since_ns) l.queued_ms = static_cast<double>(before_ns - since_ns) / 1e6;
     if (s.slowest_ns > sent_ns) l.ahead_ms = s.slowest_ms;
-    if (l.wait_ms > 0) s.waited_ns = s.completed_ns;
+    if (l.wait_ms > 0) s.waited_ns = r.frame.completed.time_ns;
     if (l.net() < l.ahead_ms) return;
-    s.slowest_ns = s.completed_ns;
+    s.slowest_ns = r.frame.completed.time_ns;
     s.slowest_ms = l.net();
   }
 
