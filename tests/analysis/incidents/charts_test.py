@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """The charts of the HTML report show a stall while it lasts, and regular traffic as a steady line."""
 
+import html
 import re
 
 from cluster import START, Cluster, duration
@@ -29,7 +30,7 @@ def points_of(source, title, seconds, style=""):
 
 
 def step(at, took=0.001):
-    response = {"answer": {}, "took": duration(took)} if took else {}
+    response = {"answer": {}, "took": duration(took)} if took else {"pipelined": True}
     return {"request": "ApiVersions", "version": 0, "at": duration(at), **response}
 
 
@@ -42,7 +43,7 @@ WAITING = "age of the oldest waiting request"
 regular = [step(n / 2 + 0.01) for n in range(60)]
 stalls = {
     "answered": capture_of("answered", regular, [step(10, took=12)]),
-    "never answered": capture_of("unanswered", regular, [step(10, took=None)]),
+    "never answered": capture_of("unanswered", regular, [step(10, took=None), step(25, took=None)]),
 }
 for name, capture in stalls.items():
     source = Page(run, capture).source
@@ -67,8 +68,7 @@ run.equal("single points are dots", len(points_of(lone, WAITING, 30, " dot")), 3
 
 several = run.craft("several", Cluster(paused=(20, 40), open_transaction=(15, 45)).script())
 sentences = [incident["summary"] for incident in run.incidents(several)]
-page = Page(run, several)
-first_screen = page.text[: page.text.index("Responses per second")]
+first_screen = html.unescape(Page(run, several).source.partition("<figure>")[0])
 run.expect("each incident's sentence is above the charts", len(sentences) > 1, sentences)
 run.equal("once", [first_screen.count(sentence) for sentence in sentences], [1] * len(sentences))
 run.finish()

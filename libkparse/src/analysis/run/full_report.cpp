@@ -100,7 +100,6 @@ void compose_tables(Page& page, const FullReport& all, bool selected) {
                                      .legend = all.report.shows_all()});
   if (all.timeline && all.report.shows_client_tables()) compose_readers(page, all, *all.timeline);
   if (all.timeline) compose(page, *all.timeline);
-  if (all.report.timeline != nullptr) report::text_queued_by_broker(page, all.report);
   report::compose(page, all.summary.tls_estimates, all.report.rows_shown(12));
   if (all.summary.network) details::compose_client_hosts(page, *all.summary.network, all.report.rows_shown(6));
   report::compose_tables(page, all.report);

@@ -68,6 +68,7 @@ void compose_brokers(Page& page, const View& view) {
   page.blank();
   page.table(table, 0);
   report::and_more(page, most, rows.size(), "brokers");
+  report::text_queued_by_broker(page, view.report);
 }
 
 void compose_topics(Page& page, const View& view) {
