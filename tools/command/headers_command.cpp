@@ -62,7 +62,7 @@ class HeadersCommand final : public Command {
                  {"--require", "NAME[=VALUE]", "Exit with status 1 if an application's record lacks this header, and say who sent it; * and ? are wildcards. May be repeated"},
                  append_to(required_))
         .takes_urls();
-    add_flag(table, "--all", all_, "Show every topic, client and header name, and follower brokers; also with --require");
+    add_flag(table, "--all", all_, "Show every topic, client and header name, and follower brokers. With --require, add the tables");
     table_ = &table;
   }
 

@@ -113,7 +113,10 @@ static Status expand_captures(CommonOptions& options, Diagnostics& diagnostics) 
   class RefusalLog final : public DiagnosticHandler {
    public:
     RefusalLog(CommonOptions& into, Diagnostics& next) : into_(into), next_(next) {}
-    void warning(std::string_view file, std::string_view message) override { next_.warning(file, message); }
+    void warning(std::string_view file, std::string_view message) override {
+      into_.skipped_inputs.push_back(std::string(file).append(": ").append(message));
+      next_.warning(file, message);
+    }
     void error(std::string_view file, std::string_view message) override {
       into_.refused_inputs.emplace_back(file, message);
       next_.error(file, message);

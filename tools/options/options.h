@@ -28,6 +28,8 @@ struct CommonOptions : PipelineOptions {
   std::vector<std::string> topic_id_files;  ///< TopicIdFiles adds their names to `topic_ids`.
   /// Folders and archives that could not be listed in full, each with the reason.
   std::vector<std::pair<std::string, std::string>> refused_inputs;
+  /// What the listing of a folder or an archive left out, each with the folder's name.
+  std::vector<std::string> skipped_inputs;
   Format format = Format::text;
   std::string output_file;  ///< "" = standard output
   BytesAs bytes = BytesAs::text;

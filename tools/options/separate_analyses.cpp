@@ -10,6 +10,7 @@
 
 #include "analysis/html/overview.h"
 #include "analysis/pipeline/reading.h"
+#include "analysis/render/human.h"
 #include "options/inputs.h"
 #include "platform/files.h"
 #include "platform/process/resources.h"
@@ -187,7 +188,9 @@ int write_overview(Context& context, const ReportSetup& setup, const std::functi
     status = std::max({status, of_capture, exit_status(page.add(summary))});
     stopped = summary.run.stopped;
   }
-  page.write(context.out, left);
+  std::vector<std::string> not_read = context.options.skipped_inputs;
+  if (left > 0) not_read.push_back("The run was stopped with " + plural(left, "capture") + " to go");
+  page.write(context.out, not_read);
   return status;
 }
 

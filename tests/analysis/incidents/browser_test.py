@@ -105,17 +105,17 @@ run.equal("the overview's requests", [url for url in urls if not url.startswith(
 NAMES = "[...document.querySelectorAll('tbody summary')].map(name => name.textContent)"
 SHOWN = "document.body.innerText"
 worst_first = browser.evaluate(NAMES)
-run.equal("names of files stay text", worst_first[:2], [HOSTILE_NAME, SAMPLE.name])
+run.equal("names of files stay text", worst_first[:2], [SAMPLE.name, HOSTILE_NAME])
 browser.evaluate(SORT % ("Capture", "Produce p99"))
 run.equal("the slowest capture", browser.evaluate(NAMES)[0], SAMPLE.name)
 browser.evaluate(SORT % ("Capture", "verdict"))
 run.equal("the worst first again", browser.evaluate(NAMES), worst_first)
 run.expect("the details are closed", MARKUP not in browser.evaluate(SHOWN))
-browser.evaluate("document.querySelector('tbody summary').click()")
+browser.evaluate("document.querySelectorAll('tbody summary')[1].click()")
 run.expect("one click shows a capture's incidents, as text", MARKUP in browser.evaluate(SHOWN))
 sentence = report["incidents"][0]["summary"]
 run.expect("and no others", sentence not in browser.evaluate(SHOWN))
-browser.evaluate(CLICK_BAR % "#capture-2")
+browser.evaluate(CLICK_BAR % "#capture-1")
 run.expect("a bar opens its capture", sentence in browser.evaluate(SHOWN))
 run.equal("no element comes from the overview's names", browser.evaluate("document.querySelectorAll('img').length"), 0)
 run.equal("the overview scrolls sideways", browser.evaluate(TOO_WIDE), [])

@@ -58,6 +58,14 @@ for name, capture in stalls.items():
     merged = run.run("merge", "--format", "html", *parts).stdout
     run.equal(f"{name}: merged shards", figure_of(merged, WAITING), figure_of(source, WAITING))
 
+if run.shared:
+    # Its Produce requests are retransmitted for 28 s, and the capture has nothing from the brokers on their connections.
+    stuck = Page(run, run.shared / "outages/idle-dropped-a-client.pcap.zst").source
+    run.expect("retransmitted requests wait", max(age for _, age in points_of(stuck, WAITING, 42.5)) > 25)
+    # The brokers answered every request of this capture, which lacks packets.
+    lossy = Page(run, run.shared / "busy/steady-a.broker-1.100-130.d20x20.pcap.zst").source
+    run.expect("a dropped response is no stall", sum(age > 2 for _, age in points_of(lossy, WAITING, 30)) <= 1)
+
 for period, seconds in ((1, 30), (0.5, 30), (0.3, 30), (2, 30), (3, 60), (5, 240), (1, 600)):
     capture = capture_of("periodic", [step(n * period + 0.01) for n in range(int(seconds / period) + 1)])
     rates = [rate * period for _, rate in points_of(Page(run, capture).source, "Responses per second", seconds)]

@@ -49,9 +49,9 @@ def check_against_tables(*arguments):
     run.equal("the captures", sorted(rows), sorted(Path(row["capture"]).name for row in summaries))
     for summary in summaries:
         name = Path(summary["capture"]).name
-        _, verdict, _, began, errors, _, produced, consumed = rows[name]
-        want = [summary[column] or "-" for column in ("errorResponses", "producedRecords", "consumedRecords")]
-        run.equal(f"{name}: counts", [cell.replace(",", "") for cell in (errors, produced, consumed)], want)
+        _, verdict, _, began, errors, _, _, produced = rows[name]
+        want = [summary[column] or "-" for column in ("errorResponses", "producedRecords")]
+        run.equal(f"{name}: counts", [cell.replace(",", "") for cell in (errors, produced)], want)
         run.equal(f"{name}: verdict", VERDICTS[verdict], summary["verdict"])
         run.equal(f"{name}: start", began, summary["judgedStart"][:19].replace("T", " ") or "-")
     for incident in table_of("incidents", *arguments):
@@ -68,8 +68,8 @@ def check_against_tables(*arguments):
 night = night_of_captures(run)
 page = check_against_tables(night)
 rows = rows_of(page)
-run.equal("the order", list(rows), [HOSTILE_NAME, SAMPLE.name, "notes.pcap", "tls13.pcap", "otel-traceparent.pcap"])
-run.expect("the time of a fault needs no click", re.match(r"08:02:17\.\d.* broker-stall$", rows[SAMPLE.name][2]))
+run.equal("the order", list(rows), [SAMPLE.name, HOSTILE_NAME, "notes.pcap", "tls13.pcap", "otel-traceparent.pcap"])
+run.expect("the time of a fault needs no click", re.match(r"broker-stall +08:02:17\.\d", rows[SAMPLE.name][2]))
 run.expect("why a file is unreadable", "not a pcap or pcapng file" in rows["notes.pcap"][0], rows["notes.pcap"])
 run.expect("encrypted traffic has no bar of height 0", "tls13.pcap: not measured" in page.text)
 run.equal("an unreadable file fails the run", page.status, 3)
@@ -87,6 +87,10 @@ run.equal("--brief judges nothing", rows_of(Page(run, "--separate", "--brief", S
 (run.folder / "empty").mkdir()
 unlisted = rows_of(Page(run, "--separate", SAMPLE, run.folder / "empty", run.folder / "missing.pcap", check=False))
 run.equal("inputs that are not there", [cells[1] for cells in unlisted.values()].count("unreadable"), 2)
+(night / "older").mkdir()
+run.expect("a folder that was left out", "1 subdirectory: older/" in Page(run, "--separate", night, check=False).text)
+ongoing = rows_of(Page(run, "--separate", "--to", "08:02:22", SAMPLE))[SAMPLE.name]
+run.expect("the request of 08:02:16.9 has waited for 5 s", re.fullmatch(r"5\.\d+ s", ongoing[6]), ongoing[4:])
 if run.shared:
     check_against_tables(run.shared / "shift")
 run.finish()

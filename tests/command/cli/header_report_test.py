@@ -116,6 +116,13 @@ class HeaderReport(KparseCase):
         self.assertNotIn("Producer", text)
         self.assertIn("Producer", self.run_kparse("headers", "--require", "a", "--all", capture, status=3))
 
+    def test_require_hints_at_a_mistyped_name(self):
+        capture = self.capture(client("shop", 1, produce({"Tenant": "acme"})))
+        self.assertIn("some records have Tenant", self.run_kparse("headers", "--require", "tenant", capture, status=1))
+        for typed in ("Tenant:acme", "Ten*:acme"):
+            self.assertIn("write NAME=VALUE", self.run_kparse("headers", "--require", typed, capture, status=1))
+        self.assertNotIn("NAME=VALUE", self.run_kparse("headers", "--require", "Tenant: other", capture, status=1))
+
     def test_headers_inside_values(self):
         embedded = b"\xff\x01\x06tenant" + (6).to_bytes(4, "big") + b'"acme"payload'
         records = [{"value": {"hex": embedded.hex()}}, {"value": "plain"}]

@@ -64,7 +64,7 @@ struct Row {
   /// got no response counts with the time that it was seen to wait, if that is at least a second beyond what it allows.
   /// For a topic, it is the latency of Produce.
   Histogram latency;
-  /// Only for a broker. Of the same requests, those that were still waiting when a bucket ended: `max` is the age of
+  /// Only for a broker. Of the same requests, those known to be waiting when a bucket ended: `max` is the age of
   /// the oldest then. `count` is not used.
   Buckets<Sample> waiting = {};
 };

@@ -14,6 +14,7 @@
 #include "analysis/html/axis.h"
 #include "analysis/html/steps.h"
 #include "analysis/render/html.h"
+#include "analysis/render/human.h"
 #include "analysis/render/sparkline.h"
 #include "analysis/report/text_parts.h"
 
@@ -106,7 +107,9 @@ class Charts {
             fmt::format(R"(<span><i class="c{}"></i>{}</span>)", n, html_text(report::shown(all[shown[n]].name, 40)));
     if (all.size() > shown.size())
       out_ += fmt::format(R"(<span class="dim">{} smaller ones are not shown</span>)", all.size() - shown.size());
-    out_ += fmt::format(R"(<span class="dim">steps of {}</span>)", short_duration(steps.seconds() * 1000));
+    out_ += fmt::format(R"(<span class="dim">steps of {}</span>)",
+                        steps.seconds() < 100 ? short_duration(steps.seconds() * 1000)
+                                              : human_duration(std::llround(steps.seconds() * 1e9)));
     begin_plot(title, plot_height);
     bands(plot_height, false);
     out_ += y_axis(top, durations);
@@ -185,18 +188,21 @@ class Charts {
     out_ += "</g></svg></figure>\n";
   }
 
+  /// The group has one opacity, so that overlapping bands do not hide the lines.
   void bands(int height, bool numbered) {
+    std::string rectangles, numbers;
     for (std::size_t i = 0; incidents_ != nullptr && i < std::min(incidents_->list.size(), max_marked_incidents); ++i) {
       const Incident& incident = incidents_->list[i];
       const double from = percent(static_cast<double>(incident.start_ns) / 1e9);
       const double to = incident.ongoing ? 100 : percent(static_cast<double>(incident.end_ns) / 1e9);
-      out_ += fmt::format(R"(<rect class="band{}" x="{:.2f}%" width="{:.2f}%" height="{}"><title>{}</title></rect>)",
-                          incident.high_confidence() ? "" : " low", from, std::max(to - from, 0.3), height,
-                          html_text(incident.cause));
+      rectangles += fmt::format(
+          R"(<rect class="band{}" x="{:.2f}%" width="{:.2f}%" height="{}"><title>{}</title></rect>)",
+          incident.high_confidence() ? "" : " low", from, std::max(to - from, 0.3), height, html_text(incident.cause));
       if (numbered)
-        out_ += fmt::format(R"(<a href="#incident-{0}"><text class="number" x="{1:.2f}%" dx="4" y="13">{0}</text></a>)",
-                            i + 1, from);
+        numbers += fmt::format(
+            R"(<a href="#incident-{0}"><text class="number" x="{1:.2f}%" dx="4" y="13">{0}</text></a>)", i + 1, from);
     }
+    if (!rectangles.empty()) out_ += R"(<g class="bands">)" + rectangles + "</g>" + numbers;
   }
 
   void marks(const timeline::Buckets<timeline::Sample>& buckets, std::string_view style, std::string_view what, int y) {

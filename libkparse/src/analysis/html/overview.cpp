@@ -18,6 +18,7 @@
 #include "analysis/render/human.h"
 #include "analysis/render/shell.h"
 #include "analysis/render/sort_rows.h"
+#include "analysis/timeline/buckets.h"
 #include "kparse/saturate.h"
 
 namespace kparse::analysis::html {
@@ -30,7 +31,7 @@ struct RankName {
   std::string_view verdict, colour, counted;
 };
 constexpr std::array<RankName, 7> rank_names = {{{"incident", "red", "with an incident"},
-                                                 {"incident?", "yellow", "with one of low confidence (?)"},
+                                                 {"incident?", "yellow", "with an incident of low confidence (?)"},
                                                  {"unreadable", "c3", "unreadable"},
                                                  {"inconclusive", "c6", "inconclusive"},
                                                  {"no incident*", "c0", "with other trouble (*)"},
@@ -54,16 +55,24 @@ std::string paragraph(std::string_view label, const std::string& text) {
 }
 
 void add_incidents(Capture& capture, const incidents::Verdict& found, const RunStats& run) {
-  const auto gravity = [](const Incident& incident) {
-    return std::pair(incident.high_confidence(), saturated_difference(incident.end_ns, incident.start_ns));
-  };
-  const Incident& worst = *std::ranges::max_element(found.list, {}, gravity);
-  capture.rank = worst.high_confidence() ? Rank::incident : Rank::doubtful_incident;
-  capture.incident_ns = gravity(worst).second;
+  const Incident& first = found.list.front();
+  capture.rank = std::ranges::any_of(found.list, &Incident::high_confidence) ? Rank::incident : Rank::doubtful_incident;
+  capture.affected = first.affected.size();
+  capture.incident_ns = saturated_difference(first.end_ns, first.start_ns);
   capture.headline =
-      fmt::format("<time>{}</time> <b>{}</b>{}", incidents::period_text(worst, run), html_text(worst.cause),
-                  found.list.size() > 1 ? fmt::format(" +{}", found.list.size() - 1) : "");
+      fmt::format("<p><b>{}</b> <time>{}</time>{}</p>", html_text(first.cause), incidents::period_text(first, run),
+                  found.list.size() > 1 ? fmt::format(", and {} more", found.list.size() - 1) : "");
   capture.details = incident_list(found, run, false);
+}
+
+/// The percentiles of the summary's row lack the requests that got no response, and so a stall that has not ended.
+void add_longest_wait(sheets::FieldTree& row, const Summary& summary) {
+  if (!summary.timeline) return;
+  std::int64_t longest_ns = 0;
+  for (const auto& [address, broker] : summary.timeline->brokers)
+    longest_ns =
+        std::max({longest_ns, timeline::sum_of(broker.buckets).latency_max, timeline::sum_of(broker.waiting).max});
+  if (longest_ns > 0) row.add("longestWaitMs", FieldType::milliseconds, static_cast<double>(longest_ns) / 1e6);
 }
 
 /// The folder that all names begin with, including its last separator.
@@ -82,8 +91,8 @@ struct NumberColumn {
 };
 constexpr std::array<NumberColumn, 4> number_columns = {{{"errorResponses", "error responses"},
                                                          {"produceLatencyP99Ms", "Produce p99"},
-                                                         {"producedRecords", "records produced"},
-                                                         {"consumedRecords", "records consumed"}}};
+                                                         {"longestWaitMs", "longest wait"},
+                                                         {"producedRecords", "records produced"}}};
 
 std::string number_cell(const sheets::FieldTree& cell) {
   if (cell.is_null()) return R"(<td class="n">-</td>)";
@@ -102,7 +111,7 @@ struct Listed {
 
 void write_table(const std::vector<Listed>& listed, Output& out) {
   out.write(R"(<div class="scroll captures"><table><thead><tr><th>Capture</th><th aria-sort="ascending">verdict</th>)"
-            "<th>what happened</th><th>capture began</th>");
+            "<th>what happened</th><th>start</th>");
   for (const NumberColumn& column : number_columns) out.write(fmt::format(R"(<th class="n">{}</th>)", column.title));
   out.write("</tr></thead><tbody>\n");
   for (const auto& [capture, name, number] : listed) {
@@ -148,7 +157,9 @@ std::string bar_chart(const std::vector<Listed>& in_time_order, std::string_view
         R"(<a href="#capture-{}"><rect class="{}" x="{:.2f}%" y="{:.1f}" width="{:.2f}%" height="{:.1f}"><title>{}: {}</title></rect></a>)",
         number, value ? name_of(capture->rank).colour : "c7", middle - width / 2,
         value ? plot_height - height : plot_height + 1, width, height, name,
-        value ? fmt::format("{:.1f}{}", *value, rate ? "" : " ms") : "not measured");
+        !value ? "not measured"
+        : rate ? fmt::format("{:.{}f} a second", *value, *value < 10 ? 3 : 0)
+               : fmt::format("{:.1f} ms", *value));
     const std::size_t apart = (values.size() + most_labels - 1) / most_labels;
     if (i % apart == apart / 2)
       svg += fmt::format(R"(<text class="x" x="{:.2f}%" y="{}">{}</text>)", middle, plot_height + 17,
@@ -163,15 +174,18 @@ std::string bar_chart(const std::vector<Listed>& in_time_order, std::string_view
 void write_charts(std::vector<Listed> listed, Output& out) {
   std::erase_if(listed, [](const Listed& item) { return item.capture->row["judgedStart"].is_null(); });
   sort_rows(listed, {}, [](const Listed& item) { return start_of(*item.capture); });
-  const std::string charts = bar_chart(listed, "Produce latency, p99", "produceLatencyP99Ms", false) +
-                             bar_chart(listed, "Error responses per second", "errorResponses", true) +
-                             bar_chart(listed, "Records produced per second", "producedRecords", true) +
-                             bar_chart(listed, "Records consumed per second", "consumedRecords", true);
+  const std::string charts =
+      bar_chart(listed, "Produce latency, p99", "produceLatencyP99Ms", false) +
+      bar_chart(listed, "Longest wait for a response, without long polls", "longestWaitMs", false) +
+      bar_chart(listed, "Error responses per second", "errorResponses", true) +
+      bar_chart(listed, "Records produced per second", "producedRecords", true) +
+      bar_chart(listed, "Records consumed per second", "consumedRecords", true);
   if (charts.empty()) return;
   out.write(
       "<section id=\"timeline\"><h2>In time order</h2>\n<p class=\"unseen\">Each bar is a capture, in the colour of "
       "its "
-      "verdict. A grey mark below the axis means that the figure was not measured.</p>\n" +
+      "verdict. A grey mark below the axis means that the figure was not measured, or that the capture is too short "
+      "for a rate.</p>\n" +
       charts + "</section>\n");
 }
 
@@ -204,8 +218,10 @@ Status Overview::add(const Summary& summary) {
   if (Status status = table_.add(summary, warnings); !status.ok()) return status;
   Capture& capture = captures_.emplace_back();
   capture.row = std::move(row_);
+  add_longest_wait(capture.row, summary);
   const sheets::FieldTree& row = capture.row;
-  const std::string doubt = row["doubt"].text(), not_seen = row["notSeen"].text();
+  const std::string doubt = row["doubt"].text();
+  std::string not_seen = row["notSeen"].text();
   if (row["coverage"].text() != "unreadable") capture.rank = doubt.empty() ? Rank::unjudged : Rank::inconclusive;
   // The first sentence that says something is the headline.
   const auto say = [&capture](const std::string& sentence) {
@@ -220,15 +236,19 @@ Status Overview::add(const Summary& summary) {
     if (!found.list.empty()) add_incidents(capture, found, summary.run);
     say(incidents::unselected_text(found));
   }
-  if (capture.rank == Rank::unreadable) say(not_seen);
-  if (!doubt.empty()) say(fmt::format("Inconclusive: {}.", doubt));
+  if (const std::string prefix = row["capture"].text() + ": "; not_seen.starts_with(prefix))
+    not_seen.erase(0, prefix.size());
+  if (capture.rank == Rank::unreadable) {
+    say(not_seen);
+    return {};
+  }
+  if (!doubt.empty()) say("Inconclusive: " + doubt + '.');
   say(text.troubled);
-  const auto errors = row["errorFindings"].as<std::uint64_t>(), others = row["warningFindings"].as<std::uint64_t>();
-  if (errors + others > 0)
-    say(fmt::format("Lint found {} and {}.", plural(errors, "error"), plural(others, "warning")));
-  if (capture.rank == Rank::unreadable) return {};
-  capture.details +=
-      paragraph("", text.unjudged) + paragraph("", row["notJudged"].text()) + paragraph("Not seen: ", not_seen);
+  for (const auto& [column, name] : {std::pair("errorFindings", "error"), {"warningFindings", "warning"}})
+    if (const auto count = row[column].as<std::uint64_t>(); count > 0) say("Lint found " + plural(count, name) + '.');
+  say(row["notJudged"].text());
+  if (!not_seen.empty()) say("Not seen: " + not_seen);
+  capture.details += paragraph("", text.unjudged);
   capture.details += fmt::format("<p>Its whole report: <code>kparse report{}</code></p>",
                                  html_text(shell_words(options_.lint_words) + capture_words({row["capture"].text()})));
   return {};
@@ -239,7 +259,7 @@ void Overview::add_unreadable(const std::string& name, const std::string& why) {
   captures_.push_back({.row = std::move(row_), .headline = html_text(why), .details = paragraph("", why)});
 }
 
-void Overview::write(Output& out, std::size_t unread) const {
+void Overview::write(Output& out, const std::vector<std::string>& not_read) const {
   const std::string folder = common_folder(captures_);
   std::vector<Listed> listed;
   listed.reserve(captures_.size());
@@ -247,7 +267,8 @@ void Overview::write(Output& out, std::size_t unread) const {
     listed.push_back({&capture, html_text(capture.row["capture"].text().substr(folder.size())), 0});
   sort_rows(listed, {}, [](const Listed& item) {
     const Capture& capture = *item.capture;
-    return std::tuple(capture.rank, -capture.incident_ns, start_of(capture));
+    return std::tuple(capture.rank, -static_cast<std::int64_t>(capture.affected), -capture.incident_ns,
+                      start_of(capture));
   });
   for (std::size_t i = 0; i < listed.size(); ++i) listed[i].number = i + 1;
 
@@ -256,13 +277,13 @@ void Overview::write(Output& out, std::size_t unread) const {
   if (!options_.selection.empty())
     out.write(paragraph("Only the traffic selected by", shell_words(options_.selection)));
   out.write(paragraph("", std::string(options_.without_findings)) + "</header>\n<main>\n<section id=\"captures\">");
-  if (unread > 0)
-    out.write(fmt::format("<p class=\"card summary\">The run was stopped, and {} not read.</p>\n",
-                          plural(unread, "capture was", "captures were")));
+  out.write("<p class=\"summary\">" + tally(captures_) + "</p>\n");
+  for (const std::string& sentence : not_read)
+    out.write(paragraph(R"(<b class="yellow">Not read:</b> )", sentence + '.'));
   out.write(
-      "<p class=\"summary\">" + tally(captures_) +
-      "</p>\n<p class=\"unseen\">The worst comes first: by verdict, and then by the length of the incident. Click "
-      "a name for its details, or a heading to sort.</p>\n");
+      "<p class=\"unseen\">The worst comes first: by verdict, and then by how many clients its first incident "
+      "affected. "
+      "Click a name for its details, or a heading to sort.</p>\n");
   write_table(listed, out);
   out.write("</section>\n");
   write_charts(std::move(listed), out);

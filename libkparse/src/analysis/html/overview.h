@@ -22,15 +22,16 @@ class Overview final : FieldVisitor {
   Status add(const Summary& summary);
   /// For an input that could not even be listed.
   void add_unreadable(const std::string& name, const std::string& why);
-  /// `unread` is the number of captures that an interrupt kept from being added.
-  void write(Output& out, std::size_t unread) const;
+  /// `not_read` has sentences, without full stops, about inputs that have no row.
+  void write(Output& out, const std::vector<std::string>& not_read) const;
 
   /// From worst to best.
   enum class Rank : std::uint8_t { incident, doubtful_incident, unreadable, inconclusive, troubled, unjudged, calm };
   struct Capture {
     sheets::FieldTree row;
     Rank rank = Rank::unreadable;
-    std::int64_t incident_ns = 0;   ///< The length of the incident that `headline` names.
+    std::size_t affected = 0;       ///< By the incident that `headline` names.
+    std::int64_t incident_ns = 0;   ///< Its length.
     std::string headline, details;  ///< HTML.
   };
 

@@ -100,7 +100,9 @@ std::string clients_text(const Candidate& about) {
 }
 
 std::string members_text(const Candidate& about) {
-  return clients_text(about) + (about.culprit.group.empty() ? "" : " of group " + about.culprit.group);
+  const std::string& group = about.culprit.group;
+  const bool is_named = about.affected.size() == 1 && about.culprit.client_id == group;
+  return clients_text(about) + (group.empty() || is_named ? "" : " of group " + group);
 }
 
 }  // namespace kparse::analysis::incidents

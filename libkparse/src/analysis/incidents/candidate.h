@@ -80,7 +80,7 @@ void add_waiting_clients(Facts& facts, Candidate& to);
 
 /// "checkout (10.0.0.7)", "checkout on 3 hosts" or "4 clients on 3 hosts", for a result of about_clients().
 [[nodiscard]] std::string clients_text(const Candidate& about);
-/// The same, followed by " of group billing" if they are in one.
+/// The same, followed by " of group billing" if they are in one, unless that is the only client's name too.
 [[nodiscard]] std::string members_text(const Candidate& about);
 
 }  // namespace kparse::analysis::incidents

@@ -49,6 +49,7 @@ struct Troubles {
   // The newest series of retransmissions between which nothing new was sent or acknowledged.
   Stamp series_first;
   std::uint64_t series = 0, series_segments = 0;
+  std::int64_t series_last_ns = 0;
 
   Intervals recovering;   ///< From a loss to its retransmission.
   Intervals paused;       ///< Within a message, although all earlier bytes were acknowledged.

@@ -448,6 +448,7 @@ void Tcp::report_retransmission(const Step& step, bool syn) const {
   const bool sent_more = step.mine.segments > std::exchange(troubles.series_segments, step.mine.segments) + 1;
   if (sent_more || step.mine.acknowledged_ns > troubles.series_first.time_ns) troubles.series = 0;
   if (++troubles.series == 1) troubles.series_first = step.now;
+  troubles.series_last_ns = step.now.time_ns;
   emit(Retransmitted{step.change(), syn, troubles.series, troubles.series_first});
 }
 

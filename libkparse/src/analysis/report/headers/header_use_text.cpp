@@ -10,6 +10,7 @@
 #include "analysis/report/headers/header_use.h"
 #include "analysis/report/missing_records.h"
 #include "analysis/report/text_parts.h"
+#include "base/support/ascii.h"
 #include "protocol/dump/record_match.h"
 
 namespace kparse::analysis::report {
@@ -242,7 +243,10 @@ void compose_required(Page& page, const Report& report, const RequiredHeader& re
   and_more(page, most, required.lacks.size(), "clients");
   if (required.name.find(',') < std::min(required.name.find('='), required.name.find(": ")))
     page.line(2, Style::yellow, "The comma is part of the name. For several headers, repeat --require.");
-  if (is_plain_header(required.name) && required.name.find(':') != std::string::npos)
+  for (const NamedHeader& seen : report.headers)
+    if (seen.name != required.name && equal_ignoring_case(seen.name, required.name))
+      page.line(2, Style::yellow, fmt::format("Names are case-sensitive, and some records have {}.", shown(seen.name)));
+  if (!has_header_value(required.name) && required.name.find(':') != std::string::npos)
     page.line(2, Style::yellow, "The colon is part of the name. For a value, write NAME=VALUE.");
   if (!required.doubt.empty()) page.line(2, Style::yellow, fmt::format("There may be more: {}.", required.doubt));
   const MissingRecords missing = missing_records(report, required, options);
