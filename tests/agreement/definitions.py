@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Every command gives the lag, members and rebalances that docs/definitions.md defines.
+"""Every command gives the lag, members and rebalances that offsets.h and groups.h in model/consumers define.
 
 usage: definitions.py KPARSE SAMPLES
 """

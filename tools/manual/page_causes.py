@@ -10,6 +10,7 @@ from product import ROOT, Product, table
 
 SOURCES = ROOT / "libkparse/src"
 INCIDENTS = SOURCES / "analysis/incidents"
+MEANINGS = INCIDENTS / "detectors.def"
 EXPLANATIONS = (INCIDENTS / "causes.cpp", INCIDENTS / "judge.cpp")
 # The thresholds outside the detectors' folders, by the title of their section. lint shares those of the model.
 SECTIONS = {
@@ -163,6 +164,22 @@ def detector_section(detector: Detector) -> str:
     return "\n".join(parts)
 
 
+def meanings(title: str) -> dict[str, str]:
+    """The list of "- name: meaning" under this title in the comment of detectors.def."""
+    (items,) = re.findall(rf"^// {title}:\n((?:// .*\n)+)", MEANINGS.read_text("utf-8"), re.MULTILINE)
+    return dict(re.findall(r"^// - ([a-z-]+): (.*)", items.replace("\n//   ", " "), re.MULTILINE))
+
+
+def cause_table(causes: dict[str, str], detectors: list[Detector]) -> str:
+    return table(
+        ("cause", "meaning", "detectors"),
+        (
+            (f"`{cause}`", meaning, ", ".join(d.link() for d in detectors if cause in d.causes))
+            for cause, meaning in causes.items()
+        ),
+    )
+
+
 def render(_product: Product) -> str:
     known = {"second": Quantity(1, is_time=True), "millisecond": Quantity(0.001, is_time=True)}
     sections = [
@@ -170,16 +187,22 @@ def render(_product: Product) -> str:
         for title, paths in SECTIONS.items()
     ]
     detectors = list(read_detectors(known))
-    causes = sorted({cause for detector in detectors for cause in detector.causes})
+    causes, harm = meanings("Causes"), meanings("Harm")
+    if unmatched := {cause for detector in detectors for cause in detector.causes} ^ {*causes, *harm}:
+        raise ValueError(f"{sorted(unmatched)} must have both a detector and a meaning in {MEANINGS}")
     return "\n".join(
         [
             "# Incident causes and thresholds\n",
-            "[Incidents](../incidents.md#causes) says what each cause means. This page quotes the detectors in"
+            "This page lists the causes of [incidents](../incidents.md), and quotes the detectors in"
             " `libkparse/src/analysis/incidents`.\n",
-            table(
-                ("cause", "detectors"),
-                ((f"`{cause}`", ", ".join(d.link() for d in detectors if cause in d.causes)) for cause in causes),
-            ),
+            "## Causes\n",
+            cause_table(causes, detectors),
+            "## Harm\n",
+            "When clients suffer and no known cause explains why, the report names the harm itself as the cause.\n",
+            cause_table(harm, detectors),
+            "## Operations\n",
+            "The report lists these routine operations separately from the incidents.\n",
+            table(("kind", "meaning"), ((f"`{kind}`", text) for kind, text in meanings("Operations").items())),
             *sections,
             "## Detectors\n",
             *map(detector_section, detectors),

@@ -21,6 +21,6 @@ def render(_product: Product) -> str:
     ]
     return (
         "# Library minimums\n\n"
-        "[`kparse audit`](../commands/audit.md#library-minimums) recommends these releases for Kafka 4.\n"
+        "[`kparse audit`](../commands/cluster.md#kparse-audit) recommends these releases for Kafka 4.\n"
         "[Methods](../development/methods.md#library-minimums) says how they were found.\n\n"
     ) + table(("library", "minimum release", "configuration"), rows)

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Packets in, samples out.
+//
+// An incident appears a few seconds after it begins. A missing TCP segment delays later messages, and a live screen
+// then says how far it is behind.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Counts over the last few intervals, for each row of each table.
+//
+// An idle row is removed after a minute, or after ten minutes for a group. Plain, ndjson and CSV output omit idle rows,
+// except for groups that have members or lag.
 #pragma once
 
 #include <array>

@@ -89,6 +89,8 @@ struct Response {
 
   /// Whether `latency_ns` is a measurement. It is not if the capture lacks packets of either frame, or has the response
   /// before the request.
+  /// Nor is it if the connection or the capture ends inside the response. Inside TLS, a truncated packet counts as
+  /// missing. Such a latency is null in JSON, empty in CSV and absent in Wireshark, and no percentile includes it.
   [[nodiscard]] bool timed() const noexcept {
     return matched && (request_whole || request_cut) && latency_ns >= 0 && frame.timed();
   }

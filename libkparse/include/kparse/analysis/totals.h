@@ -26,7 +26,7 @@ struct Seen {
   std::uint64_t sasl_tokens = 0;          ///< raw ones
   std::uint64_t lost_bytes = 0, cut_bytes = 0;  ///< gaps in Kafka conversations; cut: by the snapshot length, is part of lost
   std::uint64_t lossy_conversations = 0;
-  std::uint64_t resyncs = 0;
+  std::uint64_t resyncs = 0;  ///< Searches for the next Kafka message after a gap.
   std::uint64_t unread_snapshot_bytes = 0;  ///< of snapshots whose beginning was not seen
   std::uint64_t throttled = 0;            ///< responses
 

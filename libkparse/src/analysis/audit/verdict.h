@@ -1,5 +1,15 @@
 // SPDX-License-Identifier: MIT
 // What a broker release makes of a call. Source: kparse/releases.h, KIP-896.
+//
+// A client that negotiates versions passes a target that is older than its brokers, unless it needs an API which that
+// release lacks.
+//
+// Kafka 4 still accepts some versions that 3.7 calls deprecated: Metadata 0 to 3, FindCoordinator 0, JoinGroup 0 and 1
+// (which only 4.0.0 refuses), SaslHandshake 0, DeleteGroups 0 and Produce 3 to 6. It refuses Kerberos without a
+// SaslHandshake request. Its Java client needs brokers of 2.1 or later.
+//
+// Brokers cannot replace this audit. Those before 3.7 do not count the clients that use removed versions, and later
+// ones do not say where they connect from.
 #pragma once
 
 #include <cstddef>

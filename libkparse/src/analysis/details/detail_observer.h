@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
 // What `report --details` adds of its own: leaders, throttling and fetch sessions.
+//
+// Its list of stuck consumers uses the threshold of KP-FETCH-STUCK.
 #pragma once
 
 #include <cstddef>

@@ -39,6 +39,8 @@ struct Difference {
 };
 
 struct NotCompared {
+  /// A Difference::what, or else "rare" (chance could explain the change), "encrypted", "selection", "messages" (a side
+  /// has no readable request) or "bursts" (a report has no timeline).
   std::string what;
   std::string reason;  ///< Sentences, which may have text from a capture.
 };

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The figures of a JSON report that are compared. The report may be from any release, and may lack any member.
+// A report that was made with --brief and with --from or --to has the whole capture's duration, so its rates are too
+// low.
 #pragma once
 
 #include <map>

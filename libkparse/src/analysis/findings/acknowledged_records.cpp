@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: MIT
 // Says what became of the acknowledged records.
+//
+// Writes with acks=0 do not count. The lost, duplicated and changed records can include some that were seen again. The
+// counts appear if any of the four guarantee rules is enabled, and neither ignoring one nor a baseline changes them. A
+// baseline entry for a notice does not hide the error that complete-history makes of it.
 #include <string>
 
 #include <fmt/format.h>

@@ -95,6 +95,8 @@ std::string card(const Incident& incident, std::size_t number, const Summary& su
   return html + "</article>\n";
 }
 
+/// The commands repeat the report's options, such as --keylog, but never a schema registry's credentials. After `kparse
+/// merge`, they repeat the options of the first summary.
 std::string suggested_commands(const Finding& f, const Found& found, const RenderOptions& options) {
   const bool only_selection = options.lint_words.empty() && options.frames_words.empty();
   const std::string captures = capture_words(options.capture_words.empty() ? found.captures : options.capture_words);

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Fits an incident's next step to its findings and to its clients.
+//
+// An incident about failed requests or connections also says what the first failures have in common, such as a request
+// field or the time until the failure, or it quotes a finding or the broker's error message.
 #pragma once
 
 #include "analysis/incidents/candidate.h"

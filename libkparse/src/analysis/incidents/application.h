@@ -1,5 +1,14 @@
 // SPDX-License-Identifier: MIT
-// What one application got done, what failed and what is waiting. docs/applications.md defines the figures.
+// What one application got done, what failed and what is waiting.
+//
+// Limits of the figures:
+// - The age of fetched records comes from their timestamps. If the capture lacks the consumer's previous fetch, old
+//   event times can look like a wait.
+// - A record that two members of a group fetch, as after a rebalance, counts as fetched twice.
+// - A group's backlog leaves out the partitions that moved to a member outside the capture. Its lag is left out if a
+//   commit may be missing, or if the capture shows no member. The backlog of a share group is unknown if it receives no
+//   record during the capture.
+// - In merged summaries of several hosts, a wait that moved from one broker to another may seem shorter than it was.
 #pragma once
 
 #include <algorithm>
@@ -16,14 +25,37 @@ namespace kparse::analysis::incidents {
 // The numbers of the next three enumerations are part of the saved format, and their names are those in JSON.
 
 /// What completes a piece of work.
+/// - stored: A broker acknowledged the records. An idempotent producer's retry counts once. Records with acks=0, or
+///   whose outcome was not captured, are shown as "sent, outcome unknown", and only if no record is known to be
+///   completed.
+/// - fetched: A client received them for the first time. Transaction markers and the aborted records that it discards
+///   do not count. For followers and share groups, it counts offsets.
+/// - committed: The group's committed offsets advanced by this much. An operator's reset does not count.
+/// - accepted: A share consumer accepted them, and the broker confirmed that.
 enum class Activity : std::uint8_t { stored, fetched, committed, accepted };
 inline constexpr std::array<std::string_view, 4> activity_names = {"stored", "fetched", "committed", "accepted"};
 
 /// How an attempt has failed. The last two count requests and connections, and the others count records.
+/// - refused: A write, or a share consumer's acceptance, got an error.
+/// - aborted: The records were stored, but their transaction aborted.
+/// - released, rejected: A share consumer released or rejected them.
+/// - repeated: A broker delivered or acknowledged them again.
+/// - errors: Another response had an error code that is not a normal step of the protocol.
+/// - closed: A connection was refused, or closed before its work was done.
 enum class Failing : std::uint8_t { refused, aborted, released, rejected, repeated, errors, closed };
 inline constexpr std::array<std::string_view, 7> failing_names = {"refused",  "aborted", "released", "rejected",
                                                                   "repeated", "errors",  "closed"};
 
+/// What a measured wait was for. Records that merely stay unread show no reason.
+/// - broker: Responses were overdue, or the broker withheld records. It may itself have waited for a follower.
+/// - network: Packets were lost or slow, or a transfer was slow.
+/// - connection: A connection attempt got no response.
+/// - throttle: A quota imposed a throttle time.
+/// - rebalance: The client waited for JoinGroup and SyncGroup responses.
+/// - transaction: Records were behind an open transaction.
+/// - itself: The client's TCP window was full, or it paused within a request.
+/// - unanswered: Responses never came.
+/// - refused, aborted, repeated: Work kept being refused, aborted or delivered again.
 enum class Waiting : std::uint8_t {
   broker,
   network,

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: MIT
 // The table of applications, and what the verdict says of it. All lists have the worst served application first.
+//
+// The text lists only the applications that had a failure or a long wait. With --all or a filter, and in HTML and JSON,
+// the other rows appear too.
 #pragma once
 
 #include "analysis/common/describe.h"

@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: MIT
 // Decides which incidents and findings are only symptoms of an incident.
+//
+// For example, a consumer's lag is a symptom of a stalled broker only if that consumer depended on the broker. A
+// controller failover, missing replicas and lost records stay separate incidents. Incident::caused_by then names the
+// outage that came with them, which must be proven except for a failover.
 #pragma once
 
 #include "analysis/incidents/candidate.h"

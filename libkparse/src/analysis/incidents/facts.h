@@ -27,6 +27,10 @@ struct Operation {
 };
 
 /// How far a reader is behind at the end of the capture. Empty members are not known.
+/// A reader is a group of any protocol, a follower, or a consumer whose group the capture does not show. The lag of a
+/// share group counts the offsets not yet delivered, and that of a reader without a group those not yet fetched. The
+/// time behind is estimated from batch timestamps or from the rate of writes. The trend is "losing" or "gaining" if the
+/// lag grows or shrinks steadily, and "steady" if that of every partition was measured for 25 s and changed little.
 struct ReaderState {
   Culprit who;                                 ///< A group, a client or a follower.
   std::optional<std::int64_t> lag;             ///< In offsets.

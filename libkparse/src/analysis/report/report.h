@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: MIT
 // A report as people and scripts read it. Each section is a file of its own, with its fields and its text.
+//
+// Unless it is made with --brief, the report verifies every CRC and reads every record. It shows the first warning or
+// error of each lint rule that no incident explains. With --brief, it does not distinguish lost responses from those
+// still in flight when the capture ends.
 #pragma once
 
 #include <algorithm>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // What waits: for a hole to fill, or for what its sender had read. When it comes out, and when a hole is given up.
+// A hole is a range of missing bytes that may still arrive. A gap is one that the capture lacks for good.
 #include <algorithm>
 #include <cstdlib>
 

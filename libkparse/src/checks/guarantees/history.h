@@ -1,6 +1,30 @@
 // SPDX-License-Identifier: MIT
 // The part of the model that collects contradictions between messages. The other parts in this folder keep what the
 // capture has established about logs, transactions and groups, and compare each new message with it.
+//
+// Lint, the report, the proxy and the Wireshark plugin all run these checks. To avoid false findings, they allow for
+// ordinary events:
+// - After a leader change, a connection that the broker closed or a gap in the capture, the log start offset, last
+//   stable offset and high watermark may decrease. Records that are then missing are still KP-RECORDS-LOST.
+// - A record may be missing if it is below the log start offset, is a tombstone, may have a newer record with its key,
+//   or belongs to a transaction that is not known to be committed.
+// - Sessions and transactions may time out.
+// - The logs of two servers are compared only within one cluster. A follower's offsets may lag, so only the records
+//   that it delivers are compared.
+// - Selections from `kparse extract` are not compared. `kparse decode` and the check functions compare a response only
+//   with its request.
+//
+// Topic ids and leader epochs can rule out a recreated topic or a re-elected leader, so recent clients give more
+// certain findings. Nothing in a capture can rule out tiered storage or an ACL.
+//
+// Three rare races in Kafka give false errors:
+// - A coordinator that is still loading accepts a Heartbeat from a removed member or an old generation.
+// - Kafka computes the last stable offset without a lock, so a single response can have a value that is too high.
+// - Records are deleted after Kafka reads the log start offset for a response, but before it reads the last stable
+//   offset. The last stable offset then seems stuck.
+//
+// A recreated topic gives a false error if it reaches its former leader epoch or half its former end offset before the
+// next captured request. So does a recreation or a re-election between two messages that are less than 10 ms apart.
 #pragma once
 
 #include <concepts>

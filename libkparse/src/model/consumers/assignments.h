@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 // The part of the model that knows which member of a group owns a partition: from SyncGroup, heartbeats, describe
 // responses and commits. Groups has the members of describe responses only if this part is built.
+//
+// A describe response also lists silent members and those on other hosts, with the addresses that the broker saw. A
+// truncated one never removes a member.
 #pragma once
 
 #include <optional>

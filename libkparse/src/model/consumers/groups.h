@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: MIT
 // The part of the model that knows the members and the rebalances of groups of every protocol.
-// docs/definitions.md defines both.
+//
+// A consumer becomes a member when the coordinator accepts its join, or lists it in the JoinGroup response to the
+// leader. One that joined before the capture becomes a member at its first heartbeat or commit, or when a describe
+// response lists it. The report's count of member ids can be higher, because a consumer may get a new id when it
+// rejoins.
+//
+// Each new generation of a classic group is a rebalance, and so is each new highest member epoch in a consumer
+// (KIP-848), share or Streams group.
 #pragma once
 
 #include <map>

@@ -1,5 +1,21 @@
 // SPDX-License-Identifier: MIT
-// The part of the model that knows committed offsets and lag, as docs/definitions.md defines them.
+// The part of the model that knows committed offsets and lag.
+//
+// A partition's lag is its end offset minus the committed offset, and a group's lag is the sum over the partitions for
+// which both are known.
+// - The end offset is the high watermark from Fetch or ListOffsets, or the end of an acknowledged write if that is
+//   higher.
+// - The committed offset is the newest one that the coordinator accepted or returned. An offset that is committed in a
+//   transaction is undone if the transaction aborts or is fenced. It is unknown if the capture has the transaction's
+//   coordinator but may have missed the outcome.
+// - After NOT_COORDINATOR, the group's lag is unknown until the capture shows the new coordinator.
+// - If the capture may lack a newer commit or OffsetFetch response, the partition's lag is unknown until the next one.
+//   A backlog that only fetches show is unknown if the reader's last response lacks bytes.
+// - If a group fetches by topic id and commits by name, the history of its lag begins only when the two are paired.
+//   Until then, offsets from OffsetFetch are left out if commits name the topic in the other way, because they may be
+//   outdated.
+// - A capture on a consumer's host does not show the topics that only other members read.
+// - Share groups commit no offsets, so only the report measures their lag.
 #pragma once
 
 #include <map>

@@ -151,6 +151,7 @@ struct Connection : Entity {
     return !gap.cut && sent.stall && sent.stall->hole && gap.at.time_ns >= sent.stall->first.time_ns;
   }
   /// Whether the receiver surely lacks them too.
+  /// The capture is assumed to have dropped all other gaps. `lostBytes` in JSON includes both kinds.
   [[nodiscard]] bool network_lost(const Gap& gap, std::int64_t now_ns) const noexcept {
     constexpr std::int64_t in_flight_ns = 1'000'000'000;  // Until then, an acknowledgement may still be on its way.
     return is_unacknowledged(gap) && flow(gap.from).stuck_ns(now_ns) >= in_flight_ns;

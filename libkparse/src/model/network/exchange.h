@@ -11,6 +11,8 @@
 namespace kparse::model {
 
 /// What a request is for. The public analysis::timeline::Role has the same values.
+/// Replication is followers' fetches and the requests that coordinators send to other brokers. Controller traffic is
+/// the metadata log and the requests to or from a controller.
 enum class Purpose : std::uint8_t { application, replication, controller, setup };
 
 /// What a broker needs before it can respond to a request.

@@ -31,7 +31,13 @@ struct Stall {
   bool recovered = false;       ///< The segments of reduced size were acknowledged.
 };
 
-/// What most flows never have. docs/definitions.md defines retransmissions and losses.
+/// What most flows never have.
+/// - A retransmission is a segment with bytes that the capture already has, other than a keep-alive or a packet that
+///   was captured twice.
+/// - A segment is lost if it is retransmitted to a live receiver after 150 ms without progress or after two duplicate
+///   ACKs, or if it arrives at least 1 ms after later bytes.
+/// - A retransmission is spurious if it comes sooner and its bytes were already acknowledged, or if it is a single
+///   quick repeat of the last segment, which a delayed ACK can cause.
 struct Troubles {
   std::uint64_t retransmissions = 0, spurious = 0;
   Stamp first_retransmission;

@@ -1,5 +1,18 @@
 // SPDX-License-Identifier: MIT
-// Where the time of an exchange went, as far as one capture point shows it. See docs/definitions.md.
+// Where the time of an exchange went, as far as one capture point shows it.
+//
+// Incidents, KP-SLOW and the table of applications split the time of a slow request into four parts:
+// - Sending the request runs from its first byte, or the previous response if that is later, to its last byte. Time
+//   inside the client is not visible.
+// - The time on the way is that of waits for retransmissions, plus the round trip from the capture point to the broker
+//   if that is at least Tcp::least_distant_ns.
+// - The time at the broker is what remains until the response begins or the broker closes the connection, minus the
+//   wait that the request allows.
+// - Transferring the response runs from its first byte to its last, plus any earlier time in which the client's window
+//   was full.
+//
+// A pause of the sender is not measured inside TLS. If the TCP handshake was not captured, a small window is recognised
+// only near 64 KiB.
 #pragma once
 
 #include <string>

@@ -4,6 +4,15 @@
 // An EndTxn response does not say which writes it ends, and the capture may lack earlier ones. So it decides only the
 // writes that were sent while the capture had the producer's connection to its coordinator, or, from version 5 on, all
 // of its epoch (KIP-890). Other writes wait for evidence from their log, and without any their outcome is unknown.
+//
+// - The connection to the coordinator counts as captured across a reconnection to the same broker within 5 s. Retries
+//   and late responses count once.
+// - A marker, in a Fetch response or in WriteTxnMarkers, decides the producer's earlier writes to that partition, as
+//   far back as the capture rules out another marker. If their transaction is known, it decides all of that.
+// - A Fetch response to a read_committed consumer decides its batches. They are aborted if it lists their transaction
+//   as aborted, and otherwise committed.
+// - InitProducerId for the same transactional id, or an error that fences the producer, makes the open transaction
+//   fenced, unless it may have committed first.
 #pragma once
 
 #include "model/producers/fetched_outcomes.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // slow-replication: a follower pauses between a response and its next Fetch, which delays every write with acks=all.
 // The pauses must fill half of the time, and do not count if most other followers are as slow.
+// A report on one shard does not look for these pauses.
 #include "analysis/incidents/detector.h"
 #include "kparse/api_key.h"
 #include "model/cluster/partitions.h"

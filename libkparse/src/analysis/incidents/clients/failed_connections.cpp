@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 // connections-rejected: connections keep ending without useful work. If nothing listens, the cause is unreachable.
 // Each kind of close is judged separately, and must repeat on one host. Failed attempts add up over hosts.
+// If a client closes its connection during a long poll, that counts as a failure only if its correlation ids continue
+// on the next connection, because a job that exits looks the same.
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/clients/failure_samples.h"
 #include "analysis/incidents/detector.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // request-storm: an application keeps opening connections that do little work, or rapidly repeats requests that do
 // none. Work is a write, an acknowledgement or a fetch with records.
+// A report on one shard does not look for it.
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
 #include "model/network/estimates.h"

@@ -2,6 +2,10 @@
 // unreachable: a response sends a client to an address, and nobody ever gets through there. If the broker may just be
 // down, the incident of that outage only mentions the address. model/network/referrals.cpp has the thresholds, also for
 // lint.
+// The addresses come from Metadata, FindCoordinator, DescribeCluster, Produce and Fetch responses. A host name is
+// suspected to be unresolvable, with low confidence, if a client keeps asking for its leader or coordinator and never
+// tries to connect. A tool that polls one topic's metadata every second looks the same. The name is missed if the
+// client works with other brokers, or gives up at once.
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/network/addresses.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // consumer-stopped: a consumer that was reading stops fetching, or stops committing, without leaving its group. It must
 // have had records to read, and neither a rebalance nor its regular pauses may explain the stop.
+// Consumers with the same client id on one host count as one.
 #include <numeric>
 #include <tuple>
 

@@ -2,6 +2,8 @@
 // records-lost: a consumer's position is reset after OFFSET_OUT_OF_RANGE, or skips far ahead without an error, or
 // skips the first records of a new partition. If its group commits a far lower offset without an error, the cause is
 // consumer-lag.
+// Skipped first records are noticed only if the capture has the group's OffsetFetch and its first Fetch for that
+// partition.
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/readers/signals.h"
 #include "checks/lint/errors/error_severity.h"

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Adds up the work and the waits of each application.
+// A wait is long from least_stall_s on, or from least_trouble_s for rebalances, transactions and unread records.
+// Shorter waits count if they fill half of the capture. The delay is a mean age, so a request that is stuck throughout
+// 30 s gives 15 s. It is null if no wait was long and it is below noticeable_s.
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/network/stuck_streams.h"
 #include "analysis/incidents/readers/signals.h"

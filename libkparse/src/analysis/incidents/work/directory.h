@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Which application a client, a group or a follower belongs to.
+//
+// A client belongs to a group if its requests or a describe response name exactly one group, or if its client id is the
+// group's name. Clients with a library's default id are combined by host, so they share a row behind NAT.
 #pragma once
 
 #include "analysis/incidents/facts.h"
