@@ -4,6 +4,8 @@
 # usage: tools/static.sh [x86_64|arm64]
 # Without an argument it builds for this machine. For another architecture, Debian's libraries are unpacked in the build
 # folder, not installed.
+# The binary finds host names only in /etc/hosts and DNS, and users only in /etc/passwd. Its gzip batches are
+# slower. `extract`, and commands that read a pipe twice, need /proc and /dev/fd. SSL_CERT_FILE can replace --ca.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=tools/packages.sh

@@ -4,6 +4,8 @@
 # usage: tools/windows.sh [--libraries]
 # With --libraries it builds only the libraries that kparse needs. Your own program can then be configured with
 # `cmake --toolchain "$PWD/build/windows-libraries/toolchain.cmake"`.
+# The library takes file names in UTF-8. The dependencies are built from Debian's source packages only on the first run.
+# To get their security updates, delete build/windows-libraries and build again.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=tools/packages.sh

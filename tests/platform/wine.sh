@@ -3,6 +3,8 @@
 # Tests kparse.exe under Wine.
 # usage: tests/platform/wine.sh LINUX_KPARSE KPARSE.EXE [COMMAND...]
 # COMMAND runs in the place of the tests. For it, KPARSE names a script that starts kparse.exe.
+# The output on the real captures equals Linux's, except for the gzip bytes that `extract --redact` writes. Colours,
+# Ctrl-Break, closing the window and PowerShell are not tested.
 set -euo pipefail
 KPARSE_LINUX=$(realpath "$1") KPARSE_EXE=$(realpath "$2")
 shift 2

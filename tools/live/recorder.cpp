@@ -175,6 +175,7 @@ bool Recorder::finish() {
   for (File& file : files_) {
     // Some file systems report a full disk only now.
     if (::close(std::exchange(file.descriptor, -1)) != 0) error_ = std::strerror(errno);
+    // If the unprivileged user cannot delete an unused file of the ring, it remains as an empty capture.
     if (file.regular && !file.used && file.size > 0) ::unlink(file.path.c_str());
   }
   if (missing_ == 0 && error_.empty()) return true;

@@ -10,7 +10,7 @@
 
 namespace kparse {
 
-/// Why bytes stay encrypted.
+/// Why bytes stay encrypted. Without its handshake, TLS 1.2 with CBC or ChaCha20 looks like TLS 1.3, and gets noSecret.
 enum class TlsSealed : std::uint8_t {
   no,
   noSecret,       ///< no key log has a secret that matches this connection

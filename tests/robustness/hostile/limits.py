@@ -4,6 +4,8 @@
 
 usage: limits.py KPARSE [--full]     --full: 100,000 connections, 2^20 topics, 10^6 header names; else just past the limits
 Prints seconds and the largest resident size of each command.
+With --full, `report --details --threads 2` has these largest peaks after that of the open connections, which is in
+docs/limits.md: 437 MiB for 2^20 topic ids, and 373 MiB for 1,000,000 SYNs from as many addresses.
 """
 import gzip
 import json

@@ -7,6 +7,8 @@
 //
 // Counts and percentiles add up. Lag, groups, transactions, delays and some incidents cross connections, so a part also
 // has a log of the changes behind them, which the merge replays in time order. See docs/large-captures.md.
+// Merged shards can miss an unresolved advertised address, or a group that starts a new partition late. When the real
+// test captures were split into four shards, about one finding in 90 was added or missed.
 #pragma once
 
 #include <atomic>

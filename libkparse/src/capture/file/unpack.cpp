@@ -91,6 +91,7 @@ class Gunzip final : public Unpacker {
   bool ready_ = false, between_ = false, done_ = false;
 };
 
+/// A file from `zstd --long` needs up to 128 MiB while it is read, and captures that overlap in time are read together.
 class Unzstd final : public Unpacker {
  public:
   explicit Unzstd(ByteSource& raw) : Unpacker(raw), z_(ZSTD_createDStream()) {}

@@ -1,5 +1,14 @@
 // SPDX-License-Identifier: MIT
 // The part of the model that knows which servers are Kafka's, and to which cluster and broker a connection leads.
+//
+// Host names are never resolved, so a server's broker id comes from the first of these clues that the capture has:
+// 1. The server confirms its own id, as controllers do, and as brokers do in ApiVersions v5.
+// 2. A response advertises its IP address and port for a broker.
+// 3. It accepts a request that only a known leader or coordinator would accept, or its Metadata lists one broker.
+// 4. Its host takes part in replication, and its follower fetches or another of its ports show a single broker id.
+// The report marks an id from the last two clues as inferred. If several brokers share a host, two ports of that host
+// are not assumed to be one broker. Brokers that also share a port are distinguished by TLS server name, or by the
+// partitions and groups that they serve.
 #pragma once
 
 #include <map>

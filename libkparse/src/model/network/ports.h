@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Which TCP ports count as Kafka's while a server has shown no readable Kafka traffic. See docs/capturing.md.
+// Which TCP ports count as Kafka's while a server has shown no readable Kafka traffic.
 #pragma once
 
 #include <algorithm>

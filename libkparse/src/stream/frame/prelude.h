@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: MIT
 // The beginning of a connection, kept until it is clear whether it is Kafka and which end is the client.
+//
+// Many other protocols also begin their frames with a size. So a connection needs a well-formed request, or a request
+// header with a known API and a client id. Any other header counts only if the server responds with its correlation id,
+// or does not respond at all. If no request was captured, the responses must be well-formed, except on a Kafka port.
+// On such a port, a malformed first message counts too, provided that its size is plausible.
 #pragma once
 
 #include <algorithm>

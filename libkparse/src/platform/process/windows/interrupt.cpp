@@ -9,6 +9,7 @@ namespace {
 std::atomic<bool> stopped = false, by_keyboard = false, has_files = false;
 
 /// It runs on a thread of its own. FALSE ends the process.
+/// After Ctrl-C the result is written. After Ctrl-Break, or if the window is closed, an existing file stays unchanged.
 BOOL WINAPI on_console_event(DWORD event) {
   if (event == CTRL_C_EVENT || event == CTRL_BREAK_EVENT) {
     by_keyboard = event == CTRL_C_EVENT;
