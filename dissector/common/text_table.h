@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // A user table with two text columns. Wireshark's format has no place for a version number, so the columns stand for
 // it: version 1 has these two, and later ones may only append columns with defaults.
+// Wireshark stores a table's rows, one on each line, in a file with the table's name in the profile's folder.
 #pragma once
 
 #include <array>

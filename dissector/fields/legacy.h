@@ -2,6 +2,15 @@
 // The fields of Wireshark's own Kafka dissector (kafka.*), under the same names and of the same types, so that filters,
 // columns and colour rules written for it go on working. They stand hidden beside ours. Which field of the schema has
 // which: legacy_table.cpp.
+//
+// They differ from the built-in dissector's fields in these ways:
+// - Batch timestamps are correct, records of a LogAppendTime batch have the batch's time, and secrets are redacted.
+// - kafka.topic_name is also set if a message has only the topic's id and the name is known, and in AlterReplicaLogDirs
+//   responses.
+// - kafka.assumed_api_version, kafka.ei_kafka_zero_decompression_length and kafka.zero_field_length are never set.
+//
+// `-O kafka` and `-J kafka` print the plugin's tree only on Linux, and never the Lua dissector's. With the Lua
+// dissector, frame.protocols does not list kafka either.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Lists the fields of a malformed record up to the library's error, and names the field that is wrong. This code calls
 // nothing of Wireshark's.
+// Like Kafka, the plugin does not read the rest of the batch. In Kafka's internal topics, these fields are hidden
+// unless kparse.show_secrets is on.
 #pragma once
 
 #include <cstdint>

@@ -11,6 +11,7 @@ namespace kparse::dissector {
 
 void register_decoded_fields(int proto);
 /// Reads the folder, and reports what is wrong with it. "" turns decoding off.
+/// It is called again whenever a kparse preference changes.
 void load_schemas(const char* folder);
 /// Null without a folder.
 [[nodiscard]] ValueDecoder* value_decoder() noexcept;

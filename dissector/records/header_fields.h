@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The user table kparse_header_fields, which makes a field kparse.header.NAME for each of its headers.
+// If that field exists already, as kparse.header.tag does, the new name ends in an underscore. For a KIP-82 draft, a
+// row has the header's key number.
 #pragma once
 
 #include <string_view>

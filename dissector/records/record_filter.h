@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The preferences kparse.only_topic, kparse.only_key, kparse.only_header and kparse.without_header.
+//
+// A display filter alone can only approximate kparse.without_header. This one misses a packet in which one record lacks
+// the header and another has it twice: kparse.list && !(count(kparse.list.header.NAME) >= count(kparse.list.record))
 #pragma once
 
 #include "record_set.h"

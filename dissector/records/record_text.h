@@ -35,6 +35,7 @@ void put_record_summary(TextLine& line, const Batch& batch, const Record& record
 void put_listed_summary(TextLine& line, const Batch& batch, const Record& record, const Decoded& decoded);
 
 /// Its members are named as in `kparse records`. Valid until the next call.
+/// Text with line breaks is a JSON string here, whereas `kparse records --format ndjson` writes it in base64.
 [[nodiscard]] std::string_view record_json(const RecordSet& set, const Batch& batch, const Record& record,
                                            const Decoded& decoded, std::optional<std::int64_t> offset, bool aborted);
 

@@ -22,6 +22,18 @@ void find_subdissectors();
 [[nodiscard]] bool inside_subdissector() noexcept;
 
 /// The value stands at `at`. What is found goes below `item`, which may be null.
+///
+/// The first of these that applies gets the value:
+/// 1. The format in the first matching row of the table kparse_topic_formats.
+/// 2. A dissector in the table kparse.topic, registered for the topic's name.
+/// 3. A dissector in kparse.content_type, for the header content-type or contentType in lower case and without
+///    parameters.
+/// 4. Wireshark's JSON, XML or Protobuf dissector, if the content type names that format. Its parameter messageType or
+///    proto selects the Protobuf message.
+/// 5. A heuristic dissector in the list kparse.
+/// 6. Wireshark's JSON dissector, if there is no content type and the value is a JSON object or array.
+///
+/// Steps 1 and 2 need the topic's name. Steps 1, 4 and 6 skip a Confluent or Glue schema prefix.
 void dissect_value(const ItemWriter&, proto_item* item, const Record&, std::string_view topic, int at);
 void dissect_header_value(const ItemWriter&, proto_item* item, const RecordHeader&, int at);
 

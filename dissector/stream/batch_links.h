@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Pairs the batches of Produce requests with those of Fetch responses. This code calls nothing of Wireshark's.
+// Batches are paired by partition, offset and CRC, or by topic, producer id and timestamp if the broker rewrote them. A
+// Fetch response that was captured before the Produce request is not linked to it.
 #pragma once
 
 #include <array>

@@ -1,5 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What lint finds in the open capture, by the frames and packets that it is about. Only where the preference asks for it.
+//
+// A dissector does not see TCP packets without data, or how a connection ends. So these rules do not run:
+// KP-APIV-NOREPLY, KP-CONN-CHURN, KP-CONN-CLOSED, KP-FRAME-TLS, KP-IDLE-DROP, KP-MTU, KP-NAGLE, KP-ONE-WAY, KP-RETRANS,
+// KP-SASL-CLOSED, KP-SASL-MISSING, KP-SASL-RAW, KP-SEND-STALL, KP-SNAPLEN, KP-TLS, KP-TLS-ALERT, KP-TLS-CLOSED,
+// KP-TLS-NO-SNI, KP-VER-DROPPED and KP-ZEROWIN. KP-DUP-PRODUCE, KP-NO-RESPONSE, KP-FRAME-TRUNC, KP-FRAME-BIG-RSP and
+// KP-SILENT miss the cases that depend on a closed connection, and KP-ADVERTISED misses failed connection attempts.
+//
+// In a single pass of tshark, a finding appears in the packet that revealed it. With -2 and in the GUI, it appears in
+// the packet that it is about.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The segments of a TCP connection, put in order. Wireshark hands them on as the capture has them, and its own reordering
 // stops for good at a segment that the capture lacks.
+//
+// The result can differ from the command's. Without the TCP handshake, out-of-order segments that belong before the
+// first captured one are missed. The count of bytes lost at the very end of a connection can be missing, or can include
+// the FIN.
 #pragma once
 
 #include <cstddef>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Shares Wireshark's limit on the items of one packet (gui.max_tree_items) among that packet's messages. Topics,
 // partitions and errors come first, then a row for each record, then keys, values and headers, and then the rest.
+// When details are omitted, filters on other dissectors' fields, such as json.key, can miss those records.
 #pragma once
 
 #include <cstdint>

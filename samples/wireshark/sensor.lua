@@ -15,6 +15,7 @@ local function add_reading(bytes, tree)
 end
 
 -- pinfo.match_string is the topic, content type or header name that led here.
+-- Such a dissector cannot change the columns, and may not be called on Wireshark's first pass.
 function sensor.dissector(tvb, pinfo, tree)
     if pinfo.match_string == "sensor-battery" then
         tree:add(battery, tvb(0, 1))

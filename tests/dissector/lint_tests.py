@@ -20,7 +20,7 @@ OF_TCP = {'KP-APIV-NOREPLY', 'KP-CONN-CHURN', 'KP-FRAME-TLS', 'KP-IDLE-DROP', 'K
 
 # They ask how the connection ended, too: not all that they find is shown.
 OF_ENDS = {'KP-ADVERTISED', 'KP-DUP-PRODUCE', 'KP-NO-RESPONSE', 'KP-FRAME-TRUNC', 'KP-FRAME-BIG-RSP', 'KP-SILENT'}
-# About the connection as a whole, or lost bytes (see docs/wireshark-limits.md): shown in other packets.
+# About the connection as a whole, or lost bytes, so the plugin shows them in other packets than `kparse lint`.
 MOVED = {'KP-NOAPIV', 'KP-GAP'}
 # Their numbers grow while the capture is read: `kparse lint` says the last ones, a packet those that it makes full.
 GROWING = {'KP-COORD-LOOP', 'KP-ERR-LOOP', 'KP-FETCH-STUCK', 'KP-META-STORM', 'KP-NOTLEADER-LOOP', 'KP-OLDVER'}

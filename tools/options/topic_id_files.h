@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Reads the files of --topic-ids into CommonOptions::topic_ids.
+// --topic-id overrides these names, and both override the names in the capture. If a file is another capture, --keylog
+// applies to it too.
 #pragma once
 
 #include <string>

@@ -47,7 +47,7 @@ struct DraftProfileInfo {
 
 /// One integer at the start of [at, end): the byte after it, or nullptr when none stands there (`out` is untouched
 /// then). MessagePack: any width is read, values outside of int32 are refused; TFile: as readVInt of Hadoop's
-/// org.apache.hadoop.io.file.tfile.Utils.
+/// org.apache.hadoop.io.file.tfile.Utils. The two agree only from -32 to 255.
 [[nodiscard]] const std::uint8_t* read_messagepack_int(const std::uint8_t* at, const std::uint8_t* end,
                                                        std::int32_t& out) noexcept;
 [[nodiscard]] const std::uint8_t* read_tfile_int(const std::uint8_t* at, const std::uint8_t* end,

@@ -23,6 +23,9 @@
 namespace kparse::serde {
 
 /// What is past a limit gives an error that names it.
+/// Protobuf values may be nested 60 levels deep, and their schemas 32. Avro schemas may have 200 levels. The JSON of a
+/// value is also limited to 1 MB plus 10 KB for each byte of the value. Compiled schemas take about ten times the
+/// memory of their text.
 namespace limits {
 inline constexpr int depth = 100;                        ///< Nesting of a value.
 inline constexpr std::size_t value_bytes = 64 << 20;     ///< Of a value, and of its JSON.
@@ -32,7 +35,7 @@ inline constexpr std::size_t references = 256;           ///< Schemas that one r
 inline constexpr std::size_t schemas = 100'000;          ///< In all sources together.
 inline constexpr std::size_t stored_bytes = 256 << 20;   ///< Their texts together.
 inline constexpr std::size_t compiled_bytes = 32 << 20;  ///< The texts in use, each with all that it refers to.
-inline constexpr std::size_t registry_misses = 1000;     ///< Unknown ids that a registry is asked for.
+inline constexpr std::size_t registry_misses = 1000;     ///< Unknown ids that a registry is asked for in a minute.
 }  // namespace limits
 
 /// Whether this build has Protobuf. Without it, Protobuf values have an error that says so.

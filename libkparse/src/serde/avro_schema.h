@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // An Avro schema as a graph of types. Source: the Apache Avro 1.12 specification.
+// kparse has its own Avro decoder, because Debian's Avro library lacks logical types and references.
 #pragma once
 
 #include <cstdint>

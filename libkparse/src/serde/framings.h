@@ -1,5 +1,15 @@
 // SPDX-License-Identifier: MIT
 // What serializers put around a key or value to name its schema. framings.cpp has one entry for each.
+//
+// Their names in JSON, and where each one's schema is found:
+// - Confluent's has no name. It is a prefix, or the header __value_schema_id or __key_schema_id, with an id or a GUID.
+// - "apicurio" is a prefix with an 8-byte id, or apicurio.* headers. A global id needs a folder, or a registry URL with
+//   /apis/ccompat/, in which case /apis/registry/v2 on that server is asked.
+// - "glue" is AWS Glue's prefix, with or without zlib. Its UUID is looked up in folders.
+// - "avro-single-object" has a fingerprint, which is looked up in folders and in the topic's format.
+// - "avro-container" is an Avro file, plain or with deflate, snappy or zstd. It has its schema in it.
+// - "connect-json" is the schema and payload of Connect's JsonConverter.
+// - "streams" is one of these, wrapped by Kafka Streams for windows, sessions, table changes, suppress or joins.
 #pragma once
 
 #include <optional>

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Values of a JSON Schema. Only keywords that mean the same in every draft are checked, and a value passes wherever the
 // check cannot tell, so a mismatch is certain.
+// The keywords are type, enum, const, minimum, maximum, required, properties, additionalProperties, items, allOf,
+// anyOf, oneOf (checked like anyOf), and a $ref within the schema.
 #include <algorithm>
 #include <cmath>
 

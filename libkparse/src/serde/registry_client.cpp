@@ -45,6 +45,7 @@ std::optional<Libcurl> load_libcurl() noexcept {
 }
 
 /// Moves credentials out of the URL, so that it can be shown. Returns what is wrong, without quoting any option.
+/// A ? or # in the password must be percent-encoded.
 std::string normalize(RegistryOptions& options) {
   for (std::string* text : {&options.url, &options.user, &options.token}) *text = trimmed(*text);
   std::string& url = options.url;

@@ -307,6 +307,8 @@ DecodedValue SchemaDecoder::Impl::decode_framed_by_format(const Resolved& format
   return value;
 }
 
+// A schema that a header names comes first. Then the topic's format is tried on the whole value. If that fails and the
+// value starts with a schema id, that id's schema is used, or, if the id is unknown, the format on the bytes after it.
 DecodedValue SchemaDecoder::Impl::decode_bytes(const Record& record, Bytes bytes, Part& part) {
   const auto by_framing = [&](const Framed& framed) {
     return part.format != nullptr ? decode_framed_by_format(*part.format, bytes, framed, part)

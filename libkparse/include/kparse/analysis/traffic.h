@@ -155,6 +155,8 @@ struct TopicClientRow {
 };
 
 /// One header name in the records of one TopicClientRow. It holds no header values.
+/// A value is malformed if it is a trace or schema header in the wrong format, or an empty required CloudEvents
+/// attribute.
 struct ClientHeaderRow {
   static constexpr std::size_t max_rows = 50'000;
   std::string owner;  ///< The key of its row in Traffic::topic_clients, which a full table may have left out.

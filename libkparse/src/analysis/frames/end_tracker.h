@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Finds the ends of Kafka connections in the model that the report uses too.
+// An end is the first FIN or RST. A connection without Kafka messages counts if its server has a Kafka port or is
+// already known as a broker.
 #pragma once
 
 #include <functional>

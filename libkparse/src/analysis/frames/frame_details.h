@@ -23,6 +23,8 @@ struct FetchPosition {
 };
 
 /// Of the current message.
+/// A Fetch response can have no records although it is `behind`. For a read_committed consumer, an open transaction can
+/// be the reason.
 struct FrameDetails {
   std::string_view request_client_id;  ///< Of a response.
 

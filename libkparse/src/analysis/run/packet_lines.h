@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Describes the packets that were asked for by number, where no listed message stands for them.
+// Examples are a FIN and a TLS record. Only text output has these lines, and only without another filter.
 #pragma once
 
 #include <functional>

@@ -16,6 +16,9 @@
 
 namespace kparse::analysis::trace {
 
+/// A delay is measured once for each consumer, and not for followers. For a share consumer, only acquired records have
+/// one. If a producer retried a batch, it starts at the first attempt that the broker did not refuse.
+///
 /// The join is deferred, because a Fetch response can precede the Produce response that gives the offset, and a topic
 /// id or a consumer's group can get its name much later. When the window is full, call make_room(): it joins the older
 /// fetches and forgets the oldest batches, so a capture of any length is measured in bounded memory.

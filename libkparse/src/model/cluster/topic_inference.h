@@ -33,6 +33,12 @@ struct NameClue {
   std::int32_t last_offset_delta = 0;
 };
 
+/// Either of two observations names a topic id:
+/// - A batch is produced to a topic by name, and then fetched by id from the same broker, partition and offset, with
+///   the same CRC.
+/// - A client fetches a topic by id, and twice commits an offset from those fetches under a topic name. The client must
+///   have no other unidentified topic at similar offsets.
+///
 /// A mirror has the offsets of its source, and may have the same batches. So each proof also needs the absence of a
 /// rival.
 class TopicInference final : public Part, public Channels<NameClue> {

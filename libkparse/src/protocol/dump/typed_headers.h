@@ -14,6 +14,7 @@
 namespace kparse {
 
 /// The types that the user gave to headers.
+/// They do not change how a convention is decoded. The types "string" and "bytes" turn a known type off.
 class HeaderTypes {
  public:
   HeaderTypes() = default;

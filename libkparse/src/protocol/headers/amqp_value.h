@@ -10,6 +10,7 @@ namespace kparse {
 
 /// One primitive value that uses all of `bytes`, with at most one descriptor, which is a symbol. Lists, maps and
 /// arrays, which application properties cannot hold, are not read; nor are decimal32 and decimal64. O(1).
+/// .NET's DateTimeOffset becomes a timestamp, and its TimeSpan stays a count of 100 ns ticks.
 [[nodiscard]] std::optional<HeaderValue> read_amqp_value(Bytes bytes) noexcept;
 
 /// The text of an AMQP string or symbol that is not empty and has no control characters; otherwise `bytes`. Plain text

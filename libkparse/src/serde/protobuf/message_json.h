@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Protobuf messages to ProtoJSON, through libprotobuf's dynamic messages.
+// An Any of an unknown type is written in base64. In the readable form, the position of an enum field that has its
+// default value depends on libprotobuf's version.
 #pragma once
 
 #include <map>

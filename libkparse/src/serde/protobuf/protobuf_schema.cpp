@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Protobuf values: which message of the schema a value is.
+// If Confluent's prefix has no message indexes, the schema's first message is tried.
 #include <algorithm>
 #include <span>
 

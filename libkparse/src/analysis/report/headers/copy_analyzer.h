@@ -19,6 +19,7 @@ namespace kparse::analysis::report {
 class CopyAnalyzer final : public Analyzer {
  public:
   /// Whether the filters select the current message's records of a topic.
+  /// A copy is selected if either its fetch or its write is.
   using Selects = std::function<bool(const TopicRef&)>;
 
   /// With `split`, it sees only some of the connections, and compares nothing.

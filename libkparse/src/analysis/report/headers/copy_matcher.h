@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: MIT
 // Finds the fetched record that a produced one may be a copy of. A copy has a new offset, and a process uses separate
 // connections and often separate client ids to read and to write, so records are matched by host and content.
+//
+// A match is a host that fetches a record and then produces the same key and value, to any cluster. The key may differ
+// if the value has at least 16 bytes and the timestamp is unchanged.
+//
+// Two records can be equal by chance, so a producer is reported as copying only with more evidence. One record is
+// enough if it has a retry or dead-letter header of Spring, Connect or Streams. It is also enough if a distinctive
+// record keeps its timestamp and the client ids name the same application, such as billing-consumer and
+// billing-producer. Otherwise it takes three records that keep their timestamps or have values of 16 bytes or more.
 #pragma once
 
 #include <cstdint>

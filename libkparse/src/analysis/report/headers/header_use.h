@@ -46,6 +46,11 @@ struct TopicUse {
   [[nodiscard]] bool is_as_produced(const ClientUse& client) const;
 };
 
+/// Something that stands out. Its kind is one of these:
+/// - omitted: a producer lacks a header that another producer of the topic sends as a rule.
+/// - caseOnly: two header names in a topic differ only in letter case.
+/// - oldVersion: a client uses Produce before v3 or Fetch before v4, which cannot carry headers.
+/// - oldFormat: records are in message format 0 or 1, which has no headers.
 /// Its pointers lead into a HeaderUse and its Summary.
 struct HeaderNote {
   std::string_view kind;              ///< omitted, caseOnly, oldVersion or oldFormat.
@@ -85,6 +90,7 @@ struct RequiredHeader {
   std::vector<Lack> unreported = {};
   std::string doubt = {};  ///< Why no lack would prove nothing, or "".
 };
+/// Control records are not checked. If a captured producer of a topic lacks the header, its consumers are not named.
 [[nodiscard]] RequiredHeader check_required(const Report& report, const std::string& form);
 [[nodiscard]] std::vector<RequiredHeader> check_required(const Report& report, const std::vector<std::string>& forms);
 /// It has no result if no header is required.
