@@ -1,5 +1,13 @@
 # SPDX-License-Identifier: MIT
 # kparse_test(NAME SOURCES... USES...): one GoogleTest program that links the targets it uses.
+#
+# To add a test, list it in its folder's tests.cmake. -DKPARSE_TEST_PARTS="decode;lint" builds only some folders.
+# - Python tests share the modules in tests/kit. In a new folder, run `ln -sr tests/kit FOLDER/kit`.
+# - End a script with conclude() from tests/kit/tally.py, which fails if nothing was checked.
+# - Skip for a missing prerequisite before the first call of kparse. The test stand_ins replaces the command with `true`
+#   and `false`, and requires each script to fail.
+# - A test of a Linux feature skips elsewhere through tests/kit/linux_only.py or tests/linux_only.h.
+# - If a GoogleTest case needs a new process or changes its process, add it to OWN_PROCESS in tests/run_tests.py.
 
 # Tests name just what they mean, and files that are compiled together needn't know of one another's constants.
 add_compile_options(-Wno-conversion -Wno-missing-field-initializers -Wno-shadow)

@@ -4,6 +4,12 @@
 
 It prints failures and skips, and writes every result to RESULTS. The last line is "N checked, N wrong, N skipped".
 CTEST_PARALLEL_LEVEL sets the number of jobs. This script must work with Apple's Python 3.9.
+
+A shard has up to 100 cases. That took 99 s of processor time for 3,161 quick cases, against 139 s with a process each.
+To find cases that depend on earlier cases, shuffle them:
+
+  export GTEST_SHUFFLE=1 GTEST_RANDOM_SEED=7
+  tests/run_tests.py build/results/shuffled.tsv --preset release -LE 'slow|extended' -R '[.]'
 """
 
 import argparse
@@ -199,7 +205,7 @@ def run_with_ctest(ctest, names, report):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("results", type=Path, metavar="RESULTS")
     parser.add_argument("options", nargs=argparse.REMAINDER, help="for CTest, such as --preset release -LE slow")
     arguments = parser.parse_args()

@@ -5,6 +5,9 @@
 A workload is one minute of traffic, repeated: "cluster" has small batches, and "busy" is one broker with about
 twenty records for each message. The commands take turns, and each figure is a median.
 Exit status: 0, or 2 if a command failed.
+
+Times are compared with tshark's in the same run. The peak memory is the highest of the runs, and with two threads it
+varies by a fifth or more. The script needs zstd and tshark.
 """
 
 import argparse

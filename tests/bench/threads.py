@@ -5,6 +5,12 @@
 A virtual machine's processors may share their cores with others. Two reports of one thread each, side by side, have nothing
 in common: how much more they get done than one alone is about as much as two threads can. Medians of interleaved runs.
 A folder is timed with the full report and --separate.
+
+The manual's figure is for this folder:
+
+  mkdir build/forty
+  for n in $(seq 40); do cp tests/data/captures/incidents/healthy-a.pcap.zst build/forty/$n.pcap.zst; done
+  tests/bench/threads.py build/release/bin/kparse build/forty
 """
 import os, statistics, subprocess, sys, time
 

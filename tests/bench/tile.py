@@ -4,6 +4,14 @@
 
 Kafka's offsets and batches repeat, so the result is for timing, not for findings. The input is a zstd-compressed
 little-endian pcap of Ethernet and IPv4, with servers on ports 9092 and 9093. Needs the zstd command.
+
+To measure the memory of an open connection, divide the difference of these two peaks, which are in KiB, by the added
+connections. One copy has 64 connections, and 30 copies have 1,920.
+
+  for n in 1 30; do
+    tests/bench/tile.py tests/data/captures/incidents/healthy-a.pcap.zst build/cluster.pcap $n
+    /usr/bin/time -f %M build/release/bin/kparse report --threads 1 build/cluster.pcap > /dev/null
+  done
 """
 
 import argparse
@@ -46,7 +54,7 @@ def renumbered(frame, copy):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("input")
     parser.add_argument("output")
     parser.add_argument("copies", type=int)

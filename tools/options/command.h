@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 // What a command is, and what it gets to run. A new command is a file NAME_command.cpp that defines
 // `make_NAME_command()`, and a line in command/build.cmake.
+//
+// A command's `short_help` chooses the options that -h shows. It writes results through Output, messages through
+// Diagnostics, and captured text through printable().
 #pragma once
 
 #include <memory>

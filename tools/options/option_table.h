@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: MIT
 // The options of one command or function as data. The parser (command_line.h), the help, the guard of outputs
 // (output_guard.h) and Python's typed keywords all read this table.
+//
+// To add an option, add it to the command's declare(), or to options.cpp if it is shared. Say whether it is an input
+// file, an output file or a URL, with the members below. If Python's options change, build the target option_tables and
+// run:
+//   python3 tests/bindings/python/keywords.py build/release/tests/option_tables --update
 #pragma once
 
 #include <cstdint>

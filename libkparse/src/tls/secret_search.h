@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: MIT
 // Finds the keys of a TLS 1.3 record whose handshake is missing, by trying the traffic secrets of a key log.
+//
+// With AES-GCM, the record's number is computed from the key. With ChaCha20 it must be guessed, and chacha_trials
+// guesses are spread over the log's secrets. TLS 1.2 cannot be searched, because its keys depend on the server's random
+// value, which only the handshake has.
 #pragma once
 
 #include <array>

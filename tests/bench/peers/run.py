@@ -21,7 +21,9 @@ that are not empty, because Java knows their size only in characters.
 The frames come from captures of real clusters, with one exception. The repository has only a few frames with xerial
 batches, and hardly any batch among them has ten records. So the cases marked "recompressed" are the medium and large
 plain frames after kafka-clients has compressed their batches. The large batches have no headers, and their values
-repeat, so they compress unusually well.
+repeat, so they compress unusually well. In the other cases, a record has 0.8 to 2.3 headers on average. Each case has
+100 frames, except that small xerial batches have 20 requests and one response. All readers must see the same records,
+and reject a wrong CRC.
 
 A reader is a process that answers each line "FILE ROUNDS" with one line: the CPU nanoseconds and the sum for reading
 the file that often, or for 0 rounds the numbers of records and headers and a digest, or "error" and a reason.

@@ -3,6 +3,8 @@
 """Compares kparse's estimates for encrypted connections with the decrypted truth, on the captures of record.py.
 
 The exit status is 1 if a count or median shown for a producer, consumer or group is over 25 % off or has no truth.
+
+The manual's figures are for Kafka 4 with Java, librdkafka, KafkaJS and franz-go, with and without the handshakes.
 """
 
 import argparse

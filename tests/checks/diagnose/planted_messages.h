@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Plants each kind of mistake in the messages that Kafka's own classes wrote.
+// The encoder here shares no code with the diagnosis.
 #pragma once
 
 #include <array>

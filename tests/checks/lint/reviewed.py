@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 """reviewed.py KPARSE CAPTURES [--update]: what lint says of each capture of CAPTURES (a folder with manifest.json), against the
 model-labelled lists in reviewed/. Errors and warnings are listed one by one, notices and infos by their number. A difference is shown
-as a diff, exit 1; --update writes the lists anew: review the change in version control. Without CAPTURES: exit 77."""
+as a diff, exit 1; --update writes the lists anew: review the change in version control. Without CAPTURES: exit 77.
+The lists detect changes, but do not prove the findings right."""
 import concurrent.futures, difflib, json, os, subprocess, sys
 
 from kit.tally import conclude

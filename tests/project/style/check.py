@@ -3,6 +3,9 @@
 """Runs the linters on every file that exempt.txt does not list.
 
 The last line is "N checked, N wrong, N skipped" and counts steps. The exit status is 1 if a step found something.
+
+The linters are clang-format, clang-tidy, ruff, mypy, shellcheck and luacheck. clang-tidy needs a finished build, and
+finds unchecked access to a std::optional only if clang-tidy-22 is installed.
 """
 
 import argparse

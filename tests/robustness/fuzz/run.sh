@@ -5,6 +5,9 @@
 #   --keep    afterwards the corpora of this folder are made anew, of what adds to the code that is reached
 # KPARSE_FUZZ_BUILD: a build folder of the preset fuzz instead of build/fuzz, used as it is.
 # KPARSE_FUZZ_SEED: of the mutations; without it each run has others.
+# The targets lint and dialogue need several minutes just to replay their corpora. To replay a failing input:
+#   cmake --build --preset debug --target fuzz_driver
+#   build/debug/tests/fuzz_driver TARGET FILE
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.." || exit 2
 

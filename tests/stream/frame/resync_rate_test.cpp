@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // How often a search for the next frame ends where none begins. It starts at any byte of streams made of Kafka's vectors,
 // whose bodies are odder than real ones. KPARSE_POSITIONS: how many starts of each kind (default 4000).
+// Overlapping TCP segments are not tested together with truncated packets.
 #include <gtest/gtest.h>
 
 #include <cstdlib>

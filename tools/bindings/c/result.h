@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: MIT
 // The results of the C interface, and how exceptions become results.
+//
+// To add a function to the C and Python interfaces, declare it in kparse/c.h, and define it in this folder with its
+// body in entry(). Then extend tools/bindings/python/module.cpp, _native.pyi and
+// tests/bindings/python/option_tables.cpp. options/option_table.h says what to do if Python's options change.
 #pragma once
 
 #include <memory>

@@ -11,7 +11,8 @@
 namespace kparse::analysis::audit {
 namespace {
 
-// docs/development/methods.md says which of these minimums were measured, and how.
+// docs/performance.md says which of these minimums were measured, and how. The required settings were read from the
+// libraries' sources. pykafka, kafka-node and no-kafka were judged from captures of their last releases.
 constexpr Library java = {"Apache Kafka Java client", "2.1.0", ""};
 constexpr Library librdkafka = {"librdkafka", "1.8.2", "without broker.version.fallback and api.version.request=false"};
 constexpr Library kafkajs = {"KafkaJS", "1.15.0", ""};

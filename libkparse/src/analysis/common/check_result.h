@@ -32,6 +32,7 @@ struct CheckOutcome {
   std::string selection_doubt = {};
 };
 
+/// Every check builds its verdict here. Renderers and exit statuses use that verdict unchanged.
 [[nodiscard]] CheckResult check_result(const RunStats& run, CheckOutcome outcome);
 
 /// Names the first input that damage or a limit kept from being read to its end, or returns "".

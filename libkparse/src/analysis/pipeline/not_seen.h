@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: MIT
 // What a command could not see. This is the only place that puts it into words.
+//
+// To add a warning about unread traffic, count that traffic in RunStats, word the warning in not_seen.cpp, and test it
+// in tests/analysis/pipeline/not_seen.py.
 #pragma once
 
 #include <string_view>

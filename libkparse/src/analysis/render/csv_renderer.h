@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Flat rows of fields as CSV.
+//
+// To add an output format, follow this renderer, and escape all text. Then extend Format, write_view() in
+// run/render.cpp, tools/options, the commands' `formats`, and all_renderings() in tests/analysis/api.
 #pragma once
 
 #include <array>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // One node for each broker or controller, with the addresses that the traffic shows to be its own.
+// Addresses are joined only at the end, so that merged summaries get the same brokers.
 #pragma once
 
 #include <map>

@@ -1,5 +1,17 @@
 // SPDX-License-Identifier: MIT
 // The analyzers that AnalyzerOptions asks for, and how they are wired to each other.
+//
+// With a filter on clients, groups, topics or APIs, one set of analyzers counts the selected messages. A second set
+// runs the detectors and rules on all messages, and fills Summary::unselected. Concern then decides what to show of it.
+//
+// If histograms are enough, a custom analyzer will do (samples/code/produce_latency.cpp). To add a built-in analyzer:
+// 1. Add its result to Summary if the results of different connections can be added up, and to Shard otherwise. Then
+//    store it, as saved/stored.h explains.
+// 2. Derive a final class from Analyzer, in a new folder of libkparse/src/analysis. Give every table a TableLimit, and
+//    include open connections in snapshot().
+// 3. Add a member to AnalyzerOptions, and create the analyzer in analyzers.cpp.
+// 4. Write describe() for its fields and compose() for its text, and call them from render.cpp.
+// 5. List it in tests/project/layers/layers.txt and tests/analysis/api/support.cpp.
 #pragma once
 
 #include <functional>

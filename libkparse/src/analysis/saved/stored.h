@@ -3,6 +3,10 @@
 //
 // A list that lacks a member of its struct does not compile. To add a member, list it here and raise
 // Summary::format_version; older summaries give it its default. Never rename or remove one, and only append to enums.
+//
+// A new member's default must mean "not known". Add the member to its type's merge(), and reject values that are unsafe
+// to render in consistent.h. Then add a summary of the new version to tests/analysis/api, as summary-vN.json. Never
+// regenerate an old summary.
 #pragma once
 
 #include <string_view>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The columns of the tables of report, groups and txns.
+// The columns of the tables of report, groups and txns. To add a column to --table, list it here.
 #pragma once
 
 #include "analysis/sheets/sheet.h"

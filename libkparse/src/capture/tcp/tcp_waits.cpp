@@ -1,5 +1,11 @@
 // SPDX-License-Identifier: MIT
 // Registers the connections that hold data back with Waits, and ends their waits when the time is up.
+//
+// If the receiver has not acknowledged the missing bytes, the network lost them. The connection then waits for their
+// retransmission without delaying other connections, and the messages behind the gap get the retransmission's time.
+//
+// A message can still be emitted late if the capture lacks some of its packets, or if it is recognised only after the
+// wait. StreamFacts::steps_back counts those that are over a second late.
 #include <algorithm>
 
 #include "capture/elapsed.h"

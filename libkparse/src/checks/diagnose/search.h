@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Tries each mistake on a subject, and ranks those with which it decodes exactly.
+// A mistake is tried at one place, at every occurrence of one field, and throughout the message.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: MIT
 // A row in a table of Kafka's guarantees.
+//
+// To add a guarantee, write its check, and a row in log_guarantees.h or coordinator_guarantees.h. The row lists its
+// legal explanations with unless(), and the check puts those that it could not rule out into Violation::open.
+//
+// Saved summaries lack the history that the checks need, so `merge` cannot check guarantees across them.
 #pragma once
 
 #include <cstdint>

@@ -1,8 +1,15 @@
 // SPDX-License-Identifier: MIT
-// One picture of the traffic, which rules, detectors and reports share. See docs/development/design.md.
+// One picture of the traffic, which rules, detectors and reports share.
 //
 // The model holds the present, and its listeners hold history. It consists of parts, such as Connections and Groups,
 // and builds only those that something asks for.
+//
+// Parts emit records, such as Rebalanced, to which Model::listen() subscribes. A listener keeps its state for an entity
+// in a Slot (entity.h). With live traffic, idle entities expire unless a Ref holds them. `merge` replays saved events
+// into a model.
+//
+// What the capture lacks is a fact too: Connection has it for one connection, and Connections::defects for the whole
+// capture. Each topic, group and producer belongs to a cluster.
 #pragma once
 
 #include <functional>

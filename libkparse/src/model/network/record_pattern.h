@@ -1,5 +1,14 @@
 // SPDX-License-Identifier: MIT
 // Estimates Kafka's requests from the sizes, directions and times of one connection's TLS records. See docs/tls.md.
+//
+// These are the main signs of each role:
+// - A producer sends more than it receives, and each response is one TLS record.
+// - A consumer sends one request at a time, and its responses have several TLS records or come late.
+// - A group member gets responses of a heartbeat's size, or sends requests of one size every 5 s.
+// - An idle connection has fewer than four requests.
+//
+// A response time runs from the last byte of the request to the last byte of the response. Pipelined requests are
+// paired with responses in order, between moments at which no request is in flight.
 #pragma once
 
 #include <cstdint>

@@ -13,6 +13,8 @@
 //   as aborted, and otherwise committed.
 // - InitProducerId for the same transactional id, or an error that fences the producer, makes the open transaction
 //   fenced, unless it may have committed first.
+//
+// After a gap in the evidence, such as lost bytes or another coordinator, a new Transaction begins in the same series.
 #pragma once
 
 #include "model/producers/fetched_outcomes.h"

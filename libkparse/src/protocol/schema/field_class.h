@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: MIT
 // What a string or bytes field holds. The .k files give each one a class, or the build fails.
+//
+// `extract --redact` keeps only names and words. A structure inside a bytes field is redacted as a whole, except that
+// consumers' subscriptions and assignments are redacted field by field. Lint looks for brokers' error messages in text.
 #pragma once
 
 #include <cstdint>

@@ -8,6 +8,9 @@ second run does too, which requires the first run's commit. The exit status is 1
 
 Old Python libraries need an old interpreter: set CLIENT_PYTHON to its path. Read the log of a failed run, because the
 cause may be the interpreter or a dependency rather than the broker.
+
+For example, start `broker.sh FOLDER`, and run `measure.py FOLDER sarama 1.41.0`. rskafka has no groups, so it is
+measured without one.
 """
 
 import argparse

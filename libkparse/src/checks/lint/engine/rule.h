@@ -1,6 +1,21 @@
 // SPDX-License-Identifier: MIT
 // A rule: one class in one file of rules/, that overrides the events it looks at and says hit() when it found something.
-// docs/development/contributing.md has the recipe.
+//
+// To add a rule:
+// 1. Copy rules/kp_slow.cpp. This header explains the events, Place, and Needs, which decides where the rule runs.
+// 2. Add a fixture to tests/checks/lint/fixtures. Its craft script `hit` must produce the rule's example message, and
+//    `miss` must not trigger the rule. `also` lists other rules that may fire, and `options` lowers thresholds.
+// 3. List the finding's cause in tests/checks/lint/causes.txt.
+// 4. If the rule works on every message, list it in checks/build.cmake. Otherwise it is compiled with -O1.
+// 5. Run these commands, and review the differences:
+//      kparse rules --format markdown > docs/rules.md
+//      python3 tests/checks/lint/reviewed.py KPARSE CAPTURES --update
+//
+// A rule takes its facts from the model and keeps its state there. It must not blame anyone for what an incomplete
+// capture lacks. Its message is one sentence, with captured text passed through Quoted, and never has a secret.
+//
+// In advice, use the Java client's setting names, and add librdkafka's to text/settings.cpp. Add any Kafka command that
+// you advise to tests/checks/lint/advice/real_advice.py.
 #pragma once
 
 #include <cstddef>
