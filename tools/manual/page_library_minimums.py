@@ -22,5 +22,5 @@ def render(_product: Product) -> str:
     return (
         "# Library minimums\n\n"
         "[`kparse audit`](../commands/cluster.md#kparse-audit) recommends these releases for Kafka 4.\n"
-        "[Methods](../development/methods.md#library-minimums) says how they were found.\n\n"
+        "[Speed and accuracy](../performance.md#library-minimums) says how they were found.\n\n"
     ) + table(("library", "minimum release", "configuration"), rows)
