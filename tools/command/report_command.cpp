@@ -109,6 +109,7 @@ class ReportCommand final : public Command {
         return judge(context, summary, of_input);
       });
     int status = status_done;
+    // JSON (report): With `--separate`, the document has a list of `reports`.
     JsonRenderer json(context.out);
     const bool as_json = context.options.format == Format::json;
     if (as_json) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The schema as JSON documents (docs/json.md).
+// The schema as JSON documents.
 #pragma once
 
 #include <optional>

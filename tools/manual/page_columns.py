@@ -3,12 +3,14 @@
 
 CSV columns come from the command's output, and their JSON members from the sources in analysis/sheets. Arrow schemas
 come from the C library, which must be in the folder lib beside the command's folder, as it is in a build.
+The meanings of the columns come from comments in the sources: see meanings.py.
 """
 
 import ctypes
 import re
 from collections.abc import Iterator
 
+from meanings import all_meanings, by_section
 from product import ROOT, Product, UnavailableError, table
 
 SHEETS = ROOT / "libkparse/src/analysis/sheets"
@@ -146,14 +148,24 @@ def c_library(product: Product) -> ctypes.CDLL:
         raise UnavailableError(f"the C library cannot be loaded: {error}") from error
 
 
+def with_meanings(parts: list[str]) -> Iterator[str]:
+    """Adds the meanings under each heading."""
+    titles = {part: part.strip("# \n") for part in parts if part.startswith("##")}
+    meanings = by_section(all_meanings(), "Columns", titles.values())
+    for part in parts:
+        yield part
+        if part in titles:
+            yield from meanings[titles[part]]
+
+
 def render(product: Product) -> str:
     library = c_library(product)
     parts = [
         "# Columns of the CSV and Arrow tables\n",
-        "The columns are listed in their order. See [CSV](../csv.md) and [Python](../python.md#tables) for the tables,"
-        " and [Output formats](../output-formats.md) for the meaning of the JSON members.\n",
+        "The columns are listed in their order. See [CSV](../output-formats.md#csv) and [Python](../python.md#tables)"
+        " for the tables, and [JSON members](json-members.md) for the meaning of the members.\n",
         "## CSV tables chosen with --table\n",
-        "A column without a JSON member has its member's name, or is [computed](../csv.md#computed-columns).\n",
+        "A column without a JSON member has its member's name, or is computed as the text above its table says.\n",
         *named_tables(product),
         "## Other CSV output\n",
         *listings(product),
@@ -162,4 +174,4 @@ def render(product: Product) -> str:
     for name in ARROW_TABLES:
         rows = ((code(column), code(kind)) for column, kind in arrow_columns(library, name))
         parts += [f"### kparse.{name}\n", table(("column", "type"), rows)]
-    return "\n".join(parts)
+    return "\n".join(with_meanings(parts))

@@ -1,11 +1,15 @@
 # SPDX-License-Identifier: MIT
-"""The objects in each command's JSON, with their members and types, as printed for the repository's captures."""
+"""The objects in each command's JSON, with their members and types, as printed for the repository's captures.
+
+The meanings of the members come from comments in the sources: see meanings.py.
+"""
 
 import json
 import subprocess
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
+from meanings import all_meanings, by_section
 from product import ROOT, Product, table
 
 DATA = "tests/data/captures"
@@ -82,6 +86,12 @@ SECTIONS = {
     "rules": ("rules --format json",),
     "headers without a capture": ("headers --format json", "headers --register --format json"),
     "--version": ("--version --format json",),
+}
+# Sections that have only meanings, by the section that they precede.
+PRECEDING = {
+    "frames": ("Common members", "Not seen", "Coverage", "frames and dump"),
+    "headers": ("Timeline", "Headers by client"),
+    "decode --records": ("decode and encode",),
 }
 # The member that tells a command's kinds of lines apart.
 LINE_KINDS = {"frames": "kind", "dump": "kind", "top": "by"}
@@ -194,11 +204,14 @@ def objects_table(objects: Objects) -> str:
 
 def render(product: Product) -> str:
     product.require("tls", "avro", "json-schema", "protobuf", "registry-traffic")
+    titles = [title for section in SECTIONS for title in (*PRECEDING.get(section, ()), section)]
+    meanings = by_section(all_meanings(), "JSON", titles + [f"{shape} object" for shape in SHARED])
     parts = [
         "# JSON members\n",
-        "These are the members that each command prints for a set of the repository's captures. Objects are named by"
-        " their path, as in `jq`. A member may be null or absent. The keys of a *map* are data, such as the names of"
-        " errors. [JSON](../json.md) explains the meanings, and adds the members that these captures do not show.\n",
+        "The tables list the members that each command prints for a set of the repository's captures. The text gives"
+        " their meanings, and adds the members that these captures do not show. Objects are named by their path, as in"
+        " `jq`. A member may be null or absent. The keys of a *map* are data, such as the names of errors."
+        " [Output formats](../output-formats.md#json) has the conventions that all commands follow.\n",
     ]
     shared: dict[str, Objects] = {}
     for title, lines in SECTIONS.items():
@@ -207,9 +220,11 @@ def render(product: Product) -> str:
         for line in lines:
             for document in documents(product, line):
                 collector.add(document, "", f'{kind} == "{document[kind]}"' if kind else "")
-        parts += [f"## {title}\n", objects_table(collector.objects)]
+        for preceding in PRECEDING.get(title, ()):
+            parts += [f"## {preceding}\n", *meanings[preceding]]
+        parts += [f"## {title}\n", objects_table(collector.objects), *meanings[title]]
         if title == "report":
             parts.append(f"`--brief` omits {', '.join(f'`{name}`' for name in omitted_by_brief(product))}.\n")
     for shape in SHARED:
-        parts += [f"## {shape} object\n", objects_table(shared[shape])]
+        parts += [f"## {shape} object\n", objects_table(shared[shape]), *meanings[f"{shape} object"]]
     return "\n".join(parts)

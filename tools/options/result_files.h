@@ -1,6 +1,21 @@
 // SPDX-License-Identifier: MIT
-// The rule for the files that a run writes (docs/commands/output-files.md): a result takes the place of an
+// The rule for the files that a run writes (docs/output-formats.md): a result takes the place of an
 // earlier one only if the run read something and was not stopped, and a new file with secrets is private.
+// It covers -o, --save, --write-baseline, --streams, --junit, and an output that is named as the last argument.
+//
+// - A run that read Kafka traffic writes its result, even if some captures were unreadable or the filters selected no
+//   message. Only --write-baseline keeps an earlier baseline if no request was selected.
+// - A run that could read no input, failed before it had a result, filled the disk, or got SIGINT, SIGTERM or SIGHUP
+//   before the end of its input files writes nothing. Only `report --separate` reports on unreadable captures.
+// - A run that read no Kafka traffic writes nothing and fails, unless a check failed or it is one part of split work.
+//   report, merge, top and an extract of a whole capture have a result all the same (ResultTraits::cover_any_traffic).
+// - Ctrl-C is the normal end of a pipe, so the result is complete.
+// - An incomplete result does not replace an earlier file. It is written if there is none, or an empty one, but the
+//   status is not 0. This applies to a pipe that SIGTERM or SIGHUP ended, an interrupted conform, a --batch without
+//   any JSON object, and a `xerial decode` of damaged data.
+//
+// A new file gets mode 0600, and a new directory 0700, if it is a recording, a result of decrypt or of proxy with TLS,
+// made with `--secrets show` or with TLS secrets, or an unredacted extract with a message that can hold a secret.
 #pragma once
 
 #include <cstdint>

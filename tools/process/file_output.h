@@ -18,6 +18,14 @@ class Diagnostics;
 
 /// Buffered; not thread-safe. A file is written beside its name and renamed into place by commit(); what isn't a
 /// regular file (/dev/null, a named pipe) is written directly, and so is a descriptor such as /dev/stdout.
+///
+/// A descriptor is written at its current position. A symbolic link stays a link, and the file that it leads to is
+/// written. On Windows, that file must exist.
+///
+/// On Linux and macOS, a file that is replaced keeps its owner and group, and also its mode unless it is a recording of
+/// packets. If the user may write another user's file but cannot give files away, the finished result is copied into
+/// it, so a full disk at that moment can leave it incomplete. Otherwise the result is a new file, and other hard links
+/// keep the old content.
 class FileOutput final : public Output, public PendingResult {
  public:
   explicit FileOutput(Diagnostics&);

@@ -79,6 +79,14 @@ void describe_state(Fields& f, const Sample& sample) {
 
 }  // namespace
 
+// JSON (top): For each interval, the first object has the totals of application traffic, even if they are zero. The
+// totals of replication and controller traffic follow if there is any, and then one object for each row of the table.
+// - The counts cover a window of `windowMs` that ends at `time`, but `notSeen` and the rows of applications cover the
+//   whole run.
+// - `other` is true for the row that adds up everything beyond the limit on rows.
+// - `topicId` is given only if the topic's name is unknown.
+// Columns (Other CSV output): `kparse frames`, `kparse records` and `kparse top` write a row for each object of their
+// ndjson output. Leave out the rows whose `by` is `"total"` before you add up a column.
 void LogDisplay::describe_rows(const Sample& sample, FieldVisitor& visitor) const {
   Fields f(visitor, sample.captures);
   for (const Row& total : sample.totals) {

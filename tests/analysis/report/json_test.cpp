@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The members that docs/json.md promises.
+// The members that docs/reference/json-members.md promises.
 #include <string>
 
 #include <gtest/gtest.h>

@@ -12,7 +12,8 @@ from python_case import SAMPLES, PythonCase
 
 PAGE = ROOT / "docs/python.md"
 QUERIES = ROOT / "samples/code/queries.sql"
-MEMBER_PAGES = [ROOT / f"docs/{name}.md" for name in ("output-formats", "json", "reference/json-members")]
+MEMBERS = ROOT / "docs/reference/json-members.md"
+COLUMNS = ROOT / "docs/reference/columns.md"
 
 
 class Manual(PythonCase):
@@ -30,7 +31,10 @@ class Manual(PythonCase):
         self.assertEqual(len(queries), 10)
 
     def test_columns_are_documented(self):
-        known = {word.replace("_", "").lower() for page in (PAGE, *MEMBER_PAGES) for word in inline_code(prose(page))}
+        # The tables of that page are made from the columns themselves, so only the text between them counts.
+        about_arrow = [line for line in prose(COLUMNS).split("## Arrow tables")[1].splitlines() if line[:1] != "|"]
+        text = "\n".join([prose(PAGE), prose(MEMBERS), *about_arrow])
+        known = {word.replace("_", "").lower() for word in inline_code(text)}
         for table in (kparse.records, kparse.frames, kparse.findings, kparse.timeline):
             self.assertEqual([name for name in table("unread").columns if name.replace("_", "") not in known], [])
 

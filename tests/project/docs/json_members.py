@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: MIT
 """json_members.py KPARSE [CAPTURE...]: checks that the manual names every JSON member that is printed.
 
-A member must be under "Conventions", or in its command's section of docs/json.md or of the generated reference,
-or in a shared object to which that section of the reference links. Without captures, the samples are used.
+A member must be under "Common members" in the generated reference, in its command's sections there, or in a shared
+object to which these sections link. Without captures, the samples are used.
 """
 
 import collections
@@ -14,7 +14,7 @@ import sys
 from kit.pages import ROOT, inline_code, prose
 from kit.tally import conclude_with_problems
 
-PAGES = ("output-formats.md", "json.md", "reference/json-members.md")
+PAGE = ROOT / "docs/reference/json-members.md"
 # Command lines that read a capture, and the sections that describe their output.
 READERS = {
     "report --lint --details --format json": ["report"],
@@ -111,15 +111,14 @@ def main():
     kparse, *captures = sys.argv[1:]
     captures = captures or sorted(map(str, (ROOT / "samples").rglob("*.pcap*")))
     sections = collections.defaultdict(list)
-    for page in PAGES:
-        for section in re.split(r"^## ", prose(ROOT / "docs" / page), flags=re.MULTILINE)[1:]:
-            sections[section.partition("\n")[0]].append(section)
+    for section in re.split(r"^## ", prose(PAGE), flags=re.MULTILINE)[1:]:
+        sections[section.partition("\n")[0]].append(section)
 
     inputs = dict.fromkeys(READERS, [["--keylog", "samples/tls/tls13.keylog.txt", capture] for capture in captures])
     checked, problems = 0, []
     for line, titles in (READERS | OTHERS).items():
         printed = set().union(*(printed_members(kparse, line.split() + more) for more in inputs.get(line, [[]])))
-        documented = documented_members(sections, ["Conventions", *titles])
+        documented = documented_members(sections, ["Common members", *titles])
         checked += len(printed)
         if not printed:
             problems.append(f"kparse {line}: printed nothing")

@@ -19,6 +19,10 @@ void write_result(const JobDecoder& decoder, JsonWriter& out) {
   out.end_array();
 }
 
+// JSON (decode and encode): An input line of `decode --batch` has `message`, `version` and `hex`. With `--records` the
+// line needs only `hex`, and with `--payload` it has `kind`, `version`, `hex` and, for a coordinator value, `apiKey`.
+// The output line has `json` in place of `hex`, and may add `.error`, `notes` or `.findings`. `encode --batch` does the
+// reverse.
 void decode_line(const Json& line, DecodeJob job, JobDecoder& decoder, DecodeFindings& findings, JsonWriter& out) {
   std::string hex;
   std::string wrong = take_text(line, "hex", hex);

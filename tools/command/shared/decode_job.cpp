@@ -86,6 +86,9 @@ void JobDecoder::body(const Message& m, int version, Bytes bytes, JsonWriter& ou
   error_.limit = refused->rule == Note::Rule::tagSize ? Limit::tag : Limit::frame;
 }
 
+// JSON (decode and encode): For a single message with both `--message` and `--version`, `kparse decode` prints the
+// body, [as in `kparse dump`](#dump). If the message has a header, the line has `headerVersion`, `header` and `body`.
+// For any other messages, each line has `.message`, `.version`, `body`, the header's members and `.findings`.
 std::string JobDecoder::with_header(const Message& m, int version, Bytes bytes, JsonWriter& out) {
   HeaderOf header_of;
   if (std::string wrong = resolve_header(m, version, header_of); !wrong.empty()) return wrong;

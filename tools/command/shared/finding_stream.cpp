@@ -58,6 +58,7 @@ void FindingStream::release() {
   held_.clear();
 }
 
+// JSON (finding object): On live traffic, `early` marks a finding that was printed when it first occurred.
 void FindingStream::print(const Finding& finding) {
   if (context_.options.format == Format::text) return context_.out.write(finding_line(finding, context_.color()));
   JsonRenderer json(context_.out);

@@ -22,6 +22,8 @@ void describe_verdict(Fields& f, const Call& call, const Judged& judged, std::si
   f.text_or_null("reason", reason_text(call, judged, target));
 }
 
+// JSON (Common members): `software` is the name that the client reported in ApiVersions, and `principal` is its SASL
+// user.
 void describe_software(Fields& f, const Identity& who) {
   f.text_or_null("software", who.software);
   f.text_or_null("softwareVersion", who.software_version);
@@ -71,6 +73,10 @@ void describe_line(Fields& f, const Client& client, const Call& call, const Judg
 
 }  // namespace
 
+// JSON (audit): A client's `verdict` is `"ok"`, `"refused"` or `"unknown"`. `blind` lists
+// [what was not seen](#not-seen), and its `what` can also be `"noKafka"` (no Kafka traffic), `"selection"` (a filter
+// matched nothing) or `"unselectedRequests"`. The last counts clients whose requests outside the filters get a worse
+// verdict than their selected requests. These clients are listed with all their requests.
 void describe(Fields& f, const Audit& audit) {
   f.text("target", line_of(audit.target));
   f.rows("clients", audit.clients, [&](const JudgedClient& j) { describe_client(f, j, audit.target); });
@@ -81,6 +87,7 @@ void describe(Fields& f, const Audit& audit) {
   });
 }
 
+// Columns (Other CSV output): `kparse audit` writes a row for each client, API and version.
 void describe_lines(Fields& f, const Audit& audit) {
   describe_line(f, {}, {}, {}, audit.target, {});
   for (const JudgedClient& j : audit.clients)

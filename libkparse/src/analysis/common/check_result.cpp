@@ -18,6 +18,17 @@ struct HowMuch {
   std::string doubt = {};
 };
 
+// JSON (Coverage): The `coverage` of a verdict or of a CSV row says how much was seen.
+// - `"full"`: Everything was read.
+// - `"partial"`: Something [was not seen](#not-seen).
+// - `"selected"`: Filters selected a part of the traffic. If something was also not seen, and the only filters are
+//   `--host`, `--conversation`, `--from` or `--to`, the coverage is `"partial"`.
+// - `"insufficient"`: Too much is missing for a check to pass. `doubt` says what.
+// - `"unreadable"`: No packet could be read.
+// - `"empty"`: The capture has no packets.
+// - `"encrypted"`: No Kafka traffic was found, but some TLS connections were not decrypted.
+// - `"noKafka"`: The capture has no Kafka traffic.
+// - `"unmatched"`: The filters match nothing.
 HowMuch how_much_was_seen(const RunStats& run, CheckOutcome outcome) {
   if (run.stopped && !run.stop_was_expected) return {"insufficient", "reading was stopped before the end"};
   std::string doubt = unfinished_file(run);
@@ -82,6 +93,19 @@ std::string selection_sentence(const CheckResult& check, const RunStats& run) {
   return "Only the traffic selected by" + printable(selection) + (amount.empty() ? "" : ": " + amount + " judged");
 }
 
+// JSON (verdict object): The exit status follows from the `verdict`, which also has a [`coverage`](#coverage).
+// - `result` is `"incident"` or `"noIncident"` in `kparse report`. In `kparse lint`, it is the highest severity among
+//   the findings, or `"noFinding"`. In `kparse audit`, it is `"refused"`, `"unknown"` or `"ok"`. In `kparse headers`,
+//   it is `"missing"` or `"present"`, or null without `--require`.
+// - `result` is `"inconclusive"` if the command found no problem but has a `doubt`, and in `report --brief`, which does
+//   not look for incidents.
+// - `doubt` says why the traffic that was seen cannot rule out a problem, or is null.
+// - `selection` has the filter options as you would type them, or is null.
+// - `start` and `end` are the times of the first and the last packet, narrowed by `--from` and `--to`.
+// - `requests` and `records` say how many selected requests and records were judged. They are null if the command does
+//   not count them.
+// - `leftOut` counts the incidents, or for `kparse lint` the findings, that were left out because they do not
+//   [concern the selection](../output-formats.md#checks-under-a-filter).
 void describe(Fields& f, const CheckResult& check, const RunStats& run) {
   const std::string selection = as_typed(run.selected);
   const auto period = judged_period(run);

@@ -16,7 +16,7 @@ struct CheckResult {
   static constexpr std::string_view inconclusive = "inconclusive";
 
   std::string_view result;    ///< The worst that was found, the check's word for nothing, or `inconclusive`.
-  std::string_view coverage;  ///< One word for how much was seen. docs/output-formats.md lists them.
+  std::string_view coverage;  ///< One word for how much was seen. check_result.cpp lists them.
   std::string doubt;          ///< Why finding nothing proves nothing, as printable text. Empty if enough was seen.
   std::optional<std::uint64_t> requests = {}, records = {};  ///< How many were judged.
   std::uint64_t unselected = 0;  ///< The incidents or findings that were left out because of the selection.

@@ -1,5 +1,19 @@
 // SPDX-License-Identifier: MIT
 // Whether an incident or a finding concerns the clients, groups, topics and APIs that were selected.
+//
+// An incident or a finding is kept
+// - with --client, if it names the client, or affects a whole group, host or topic that the client belongs to or uses;
+// - with --group, if it names the group, or is not limited to other groups and concerns one of the group's members;
+// - with --topic, if it names the topic, or is not limited to other topics and concerns a client that uses the topic;
+// - with --api, if it concerns a client that uses the API. The search for incidents still sees all APIs, but lint
+//   rules see only the selected ones.
+//
+// An incident names every party in its evidence and its symptoms, and not only its culprit. Findings about the cluster
+// or the capture are always kept, and top always shows all incidents. Processes that use the same client id on the same
+// host count as one client. A group keeps the backlog that all the traffic shows, except with --topic.
+//
+// What only possibly matches, as when its topic has no name, is hidden, and a check is then inconclusive. For lint,
+// that holds only if the finding reaches the severity of --fail-on and is not in the baseline.
 #pragma once
 
 #include <array>

@@ -19,6 +19,7 @@ void Fields::place(const Stamp& first, const Stamp& at) {
   count("packet", first.packet);
 }
 
+// JSON (Common members): `topic` is null if only the `topicId` is known. `.nameInferred` marks an inferred name.
 void Fields::topic(const TopicLabel& label) {
   text_or_null("topic", label.name);
   text_or_null("topicId", label.id);
@@ -44,6 +45,8 @@ void Fields::partitions(Name name, std::vector<PartitionKey> keys, const TopicLa
   });
 }
 
+// JSON (distribution object): A distribution is null if there are no samples. Percentiles are by nearest rank, and at
+// most 0.8 % off.
 void Fields::percentiles(Name name, const Histogram& histogram, double (*to_ms)(double)) {
   const bool known = histogram.count() > 0;
   const auto value = [&](Name member, std::int64_t n) {
@@ -60,6 +63,7 @@ void Fields::percentiles(Name name, const Histogram& histogram, double (*to_ms)(
   });
 }
 
+// JSON (Common members): `limits` lists the internal tables that became full, each with `table`, `limit` and `leftOut`.
 void Fields::limits(const std::vector<TableLimit>& limits) {
   each("limits", Nesting::list, limits, [this](const TableLimit& limit) {
     if (limit.left_out == 0) return;

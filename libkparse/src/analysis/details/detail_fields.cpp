@@ -8,6 +8,8 @@
 namespace kparse::analysis::details {
 namespace {
 
+// JSON (report, details.groups): `members` counts all members that were seen, and `currentMembers` counts those at the
+// end of the capture.
 void describe_groups(Fields& f, const groups::GroupsSeen& seen) {
   using groups::What;
   f.rows("groups", seen.groups, [&](const groups::Group& g) {
@@ -92,6 +94,8 @@ void describe_fetches(Fields& f, const DetailsSeen& seen) {
     f.count("broken", s.broken);
     f.count("closed", s.closed);
   });
+  // JSON (report, details.stuck): Each entry is a client's longest time at one fetch offset. `behind` counts the
+  // records that the client could still read.
   f.rows("stuck", seen.stuck, [&](const Stuck& row) {
     const StuckFetch& fetch = row.fetch;
     f.text("client", fetch.client_id);

@@ -64,6 +64,8 @@ bool stands_out(const NetworkRow& row) {
 
 }  // namespace
 
+// JSON (report, clientHosts): Only hosts with TCP problems are listed. `vanished` counts connections that were dropped
+// after silence.
 void describe_client_hosts(Fields& f, const Network& network) {
   f.nest("clientHosts", Nesting::list, [&] {
     for (const auto& entry : network.clients) {

@@ -99,6 +99,8 @@ void compose_not_compared(Page& page, const std::vector<NotCompared>& all) {
 
 }  // namespace
 
+// JSON (diff): The list `diff` has the largest change first. Counts are divided by each capture's duration
+// (`oldDurationMs`, `newDurationMs`) to give rates.
 void describe(Fields& f, const Comparison& comparison) {
   f.rows("diff", comparison.differences, [&](const Difference& d) {
     f.text("what", d.what);

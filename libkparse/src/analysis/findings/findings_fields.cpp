@@ -16,6 +16,10 @@ std::vector<Stamp> packets_of(const Finding& f) {
   return packets;
 }
 
+// Columns (kparse.findings): `field` and `offset` give the place of the first of the finding's `mistakes`. That list
+// has no column. `injected` is true or false, never null.
+// JSON (finding object): `severity` is `"error"`, `"warning"`, `"notice"` or `"info"`, and `packets` are the first five
+// places where the finding occurred. `injected` marks the effect of a fault that `kparse proxy` injected.
 void describe(Fields& f, const Finding& finding, bool every_member) {
   const Stamp& first = finding.places.front();
   f.text("rule", finding.rule->id);
@@ -63,6 +67,8 @@ void describe_list(Fields& f, const Findings& found) {
   f.rows("findings", found.findings, [&](const Finding& finding) { describe(f, finding); });
 }
 
+// JSON (lint): `known` counts the findings that the baseline hid, and `leftOut` counts the findings beyond the table's
+// limit (30,000 by default).
 void describe(Fields& f, const Findings& found) {
   describe_list(f, found);
   f.count("known", found.known);

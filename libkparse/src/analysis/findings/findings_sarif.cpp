@@ -205,6 +205,12 @@ void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Fo
   json.end_object();
 }
 
+// JSON (lint): `--format sarif` writes SARIF 2.1.0.
+// - The packet number is the `startLine` of the `region`, which GitHub requires.
+// - Notices have the level `"note"`, and infos are `"informational"`. `injected` is among the `properties`.
+// - Full tables and the reason for an inconclusive result are `toolExecutionNotifications`.
+// - The fingerprints `"kparse/v2"` and `"primaryLocationLineHash"` are as stable as a baseline, but `"kparse/v1"`
+//   changes with the finding's wording.
 void write_run(JsonWriter& json, const Found& found, const CheckResult& check) {
   // The rules that speak, by id.
   const auto by_id = [](const RuleInfo* a, const RuleInfo* b) { return a->id < b->id; };

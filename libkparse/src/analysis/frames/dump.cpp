@@ -166,6 +166,13 @@ class Dump final : public Observer {
                         f.size + 4ull));
   }
 
+  // JSON (dump): `body` has the JSON form of Kafka's own message converters, with the field names of Kafka 4.4. It
+  // differs from that form in two ways. A records field is an object with `.sizeInBytes` and
+  // `.batches`. A bytes field that kparse can decode, such as a group assignment, is followed by a
+  // member `NAME.decoded`.
+  // JSON (dump): If decoding stopped, `body` has the fields before the `.error`. The error's code is `"lost"` or
+  // `"cut"` if the capture lacks bytes, and `"unknownApi"` or `"unknownVersion"` if the message is newer than kparse.
+  // Any other error comes with `diagnoses`.
   void body(const Frame& frame, bool known, const Message* message, int version, Bytes bytes, Context& context,
             std::pair<int, int> inner, Error error) {
     if (known && message) {
@@ -247,6 +254,7 @@ class Dump final : public Observer {
     w_.end_array();
   }
 
+  // JSON (dump): `notes` are problems that did not stop decoding.
   void notes() {
     if (json_.notes().empty()) return;
     w_.key("notes");

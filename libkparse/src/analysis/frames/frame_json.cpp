@@ -43,6 +43,7 @@ class FrameJson final : public FrameRows {
   }
 
  private:
+  // JSON (frames): `fetchOffset` and `highWatermark` appear only in a Fetch of a single partition.
   void details(const FrameDetails& d) {
     if (!d.request_client_id.empty()) {
       w_.key("requestClientId");
@@ -57,6 +58,7 @@ class FrameJson final : public FrameRows {
       w_.integer(*offset);
     }
   }
+  // JSON (frames): `topics` lists at most 10 of the message's topics.
   void summary(const FrameSummary& s) {
     w_.key("topics");
     w_.begin_array();

@@ -11,6 +11,21 @@ const std::string& file_of(const std::vector<std::string>& captures, Stamp s) {
   return s.file < captures.size() ? captures[s.file] : none;
 }
 
+// JSON (Common members): These members say where and when something happened.
+// - `capture` is the file name as you gave it, and `packet` is a packet number in that file, counted from 1.
+// - `time` and other points in time are in RFC 3339, in UTC, with nanoseconds. Kafka's own timestamps stay milliseconds
+//   since 1970.
+// - `conversation` is the connection's number. `client` and `server` are its two ends, as `ip:port` or `[ipv6]:port`.
+//   In `kparse trace` and in the report's `.details`, `client` is a client id instead.
+// - `proxied` is the client address that a PROXY protocol header names.
+// - `translatedClient` and `translatedServer` are the second address of a client or a server behind NAT.
+// JSON (frames and dump): Both commands print one object for each event on a connection.
+// - `kind` is `"request"`, `"response"`, `"sasl"`, `"malformed"` (not a Kafka message), `"gap"` (missing bytes),
+//   `"other"` (another protocol) or `"end"`.
+// - `packet` and `lastPacket` hold the message's first and last byte. `lastCapture` and `requestCapture` appear only if
+//   their file differs from `capture`.
+// - `time` is when the message was complete.
+// - `roleGuessed` is true if kparse told client and broker apart only by their ports.
 void append_place(JsonWriter& w, const std::vector<std::string>& captures, const ConversationInfo& c, std::string_view kind,
                   Stamp first, Stamp last, std::int64_t time_ns) {
   w.key("kind");
@@ -51,6 +66,8 @@ void append_place(JsonWriter& w, const std::vector<std::string>& captures, const
   }
 }
 
+// JSON (frames and dump): `size` is the value of the message's size field, and `offset` is that field's position in the
+// captured bytes of its sender. Inside TLS, `offset` counts decrypted bytes, and `offsetExact` is false after a gap.
 void append_offset(JsonWriter& w, std::uint64_t offset, std::uint64_t size, bool exact) {
   w.key("offset");
   w.unsigned_integer(offset);
@@ -144,6 +161,8 @@ void append_request_members(JsonWriter& w, const std::vector<std::string>& captu
   w.integer(r.header_version);
 }
 
+// JSON (frames and dump): `api` is null in a response whose request was not captured, and `guess` may then name the
+// likely API. `latencyNs` is null if the latency was not measured.
 void append_response_members(JsonWriter& w, const std::vector<std::string>& captures, const ConversationInfo& c,
                              const Response& r) {
   append_frame(w, captures, c, "response", r.frame);
@@ -202,6 +221,7 @@ void append_sasl_members(JsonWriter& w, const std::vector<std::string>& captures
   }
 }
 
+// JSON (frames and dump): In a gap, `cut` is true if the capture's snapshot length caused it.
 void append_gap_members(JsonWriter& w, const std::vector<std::string>& captures, const ConversationInfo& c, const Gap& g) {
   append_place(w, captures, c, "gap", g.at, g.at, g.at.time_ns);
   append_offset(w, g.offset, 0, true);
@@ -221,6 +241,8 @@ void append_malformed_members(JsonWriter& w, const std::vector<std::string>& cap
   w.string(name_of(n.from));
 }
 
+// JSON (frames and dump): For the kind `"other"`, `what` is the protocol, such as `"TLS"` or `"HTTP"`. `tls` has a
+// `certificate` and a `clientCertificate` if they are known.
 void append_other_members(JsonWriter& w, const std::vector<std::string>& captures, const ConversationInfo& c, Side from,
                           std::string_view what, Stamp at) {
   append_place(w, captures, c, "other", at, at, at.time_ns);
@@ -238,6 +260,8 @@ void append_other_members(JsonWriter& w, const std::vector<std::string>& capture
   }
 }
 
+// JSON (frames and dump): In an end, `how` is `"closed"`, `"reset"`, `"refused"`, or `"continued"` if the connection
+// went on after a reset. `certain` is false if the other side may have closed first.
 void append_end_members(JsonWriter& w, const std::vector<std::string>& captures, const ConnectionEnd& end) {
   append_place(w, captures, end.connection, "end", end.at, end.at, end.at.time_ns);
   append_offset(w, 0, 0, true);

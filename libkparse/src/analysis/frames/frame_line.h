@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The members that a frame's line has in every command that prints one line a frame (docs/json.md).
+// The members that a frame's line has in every command that prints one line a frame.
 #pragma once
 
 #include <string>

@@ -77,6 +77,8 @@ void describe_details(Fields& f, const FrameRow& row) {
 
 }  // namespace
 
+// Columns (kparse.frames): `error` and `tls` are JSON text. `role_guessed` and `offset_exact` are true or false, never
+// null.
 void describe_typed(Fields& f, const FrameRow& row) {
   describe_head(f, row);
   f.text("from", name_of(row.from), row.content == nullptr);

@@ -11,6 +11,15 @@
 namespace kparse::analysis::groups {
 namespace {
 
+// JSON (groups, groups): `lag` covers `partitionsMeasured` of the group's `partitions`, and `partial` is true if the
+// real lag may be larger. `generations` counts its rebalances.
+// JSON (groups, groups.events): `event` is `"join"`, `"memberId"`, `"joined"`, `"assigned"`, `"owns"`, `"epoch"`,
+// `"generation"`, `"rebalance"`, `"subscribed"`, `"leave"`, `"staticLeave"`, `"removed"`, `"notListed"`, `"fenced"`,
+// `"status"`, `"error"` or `"unanswered"`.
+// JSON (groups, groups.members): A consumer's `assignment` lists `.topic`, `.topicId` and `partitions`. In a Streams
+// group, it lists tasks by `role` (`"active"`, `"standby"` or `"warmup"`), `subtopology` and `partitions`. In a Kafka
+// Connect group, it is the output of `kparse decode --payload connect-assignment`: an object with the worker's
+// `.connectors` and `.tasks`. For any other protocol it is base64.
 struct GroupFields {
   Fields& f;
   const GroupsSeen& seen;

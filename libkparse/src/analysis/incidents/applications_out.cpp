@@ -77,6 +77,9 @@ bool is_remarkable(const Application& a) {
 
 }  // namespace
 
+// JSON (application object): `kind` is `"group"`, `"client"`, `"host"`, `"follower"` or `"broker"`. `incomplete` means
+// that the capture lacks some of the application's traffic. `work` and `failed` count records, but in `failed`,
+// `.errors` counts requests and `.closed` counts connections.
 void describe(Fields& f, const Application& a) {
   f.text("name", a.name);
   f.text("kind", application_kinds[index_of(a.kind)]);

@@ -337,6 +337,13 @@ std::string packet_text(const report::Report& report, const Stamp& packet) {
   return report.summary.inputs.size() > 1 ? fmt::format("{} of {}", text, report::capture_shown(report, packet)) : text;
 }
 
+// JSON (incident object): Later releases may add values of `cause`, and kinds of the report's `operations`.
+// - `confidence` is `"high"` or `"low"`.
+// - `start` or `end` is null if it was not captured.
+// - `affected` lists client ids, and then the hosts of other clients. `affectedCut` is true if that list is incomplete.
+// - `causedBy` is the `cause` of the incident that led to this one.
+// - `commonReasons` has a `reason` and a `check` for each common reason of the cause.
+// - `findings` names the lint rules whose findings the incident explains.
 static void describe_incident(Fields& f, const Incident& incident) {
   f.text("cause", incident.cause);
   f.text("confidence", incident.high_confidence() ? "high" : "low");

@@ -17,6 +17,12 @@ namespace {
 
 constexpr std::size_t encapsulations_named = 8;
 
+// JSON (Not seen): Each entry has a `.what`, a `.count`, and a `.message` that explains it. These values of `.what`
+// concern packets:
+// - `"linkType"`, `"tunnel"` and `"malformedPackets"` count packets that are in an unsupported encapsulation, or
+//   broken.
+// - `"kernelDrops"` and `"analysisDrops"` count packets that a live capture dropped.
+// - `"fragments"` counts datagrams with missing IP fragments.
 void add_packets(const RunStats& s, std::vector<NotSeen>& list) {
   std::vector<std::pair<capture::Encapsulation, std::uint64_t>> unread(s.unread.begin(), s.unread.end());
   sort_rows(unread, [](const auto& a, const auto& b) { return a.second > b.second; });
@@ -55,6 +61,9 @@ std::int64_t clock_difference_ns(const capture::TcpStats& tcp) noexcept {
   return tcp.early_acks < least_early_acks ? 0 : static_cast<std::int64_t>(tcp.early_ack_ns / tcp.early_acks);
 }
 
+// JSON (Not seen): These values concern TCP:
+// - `"acks"`, `"syns"` and `"fins"` mean that a filter removed these packets. The count is always 0.
+// - `"clocks"` counts segments that were acknowledged before they were captured, as when the clocks differ.
 void add_tcp(const capture::TcpStats& tcp, std::vector<NotSeen>& list) {
   if (tcp.filtered.acks)
     list.push_back({"acks", 0,
@@ -71,6 +80,10 @@ void add_tcp(const capture::TcpStats& tcp, std::vector<NotSeen>& list) {
                                 plural(tcp.early_acks, "segment was", "segments were"), human_duration(lead_ns))});
 }
 
+// JSON (Not seen): These values concern files:
+// - `"unreadableFile"` and `"damagedFile"` have an entry for each file, so the count is always 1.
+// - `"snaplen"` counts packets that the snapshot length truncated.
+// - `"stopped"` means that a signal ended the reading. The count is always 0.
 void add_files(const RunStats& s, std::vector<NotSeen>& list) {
   std::uint64_t cut = 0;
   std::vector<std::string> cut_files;
@@ -91,6 +104,14 @@ void add_files(const RunStats& s, std::vector<NotSeen>& list) {
   if (s.stopped) list.push_back({"stopped", 0, "the rest of the input: reading was stopped"});
 }
 
+// JSON (Not seen): `"selected"`, `"redacted"` and `"redactedNames"` count files that `kparse extract` wrote.
+// - A selection of messages gives only the lint findings that a single request or response proves, and the incidents
+//   `"throttled"`, `"authentication-failed"` and `"not-enough-replicas"`, with low confidence. An error code that other
+//   messages would have explained is reported as KP-ERR-REFUSED or KP-ERR-DEGRADED.
+// - A redacted copy gives everything that follows from times, sizes, offsets, names and error codes. `kparse trace`
+//   matches its records only by offset, and a compressed batch is counted without its record headers.
+// - If you read or merge an extract together with ordinary captures, its restrictions also apply to the incidents and
+//   header values of those captures. All lint rules still run on them.
 void add_extracts(const RunStats& s, std::vector<NotSeen>& list) {
   const auto add = [&](const char* what, bool capture::FileInfo::*mark, std::string_view sentence) {
     const auto n = static_cast<std::uint64_t>(std::ranges::count(s.inputs, true, mark));
@@ -116,6 +137,16 @@ std::string_view remedy(TlsSealed reason) noexcept {
              : "";
 }
 
+// JSON (Not seen): These values concern connections. `--port`, `--host` and `--conversation` narrow their counts, but
+// `--topic` does not, because the topic of lost bytes is unknown.
+// - `"lost"` counts bytes of Kafka connections that are missing from the capture.
+// - `"unreadBytes"` counts bytes of Kafka connections in which kparse could not find where the next message begins.
+// - `"requestsOnly"` and `"answersOnly"` count Kafka or TLS connections of which only the client's packets, or only the
+//   server's, were captured.
+// - `"oneDirection"` counts connections of an unknown protocol with packets in only one direction.
+// - `"tls"` counts connections that were not fully decrypted, with one entry for each reason.
+// - `"draftMessages"` means that the capture has records in the format of a [KIP-82 draft](../kip82.md). The count is
+//   always 0. kparse searches only a sample for them, so it can miss a few.
 void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {
   if (c.lost_bytes > 0) {
     std::string text = fmt::format("{} lost in {}", plural(c.lost_bytes, "byte"), plural(c.lossy, "connection"));
@@ -155,6 +186,9 @@ void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {
                     "--draft-headers PROFILE)"});
 }
 
+// JSON (Not seen): `"unpairedTopics"` counts records that `--topic` skipped because their topic's name or id is
+// unknown, although they might belong to the selected topic. They make `headers --require` inconclusive. They make
+// `--fail-on` and `--fail-on-incident` inconclusive only if kparse also saw no record of the selected topic.
 void add_skipped_records(const RunStats& s, std::vector<NotSeen>& list) {
   std::uint64_t records = 0;
   for (const auto& entry : s.skipped_records) records += entry.second;

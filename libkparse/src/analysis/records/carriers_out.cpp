@@ -137,6 +137,8 @@ class TextFields final : public AllocatingFields {
   std::vector<const std::pair<const std::string, std::string>*> in_order_;
 };
 
+// JSON (records, carrier): These are the header conventions that `--recognise` found. Typed headers have the `kind`
+// `"amqp"` or `"typed"`. The `confidence` is `"certain"`, `"likely"` or `"weak"`.
 void write_carrier(JsonWriter& w, std::string_view kind, bool in_value, Confidence confidence, const JsonFields& fields) {
   w.begin_object();
   w.key("kind");

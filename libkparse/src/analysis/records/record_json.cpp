@@ -90,6 +90,8 @@ void RecordJson::write_capture(std::uint32_t file) {
   capture_.key("packet");
 }
 
+// JSON (records): `via` is `"produce"`, `"fetch"`, `"shareFetch"`, `"snapshot"` or `"segment"`. For a log segment,
+// `time` is the record's timestamp, and the packet, connection and client are null.
 void RecordJson::write_party(const RecordsPlace& p) {
   party_.conversation = p.conversation.number;
   if (!same_text(party_.client_id, p.client_id)) party_.client_id = p.client_id;
@@ -135,6 +137,8 @@ void RecordJson::begin_field(const RecordsPlace& p) {
   internal_.set_topic(p.topic);
 }
 
+// JSON (records): `codec` is `"none"`, `"gzip"`, `"snappy"`, `"lz4"` or `"zstd"`. `timestampType` is `"CreateTime"`,
+// `"LogAppendTime"` or `"NoTimestampType"`.
 void RecordJson::write_head(const Batch& b) {
   JsonWriter& w = head_members_;
   w.clear();
@@ -199,6 +203,20 @@ void RecordJson::write_stored_place() {
   if (b.count != 1) shared_.append(w.view().substr(from));
 }
 
+// JSON (records): These members describe the record itself.
+// - `offset` is null for a produced record, unless a response assigned the offset. `baseOffset` is the batch's base
+//   offset as it was sent.
+// - `control` is the type of a control record, such as `"COMMIT"`.
+// - `keySize` and `valueSize` are -1 for a null key or value.
+// - `headers` has pairs of name and value in wire order, with duplicates. In a [KIP-82 `draft`](../kip82.md), an
+//   integer key's registered name may be a third element.
+// - `acquired` says whether a share consumer acquired the record.
+// - `aborted` appears only if the record's transaction was aborted, and `unverified` only if its batch was partly
+//   captured.
+// - `unmatched` appears only if the response has no captured request. Such a batch must be whole and of magic 2,
+//   because it is recognised by its length and CRC. Its topic, partition and client id are unknown, and so is whether
+//   its transaction was aborted. Only batches of KRaft's metadata log get their topic's name, so that their secrets can
+//   be redacted.
 void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int64_t> offset) {
   const bool secret = internal_.decode(b, r);
   JsonWriter& w = lines_;

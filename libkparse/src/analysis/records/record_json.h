@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Records as JSON, one a line (docs/json.md).
+// Records as JSON, one a line.
 #pragma once
 
 #include <string>

@@ -37,6 +37,10 @@ struct ValueWriter {
 
 }  // namespace
 
+// JSON (Common members): A document has `schemaVersion`, and the program's version in `kparse`. `kparse decode` omits
+// both members, and `kparse headers` without a capture omits the second. Lines of ndjson have no schema version, but
+// `kparse --version --format json` gives it. The same packets give the same JSON whether they are in one file or
+// several, apart from file names, packet numbers and `.inputs`.
 void JsonRenderer::begin_document() {
   begin({}, Nesting::object);
   field({"schemaVersion", FieldType::integer, std::int64_t{schema_version}});

@@ -96,6 +96,13 @@ std::vector<std::string> remarks(const ApiRow& a, bool of_clients, bool cut) {
 
 }  // namespace
 
+// JSON (report, apis): Byte counts include the size fields.
+// - `errors` counts error codes, and `failed` counts responses with an error code.
+// - `longPolls` are empty responses that took 0.9 to 1.5 times the request's maximum wait. `latencyMs` includes them,
+//   but `ownLatencyMs` and `firstByteMs` do not.
+// - `queuedMeanMs` is the part of the mean of `ownLatencyMs` that was spent behind earlier requests on the same
+//   connection, as far as the capture has those. `queuedBehind` divides it by the API that took most of each wait. Both
+//   are null without latencies, and for summaries saved by 0.6.0 or earlier.
 void describe_api(Fields& f, const ApiRow& a) {
   const auto in_ms = [](double ns) { return ns * 1e-6; };
   f.integer("apiKey", a.key);

@@ -3,6 +3,7 @@
 
 namespace kparse::analysis::report {
 
+// JSON (report, brokers): `host` and `port` are the advertised address.
 void describe_brokers(Fields& f, const Report& r) {
   const ServerRow nobody;
   f.rows("brokers", r.brokers, [&](const NamedBroker& b) {

@@ -20,6 +20,7 @@ std::uint64_t calls_of(const GroupRow& g, std::int16_t key) {
 
 }  // namespace
 
+// JSON (report, groups): `members` has every member id that was seen.
 void describe_groups(Fields& f, const Report& r) {
   f.rows("groups", rows_of(r.data.groups), [&](const GroupRow* g) {
     f.text("group", g->group);

@@ -4,6 +4,8 @@
 
 namespace kparse::analysis::report {
 
+// JSON (report, clocks): Each entry has a `capture` and its `interface`, a `referenceCapture` and its
+// `referenceInterface`, and the difference between their clocks in `offsetNs`.
 void describe_paths(Fields& f, const Report& r) {
   const Paths& paths = r.summary.streams.paths;
   f.rows("translations", paths.translations, [&](const auto& entry) {

@@ -92,6 +92,16 @@ void describe_inputs(Fields& f, const Report& r) {
   });
 }
 
+// JSON (totals object): This is the member `seen`.
+// - `unanswered` excludes requests with acks=0.
+// - `undecoded` includes `incomplete`, and `unknown` counts messages that are newer than kparse.
+// - `lostBytes` includes `cutBytes`, which the snapshot length removed.
+// - `uncompressedBytes` covers only compressed batches.
+// - `notSeen` lists [what was not seen](#not-seen).
+// - Each entry of `limits` has the `name` of a table that became full, its `limit`, the unit `of` that limit, and
+//   `leftOut`.
+// JSON (report, merged): `parts` is the number of merged summaries, and `caveats` say what may differ from a single
+// run.
 void describe_seen(Fields& f, const Report& r) {
   const Seen& s = r.data.seen;
   f.object("seen", [&] {

@@ -137,6 +137,8 @@ std::vector<CarrierTally::Agreed> looks_like(const NamedTopic& t) {
   return t.row.carriers.agreed(records, records - std::min(records, t.row.null_values));
 }
 
+// JSON (report, topics): `topicIds` lists a topic's ids if it had several. `looksLike` lists the conventions that were
+// recognised in its headers or values, with any `schemaIds`.
 void describe_topics(Fields& f, const Report& r) {
   std::set<std::string_view> inferred;
   for (const auto& [id, name] : r.inferred_names) inferred.insert(name);

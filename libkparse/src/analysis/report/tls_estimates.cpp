@@ -80,6 +80,8 @@ void EstimateAnalyzer::snapshot(Summary& summary) const {
   source_.each_unfinished([&](const model::Estimated& record) { add_connection(summary.tls_estimates, record); });
 }
 
+// JSON (report, tlsEstimates): `latencyMs` is null for a producer with acks=0, and for the roles `"idle"` and
+// `"unknown"`.
 void describe(Fields& f, const TlsEstimates& estimates) {
   f.rows("tlsEstimates", estimates.rows, [&](const auto& entry) {
     const auto& [key, row] = entry;

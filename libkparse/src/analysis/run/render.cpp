@@ -104,6 +104,9 @@ std::vector<std::string> captures_of(const Summary& summary) {
 
 // Fields
 
+// JSON (report): `kparse merge` prints the same members. `.details`, `.guarantees` and `.consumerRacks` need
+// `--details`. Lists such as `.apis` and `.topics` include replication traffic.
+// JSON (lint): `.guarantees` appears if records were acknowledged.
 void describe_shard(Fields& f, const Shard& shard, const RenderOptions& options, const Summary* whole) {
   if (options.view == View::groups) describe(f, shard.groups.value());
   if (options.view == View::transactions) describe(f, shard.transactions.value());
@@ -115,6 +118,8 @@ void describe_shard(Fields& f, const Shard& shard, const RenderOptions& options,
   if (has_details(shard)) describe(f, details::Everything(shard, whole));
 }
 
+// JSON (report, metrics): For each metric of your own analyzers, by name, this lists the `key`, the `count` and the
+// distribution of `values`.
 void describe_metrics(Fields& f, const std::map<std::string, Metric>& metrics) {
   f.each("metrics", Nesting::map, metrics, [&](const auto& metric) {
     f.rows(metric.first, metric.second, [&](const auto& row) {
@@ -125,6 +130,8 @@ void describe_metrics(Fields& f, const std::map<std::string, Metric>& metrics) {
   });
 }
 
+// JSON (report, shards): This lists each merged summary's `captures`, `.findings`, `.guarantees` and `.details`. It
+// appears if the summaries lacked the events that `kparse merge` needs to combine these results.
 void describe_view(const Summary& summary, const RenderOptions& options, FieldVisitor& visitor) {
   const std::vector<std::string> captures = captures_of(summary);
   Fields f(visitor, captures);
@@ -338,6 +345,8 @@ void compose_view(const Summary& summary, const RenderOptions& options, BlockVis
 
 // Formats
 
+// JSON (lint): `--format ndjson` prints one finding on each line, and reports tables that became full on standard
+// error.
 void write_findings_ndjson(const Summary& summary, Output& out) {
   JsonRenderer json(out);
   for (const Shard& shard : summary.shards) {

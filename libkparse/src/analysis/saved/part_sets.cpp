@@ -67,6 +67,8 @@ Status check_set(PartSet& set) {
   return {};
 }
 
+// JSON (Not seen): `"missingShards"` and `"missingHosts"` count shards or hosts whose summaries were not given to
+// `kparse merge`.
 void find_missing_shards(const PartSet& set, MergeFacts& facts) {
   const Part& first = *set.front();
   const std::uint64_t missing = first.split.shards - set.size();
@@ -218,6 +220,8 @@ MergeFacts judge_sets(const std::vector<PartSet>& sets) {
   return facts;
 }
 
+// JSON (Not seen): `"otherHost"` counts bytes that a split run left to the capture of the server's host, but that are
+// missing there.
 void judge_shared_traffic(const SharedTraffic& traffic, MergeFacts& facts) {
   if (traffic.left_out > 0) {
     facts.caveats.emplace_back(

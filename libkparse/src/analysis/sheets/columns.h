@@ -6,9 +6,24 @@
 
 namespace kparse::analysis::sheets {
 
+// Columns (CSV tables chosen with --table): Every row begins with `capture`, which is empty if several files were read
+// as one, and [`coverage`](json-members.md#coverage). If the coverage is anything but `"full"`, `"partial"` or
+// `"selected"`, too little was seen for a count of 0 to be trusted, so that cell is left empty. With `--separate`, such
+// a capture, or one with partial coverage, always has at least one row, even if only these two cells are filled in. A
+// list is joined by commas, and invalid UTF-8 becomes U+FFFD.
+
 /// Every table begins with these.
 inline constexpr SheetColumn capture_columns[] = {{"capture"}, {"coverage"}};
 
+// Columns (report --table summary): There is one row for each report.
+// - `verdict` is the `.result` of the [verdict](json-members.md#verdict-object).
+// - `incidents`, `errorFindings`, `warningFindings` and `files` count incidents, lint findings and input files.
+// - `causes` has the `cause` of each incident.
+// - `captureStart`, `captureEnd` and `captureDurationMs` give the period of the input files.
+// - The `produceLatency…Ms` columns have the `.latencyMs` of Produce in `.apis`.
+// - `errorResponses` counts responses with an error code.
+// - `consumedRecords` counts the records that applications fetched, and `replicatedRecords` those that followers
+//   fetched. `fetchedRecords` includes both, and control records.
 inline constexpr SheetColumn summary_columns[] = {{"verdict"},
                                                   {"incidents"},
                                                   {"causes"},
@@ -97,6 +112,9 @@ inline constexpr SheetColumn application_columns[] = {{"application", "name"},
                                                       {"incomplete"},
                                                       {"clusterId"}};
 
+// Columns (report --table topics): `fetchedRecords` includes the records that followers fetch. For the records that
+// applications read, use `consumedRecords`. The `copies…` columns count a record each time that it is produced or
+// fetched.
 inline constexpr SheetColumn topic_columns[] = {{"topic"},
                                                 {"topicId"},
                                                 {"partitions"},
@@ -123,6 +141,7 @@ inline constexpr SheetColumn topic_columns[] = {{"topic"},
                                                 {"readers", "consumers.clientId"},
                                                 {"nameInferred"}};
 
+// Columns (report --table brokers): There is one row for each broker address with Kafka traffic.
 inline constexpr SheetColumn broker_columns[] = {{"brokerId"},
                                                  {"address"},
                                                  {"advertisedHost", "host"},
@@ -141,6 +160,10 @@ inline constexpr SheetColumn broker_columns[] = {{"brokerId"},
                                                  {"rack"},
                                                  {"clusterId"}};
 
+// Columns (report --table apis): A row adds up all traffic of an API. The text report shows the requests of
+// applications apart from those between brokers, so its latencies can differ. The `latency…` columns include long
+// polls: empty responses that came when the request's maximum wait was over. The `ownLatency…` columns and the text
+// report leave them out.
 inline constexpr SheetColumn api_columns[] = {{"api"},
                                               {"apiKey"},
                                               {"requests"},
@@ -166,6 +189,7 @@ inline constexpr SheetColumn error_columns[] = {
     {"topic"},         {"topicId"},    {"partition"}, {"group"}, {"firstClientId", "clientId"},
     {"firstCapture"},  {"firstPacket"}};
 
+// Columns (report --table timeline): There is one row for each time step.
 inline constexpr SheetColumn timeline_columns[] = {{"time"},
                                                    {"stepMs"},
                                                    {"requests", "values.requests", true},

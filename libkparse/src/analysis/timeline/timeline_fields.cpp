@@ -79,6 +79,8 @@ void describe_broker(Fields& f, const BrokerRow& broker) {
   f.integer("broker", broker.id.value_or(0), broker.id.has_value());
 }
 
+// JSON (report, traffic): `role` is `"application"`, `"replication"`, `"controller"`, or `"setup"` for ApiVersions and
+// SASL.
 void describe_roles(Fields& f, const Timeline& t) {
   f.rows("traffic", t.roles, [&](const auto& entry) {
     const Counts sum = sum_of(entry.second.buckets);
@@ -110,6 +112,7 @@ void describe_latencies(Fields& f, const View& view) {
     f.count("recordsReplicated", sum.replicated);
     f.percentiles("produceLatencyMs", topic.row.latency, in_ms);
   });
+  // JSON (report, waiting): These are the 20 longest waits without a response.
   f.rows("waiting", view.timeline.unanswered, [&](const Unanswered& request) {
     f.text_or_null("api", name_of_api(request.api_key));
     f.integer("apiKey", request.api_key);
@@ -146,6 +149,19 @@ void describe_lag(Fields& f, const View& view) {
 
 }  // namespace
 
+// JSON (Timeline): Each of the `series` in the report's `timeline` has a `name`, `labels`, and one value for each time
+// step, or null where nothing was measured. A series that has only zeros is omitted. A series whose label is null
+// collects responses whose request was not captured, and traffic beyond the timeline's row limit or outside the 500
+// largest topics.
+// - The series of traffic are `requests`, `responses`, `errors` (responses with an error code), `requestBytes`,
+//   `responseBytes`, `recordsProduced`, `recordsFetched` (including `recordsReplicated`), `throttleTime`, `meanLatency`
+//   and `maxLatency`. They exist without labels, by `role`, by `address` and `broker`, and by `api`. For each of these
+//   ways of labelling, the counts add up to the report's totals.
+// - The same series exist by `.topic` and `.topicId`. They count only Produce requests, the bytes of record batches,
+//   and no control records.
+// - `lag` has the label `group`.
+// - `latencyClass` has the label `upToMs`, the upper bound of one bucket of the latency histogram.
+// - `rebalances` and `leaderChanges` have no labels.
 void describe_all_series(Fields& f, const View& view) {
   const Timeline& t = view.timeline;
   const auto no_labels = [] {};

@@ -63,6 +63,9 @@ class SeriesRows final : public FieldVisitor {
 
 }  // namespace
 
+// Columns (kparse.timeline): There is a row for each time step of each
+// [series in the report's timeline](json-members.md#timeline). In a row of totals, the label columns, such as `broker`
+// and `topic`, are null.
 void describe_rows(Fields& f, const View& view) {
   SeriesRows rows(f, view.start_ns(), view.timeline.step_ns());
   const std::vector<std::string> captures;

@@ -17,6 +17,8 @@ void describe_reader(Fields& f, const Actor& actor) {
   describe_host(f, actor);
 }
 
+// JSON (trace, trace): `mark` is the record's key or trace id. `produced` is null if the Produce request was not
+// captured, and its `complete` is false if only a part of the request was captured.
 void describe_way(Fields& f, const TraceSeen& seen, const Way& way, std::int64_t mark) {
   f.partition(way.partition, seen.names);
   f.integer("offset", way.offset);
@@ -64,6 +66,9 @@ void describe_delay(Fields& f, const Delay& delay) {
   f.percentiles("delayMs", delay.ns, [](double ns) { return ns / 1e6; });
 }
 
+// JSON (trace): `withoutOffset` and `refused` count produced records that cannot be followed, because their offset is
+// unknown or the broker refused them.
+// JSON (trace, delays): `matched` counts fetched records whose Produce request was also captured.
 void describe(Fields& f, const TraceSeen& seen, const Selection& selection) {
   std::vector<TableLimit> limits = seen.limits;
   f.nest("trace", Nesting::stream, [&] {

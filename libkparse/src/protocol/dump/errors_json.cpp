@@ -51,6 +51,8 @@ std::string_view message_of(Note::Rule r) noexcept {
   return "";
 }
 
+// JSON (Common members): The `.error` of a message that does not decode has a `code`, the `field` and its `offset`, the
+// bytes that the field would `need` and does `have`, and the `limit` that was exceeded.
 void write_error(JsonWriter& out, const Error& e) noexcept {
   out.begin_object();
   out.key("code");
@@ -85,6 +87,9 @@ void write_note(JsonWriter& out, const Note& n) noexcept {
   out.end_object();
 }
 
+// JSON (Common members): A record's key, value or header value is a string if it is printable UTF-8. Otherwise it is an
+// object with the member `base64`, as is text with a tab or a line break. `--bytes base64` and `--bytes hex` always
+// give a string.
 void write_bytes(JsonWriter& out, Bytes b, BytesAs as) noexcept {
   if (!b.data()) return out.null();
   switch (as) {

@@ -167,6 +167,7 @@ void JsonSink::unknown_tag(NodeId, std::uint32_t tag, Bytes value) noexcept {
   tags.end_object();
 }
 
+// JSON (decode and encode): `$tags` lists unknown tagged fields. Each entry has a `tag` and base64 `data`.
 void JsonSink::write_tags(Scope& s) noexcept {
   JsonWriter& tags = shared_.tags;
   if (tags.size() <= s.tags) return;

@@ -16,6 +16,9 @@
 namespace kparse {
 namespace {
 
+// JSON (batch object): The `framing` of a compressed batch is `"gzip"`, `"xerial"` or `"raw"` (both snappy),
+// `"lz4-frame"`, `"zstd-frame"` or `"unknown"`. Messages of magic 0 and 1 omit the fields that their format lacks.
+// KIP-82 drafts add `draft` and `draftIntegers`.
 class RecordsSink : public RecordSink {
  public:
   RecordsSink(JsonDump::Impl& shared, JsonWriter& out, std::string_view topic) noexcept
@@ -323,6 +326,8 @@ void write_headers(JsonWriter& out, const Batch& b, const Record& r, BytesAs as,
   out.end_array();
 }
 
+// JSON (decode --records): The object has `batches` and `.findings`. If the input ends inside a batch, it also has
+// `partial` (with `bytes` and `need`), and [`cutBatch` and `cutFields`](#dump).
 Error write_record_set(JsonDump::Impl& shared, JsonWriter& out, Bytes records, std::string_view topic,
                        std::uint64_t set_size) {
   RecordsSink sink(shared, out, topic);
@@ -350,6 +355,16 @@ void write_records_field(JsonDump::Impl& shared, JsonWriter& out, Bytes records,
   out.end_object();
 }
 
+// JSON (dump): A records field that the capture cut has `capturedBytes`, `cutBatch` and `cutFields`. Whole batches
+// before the first missing byte are listed and counted as usual. A partial batch with which the broker itself ended a
+// Fetch response is ignored, as consumers do.
+// - `cutBatch` is the batch in which the captured bytes end, with a `remark` if nothing can be decompressed. Its whole
+//   records are `unverified`, because its CRC cannot be checked.
+// - With gzip, nearly all captured records can be recovered. With lz4, zstd and framed snappy, only those in whole
+//   compression blocks can, and a block often holds 32 KiB or more. With raw snappy, or any codec in message format 0
+//   or 1, none can.
+// - `cutFields` has the fields of the incomplete batch header or record. Record data in it needs `--secrets show` if
+//   the topic is internal, or if a batch of magic 2 belongs to a topic whose name is unknown.
 void write_cut_records_field(JsonDump::Impl& shared, JsonWriter& out, const CutRecords& cut, std::string_view topic,
                              bool whole) {
   out.begin_object();

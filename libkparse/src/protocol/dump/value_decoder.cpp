@@ -44,6 +44,14 @@ void write_schema(JsonWriter& out, const DecodedValue& value) {
   out.end_object();
 }
 
+// JSON (records): These members describe a decoded key or value.
+// - `keyDecoded` and `valueDecoded` are the content of control records, of Kafka's internal topics, and of records
+//   [decoded with a schema](../record-values.md).
+// - `keyReadable` and `valueReadable` are the readable form, if it differs from the decoded form.
+// - `keySchema` and `valueSchema` have the schema's `id` or `guid`, and its `type`: `"AVRO"`, `"PROTOBUF"`, `"JSON"`,
+//   or a primitive such as `"INT64"`.
+// - `keyError` and `valueError` say why decoding with a schema failed, and `keyWarning` and `valueWarning` say why it
+//   is doubtful.
 void write_decoded_members(JsonWriter& out, RecordPart part, const DecodedValue& value) {
   if (value.decoded()) {
     out.key(name_of(part), "Decoded");

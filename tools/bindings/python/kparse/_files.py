@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: MIT
-"""Writing a file whole or not at all."""
+"""Writing a file whole or not at all.
+
+Unlike the command, the package writes a new file even if there was no Kafka traffic.
+"""
 
 import os
 import shutil

@@ -6,6 +6,8 @@
 namespace kparse::analysis::report {
 namespace {
 
+// JSON (Headers by client): `kparse report` and `kparse headers` both print `topicClients` and `clientHeaders`. In both
+// lists, `copy` is `"produced"`, `"fetched"` or `"replicated"`.
 void describe_client_of_topic(Fields& f, const TopicLabel& topic, const TopicClientRow& row) {
   f.topic(topic);
   f.text("copy", name_of(row.copy));
@@ -18,6 +20,8 @@ void describe_first_packet(Fields& f, const Stamp& at) {
   f.count("packet", at.packet, at.packet != 0);
 }
 
+// JSON (Headers by client, topicClients): `bytes` is the size on the wire, and `recordBytes` and `headerBytes` are
+// uncompressed sizes. `oldVersion` is an API version that the client used and that cannot carry headers.
 void describe_topic_client(Fields& f, const TopicLabel& topic, const TopicClientRow& row) {
   describe_client_of_topic(f, topic, row);
   f.count("records", row.records);
@@ -37,6 +41,9 @@ void describe_topic_client(Fields& f, const TopicLabel& topic, const TopicClient
   f.integer_or_null("oldVersion", row.old_version);
   describe_first_packet(f, row.first);
 }
+
+// JSON (Headers by client, clientHeaders): `records` counts the client's records that have the header, and `of` counts
+// all its records. `bytes` is the size of the header's names and values.
 
 /// A header without a count stands for a client that has none.
 void describe_client_header(Fields& f, const TopicLabel& topic, const TopicClientRow& row,
@@ -119,6 +126,8 @@ void describe_header_view(Fields& f, const Report& report, const std::vector<std
   analysis::describe(f, check_of(report, checks), report.summary);
 }
 
+// Columns (Other CSV output): `kparse headers` writes a row for each entry of
+// [`clientHeaders`](json-members.md#headers-by-client). A client that sends no headers has a row with an empty `name`.
 void describe_header_lines(Fields& f, const Report& report) {
   f.object({}, [&] { describe_client_header(f, {}, {}, {}); });
   each_topic_client(report, [&](const TopicLabel& topic, const ClientUse& client) {

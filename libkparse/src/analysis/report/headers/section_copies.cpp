@@ -39,6 +39,9 @@ std::string route_sentence(const Report& report, const HeaderCopies::Route& rout
                      route.old_format > 0 ? " It writes message format 0 or 1, which cannot carry headers." : "");
 }
 
+// JSON (headers, copies.routes): A route has the producer's `clientId` and `host`, the topics `from` and `to`,
+// `records`, `oldFormatRecords` and `lost`. Each entry of `lost` has a header's `name`, `renamedTo` (null if it was
+// dropped), `records`, and the first packets in which such a record was fetched (`read`) and produced (`written`).
 void describe_copy_route(Fields& f, const HeaderCopies::Route& route) {
   f.text("clientId", route.client.id, !route.client.null);
   f.text("host", route.host);
@@ -104,6 +107,8 @@ void text_copies(Page& page, const Report& report) {
     page.line(2, Style::yellow, "A limit was reached, so copies or lost headers may be missing.");
 }
 
+// JSON (headers, copies): `unproven` counts produced records that equal a fetched record but lack one of its headers,
+// and may be equal only by chance.
 void describe_copies(Fields& f, const Report& report) {
   if (report.copies == nullptr) return;
   const HeaderCopies& copies = *report.copies;

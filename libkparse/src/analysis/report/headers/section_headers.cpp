@@ -114,6 +114,7 @@ std::string_view kind_title(std::string_view kind) {
   return kind;
 }
 
+// JSON (report, headers): `records` counts the header's occurrences, and `invalid` counts invalid traceparent values.
 void describe_headers(Fields& f, const Report& r) {
   std::map<std::string_view, std::array<std::uint64_t, 3>> copies;
   for (const auto& [shown_name, topic] : r.header_use.topics)
