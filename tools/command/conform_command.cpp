@@ -17,19 +17,42 @@
 namespace kparse::cli {
 namespace {
 
+std::string conform_examples() {
+  std::string text =
+      "kparse conform localhost:9092 -- python3 producer.py\n"
+      "kparse conform localhost --ordered --junit results.xml -- ./producer\n"
+      "COMMAND gets three more arguments: ADDRESS TOPIC COUNT. It sends the numbers from 0 as text values, 50 ms "
+      "apart and without waiting, except that it sends the last number only when all others have succeeded or "
+      "failed. For each number it prints a line 'ok N' or 'error N WHY'. docs/commands/conform.md has the whole "
+      "contract.\n"
+      "Each scenario creates a topic with one partition, injects its fault at the third Produce request, and "
+      "deletes the topic. The faults are those of the command proxy:\n";
+  for (const conform::Scenario& scenario : conform::scenarios)
+    text += fmt::format("> {:<16}{}\n>   {}\n", scenario.name,
+                        scenario.fault.empty() ? std::string_view("no fault") : scenario.fault, scenario.what);
+  return text +
+         "A scenario fails for one of these reasons:\n"
+         "> lost         An acknowledged record is not stored\n"
+         "> duplicated   An idempotent producer's record is stored twice\n"
+         "> reordered    Records are stored out of order, and you gave --ordered\n"
+         "> no-recovery  After the fault, a record gets no result or the last record\n"
+         ">              fails\n"
+         "> failed       Records fail although no fault was injected\n"
+         "> malformed    Lint finds an error in a request's bytes\n"
+         "> crashed      A signal kills the program\n"
+         "> contract     The program's results are missing or impossible\n"
+         "Observations do not change a scenario's verdict. They report duplicates, reordering and failed records "
+         "that are allowed, whether the producer waited when throttled (throttle), records that were stored "
+         "although reported as failed (stored-with-error), and an unusual exit (exit).\n";
+}
+
 class ConformCommand final : public Command {
  public:
   CommandInfo info() const override {
+    static const std::string examples = conform_examples();
     return {
         .summary = "Test a producer against faults, on a test broker",
-        .examples =
-            "kparse conform localhost:9092 -- python3 producer.py\n"
-            "kparse conform localhost --ordered --junit results.xml -- ./producer\n"
-            "COMMAND gets three more arguments: ADDRESS TOPIC COUNT. It sends the numbers from 0 as text values, "
-            "50 ms apart and without waiting, except that it sends the last number only when all others have succeeded "
-            "or failed. For each number "
-            "it prints a line 'ok N' or 'error N WHY'. kparse creates a topic for each scenario, and deletes it. "
-            "docs/commands/conform.md has the whole contract and the scenarios.\n",
+        .examples = examples,
         .formats = {Format::text, Format::json},
         .arguments = "BROKER[,...] -- COMMAND...",
         .short_help = "--scenario --ordered --junit --timeout --recordings --map --tls --properties --format --output"};

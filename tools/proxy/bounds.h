@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The proxy's limits. docs/commands/proxy.md states them.
+// The proxy's limits.
 #pragma once
 
 #include <chrono>
@@ -9,15 +9,17 @@ namespace kparse::proxy {
 
 using Clock = std::chrono::steady_clock;
 
-/// Larger messages are forwarded without being examined. A broker accepts 100 MiB by default.
+/// Larger messages are forwarded without faults or address rewriting. A broker accepts 100 MiB by default.
 inline constexpr std::size_t max_message_bytes = std::size_t{128} << 20;
 /// One side is not read while this much waits to be sent to the other.
 inline constexpr std::size_t max_unsent_bytes = std::size_t{1} << 20;
 /// A client is not read while this many of its requests wait for a response.
 inline constexpr std::size_t max_pending_requests = 1024;
+/// Beyond either of these two, the proxy closes further connections.
 inline constexpr std::size_t max_connections = 1024;
 inline constexpr std::size_t max_advertised_brokers = 256;
 /// For name resolution, TCP and TLS together.
+/// The proxy then tries the next bootstrap broker, or disconnects the client.
 inline constexpr std::chrono::seconds connect_timeout{10};
 /// How long a connection may be idle once one side has closed it.
 inline constexpr std::chrono::seconds half_closed_timeout{120};

@@ -15,7 +15,7 @@ using Certificate = std::shared_ptr<X509>;
 
 struct Store {
   std::vector<Certificate> certificates;  ///< That of the key comes first.
-  std::shared_ptr<EVP_PKEY> key;
+  std::shared_ptr<EVP_PKEY> key;          ///< The first one that the password decrypts.
 };
 
 /// In UTF-8. Empty if there is none.

@@ -210,6 +210,7 @@ class AsioServer final : public Server {
                                   : "");
   }
 
+  /// While a broker refuses connections, the proxy refuses them too. Only the first attempt is accepted and recorded.
   /// Clients back off after a refused connection, but not after one that was accepted and then closed.
   void refuse(Listener& listener) {
     if (std::exchange(listener.refuses, true)) return;

@@ -27,6 +27,7 @@ Producer::Producer(std::vector<std::string> command, const std::string& address,
 }
 
 std::optional<Ending> Producer::poll() {
+  // The producer is ended beyond this much standard output, or four times as much standard error.
   constexpr std::uintmax_t most_output = 64 << 20;
   if (int status = 0; !ending_ && ::waitpid(group_, &status, WNOHANG) == group_)
     ending_ = WIFEXITED(status) ? Ending{Ending::Kind::exited, WEXITSTATUS(status)}

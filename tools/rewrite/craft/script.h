@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// A conversation as a script tells it, its messages already bytes. docs/commands/craft.md describes the format.
+// A conversation as a script tells it, its messages already bytes. `kparse craft --help` describes the format.
 #pragma once
 
 #include <cstddef>
