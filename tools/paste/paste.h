@@ -24,7 +24,12 @@ struct PasteResult {
   bool recognised = true;  ///< False if the text is in none of the forms, as opposed to a broken one.
 };
 
-/// `text` is UTF-8. The forms are listed in docs/commands/decode.md.
+/// `text` is UTF-8, in one of these forms:
+/// - hex with any separators and comments (see comments.h), or base64;
+/// - a dump from Wireshark (also Follow TCP Stream), gdb (x and p/x), tcpdump, xxd, hexdump, od, Netty or Go's
+///   hex.Dump, or a table with '|' between its columns. Its lines may have any prefix, and other log lines may come
+///   between them;
+/// - an array or string as C, Go, Java, Node.js, Python or strace print it.
 [[nodiscard]] PasteResult read_paste(std::string_view text);
 /// The same for a file's content, which may have a byte order mark. Content that is not text is its own bytes.
 [[nodiscard]] PasteResult read_pasted_file(std::string content);

@@ -114,6 +114,8 @@ class Encode final : public Command {
   }
 
   /// Fills what the options leave out from the JSON of `decode`. Returns "" or what is wrong.
+  /// Given both --message and --version, `decode` does not name the message, so `encode` needs the same two options. If
+  /// those bytes had a header, it also needs --frame or --header.
   std::string complete_job(const Json& json, EncodeJob& job) const {
     if (names_message()) return "";
     if (!json.IsObject() || !json.HasMember("message") || !json.HasMember("version") || !json.HasMember("body"))

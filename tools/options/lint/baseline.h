@@ -16,6 +16,7 @@
 
 namespace kparse::findings {
 
+/// An entry with "harmless":true hides only findings of severity info, and faults that the proxy injected.
 class Baseline {
  public:
   /// "" or what is wrong with the file.
@@ -39,6 +40,8 @@ class Baseline {
 };
 
 /// The content of a baseline file: JSON, sorted, so that a change shows in a diff.
+/// It lists all findings of the run, including those that an earlier baseline hides. If no request is selected, the
+/// command keeps an existing file and exits with status 3.
 [[nodiscard]] std::string baseline_text(std::span<const Finding>);
 
 }  // namespace kparse::findings

@@ -100,6 +100,7 @@ class Diagnoser {
   [[nodiscard]] Diagnosis unframed(const NotAFrame& bytes, MessageBytes due = {});
 
   /// For a batch with an error, and for the end of a field that should be a whole batch. `batch` is null then.
+  /// In message formats 0 and 1, only codec and checksum mistakes are explained.
   [[nodiscard]] Diagnosis batch(const BatchBytes& input, const Batch* batch, const Error& error);
   /// For a readable batch with a wrong checksum. `largest_time` is that of its records.
   [[nodiscard]] Diagnosis checksum(const BatchBytes& input, const Batch& batch, std::int64_t largest_time);

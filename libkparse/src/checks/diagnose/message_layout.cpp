@@ -16,6 +16,8 @@ namespace kparse::diagnose {
 namespace {
 
 /// A broker may cut the last batch anywhere, but an end within a few bytes of a batch's end suggests a wrong length.
+/// A wrong length of the records can be confused with a wrong tag buffer if the partition has 16 or more batches, the
+/// broker truncated the last batch, or an unknown tagged field follows.
 bool are_plausible_records(Bytes records, bool may_be_cut) noexcept {
   constexpr std::size_t near_miss = 4;
   constexpr int max_batches = 16;  // This runs for every mistake that is tried.

@@ -185,6 +185,8 @@ bool FindingTable::look_up(const RuleInfo& rule, int number, const Place& p, con
     f.client_id = conn->client_id;
     r.host = conn->client_host();
   }
+  // A finding names the client in a PROXY protocol header. If the header has no valid address, it names the proxy,
+  // without a warning.
   const std::string_view proxy = w ? w->proxy : conn ? conn->proxy() : std::string_view{};
   if (!proxy.empty()) f.proxied = std::exchange(f.client, proxy);
   return true;
