@@ -97,7 +97,7 @@ class [[nodiscard]] RecordsResult {
   /// error in a batch it is where that batch starts.
   Error error;
   /// The bytes of incomplete batches. They are no error at the end of a fetched partition, where the broker cuts at
-  /// the size limit.
+  /// the size limit. They are an error in a Produce request, and as the first batch of a Fetch response from v3 on.
   std::uint64_t partial_bytes = 0;
 
   [[nodiscard]] bool ok() const noexcept { return !error; }

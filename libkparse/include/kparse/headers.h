@@ -31,6 +31,7 @@ enum class HeadersStatus : std::uint8_t {
 /// encoded bytes, which must outlive it. The first change makes a list of views (no bytes are copied, but those of
 /// added headers are). Where Java's throws IllegalStateException, changes give HeadersStatus::read_only. Not
 /// thread-safe.
+/// To keep the headers longer than those bytes, copy them with HeaderSet(headers.begin(), headers.end()).
 class Headers {
  public:
   class Iterator;

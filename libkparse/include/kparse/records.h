@@ -168,6 +168,7 @@ struct RecordOptions {
 };
 
 /// Base of record sinks: derive and hide (no virtual calls). read_records (record_walk.h) is the loop.
+/// A misspelt callback is silently never called.
 struct RecordSink {
   /// Before a batch's records; the CRC is checked already. Return false to skip the batch's records.
   bool begin_batch(const Batch&) noexcept { return true; }

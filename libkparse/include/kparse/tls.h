@@ -37,6 +37,7 @@ struct TlsGap {
 
 /// Told in stream order for each direction; data and gaps tile the inner stream from offset 0. Views live until the
 /// call returns.
+/// To decode Kafka, pass on_tls_data() to Connection::data(), and on_tls_gap() to Connection::missing().
 class TlsHandler {
  public:
   virtual ~TlsHandler() = default;

@@ -12,10 +12,10 @@ def sample(name):
     return (ROOT / f"samples/code/{name}.cpp").read_text("utf-8").partition("\n")[2]
 
 
-for name, page in (("request_headers", "README.md"), ("capture_headers", "docs/library/README.md")):
+for name, page in (("request_headers", "docs/library/README.md"), ("capture_headers", "docs/library/analysis.md")):
     program = sample(name)
     assert program.count("\n") <= 16 and program.count('#include "kparse') == 1, program
-    assert program in (ROOT / page).read_text("utf-8"), program
+    assert (ROOT / page).read_text("utf-8").partition("```cpp\n")[2].startswith(program), program
 for name in ("xerial", "header_set"):
     program = sample(name)
     assert program.count(";") <= 5 and program in (ROOT / "docs/guide.md").read_text("utf-8"), program

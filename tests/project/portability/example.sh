@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# Builds the README's example as docs/library/README.md says, from a clone of HEAD with Git's settings for Windows.
+# Builds the first example of docs/library/README.md as it says, from a clone of HEAD with Git's settings for Windows.
 # shellcheck source=tests/project/portability/common.sh
 . tests/project/portability/common.sh
 
@@ -12,7 +12,7 @@ rm -rf "$work"
 mkdir -p "$work/frames"
 
 # shellcheck disable=SC2016  # Markdown's backquotes
-awk '/^```$/ && inside { exit } inside; /^```cpp$/ { inside = 1 }' README.md >"$work/example.cpp"
+awk '/^```$/ && inside { exit } inside; /^```cpp$/ { inside = 1 }' docs/library/README.md >"$work/example.cpp"
 cat >"$work/CMakeLists.txt" <<END
 cmake_minimum_required(VERSION 3.25)
 project(example CXX)

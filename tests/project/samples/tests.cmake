@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-# The sample programs, and the example of docs/library/decoding.md, are built and give what they promise.
+# The sample programs, and the first example of docs/library/README.md, are built and give what they promise.
 set(sample_code ${PROJECT_SOURCE_DIR}/samples/code)
 
 function(kparse_sample name source)
@@ -29,12 +29,12 @@ set_target_properties(sample_encoder_test PROPERTIES OUTPUT_NAME encoder_test RU
 target_link_libraries(sample_encoder_test PRIVATE kparse::kparse GTest::gtest_main)
 add_test(NAME sample_encoder_test COMMAND sample_encoder_test)
 
-file(READ ${PROJECT_SOURCE_DIR}/docs/library/decoding.md readme)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/library/decoding.md)
+file(READ ${PROJECT_SOURCE_DIR}/docs/library/README.md readme)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/library/README.md)
 string(REGEX MATCH "```cpp\n([^`]*)```" example "${readme}")
 if(NOT example)
-  message(FATAL_ERROR "docs/library/decoding.md has no example")
+  message(FATAL_ERROR "docs/library/README.md has no example")
 endif()
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/samples/readme_example.cpp CONTENT "@CMAKE_MATCH_1@" @ONLY)
 kparse_sample(readme_example ${CMAKE_BINARY_DIR}/samples/readme_example.cpp USES kparse::protocol
-  EXPECTED ${CMAKE_CURRENT_LIST_DIR}/readme_example.txt)
+  INPUT ${request_headers_input} EXPECTED ${CMAKE_CURRENT_LIST_DIR}/request_headers.txt)

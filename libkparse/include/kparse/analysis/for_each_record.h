@@ -72,6 +72,7 @@ namespace kparse::analysis {
 
 /// `paths` are captures, directories, archives or patterns, or else log segments. The callback runs on the calling
 /// thread, and returns nothing, or a bool that is false to stop. The call throws only what the callback throws.
+/// Unlike the command, it reads neither .kparse.toml nor SSLKEYLOGFILE.
 ///
 /// Of `listing`, the options for formats have no effect. Without `listing.show_secrets`, a value of Kafka's metadata
 /// log that holds a secret is "(redacted)"; the bytes of its `batch` are not.

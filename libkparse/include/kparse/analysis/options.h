@@ -110,12 +110,15 @@ struct PipelineOptions {  // NOLINT(clang-analyzer-optin.performance.Padding): d
   /// A key log that is opened only when a secret is missing, and need not exist: the value of SSLKEYLOGFILE.
   std::string fallback_key_log = {};
 
+  /// The threads of run() may call `diagnostics`, `on_wait` and the memory hook, one call at a time. With your own
+  /// analyzers, observers, listeners, decoders or `cluster`, the analysis stays on the calling thread.
   unsigned threads = 1;  ///< 0: one for each processor. The results do not depend on it.
   /// Pipeline::advance() closes connections that have had no packet for this many nanoseconds. 0: never.
   std::int64_t idle_timeout_ns = 0;
   bool short_cuts = true;  ///< False turns the fast paths off, to test that they change nothing.
 
   /// When it becomes true, run() finishes as if the input had ended. Another thread or a signal handler may set it.
+  /// It cannot interrupt a PacketSource that is waiting.
   const std::atomic<bool>* stop = nullptr;
   /// run() also finishes when this output is no longer wanted().
   const Output* output = nullptr;

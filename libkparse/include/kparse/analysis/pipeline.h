@@ -78,6 +78,8 @@ class Pipeline {
   /// results of the other files. After any other failure it is unchanged.
   Status run(const std::vector<std::string>& files, Summary& summary) noexcept;
   /// Feeds all packets of the source, and finishes. A packet that feed() refuses ends the Pipeline.
+  /// Unlike feed(), a source can supply the TLS secrets of a pcapng file. A capture of several clusters may need a
+  /// second pass, which is possible only with files.
   Status run(PacketSource& source, Summary& summary) noexcept;
 
   /// Processes one packet, and copies what it must keep. Set `data`, `link_type` and `stamp.time_ns`. A `wire_length`

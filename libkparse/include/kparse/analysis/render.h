@@ -68,6 +68,10 @@ struct RenderOptions {
 Status render(const Summary& summary, const RenderOptions& options, Output& out) noexcept;
 
 /// Builds the document that Format::text shows. Pass a Document to keep it.
+/// The report's section ids include inputs, incidents, operations, seen, findings, applications, traffic,
+/// broker-latency, topic-latency, lag, tls-estimates, client-hosts, slowest, errors, apis, topics, schemas, headers,
+/// clients, groups, brokers, tls, details and metric. Several sections can have the same id, and some appear only with
+/// RenderOptions::all.
 Status compose(const Summary& summary, const RenderOptions& options, BlockVisitor& visitor) noexcept;
 Status render_text(const Document& document, bool color, Output& out) noexcept;
 /// The same in lines of at most `width` columns: see RenderOptions::width.

@@ -42,6 +42,7 @@ struct Shard {
 };
 
 /// Distributions by a key of the analyzer's choice, such as the topic.
+/// The number of keys is not limited, so limit it yourself if they come from untrusted traffic.
 using Metric = std::map<std::string, Histogram>;
 
 struct Summary {
@@ -70,10 +71,12 @@ struct Summary {
   /// run over all packets. Its inputs and connections are numbered after these, and its shards are appended.
   /// Both must come from the same analyzers, unless one is empty; otherwise the result is bad_argument and nothing
   /// changes. After out_of_memory this summary is empty. To join what crosses connections too, see parts.h.
+  /// A connection that is in both is counted twice. Whether both had the same custom analyzers is not checked.
   Status merge(Summary&& other) noexcept;
 
   /// Writes the summary as one JSON document, with everything that merge() and the renderers need. It is a storage
   /// format, not the JSON of `kparse report`.
+  /// It has no checksum, and contains names, addresses, and traced keys or trace ids.
   Status serialize(Output& out) const noexcept;
   /// Replaces this summary with one that serialize() wrote. Any text is safe to pass. On an error nothing changes.
   Status deserialize(std::string_view text) noexcept;

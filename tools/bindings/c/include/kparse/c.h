@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* The C interface of kparse. Link with -lkparse_c. See docs/library/c.md and samples/code/c_interface.c.
+/* The C interface of kparse. Link with -lkparse_c. See docs/library/README.md and samples/code/c_interface.c.
  *
  * Results. Most functions return a kparse_result, which the caller frees. It has a status, an error message, warnings
  * and data. No function prints, exits or lets an exception escape. An object that a function makes comes through its
@@ -8,6 +8,7 @@
  * Options. `options` are the words of a command line, such as {"--topic", "orders", NULL}, and mean what they mean to
  * the command that the function names. NULL is an empty list. Options that choose a command's input or output, such as
  * -o, --format and -i, are refused. `paths` is a list of the same form, with files, directories or archives.
+ * Options cannot be abbreviated. .kparse.toml and SSLKEYLOGFILE apply, and the JSON is as stable as the command's.
  *
  * Threads. Different objects can be used at the same time; one object by one thread at a time. Arguments need to live
  * only until the call returns.
@@ -77,7 +78,7 @@ KPARSE_C_API kparse_result* kparse_decode(const void* bytes, size_t size, const 
 /* For the unit tests of an encoder: lint's warnings and errors for one request with its size field. The options are
  * --response API with --version N for a response, --records for record batches, and --ignore RULE.
  * With a finding, the status is KPARSE_BAD_DATA and the error has all findings as text for people. The data is a JSON
- * array of them; docs/client-authors.md lists the members. */
+ * array of them; docs/client-authors.md describes them. */
 KPARSE_C_API kparse_result* kparse_check(const void* bytes, size_t size, const char* const* options);
 /* Likewise for a request and its response, each with its size field. It also finds a response that does not fit its
  * request. The only option is --ignore RULE. */
