@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""The kinds of encoder mistakes, from the diagnosis's sources, and their meanings, from the comment on Mistake::kind."""
+"""The kinds of encoder mistakes that the diagnosis gives, with their meanings from the comment on Mistake::kind."""
 
 import re
 
