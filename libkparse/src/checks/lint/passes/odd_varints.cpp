@@ -22,7 +22,7 @@ const char* varint_name(RecordField::Kind kind) noexcept {
 }
 
 bool is_nullable(RecordField::Kind kind) noexcept {
-  using enum RecordField::Kind;
+  using enum record_format::Field;
   return kind == key_length || kind == value_length || kind == header_value_length;
 }
 
