@@ -63,4 +63,4 @@ class Gui(Wireshark):
         assert self.processes[-1].poll() is None, "Wireshark has ended"
 
     def screenshot(self, path):
-        self.on_display("import", "-window", "root", "+dither", "-colors", "128", "-strip", path)
+        self.on_display("import", "-window", "root", "+dither", "-colors", "128", "-depth", "8", "-strip", path)

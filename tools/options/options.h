@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The common options on the command line (docs/commands/README.md).
+// The common options on the command line.
 #pragma once
 
 #include <cstdint>

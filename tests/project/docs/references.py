@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 """references.py KPARSE: checks that the links, headings, repository paths and options that the pages name exist.
 
-It also checks that every command is in the manual's index, and that another page links to each page of the manual.
+It also checks that the manual's index has every command and every page.
 """
 
 import re
@@ -37,14 +37,13 @@ def checks(kparse):
     """Yields a page, whether one of its references holds, and what is wrong otherwise."""
     pages = all_pages()
     headings = {page: anchors(page) for page in pages}
-    linked = set()
+    index = ROOT / "docs/README.md"
+    indexed = {target for target, _ in links(index)}
     for page in pages:
         for target, anchor in links(page):
             yield page, target.exists(), f"no file {target}"
             if anchor:
                 yield page, anchor in headings.get(target, ()), f"no heading #{anchor} in {target}"
-            if target != page:
-                linked.add(target)
         code = "\n".join(inline_code(prose(page)) + [content for _, content in code_blocks(page)])
         for path in PATH.findall(code):
             yield page, (ROOT / path).exists(), f"no path {path}"
@@ -56,14 +55,13 @@ def checks(kparse):
             )
     for page in pages:
         if page.is_relative_to(ROOT / "docs"):
-            yield page, page in linked, "no other page links here"
+            yield page, page == index or page in indexed, "the manual's index does not link here"
 
-    index = ROOT / "docs/commands/README.md"
     commands = re.findall(r"^  ([a-z]+)  ", help_text(kparse), re.MULTILINE)
     for command in commands:
         yield index, command in inline_code(prose(index)), f"the command {command} is missing"
     options = {option for command in commands for option in OPTION.findall(help_text(kparse, command))}
-    for page in index.parent.glob("*.md"):
+    for page in (ROOT / "docs/commands").glob("*.md"):
         for option in OPTION.findall(prose(page)):
             yield page, option in options, f"no command has the option {option}"
 
