@@ -2,6 +2,7 @@
 """sample_facts.py KPARSE: checks known facts about samples/ on any system, with only Python and no symbolic links."""
 
 import json
+import re
 import subprocess
 import sys
 import tempfile
@@ -29,6 +30,12 @@ def kparse(*arguments, stdin=b""):
 def records(*arguments, stdin=b""):
     lines = kparse("records", "--format", "ndjson", *arguments, stdin=stdin).split("\n")
     return [json.loads(line) for line in lines if line]
+
+
+def access_entries(file):
+    """Pairs of holder and rights. icacls prints the file's name before the first."""
+    text = subprocess.check_output(["icacls", file.name], cwd=file.parent, encoding="oem")
+    return re.findall(r"^ *(\S.*?):(\(.*\))$", text.removeprefix(file.name), re.MULTILINE)
 
 
 class Samples(unittest.TestCase):
@@ -82,13 +89,18 @@ class Samples(unittest.TestCase):
 
     @unittest.skipUnless(sys.platform == "win32", "needs Windows for its access control lists")
     def test_access_control_lists(self):
+        user = subprocess.check_output(["whoami"], encoding="oem").strip().lower()
         with tempfile.TemporaryDirectory() as name:
             plain, secret = Path(name, "plain"), Path(name, "secret")
             for _ in range(2):
                 kparse("records", JAVA, "--output", plain)
                 kparse("records", JAVA, "--secrets", "show", "--output", secret)
-                self.assertIn(b"(I)", subprocess.check_output(["icacls", plain]))  # An inherited entry.
-                self.assertEqual(subprocess.check_output(["icacls", secret]).count(b":("), 1)
+                self.assertIn("(I)", "".join(rights for _, rights in access_entries(plain)))  # It inherits.
+                entries = access_entries(secret)
+                self.assertTrue(entries)
+                for holder, rights in entries:
+                    self.assertIn(holder.lower(), (user, "owner rights"))
+                    self.assertNotIn("(I)", rights)
             subprocess.check_output(["icacls", plain, "/deny", "*S-1-1-0:(R)"])
             self.refused(JAVA, plain)
             subprocess.check_output(["icacls", plain, "/reset"])
