@@ -35,7 +35,7 @@ class TraceCommand final : public Command {
     constexpr const char* group = "What to look at";
     add_record_options(table, filter_, group, true);
     add_text(table, {"--trace-id", "ID",
-                     "Only records with this trace id in a traceparent, B3, Jaeger, Datadog, X-Ray or SkyWalking header", group}, trace_id_);
+                     "Only records with this trace id in a traceparent, B3, Jaeger, Elastic APM, Datadog, X-Ray or SkyWalking header", group}, trace_id_);
     add_text(table, {"--by", "offset|key|trace",
                      "Group records by offset, key or trace id (default: offset)", "Output"}, by_);
     add_flag(table, "--list", list_, "List every table row and each record", "Output");

@@ -14,6 +14,8 @@ from kit.tally import conclude_with_problems
 PATH = re.compile(rf"(?<![\w/.-])(?:{'|'.join(FOLDERS)})/[\w./-]*\w")
 HEADER = re.compile(r"(?<![\w/])kparse/\w+\.h")
 OPTION = re.compile(r"(?<![\w-])--[a-z][a-z-]*")
+# These pages, like those in docs/commands, name the options of no other program.
+COMMAND_PAGES = ("client-authors.md", "incidents.md", "output-formats.md", "record-headers.md", "report.md")
 
 
 def anchors(page):
@@ -61,7 +63,7 @@ def checks(kparse):
     for command in commands:
         yield index, command in inline_code(prose(index)), f"the command {command} is missing"
     options = {option for command in commands for option in OPTION.findall(help_text(kparse, command))}
-    for page in (ROOT / "docs/commands").glob("*.md"):
+    for page in [*(ROOT / "docs/commands").glob("*.md"), *(ROOT / "docs" / name for name in COMMAND_PAGES)]:
         for option in OPTION.findall(prose(page)):
             yield page, option in options, f"no command has the option {option}"
 
