@@ -83,6 +83,9 @@ struct Lacking {
 };
 
 /// Joins the shards into one, unless they have details and there are no events for these.
+/// Lag is the same as in a single run, unless offsets were sampled or their events are missing. With captures from
+/// client hosts, an incident may be added or missed. A rule that compares hosts, such as KP-KEY-SPLIT, has seen only
+/// one run at a time.
 Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, const TopicNames& given, Lacking lacking,
                    const std::atomic<bool>* stop) {
   const Shard& first = summary.shards.front();

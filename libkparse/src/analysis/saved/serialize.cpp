@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 // A Summary as JSON. A struct is an object, a pair and every container are lists, an enum is its number, and an empty
 // optional is null. A string with bytes other than printable ASCII is {"base64": "..."}.
+//
+// `kparse merge` cannot read this JSON. It reads only the binary file that `report --save` writes (part_file.cpp).
 #include <algorithm>
 #include <optional>
 #include <type_traits>

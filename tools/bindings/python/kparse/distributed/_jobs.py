@@ -177,6 +177,8 @@ def report(
 ) -> Report:
     """Like kparse.report(), in parallel. The member "merged" says where it may differ from a single run.
 
+    With ``topic`` or ``names="all"``, the captures are read twice, first to learn the names of topic ids.
+
     Args:
         paths: Files, directories, patterns or fsspec URLs. Each file's host is found from its first packets. To name
             the hosts yourself, pass a dict from IP addresses, separated by commas, to paths.
