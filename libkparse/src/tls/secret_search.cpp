@@ -145,6 +145,7 @@ SecretSearch::Result SecretSearch::find(const KeyLog& log, Bytes record, std::op
       const Result updated = try_updates(side, job);
       result = {updated.found, result.cut_short || updated.cut_short};
     }
+    // ChaCha20 is tried only with the logged secrets, so a connection is not found after a key update.
     job.trials = (depth == Depth::any_age ? chacha_trials : young_chacha_trials) / (1 + failures_);
     if (!result.found) result.found = try_chacha(side, 0, job);
   }

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: MIT
 """Runs tools/demo.sh and tests/run.sh with stand-ins for a Mac's programs, and looks for what a Mac does not have."""
 
+# On Linux, this uses the system's bash and GNU tools, so it does not prove that bash 3.2 and the BSD tools work.
+
 import os
 import re
 import shutil

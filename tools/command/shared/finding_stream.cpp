@@ -15,6 +15,7 @@ namespace kparse::cli {
 FindingStream::FindingStream(Context& context, findings::Baseline& known, const Cluster& cluster, Severity least)
     : context_(context), known_(known), cluster_(cluster), least_(least), live_(context.feed != nullptr) {}
 
+// The final totals omit a finding that was printed early if a later finding explains it.
 void FindingStream::on_finding(const Finding& finding, const Stamp& /*at*/) noexcept {
   if (finding.order < next_order_) return;
   next_order_ = finding.order + 1;

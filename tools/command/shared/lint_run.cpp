@@ -108,6 +108,8 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
     context.diagnostics.warning("", "KP-SR-MISMATCH checks nothing without --decode-values, --schemas or --registry");
   AnalyzerOptions analyzers{.report = false, .lint = options_, .records = records};
   analyzers.lint->streams = streams;
+  // A single document or a baseline must cover the whole run, so only streamed output drops idle entries. A dropped
+  // finding is printed again if it recurs. The names of topic ids and the tables of some rules are never dropped.
   if (live && streams && write_baseline_.empty()) analyzers.expires_after_ns = live_expiry_ns;
   Summary summary;
   const bool with_infos = all_ || lists_infos() || format == Format::ndjson;

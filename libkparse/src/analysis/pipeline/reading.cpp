@@ -77,6 +77,7 @@ Reading::Reading(const PipelineOptions& options, const std::vector<std::string>&
   }
   if (options.on_wait) {
     on_wait_ = [this](std::int64_t waited_ns) {
+      // Other timeouts on a pipe follow the packets' timestamps, so they do not expire while no packet arrives.
       if (waited_ns >= pipe_pause_ns) reader_.pause();
       options_.on_wait(waited_ns);
     };

@@ -62,6 +62,7 @@ void TopicRow::merge(TopicRow&& o) {
 }
 
 TopicTable::Slot* TopicFinder::look_up(TopicTable& table, const TopicRef& t, std::uint64_t weight) {
+  // A topic's id and its name have separate rows until named_topics() joins them, so a full table may keep only one.
   add_topic(key_.clear(), t);
   TopicTable::Slot* const slot = table.find_or_add(key_.view(), weight);
   if (slot) slot->row.uid = slot->uid;

@@ -14,6 +14,7 @@ namespace {
 
 // Most sets of files are one rotated capture, and reading those twice would be a waste. So only the beginnings are
 // compared at first; files are read in full once something shows that there are several capture points.
+// Clocks stay uncorrected if large files neither overlap in time nor share packets in their beginnings.
 constexpr std::uint64_t first_look_each = 16u << 20, first_look_total = 256u << 20, first_look_least = 256u << 10;
 constexpr std::uint64_t everything = std::numeric_limits<std::uint64_t>::max();
 

@@ -137,6 +137,7 @@ UnpackedInput::UnpackedInput(RawSource& raw, const DecompressLimits& limits, Lis
     if (!opens_archive && (container == Container::zip || container == Container::tar)) return;
     suffix_.insert(0, suffixes[static_cast<std::size_t>(container)]);
     if (container == Container::gzip || container == Container::zstd) {
+      // A single gzip or zstd capture may expand without limit. The limits apply to a compressed tar file as a whole.
       push(unpacker(container == Container::gzip ? Packing::gzip : Packing::zstd, bytes()), depth > 0);
     } else {
       auto owned = std::make_unique<Archive>(container, bytes());

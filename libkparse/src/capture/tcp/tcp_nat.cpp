@@ -90,6 +90,7 @@ bool TcpTable::is_translation(const Conn& c, int d, const Segment& s) const {
   const bool other_half = me.packets == 0 && ends[client] == c.ends_[client];
   if (!me.known) return trusted || other_half;  // the reply to a SYN, whose number it acknowledges
   if (s.has(Segment::syn) && (!me.syn || me.isn != s.seq)) return false;
+  // If the SYN was not captured and the copies lag by more than this, the connection is counted twice.
   if (me.distance(s.seq) > SequenceIndex::reach || peer.distance(s.acknowledged) > SequenceIndex::reach) return false;
   if (recent == Recent::same_packet) return true;
   if (recent == Recent::other_content && !other_capture) return false;  // snapshot lengths may differ between captures

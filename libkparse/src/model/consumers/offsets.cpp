@@ -277,6 +277,7 @@ void Offsets::on_group_response(const GroupResponse& response) {
 void Offsets::on_end_moved(const EndMoved& moved) {
   OfPartition* const known = by_partition_.find(moved.partition);
   if (known == nullptr) return;
+  // A skipped sweep can hide a peak of lag or a stopped consumer. The lag at each commit and at the end stays exact.
   sweeps_.run(known->debt, [&] {
     for (const auto& [group, progress] : known->readers) measure(*progress);
     return known->readers.size();
