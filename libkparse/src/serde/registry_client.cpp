@@ -109,6 +109,7 @@ class CurlRegistry final : public Registry {
     set(CURLOPT_KEYPASSWD, "");  // Otherwise OpenSSL asks on the terminal.
   }
 
+  // This blocks, also between retries, so the reading of a capture pauses during each request.
   Response get(const std::string& path) override {
     if (Clock::now() < paused_until_) return {Response::Kind::failed, pause_reason_};
     // Apicurio has its own interface beside the one that is like Confluent's.

@@ -105,6 +105,7 @@ std::vector<const SchemaText*> SchemaSources::find(const Framed& framed, const s
   std::vector<const SchemaText*> found = store.find(framed.id, Source::folder, subject);
   if (!found.empty() || framed.lookup == Framed::Lookup::file_id) return found;
   // Binary data gives ever new ids that are none, which must not flood the registry.
+  // The limit is for each topic's keys or values. Unlikely ids include those above 10,000,000 and 8-byte prefixes.
   constexpr std::size_t most_unlikely_requests = 16;
   std::string why;
   const auto may_try = [&] {
