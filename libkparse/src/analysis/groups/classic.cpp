@@ -195,6 +195,7 @@ void GroupState::close_generation() {
       if (!budget_->partitions.take(size)) continue;
       e.plan.emplace_back(m, assignment);
     }
+    // Moves are shown only if the capture has every assignment of this generation and of the previous one.
     e.moved_known = before_known_ && now_.complete && !now_.patched;
     if (e.moved_known) {
       for (const auto& [p, m] : owners) {

@@ -277,6 +277,8 @@ void Logs::go_back(Log& log, std::int64_t offset, Violation violation) {
       across_terms && (log.leader_epoch < 0 || (log.confirmed_ns != never_ns && is_leader(log))) &&
       log.moved_ns > violation.evidence.time_ns &&
       offset >= std::max<std::int64_t>(std::max(log.written.highest().offset, log.committed.highest().offset) / 2, 1);
+  // Without topic ids and leader epochs, a failover that loses records can look like a recreated topic. A log that
+  // another broker continues from at least half of its previous end is assumed to be the same log.
   report(log, std::move(violation), failover);
   log.written = {};
   log.committed = {};
