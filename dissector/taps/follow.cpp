@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Follow > Kafka (kparse) Stream, `-z follow,kparse,ascii,0`: the transcript of a connection. With `hex`, `raw` and the
 // like, tshark gets the frames themselves, without what TCP and TLS put around them. And the conversation filter.
-// Wireshark 4.0 has no menu item for it. The window shows text outside ASCII as dots until the user chooses UTF-8.
+// Wireshark 4.0 has no menu item for following the stream. The window shows text outside ASCII as dots until the user
+// chooses UTF-8.
 #include <epan/addr_resolv.h>
 
 #include "listeners.h"

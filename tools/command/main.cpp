@@ -113,8 +113,8 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   const auto command = row.make();
   const CommandInfo info = command->info();
   CommonOptions options;
-  // To measure what one layer's fast path gains, turn off short_cut or short_cuts in that layer's options instead, and
-  // compare the least CPU time of at least five interleaved runs.
+  // KPARSE_SHORT_CUTS=off disables all fast paths. To measure what one layer's fast path gains, turn off short_cut or
+  // short_cuts in that layer's options instead, and compare the least CPU time of at least five interleaved runs.
   if (const char* asked = std::getenv("KPARSE_SHORT_CUTS")) options.short_cuts = std::string_view(asked) != "off";
   if (const char* cpu = std::getenv("KPARSE_CPU"); cpu && std::string_view(cpu) == "baseline") use_baseline_cpu();
   OptionTable table;

@@ -85,6 +85,8 @@ void describe_state(Fields& f, const Sample& sample) {
 //   whole run.
 // - `other` is true for the row that adds up everything beyond the limit on rows.
 // - `topicId` is given only if the topic's name is unknown.
+// - `notSeen` can also have the values `"unreadableMessages"`, `"unreadableBatches"`, `"unmatchedResponses"`,
+//   `"tableFull"` and `"renewed"`. The last means that older incidents and lag were dropped to make room.
 // Columns (Other CSV output): `kparse frames`, `kparse records` and `kparse top` write a row for each object of their
 // ndjson output. Leave out the rows whose `by` is `"total"` before you add up a column.
 void LogDisplay::describe_rows(const Sample& sample, FieldVisitor& visitor) const {

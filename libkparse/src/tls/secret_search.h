@@ -23,7 +23,8 @@ class SecretSearch {
  public:
   /// What may be spent in vain. Each connection that is found adds to it.
   static constexpr std::int64_t max_futile_trials = 1 << 24;
-  /// Only a small key log is searched this far. Java updates its key after 128 GiB.
+  /// The most key updates that are tried for a secret. Only a small key log is searched this far.
+  /// Java updates its key after 128 GiB.
   static constexpr std::uint32_t max_updates = 4'096;
   /// A search that has not reached so many key updates of every secret counts as cut short.
   static constexpr std::uint32_t enough_updates = 24;

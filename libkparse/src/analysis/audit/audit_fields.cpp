@@ -76,7 +76,9 @@ void describe_line(Fields& f, const Client& client, const Call& call, const Judg
 // JSON (audit): A client's `verdict` is `"ok"`, `"refused"` or `"unknown"`. `blind` lists
 // [what was not seen](#not-seen), and its `what` can also be `"noKafka"` (no Kafka traffic), `"selection"` (a filter
 // matched nothing) or `"unselectedRequests"`. The last counts clients whose requests outside the filters get a worse
-// verdict than their selected requests. These clients are listed with all their requests.
+// verdict than their selected requests. These clients are listed with all their requests. Other values describe the
+// audit's own limits: `"span"`, `"begunBefore"`, `"software"`, `"brokersLimit"`, `"ignoresVersions"`, `"negotiated"`,
+// `"joinGroup"`, `"cut"`, `"clients"` and `"calls"`.
 void describe(Fields& f, const Audit& audit) {
   f.text("target", line_of(audit.target));
   f.rows("clients", audit.clients, [&](const JudgedClient& j) { describe_client(f, j, audit.target); });

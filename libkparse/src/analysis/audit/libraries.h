@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Client libraries, and from which release on brokers of Kafka 4 serve them.
 //
-// The minimums of the Java client, librdkafka, KafkaJS and kafka-python come from KIP-896, and the others were
-// measured. An earlier release may work too, except for librdkafka and Sarama.
+// The minimums of the Java client, librdkafka, KafkaJS and kafka-python come from KIP-896. libraries.cpp says where the
+// others come from. An earlier release may work too, except for librdkafka and Sarama.
 #pragma once
 
 #include <string>

@@ -23,8 +23,6 @@ struct FetchPosition {
 };
 
 /// Of the current message.
-/// A Fetch response can have no records although it is `behind`. For a read_committed consumer, an open transaction can
-/// be the reason.
 struct FrameDetails {
   std::string_view request_client_id;  ///< Of a response.
 
@@ -35,6 +33,8 @@ struct FrameDetails {
   std::uint64_t partitions = 0;  ///< Of which `positions` has the first.
   bool incremental = false;
   bool unchanged = false;    ///< An incremental request neither names nor removes a partition.
+  /// A Fetch response can be behind and have no records. For a read_committed consumer, an open transaction can be the
+  /// reason.
   bool behind = false;       ///< The response's position is below its high watermark.
   bool has_records = false;  ///< In any partition of the response.
 

@@ -2,10 +2,10 @@
 // Decides which incidents and findings are only symptoms of an incident.
 //
 // One incident is a symptom of another only if the cause can have that effect, and both affect the same parties at the
-// same time. A stuck or lagging client must also have waited for the cause.
+// same time. A stuck or lagging client must also have waited for the cause. For example, a consumer's lag is a symptom
+// of a stalled broker only if that consumer depended on the broker.
 //
-// For example, a consumer's lag is a symptom of a stalled broker only if that consumer depended on the broker. A
-// controller failover, missing replicas and lost records stay separate incidents. Incident::caused_by then names the
+// A controller failover, missing replicas and lost records stay separate incidents. Incident::caused_by then names the
 // outage that came with them, which must be proven except for a failover.
 #pragma once
 

@@ -84,8 +84,9 @@ class PartRecorder final : public Analyzer {
   }
 
  private:
-  /// Later changes of offsets, commits and transactions are sampled at a growing interval, so that a summary's size
-  /// follows the size of the cluster. Keeping every event takes 3 to 10 % of the size of a capture of small messages.
+  /// Beyond this many points, changes of offsets, commits and transactions are sampled at a growing interval, so that a
+  /// summary's size follows the size of the cluster. Keeping every event takes 3 to 10 % of the size of a capture of
+  /// small messages.
   static constexpr std::uint64_t usual_exact_points = 50'000, bytes_of_point = 12;
 
   parts::ChangeRecorder changes_;

@@ -53,7 +53,7 @@ struct TopicUse {
 /// - oldFormat: records are in message format 0 or 1, which has no headers.
 /// Its pointers lead into a HeaderUse and its Summary.
 struct HeaderNote {
-  std::string_view kind;              ///< omitted, caseOnly, oldVersion or oldFormat.
+  std::string_view kind;
   const TopicUse* topic = nullptr;    ///< Null for a client with an old version and no records.
   const ClientUse* client = nullptr;  ///< Null for caseOnly.
   std::vector<std::string> names = {};
