@@ -59,7 +59,7 @@ for name, capture in stalls.items():
     run.equal(f"{name}: merged shards", figure_of(merged, WAITING), figure_of(source, WAITING))
 
 if run.shared:
-    # Its Produce requests are retransmitted for 28 s, and the capture has nothing from the brokers on their connections.
+    # Its Produce requests are retransmitted for 28 s, and the brokers send nothing on their connections.
     stuck = Page(run, run.shared / "outages/idle-dropped-a-client.pcap.zst").source
     run.expect("retransmitted requests wait", max(age for _, age in points_of(stuck, WAITING, 42.5)) > 25)
     # The brokers answered every request of this capture, which lacks packets.

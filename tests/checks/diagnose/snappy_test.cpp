@@ -237,8 +237,7 @@ TEST(LayerDiagnosis, SeesThroughEveryCodec) {
               "the compressed data repeats the record count before the records");
     EXPECT_EQ(mistake_of(codec, fields.substr(0, fields.size() - 4) + packed(codec, counted)).message,
               "the compressed data includes the record count, but only the records may be compressed");
-    EXPECT_NE(mistake_of(codec, sized + packed(codec, plain)).message.find("preceded by 4 bytes"),
-              std::string::npos);
+    EXPECT_NE(mistake_of(codec, sized + packed(codec, plain)).message.find("preceded by 4 bytes"), std::string::npos);
   }
 }
 

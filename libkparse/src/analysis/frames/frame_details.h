@@ -32,7 +32,7 @@ struct FrameDetails {
   std::size_t listed = 0;
   std::uint64_t partitions = 0;  ///< Of which `positions` has the first.
   bool incremental = false;
-  bool unchanged = false;    ///< An incremental request neither names nor removes a partition.
+  bool unchanged = false;  ///< An incremental request neither names nor removes a partition.
   /// A Fetch response can be behind and have no records. For a read_committed consumer, an open transaction can be the
   /// reason.
   bool behind = false;       ///< The response's position is below its high watermark.
