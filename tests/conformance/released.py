@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""What users wrote against a release still works. Each release has a folder with its facts.json.
+"""What users wrote against a release still works. Each release has a folder with its facts.json,
+which may be compressed.
 
   command        options, JSON members, CSV columns, rule ids, and files that the release wrote or read
   python-names   the Python package's names and parameters
@@ -23,7 +24,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from kit import conformance
+from kit import conformance, releases
 
 LUA = conformance.TESTS.parent / "dissector/kparse.lua"
 REAL = conformance.DATA / "captures/real"
@@ -317,6 +318,7 @@ def record(args, release):
         "known": reported_rules(kparse),
     }
     (release / "facts.json").write_text(json.dumps(facts, indent=0, default=sorted) + "\n")
+    releases.compress(release)
 
 
 PARTS = {
@@ -344,10 +346,10 @@ def main():
     if args.record:
         record(args, conformance.DATA / args.set / args.record)
     tally = conformance.Tally(args)
-    for facts in conformance.files(args, "*/facts.json"):
-        release = facts.parent
+    for facts in conformance.files(args, "*/facts.json*"):
+        release = releases.unpacked(facts.parent)
         with tally.guard(release.name):
-            for name, problems in PARTS[args.part](args, release, conformance.load(facts)):
+            for name, problems in PARTS[args.part](args, release, conformance.load(release / "facts.json")):
                 tally.add(f"{release.name}: {name}", problems)
     tally.end()
 

@@ -12,6 +12,7 @@ import sys
 
 sys.dont_write_bytecode = True
 from diff_run import SAMPLE, TESTS, DiffRun, names, skipped
+from kit.releases import all_releases
 
 SAMPLES = TESTS.parent / "samples"
 NOT_LEADER_OR_FOLLOWER, REQUEST_TIMED_OUT, TOPIC_AUTHORIZATION_FAILED = 6, 7, 29
@@ -190,7 +191,7 @@ class Changes(DiffRun):
             edited = self.edited(lambda report, wrong=wrong: report["apis"][0].update(requests=wrong))
             self.equal(f"{wrong} is no count", self.diff_text(edited, self.base).returncode, 3)
         path.write_text(json.dumps({**report, "ofALaterRelease": 1}))
-        for stored in (path, *TESTS.glob("data/released/*/stored/report.json")):
+        for stored in (path, *(release / "stored/report.json" for release in all_releases())):
             self.equal(f"{stored} opens", names(self.diff(stored, stored)), [])
 
     def lag(self):

@@ -5,9 +5,10 @@ import json
 import re
 import sys
 import textwrap
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[3]
+from kit.paths import ROOT
+from kit.releases import all_releases
+
 TABLE = ROOT / "tools/options/abbreviations.inc"
 HEAD = """// SPDX-License-Identifier: MIT
 // The released options of each command, with "|" after the shortest abbreviation that worked. No later option can take
@@ -18,8 +19,8 @@ shortest = {
     command: {start + rest: len(start) for start, rest in re.findall(r"([\w-]+)\|([\w-]+)", options)}
     for command, options in re.findall(r'{"(\w+)",(.*?)}', TABLE.read_text(), re.S)
 }
-for facts in ROOT.glob("tests/data/released/*/facts.json"):
-    for command, options in json.loads(facts.read_text())["options"].items():
+for release in all_releases():
+    for command, options in json.loads((release / "facts.json").read_text())["options"].items():
         names = [option[2:] for option in options if option.startswith("--")]
         known = shortest.setdefault(command, {})
         for name in names:

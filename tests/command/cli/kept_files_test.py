@@ -9,11 +9,11 @@ import subprocess
 import unittest
 
 from kit.kparse_case import SAMPLES, KparseCase
+from kit.releases import all_releases
 
 CAPTURE = SAMPLES / "errors-unknown-topic.pcap"
 TLS = SAMPLES.parent / "tls"
 KEYS = ["--keylog", TLS / "tls13.keylog.txt"]
-STORED = SAMPLES.parents[1] / "tests/data/released"
 PEM = "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n"
 SCRIPT = {"steps": [{"request": "ApiVersions", "version": 0}]}
 
@@ -106,7 +106,9 @@ class KeptFiles(KparseCase):
 
     def test_saved_summaries(self):
         self.run_kparse("report", CAPTURE, "--save", "new.kps")
-        files = [self.folder / "new.kps", *STORED.rglob("*.kps"), *STORED.rglob("summary.json")]
+        files = [self.folder / "new.kps"]
+        for release in all_releases():
+            files += [*release.rglob("*.kps"), *release.rglob("summary.json")]
         contents = [file.read_bytes() for file in files] + [b'{\n  "kparseSummary": 10\n}']
         for content in [*contents, gzip.compress(contents[0])]:
             self.file("s", content)

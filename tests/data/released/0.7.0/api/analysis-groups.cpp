@@ -1,0 +1,3 @@
+#include "kparse/analysis/groups.h"
+#include "probe.h"
+USE(std::declval<::kparse::analysis::groups::Group&>().ends_missed)

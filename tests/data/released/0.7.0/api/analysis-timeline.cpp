@@ -1,0 +1,3 @@
+#include "kparse/analysis/timeline.h"
+#include "probe.h"
+USE(std::declval<::kparse::analysis::timeline::Row&>().waiting)

@@ -1,0 +1,3 @@
+#include "kparse/c.h"
+#include "probe.h"
+USE(::kparse_separate_html(nullptr, nullptr, nullptr))

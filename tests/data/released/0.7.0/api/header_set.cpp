@@ -1,0 +1,15 @@
+#include "kparse/header_set.h"
+#include "probe.h"
+TYPE(::kparse::OwnedHeader)
+TYPE(::kparse::HeaderSet)
+USE(std::declval<::kparse::OwnedHeader&>().name)
+USE(std::declval<::kparse::OwnedHeader&>().value)
+USE(std::declval<::kparse::OwnedHeader&>().view())
+USE(::kparse::OwnedHeader("name", "value"))
+USE(::kparse::OwnedHeader("name", std::nullopt))
+USE(::kparse::OwnedHeader("name", nullptr))
+USE(::kparse::OwnedHeader(::kparse::RecordHeader()))
+USE(::kparse::OwnedHeader() == ::kparse::OwnedHeader())
+USE(::kparse::encode_header_set(::kparse::HeaderSet()))
+USE(::kparse::decode_header_set(::kparse::Bytes()))
+USE(::kparse::decode_header_set(std::string_view()))
