@@ -21,7 +21,7 @@ const std::string& file_of(const std::vector<std::string>& captures, Stamp s) {
 // - `translatedClient` and `translatedServer` are the second address of a client or a server behind NAT.
 // JSON (frames and dump): Both commands print one object for each event on a connection.
 // - `kind` is `"request"`, `"response"`, `"sasl"`, `"malformed"` (not a Kafka message), `"gap"` (missing bytes),
-//   `"other"` (another protocol) or, only in `frames`, `"end"`.
+//   `"other"` (another protocol) or, only in `kparse frames`, `"end"`.
 // - `packet` and `lastPacket` hold the message's first and last byte. `lastCapture` and `requestCapture` appear only if
 //   their file differs from `capture`.
 // - `time` is when the message was complete.
