@@ -143,7 +143,7 @@ std::string bar_chart(const std::vector<Listed>& in_time_order, std::string_view
     if (rate) value = value && seconds >= least_seconds ? std::optional(*value / seconds) : std::nullopt;
     top = std::max(top, values.emplace_back(value).value_or(0));
   }
-  if (std::ranges::none_of(values, &std::optional<double>::has_value)) return {};
+  if (std::ranges::none_of(values, [](const auto& value) { return value.has_value(); })) return {};
   top = top > 0 ? round_up(top) : 1;
   const double slot = 100.0 / static_cast<double>(values.size());
   const double width = std::min(slot * (values.size() > 200 ? 1 : 0.8), 100.0 / least_slots);
