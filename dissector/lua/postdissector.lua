@@ -42,7 +42,10 @@ end
 local function has_been_examined(segment)
   local direction, first_byte = segment.direction, segment.data and segment.data:byte()
   if segment.position == direction.syn and first_byte and first_byte > segments.LARGEST_FIRST_BYTE then return true end
-  return not losses.is_on or direction.packets >= (direction.syn and FIRST_PACKETS or FIRST_PACKETS_WITHOUT_SYN)
+  if not losses.is_on then return true end
+  -- Without its requests, a broker is recognised only by a response with records, which can come at any time.
+  if direction.back.packets == 0 then return false end
+  return direction.packets >= (direction.syn and FIRST_PACKETS or FIRST_PACKETS_WITHOUT_SYN)
 end
 
 -- Returns whether the packet has a warning, and whether later packets between its ports can be ignored.
