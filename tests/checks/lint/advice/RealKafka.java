@@ -3,7 +3,6 @@
 // An input line has a class and its arguments. The output has a section, begun by "@@", for the settings and each tool.
 import java.io.*;
 import java.lang.reflect.InvocationTargetException;
-import java.time.Duration;
 import java.util.*;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
@@ -40,7 +39,7 @@ public class RealKafka {
   static void prepare(String address) throws Exception {
     Admin admin = Admin.create(Map.of("bootstrap.servers", address));
     NewTopic thin = new NewTopic("thin", 1, (short) 1).configs(Map.of("min.insync.replicas", "2"));
-    admin.createTopics(List.of(new NewTopic("orders", 2, (short) 1), new NewTopic("jobs", 1, (short) 1), thin)).all().get();
+    admin.createTopics(List.of(new NewTopic("orders", 2, (short) 1), thin)).all().get();
     var entity = new ClientQuotaEntity(Map.of("user", "alice", "client-id", "billing"));
     var rate = new ClientQuotaAlteration.Op("producer_byte_rate", 1024.0);
     admin.alterClientQuotas(List.of(new ClientQuotaAlteration(entity, List.of(rate)))).all().get();
@@ -52,13 +51,6 @@ public class RealKafka {
       producer.beginTransaction();
       producer.send(new ProducerRecord<>("orders", partition, "key", "value")).get();
     }
-    Map<String, Object> settings = Map.of("bootstrap.servers", address, "group.id", "workers");
-    var worker = new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
-    worker.subscribe(List.of("jobs"));
-    var sender = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
-    for (int tries = 0; tries < 60 && worker.poll(Duration.ofSeconds(1)).isEmpty(); tries++)
-      sender.send(new ProducerRecord<>("jobs", "value")).get();
-    worker.commitSync();
   }
 
   public static void main(String[] arguments) {

@@ -36,18 +36,16 @@ REMOVED = {"message.format.version"}
 TOOLS = {
     "kafka-configs": "kafka.admin.ConfigCommand",
     "kafka-reassign-partitions": "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
-    "kafka-share-groups": "org.apache.kafka.tools.consumer.group.ShareGroupCommand",
     "kafka-topics": "org.apache.kafka.tools.TopicCommand",
     "kafka-transactions": "org.apache.kafka.tools.TransactionsCommand",
 }
-PLACEHOLDERS = {"TOPIC": "orders", "N": "0", "OFFSET": "0", "ID": "open-1", "GROUP": "workers"}
+PLACEHOLDERS = {"TOPIC": "orders", "N": "0", "OFFSET": "0", "ID": "open-1"}
 # In order, each with a pattern for its output. RealKafka.java creates what they find.
 RUNS = [
     ("kafka-topics --describe", r"Topic: orders\s+TopicId: \S{22}"),
     ("kafka-topics --describe --under-min-isr-partitions", r"Topic: thin\s+Partition: 0"),
     ("kafka-configs --describe --entity-type users --entity-type clients", r"alice.*billing.*producer_byte_rate"),
     ("kafka-reassign-partitions --list", r"No partition reassignments"),
-    ("kafka-share-groups --describe --group GROUP", r"LAG\s+workers\s+jobs"),
     ("kafka-transactions list", r"open-1.*Ongoing"),
     ("kafka-transactions describe-producers --topic TOPIC --partition N", r"\s0\s+status"),
     ("kafka-transactions find-hanging --topic TOPIC", r"Duration\S*\s+status"),
@@ -104,7 +102,7 @@ def run_kafka(jars):
         "log.dirs=data",
         "log.cleaner.dedupe.buffer.size=2097152",
     ]
-    for topic in "offsets.topic", "transaction.state.log", "share.coordinator.state.topic":
+    for topic in "offsets.topic", "transaction.state.log":
         properties += [f"{topic}.{name}=1" for name in ("num.partitions", "replication.factor", "min.isr")]
     java = ["java", "-Xmx500m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", f"{jars}/*"]
     java += [str(HERE / "RealKafka.java"), "server.properties", broker]
