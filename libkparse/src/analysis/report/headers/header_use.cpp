@@ -197,7 +197,15 @@ Copy TopicUse::main_copy() const {
   return sum(Copy::fetched).records > 0 ? Copy::fetched : Copy::replicated;
 }
 
-bool TopicUse::is_as_produced(const ClientUse& client) const {
+HeadersByName TopicUse::produced_headers() const {
+  HeadersByName sums_by_name;
+  for (const ClientUse& client : clients)
+    if (client.row.copy == Copy::produced)
+      for (const auto& [name, header] : client.headers) sums_by_name[name].merge(ClientHeaderRow(header));
+  return sums_by_name;
+}
+
+bool TopicUse::is_as_produced(const ClientUse& client, const HeadersByName& sent_headers) const {
   const TopicClientRow& produced = sum(Copy::produced);
   // Reduced fractions compare exactly, and cannot overflow as cross products can.
   const auto same_share = [&](std::uint64_t got, std::uint64_t sent) {
@@ -213,7 +221,7 @@ bool TopicUse::is_as_produced(const ClientUse& client) const {
     return got.name == sent.name && got.type == sent.type && same_counts && same_sizes;
   };
   return produced.records > 0 && same_share(client.row.with_headers, produced.with_headers) &&
-         std::ranges::equal(client.headers, produced_headers, same_header);
+         std::ranges::equal(client.headers, sent_headers, same_header);
 }
 
 HeaderUse::HeaderUse(const Summary& summary) {
@@ -243,8 +251,6 @@ HeaderUse::HeaderUse(const Summary& summary) {
     client.has_all_names = has_all_names || bytes == client.row.header_bytes;
     TopicUse& topic = topics.at(std::get<0>(key));
     topic.sums.at(static_cast<std::size_t>(client.row.copy)).merge(TopicClientRow(client.row));
-    if (client.row.copy == Copy::produced)
-      for (const auto& [name, header] : client.headers) topic.produced_headers[name].merge(ClientHeaderRow(header));
     topic.clients.push_back(std::move(client));
   }
   has_all_clients = unattributed == 0 && traffic.topics.left_out + traffic.topics.too_long == 0;

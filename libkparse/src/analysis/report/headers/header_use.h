@@ -23,9 +23,11 @@ struct Report;
 /// By the index into TopicClientRow::acks.
 inline constexpr std::array<std::string_view, 3> acks_names = {"0", "1", "all"};
 
+using HeadersByName = std::map<std::string, ClientHeaderRow, std::less<>>;
+
 struct ClientUse {
   TopicClientRow row;
-  std::map<std::string, ClientHeaderRow, std::less<>> headers;  ///< By name.
+  HeadersByName headers;
   bool has_all_names = true;  ///< False if a header without a row may have been sent all the same.
 
   /// Its records without this header. Nothing if that is unknown.
@@ -36,14 +38,15 @@ struct TopicUse {
   TopicLabel label;
   std::vector<ClientUse> clients;        ///< By copy, client id and host. Each has records.
   std::array<TopicClientRow, 3> sums{};  ///< By Copy.
-  std::map<std::string, ClientHeaderRow, std::less<>> produced_headers;  ///< By name, summed over the producers.
 
   [[nodiscard]] const TopicClientRow& sum(Copy copy) const { return sums.at(static_cast<std::size_t>(copy)); }
   /// The first kind of copy that the topic has.
   [[nodiscard]] Copy main_copy() const;
+  /// Summed over the producers. It is not kept, since it can be as large as the whole table of headers.
+  [[nodiscard]] HeadersByName produced_headers() const;
   /// Whether a client's records have the produced header names, in the same shares and with sizes that were produced.
   /// Values are not kept, so they are not compared. False if no producer was captured.
-  [[nodiscard]] bool is_as_produced(const ClientUse& client) const;
+  [[nodiscard]] bool is_as_produced(const ClientUse& client, const HeadersByName& sent_headers) const;
 };
 
 /// Something that stands out. Its kind is one of these:

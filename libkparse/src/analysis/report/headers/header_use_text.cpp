@@ -127,9 +127,10 @@ void compose_copies(Page& page, const Report& report, const TopicUse& topic, Cop
   const char* const role = roles.at(static_cast<std::size_t>(copy));
   const HeaderUse& use = report.header_use;
   const bool folds = copy != Copy::produced && report.least_rows == 0 && use.has_all_clients && use.has_all_names;
+  const HeadersByName produced = folds ? topic.produced_headers() : HeadersByName();
   std::vector<const ClientUse*> clients, folded;
   for (const ClientUse* client : busiest_clients(topic, copy))
-    (folds && topic.is_as_produced(*client) ? folded : clients).push_back(client);
+    (folds && topic.is_as_produced(*client, produced) ? folded : clients).push_back(client);
   Table table({{role},
                {"records", Align::right},
                key_column("header"),
