@@ -146,8 +146,8 @@ void Counter::on_unanswered(const ConversationInfo& c, std::uint64_t /*serial*/)
   if (request == nullptr) return;
   message_ = {};
   recall_groups();
-  if (waited_in_vain(
-          {traffic_.origin(), *request, traffic_.overdue_ns(), traffic_.is_sure(*traffic_.connection, *request)}))
+  const bool sure = traffic_.is_sure(*traffic_.connection, *request);
+  if (counts_as_latency({traffic_.origin(), *request, traffic_.overdue_ns(), sure}, traffic_.defects))
     add_message(c, traffic_.now.time_ns - request->sent_ns);
 }
 

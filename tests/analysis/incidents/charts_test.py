@@ -3,6 +3,7 @@
 """The charts of the HTML report show a stall while it lasts, and regular traffic as a steady line."""
 
 import html
+import json
 import re
 
 from cluster import START, Cluster, duration
@@ -58,13 +59,29 @@ for name, capture in stalls.items():
     merged = run.run("merge", "--format", "html", *parts).stdout
     run.equal(f"{name}: merged shards", figure_of(merged, WAITING), figure_of(source, WAITING))
 
+# The capture loses a response at 12 s. Then it may also lack the one to the request at 10 s, unless it shows otherwise.
+gap = {"steps": [step(1), {"gap": 100, "from": "server", "at": "12s"}, step(13)]}
+other_broker = {"server": "10.0.0.10:9092"}
+working = {"steps": regular}
+unanswered = {"steps": [step(1), step(10, took=None)], "close": "open"}
+timed_out = {"steps": [*unanswered["steps"], {"pause": "15s"}]}
+for name, settings, connections, count in (
+    ("may be dropped", {}, [gap, working, unanswered], 0),
+    ("closed", {}, [gap, working, timed_out], 1),
+    ("silent broker", {}, [gap | other_broker, working | other_broker, unanswered], 1),
+    ("snapshot length", {"snaplen": 72}, [working, unanswered], 1),
+):
+    capture = run.craft(name, {"start": START, "connections": connections, **settings})
+    report = json.loads(run.run("report", "--format", "json", capture).stdout)
+    run.equal(f"{name}: long waits", len(report["waiting"]), count)
+
 if run.shared:
     # Its Produce requests are retransmitted for 28 s, and the brokers send nothing on their connections.
     stuck = Page(run, run.shared / "outages/idle-dropped-a-client.pcap.zst").source
     run.expect("retransmitted requests wait", max(age for _, age in points_of(stuck, WAITING, 42.5)) > 25)
     # The brokers answered every request of this capture, which lacks packets.
     lossy = Page(run, run.shared / "busy/steady-a.broker-1.100-130.d20x20.pcap.zst").source
-    run.expect("a dropped response is no stall", sum(age > 2 for _, age in points_of(lossy, WAITING, 30)) <= 1)
+    run.expect("a dropped response is no stall", all(age < 2 for _, age in points_of(lossy, WAITING, 30)))
 
 for period, seconds in ((1, 30), (0.5, 30), (0.3, 30), (2, 30), (3, 60), (5, 240), (1, 600)):
     capture = capture_of("periodic", [step(n * period + 0.01) for n in range(int(seconds / period) + 1)])

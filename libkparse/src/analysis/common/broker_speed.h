@@ -21,12 +21,17 @@ namespace kparse::analysis {
   return response.timed() && !kept_to_wait && !waits_for_members(response.api_key);
 }
 
-/// Whether the request's wait counts as a latency. Leaving these out would make a frozen broker
-/// look fast.
+/// Whether the request is overdue, and not just in flight.
 [[nodiscard]] inline bool waited_in_vain(const model::NoResponse& r) noexcept {
   // A request that has waited less when the capture ends is simply in flight.
   constexpr std::int64_t least_overdue_ns = 1'000'000'000;
   return r.sure && !waits_for_members(r.exchange.api_key) && r.overdue_ns >= least_overdue_ns;
+}
+
+/// Leaving these waits out would make a frozen broker look fast, and counting a dropped response would make a
+/// working one look slow.
+[[nodiscard]] inline bool counts_as_latency(const model::NoResponse& r, const model::Defects& defects) noexcept {
+  return waited_in_vain(r) && !defects.may_lack_response(r.connection, r.exchange);
 }
 
 }  // namespace kparse::analysis

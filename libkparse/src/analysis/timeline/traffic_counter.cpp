@@ -188,13 +188,12 @@ void TrafficCounter::on_no_response(const model::NoResponse& r) {
   if (sent.troubles && sent.troubles->series >= model::Stall::least_retransmissions &&
       sent.acknowledged_ns < request.sent_ns && request.sent_ns < sent.troubles->series_last_ns)
     add_wait(r.server, request.sent_ns, sent.troubles->series_last_ns);
-  if (!waited_in_vain(r)) return;
+  if (!counts_as_latency(r, traffic_.defects)) return;
   const std::int64_t waited_ns = r.connection.waited_until_ns(r.at.time_ns) - request.sent_ns;
   add_latency(kind_of(request.api_key, request.purpose).row, waited_ns);
   add_latency(row_of(r.server), waited_ns);
   add_to_heat_map(waited_ns);
-  // A response that the capture dropped would be drawn like a stall.
-  if (!traffic_.defects.may_lack_newer(request.first)) add_wait(r.server, request.sent_ns, request.sent_ns + waited_ns);
+  add_wait(r.server, request.sent_ns, request.sent_ns + waited_ns);
   timeline_.unanswered.push_back({.api_key = request.api_key,
                                   .version = request.version,
                                   .waited_ns = waited_ns,

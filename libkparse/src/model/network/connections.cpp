@@ -405,6 +405,7 @@ void Connections::on_gap(const ConversationInfo& c, const Gap& gap) {
   on.lossy = on.lossy || !gap.cut;
   on.first_sure = on.next_serial;
   defects.missed_s = std::max(defects.missed_s, Defects::second_of(gap.at));
+  if (!gap.cut) defects.dropped_s = std::max(defects.dropped_s, Defects::second_of(gap.at));
   emit(BytesMissed{origin(), gap});
 }
 
