@@ -66,8 +66,9 @@ void each_pair(std::vector<Row>& selected, const std::vector<Row>& judged, const
   for (const Row& row : judged) by_key.emplace(key_of(row), &row);
   for (Row& row : selected) {
     const auto [first, last] = by_key.equal_range(key_of(row));
+    const bool is_unique = first != last && std::next(first) == last;
     const auto same = std::find_if(first, last, [&](const auto& entry) {
-      return row.cluster_id.empty() ? std::next(first) == last : row.cluster_id == entry.second->cluster_id;
+      return row.cluster_id.empty() ? is_unique : row.cluster_id == entry.second->cluster_id;
     });
     if (same != last) f(row, *same->second);
   }
