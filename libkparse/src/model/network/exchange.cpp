@@ -68,8 +68,8 @@ void describe(Exchange& exchange, const Request& request) noexcept {
                                          .answer_expected = request.answer_expected,
                                          .known = request.known,
                                          .whole = request.frame.whole(),
-                                         .offset = request.frame.offset,
                                          .size = request.frame.size,
+                                         .offset = request.frame.offset,
                                          .first = request.frame.first,
                                          .completed = request.frame.completed};
   exchange.wait_ns = is_fetch(request.api_key) ? unknown_wait_ns : 0;

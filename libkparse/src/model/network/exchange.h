@@ -31,8 +31,8 @@ struct SentRequest {
   bool answer_expected = true;
   bool known = false;  ///< The schema has this version.
   bool whole = true;   ///< The capture has all of its bytes.
-  std::uint64_t offset = 0;
   std::uint32_t size = 0;
+  std::uint64_t offset = 0;
   Stamp first, completed;
 };
 
