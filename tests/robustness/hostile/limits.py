@@ -337,6 +337,17 @@ def run(kparse, words, capture, out):
     return p.returncode, time.monotonic() - begun, kib / 1024, p.stderr.decode(errors="replace")
 
 
+def copy_by_pages(program: str, folder: str) -> str:
+    """Linux caches a file that was written in large blocks in large folios, and maps each of them whole. That adds up to
+    3 MiB to the resident size, depending on what wrote the program."""
+    copy = os.path.join(folder, os.path.basename(program))
+    with open(program, "rb") as source, open(copy, "wb", buffering=0) as target:
+        while page := source.read(resource.getpagesize()):
+            target.write(page)
+    os.chmod(copy, 0o755)
+    return copy
+
+
 def main():
     exit_unless_linux("GNU time and RLIMIT_AS")
     if sys.argv[1] == "--make":  # in a process of its own: a child's peak counts from what its parent has
@@ -346,6 +357,7 @@ def main():
     kparse, at_full_size = os.path.abspath(sys.argv[1]), "--full" in sys.argv
     checked = wrong = 0
     with tempfile.TemporaryDirectory() as work:
+        kparse = copy_by_pages(kparse, work)
         capture, out = os.path.join(work, "capture.pcap"), os.path.join(work, "out")
         for make, n, most, full, table in KINDS:
             if at_full_size:
