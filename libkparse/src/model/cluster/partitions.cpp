@@ -227,7 +227,7 @@ void Partitions::on_leader(const LeaderTold& leader) {
   if (current) partition->leader = leader.leader;
   if (current && leader.leader_epoch >= 0 && leader.leader_epoch != partition->leader_epoch) {
     partition->leader_epoch = leader.leader_epoch;
-    const bool in_metadata = leader.source == LeaderTold::Source::metadata && traffic_.connection != nullptr;
+    const bool in_metadata = leader.source == LeaderTold::Source::metadata;
     partition->epoch_server = in_metadata ? traffic_.connection->to : nullptr;
     partition->epoch_ns = traffic_.now.time_ns;
   }
