@@ -137,6 +137,16 @@ class Figures(KparseCase):
         found = self.intervals([steady, lossy])
         self.assertEqual([interval["t"]["requests"] for interval in found], [1] * 6)
 
+    def test_a_response_that_may_be_dropped_is_no_latency(self):
+        working = connection("working", [produce(at + 0.5, "t") for at in range(30)])
+        lossy = connection("lossy", [produce(1, "t"), {"gap": 100, "from": "server", "at": "12s"}, produce(13, "t")])
+        request = {"request": "ApiVersions", "version": 0, "at": "10s", "pipelined": True}
+        waiting = connection("waiting", [produce(1, "t"), request])
+        (complete,) = self.intervals([working, waiting], "--by", "client", "--interval", "1h")
+        self.assertAlmostEqual(complete["waiting"]["p99Ms"], 19_500, delta=500)
+        (incomplete,) = self.intervals([working, lossy, waiting], "--by", "client", "--interval", "1h")
+        self.assertAlmostEqual(incomplete["waiting"]["p99Ms"], 2, delta=0.1)
+
     def test_a_clock_that_is_set_back(self):
         later = self.craft("a.pcapng", connection("c", [produce(0.1, "t")], start="2026-01-02T00:00:00Z"))
         earlier = self.craft(
