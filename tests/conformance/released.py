@@ -139,8 +139,8 @@ def wireshark_names(plugin, protocols=("kparse",)):
     }
 
 
-def lua_names():
-    return {f"lua {kind}": names for kind, names in wireshark_names(LUA).items()}
+def lua_names(protocols=("kparse",)):
+    return {f"lua {kind}": names for kind, names in wireshark_names(LUA, protocols).items()}
 
 
 def reported_rules(kparse, *options):
@@ -274,7 +274,8 @@ def check_wireshark(args, release, facts):
 
 
 def check_lua(args, release, facts):
-    for kind, names in lua_names().items():
+    # A name that this version's built-in dissector has too is listed only once, under that protocol.
+    for kind, names in lua_names(("kparse", "kafka")).items():
         if kind in facts["names"]:  # Releases before 0.6.0 have no Lua dissector on record.
             yield kind, removed(args, facts["names"][kind], names)
 
