@@ -7,7 +7,8 @@
 namespace api_test {
 namespace {
 
-std::string version_1() { return read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v1.json"); }
+/// The oldest format that a release wrote.
+std::string version_8() { return read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v8.json"); }
 
 void expect_round_trip(const Summary& summary) {
   const std::string text = saved(summary);
@@ -53,7 +54,7 @@ TEST(Storage, NamesNeedNotBeUtf8) {
 }
 
 TEST(Storage, TruncatedTextIsRefused) {
-  const std::string text = version_1();
+  const std::string text = version_8();
   Summary summary = restored(text);
   for (std::size_t size = 0; size <= text.rfind('}'); size += size < 100 || size + 200 > text.size() ? 1 : 97)
     ASSERT_TRUE(failed(summary.deserialize(text.substr(0, size)), Failure::bad_summary, "truncated")) << size;
@@ -61,16 +62,16 @@ TEST(Storage, TruncatedTextIsRefused) {
 }
 
 TEST(Storage, ErrorsSayWhatIsWrong) {
-  const std::string text = version_1();
+  const std::string text = version_8();
   const std::vector<std::pair<std::string, std::string>> cases = {
       {"[]", "not a saved summary"},
       {rendered(restored(text), {.format = Format::json}), "not a saved summary"},
       {text + text, "invalid JSON"},
       {text + std::string(1, '\0') + text, "invalid JSON"},
       {std::string(1 << 20, '['), "invalid JSON"},
-      {R"({"kparseSummary":1})", "damaged at summary"},
-      {with_first(text, R"("kparseSummary":1)", R"("kparseSummary":0)"), "not a saved summary"},
-      {with_first(text, R"("kparseSummary":1)", R"("kparseSummary":1000)"), "format version 1000"},
+      {R"({"kparseSummary":8})", "damaged at summary"},
+      {with_first(text, R"("kparseSummary":8)", R"("kparseSummary":0)"), "not a saved summary"},
+      {with_first(text, R"("kparseSummary":8)", R"("kparseSummary":1000)"), "format version 1000"},
       {with_first(text, R"("wire_bytes":)", R"("wire_bytes":-)"), "damaged at summary.run.inputs.wire_bytes"},
       {with_first(text, R"("wire_bytes":)", R"("colour":)"), "summary.run.inputs.colour"},
       {with_first(text, R"("wire_bytes":)", R"("bytes":)"), "damaged at summary.run.inputs"},
@@ -81,8 +82,7 @@ TEST(Storage, ErrorsSayWhatIsWrong) {
 }
 
 // Most changes to a number give another valid summary, which must then be safe to use.
-TEST(Storage, ChangedNumbersAreRefusedOrHarmless) {
-  const std::string text = version_1();
+void expect_changed_numbers_refused_or_harmless(const std::string& text) {
   std::set<std::string> members;
   int refused = 0, accepted = 0;
   for (std::size_t at = 0; (at = text.find("\":", at + 1)) != std::string::npos;) {
@@ -103,6 +103,15 @@ TEST(Storage, ChangedNumbersAreRefusedOrHarmless) {
   EXPECT_GT(accepted, 0);
 }
 
+TEST(Storage, ChangedNumbersAreRefusedOrHarmless) { expect_changed_numbers_refused_or_harmless(version_8()); }
+
+// No stored file has the results of all analyzers.
+TEST(Storage, ChangedNumbersOfAllAnalyzersAreRefusedOrHarmless) {
+  RequestSizes sizes;
+  const Summary summary = analyse({java_sample()}, {}, all_analyzers({&sizes}));
+  expect_changed_numbers_refused_or_harmless(saved(summary));
+}
+
 /// Whether `text` is `original` with insertions only, so that later versions may add members.
 bool extends(std::string_view text, std::string_view original) {
   for (const char c : text)
@@ -110,71 +119,12 @@ bool extends(std::string_view text, std::string_view original) {
   return original.empty();
 }
 
-// Every release must read this file. Never regenerate it: add another for a new format version. It has all analyzers'
-// results for two captures: a transactional kafkajs producer, and the TLS 1.2 sample.
-TEST(Storage, Version1OpensWhole) {
-  const std::string text = version_1();
-  const Summary summary = restored(text);
-  const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
-  EXPECT_TRUE(extends(content(saved(summary)), content(text)));
-
-  ASSERT_EQ(summary.shards.size(), 2);
-  EXPECT_EQ(summary.traffic.value().seen.records_produced, 18 + 24);
-  EXPECT_EQ(summary.traffic.value().seen.tls_opened, 4);
-  EXPECT_EQ(summary.metrics.at("request bytes").at("all").count(), summary.traffic.value().seen.requests);
-  EXPECT_FALSE(summary.network.value().servers.empty());
-  EXPECT_FALSE(summary.audit.value().clients.empty());
-  const Shard& shard = summary.shards.front();
-  EXPECT_EQ(shard.groups.value().groups.at(1).name, "web-etl");
-  EXPECT_FALSE(shard.trace.value().written.empty());
-  EXPECT_FALSE(shard.findings.value().findings.empty());
-  EXPECT_NE(rendered(summary, {.view = View::transactions}).find("2 committed, 1 aborted"), std::string::npos);
-  for (const RenderOptions& options : all_renderings()) EXPECT_FALSE(rendered(summary, options).empty());
-}
-
-// Version 2 adds the timeline and the observations. The file is of samples/captures/kraft-two-nodes.pcapng, at whose
-// end the nodes are stopped.
-TEST(Storage, Version2OpensWhole) {
-  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v2.json");
-  const Summary summary = restored(text);
-  const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
-  EXPECT_TRUE(extends(content(saved(summary)), content(text)));
-
-  std::uint64_t requests = 0;
-  for (const timeline::Counts& bucket : summary.timeline.value().total.buckets.values) requests += bucket.requests;
-  EXPECT_EQ(requests, summary.traffic.value().seen.requests);
-  Incidents found;
-  ASSERT_OK(find_incidents(summary, found));
-  ASSERT_EQ(found.list.size(), 1);
-  EXPECT_EQ(found.list[0].cause, "broker-down");
-}
-
-// Version 3 adds the framing of batches. The file is of samples/captures/librdkafka-snappy-ipv6.pcap, and librdkafka
-// writes raw snappy.
-TEST(Storage, Version3OpensWhole) {
-  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v3.json");
-  const Summary summary = restored(text);
-  const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
-  EXPECT_TRUE(extends(content(saved(summary)), content(text)));
-  EXPECT_NE(rendered(summary, {}).find("snappy (raw)"), std::string::npos);
-}
-
-// Version 4 adds the error code and the cause of findings. The file has only the findings of
-// tests/checks/lint/fixtures/KP-SASL-STATE.yaml, in which a SaslHandshake v1 fails with ILLEGAL_SASL_STATE.
-TEST(Storage, Version4OpensWhole) {
-  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v4.json");
-  const Summary summary = restored(text);
-  const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
-  EXPECT_TRUE(extends(content(saved(summary)), content(text)));
-  const kparse::Finding& finding = summary.shards.at(0).findings.value().findings.at(0);
-  EXPECT_EQ(finding.error_code, 34);
-  EXPECT_EQ(finding.cause, "SaslHandshake v1");
-}
-
+// Every release must read these files. Never regenerate one: add another for a new format version.
+//
 // Version 8 is that of release 0.2.0. The file is the summary that `kparse report --details --schemas values/schemas
 // --save FILE values/orders.pcapng captures/librdkafka-share-group.pcap` wrote in the folder samples.
 TEST(Storage, Version8OpensWhole) {
-  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v8.json");
+  const std::string text = version_8();
   ASSERT_TRUE(text.starts_with(R"({"kparseSummary":8,"kparse":"0.2.0",)"));
   const Summary summary = restored(text);
   const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
