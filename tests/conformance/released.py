@@ -1,358 +1,187 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""What users wrote against a release still works. Each release has a folder with its facts.json,
-which may be compressed.
+"""Checks the two promises to users, against the records of the releases.
 
-  command        options, JSON members, CSV columns, rule ids, and files that the release wrote or read
+1. A program that follows the manual of the newest release still works. A name may go only if the changelog's section
+   "Upgrading" of a later release has it in backticks: see upgrading.py.
+2. The files that users stored with any release still open, whole. There is no exception.
+
+  command        commands, options, JSON members, CSV columns and rule ids; the files that the command opens
   python-names   the Python package's names and parameters
   python-tables  its table columns; run this through tests/bindings/python/environment.py
   wireshark      the plugin's fields and preferences; needs --plugin
   lua            the Lua dissector's fields and preferences
-  library        C and C++ names and programs, against a temporary installation; needs --build
+  library        C and C++ programs and samples; the summaries that Summary::serialize wrote; needs --build
 
-The JSON members are those that the release printed for the captures listed here. If a corrected result empties a list
-there, --skip its members.
+The JSON members are those that the release printed for the captures in released_inputs.py. If a corrected result
+empties a list there, --skip its members.
 """
 
+import argparse
 import concurrent.futures
+import fnmatch
 import functools
 import json
 import os
 import re
-import subprocess
-import sys
-import tempfile
 from pathlib import Path
 
+import released_files
+import released_library
+import released_names
+import upgrading
 from kit import conformance, releases
+from kit.paths import ROOT
+from released_inputs import CAPTURES, succeeded
+from released_library import SUMMARY_PROGRAM
+from released_record import record
 
-LUA = conformance.TESTS.parent / "dissector/kparse.lua"
-REAL = conformance.DATA / "captures/real"
-CAPTURES = [
-    "kafka4/b-txn-tv2.pcap",
-    "kafka4/b-group-classic-static.pcap",
-    "kafka4/b-cluster-broker-restart.pcap",
-    "kafka4/b-share-group.pcap",
-    "kafka4/b-lossy-large.pcap",
-    "kafka4/b-err-too-large.pcap",
-    "security/sasl-plain-java.pcap",
-]
-OUTPUTS = [
-    "report --format json",
-    "report --details --lint --format json",
-    "frames --format ndjson",
-    "dump --format ndjson",
-    "records --recognise --format ndjson",
-    "groups --format json",
-    "txns --format json",
-    "trace --format json",
-    "lint --format json",
-    "lint --format ndjson",
-    "audit --format json",
-]
-TABLES = ["frames --format csv", "records --format csv", "audit --format csv"]
-INCIDENTS = ["../incidents/broker-stall-a.pcap.zst", "../incidents/open-transaction-a.pcap.zst"]
-INCIDENT_OUTPUTS = ["report --format json", "top --interval 20s --format ndjson"]
-# Programs that need more than the core library: the pkg-config names, and the program's arguments.
-PROGRAMS = {
-    "list_requests": ("kparse", ["requests.bin"]),
-    "request_headers": ("kparse-protocol", ["produce.bin"]),
-    "count_headers": ("kparse", ["records.bin"]),
-    "analysis": ("kparse-analysis", [REAL / CAPTURES[0], "../stored/summary.json"]),
-    "decode_values": ("kparse-analysis kparse-serde", ["orders.pcapng"]),
-    "c_interface": ("kparse-c", ["orders.pcapng"]),
-}
 # The Python facts that only the built package can give.
 PYTHON_RESULT = re.compile(r"\w+ has |round trip |records \d")
+# Of the names that a dissector shares with this version's built-in one, some are listed only under "kafka".
+PROTOCOLS = ("kparse", "kafka")
 
 
-def run(*command, cwd=REAL, env=None):
-    return subprocess.run(
-        command, cwd=cwd, env=env, stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace"
-    )
+class Checks:
+    """Each public method is a part, and adds its results to the tally."""
 
+    def __init__(self, args):
+        self.args = args
+        self.tally = conformance.Tally(args)
+        self.releases = releases.all_releases(args.records)
+        self.newest = releases.newest(self.releases)
+        self.facts = releases.facts(self.newest)
+        self.steps = upgrading.announced(args.changelog.read_text(encoding="utf-8"), self.newest.name)
 
-@functools.cache
-def output_of(*command):
-    done = run(*command)
-    if done.returncode:
-        raise ValueError(f"{' '.join(map(str, command))}: exit status {done.returncode}: {done.stderr}")
-    return done.stdout
+    def command(self):
+        for release in self.releases:
+            with self.tally.guard(f"{release.name}: stored files"):
+                self._stored_files(release)
+        kparse, names = self.args.kparse, self.facts["names"]
+        self._commands_and_options()
+        self._names("rules", upgrading.plain_names, names["rules"], released_names.rule_ids(kparse))
+        self._kinds(upgrading.json_members, released_names.json_members(kparse))
+        self._kinds(upgrading.csv_columns, released_names.csv_columns(kparse))
 
+    def python_names(self):
+        names = [name for name in self.facts["names"]["python"] if not PYTHON_RESULT.match(name)]
+        self._names("Python names", upgrading.python_names, names, released_names.python_facts())
 
-def documents(text):
-    try:
-        return [json.loads(text)]
-    except ValueError:
-        return [json.loads(line) for line in text.split("\n") if line.strip()]
+    def python_tables(self):
+        names = [name for name in self.facts["names"]["python"] if PYTHON_RESULT.match(name)]
+        self._names("Python tables", upgrading.python_names, names, released_names.python_facts(CAPTURES[0]))
 
+    def wireshark(self):
+        self._kinds(upgrading.plain_names, released_names.wireshark_names(self.args.plugin, PROTOCOLS))
 
-def members(value, path=""):
-    """Each path in a JSON value, with its type; null fits any."""
-    if isinstance(value, dict):
-        return {m for key, v in value.items() for m in members(v, f"{path}.{key}") | {f"{path}.{key}"}}
-    if isinstance(value, list):
-        return {m for v in value for m in members(v, path + "[]")}
-    return set() if value is None else {f"{path} {'number' if type(value) in (int, float) else type(value).__name__}"}
+    def lua(self):
+        self._kinds(upgrading.plain_names, released_names.lua_names(PROTOCOLS))
 
+    def library(self):
+        installation = released_library.install(self.args.build)
+        samples = released_library.sources(self.newest / "samples")
+        with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+            for source, compiled in zip(samples, pool.map(installation.check_syntax, samples), strict=True):
+                self.tally.add(f"{self.newest.name}: sample {source.name}", self._compiler_errors(compiled))
+        for name, expected in self.facts["programs"].items():
+            with self.tally.guard(f"{self.newest.name}: program {name}"):
+                self._program(installation, name, expected)
+        succeeded(installation.build(SUMMARY_PROGRAM))
+        for release in self.releases:
+            with self.tally.guard(f"{release.name}: summary.json"):
+                self._stored_summary(installation, release)
 
-@functools.cache
-def printed_members(kparse, command, capture):
-    return set().union(*map(members, documents(run(kparse, *command.split(), capture).stdout)))
-
-
-def command_names(kparse):
-    """The names that scripts rely on, by kind."""
-    names = {"rules": {rule["id"] for rule in json.loads(output_of(kparse, "rules", "--format", "json"))["rules"]}}
-    for command in OUTPUTS:
-        captures = CAPTURES + INCIDENTS if command.startswith("report") else CAPTURES
-        names[command] = set().union(*(printed_members(kparse, command, capture) for capture in captures))
-    for command in INCIDENT_OUTPUTS:
-        names[f"incidents: {command}"] = set().union(
-            *(printed_members(kparse, command, capture) for capture in INCIDENTS)
-        )
-    for command in TABLES:
-        header = run(kparse, *command.split(), CAPTURES[0]).stdout.partition("\n")[0]
-        names[command] = {f"{place} {name}" for place, name in enumerate(header.split(","))}
-    return names
-
-
-def listed_options(kparse, command):
-    lines = re.findall(r"^  (-\S+(?: --\S+)?)", output_of(kparse, command, "--help"), re.M)
-    if not lines:
-        raise ValueError(f"{command} --help lists no options")
-    return {option for line in lines for option in re.findall(r"--?[a-z][a-z-]*", line)}
-
-
-def python_facts(*capture):
-    return set(
-        output_of(sys.executable, "-B", Path(__file__).resolve().with_name("python_names.py"), *capture).splitlines()
-    )
-
-
-def wireshark_names(plugin, protocols=("kparse",)):
-    rows = (line.split("\t") for line in output_of(*conformance.tshark(plugin), "-G", "fields").splitlines())
-    preferences = output_of(*conformance.tshark(plugin), "-G", "defaultprefs")
-    return {
-        "tshark fields": {f"{row[2]} {row[3]}" for row in rows if row[0] == "F" and row[4] in protocols},
-        "tshark preferences": set(re.findall(r"^#?(kparse\.[\w.]+):", preferences, re.M)),
-    }
-
-
-def lua_names(protocols=("kparse",)):
-    return {f"lua {kind}": names for kind, names in wireshark_names(LUA, protocols).items()}
-
-
-def reported_rules(kparse, *options):
-    findings = documents(output_of(kparse, "lint", "--no-config", *options, "--format", "ndjson", *CAPTURES))
-    return {finding["rule"] for finding in findings}
-
-
-def merged(kparse, folder, name):
-    """What the saved summaries of a release still say, if it had any."""
-    parts = sorted(folder.glob("*.kps"))
-    if not parts:
-        return {}
-    report = json.loads(run(kparse, "merge", "--format", "json", *parts).stdout or "null")
-    return {
-        name: report
-        and [
-            [report["seen"][k] for k in ("requests", "matched", "records")],
-            sorted([a["api"], a["requests"]] for a in report["apis"]),
-            [[i["cause"], i["culprit"]["broker"]] for i in report["incidents"][:1]],
+    def _names(self, kind, rule, released, present):
+        problems = [
+            f"{name} was removed or changed without an upgrade step"
+            for name in rule(released, present, self.steps)
+            if not any(fnmatch.fnmatch(name, glob) for glob in self.args.skip)
         ]
-    }
+        self.tally.add(f"{self.newest.name}: {kind}", problems)
 
+    def _kinds(self, rule, present):
+        for kind, names in present.items():
+            if kind in self.facts["names"]:  # An output may be newer than the release.
+                self._names(kind, rule, self.facts["names"][kind], names)
 
-def stored(kparse, folder):
-    """What each kind of stored file makes the command say."""
-    with tempfile.TemporaryDirectory() as scratch:
-        run(kparse, "craft", folder / "script.yaml", f"{scratch}/made.pcapng")
-        made = documents(
-            run(
-                kparse, "records", "--draft-headers", "kip82-varint", "--format", "ndjson", "made.pcapng", cwd=scratch
-            ).stdout
-        )
-    lint = run(kparse, "lint", "--config", folder / "config.toml", "--format", "ndjson", CAPTURES[0])
-    diff = run(kparse, "diff", "--format", "json", folder / "report.json", folder / "report.json")
-    return {
-        **merged(kparse, folder, "saved summaries"),
-        **merged(kparse, folder / "whole", "saved summary without shards"),
-        **merged(kparse, folder / "selected", "saved summary of one client"),
-        "script.yaml": [[r[k] for k in ("time", "topic", "key", "value", "headers")] for r in made],
-        "config.toml": [lint.returncode, any(f["rule"] == "KP-SLOW" for f in documents(lint.stdout))],
-        "register.txt": "acme.tenant"
-        in run(kparse, "headers", "--register", "--header-register", folder / "register.txt").stdout,
-        "report.json": [diff.returncode, run(kparse, "diff", folder / "report.json", CAPTURES[1]).returncode],
-    }
+    def _commands_and_options(self):
+        kparse, options = self.args.kparse, self.facts["options"]
+        commands = released_names.commands(kparse)
+        self._names("commands", upgrading.commands, options, commands)
+        for command in sorted(commands & set(options)):
+            listed = released_names.listed_options(kparse, command)
+            accepts = functools.partial(released_names.accepts, kparse, command)
+            hidden = set(filter(accepts, set(options[command]) - listed))
+            self._names(f"options of {command}", upgrading.plain_names, options[command], listed | hidden)
 
+    def _compiler_errors(self, compiled):
+        if not compiled.returncode or upgrading.explains_compiler_error(compiled.stderr, self.steps):
+            return []
+        return re.findall("(?:error: |undefined reference).*", compiled.stderr) or [compiled.stderr]
 
-@functools.cache
-def installation(build):
-    """A temporary folder, which lasts until the program ends."""
-    prefix = tempfile.TemporaryDirectory()
-    for component in ("development", "c_library"):
-        output_of("cmake", "--install", build, "--prefix", prefix.name, "--component", component)
-    return prefix
+    def _program(self, installation, name, expected):
+        [source] = [source for source in released_library.sources(self.newest / "programs") if source.stem == name]
+        built = installation.build(source)
+        if built.returncode:
+            problems = self._compiler_errors(built)
+        else:
+            problems = conformance.differences(installation.output(source).splitlines(), expected.splitlines())
+        self.tally.add(f"{self.newest.name}: program {name}", problems)
 
+    def _stored_files(self, release):
+        kparse, folder, facts = self.args.kparse, release / "stored", releases.facts(release)
+        results = released_files.results(kparse, folder)
+        self.tally.add(f"{release.name}: stored files", conformance.differences(results, facts["stored"]))
+        rules = released_files.reported_rules(kparse, "--baseline", folder / "baseline.json") & set(facts["known"])
+        self.tally.add(f"{release.name}: baseline.json", [f"{rule} is no longer suppressed" for rule in sorted(rules)])
 
-def programs(build, folder):
-    """What each program prints, built against the installed library."""
-    prefix = Path(installation(build).name)
-    env = dict(
-        os.environ, PKG_CONFIG_PATH=":".join(map(str, prefix.rglob("pkgconfig"))), LD_LIBRARY_PATH=str(prefix / "lib")
-    )
-    printed = {}
-    for source in sorted([*folder.glob("*.cpp"), *folder.glob("*.c")]):
-        packages, inputs = PROGRAMS.get(source.stem, ("kparse", []))
-        flags = run(
-            "pkg-config", f"--define-variable=prefix={prefix}", "--cflags", "--libs", *packages.split(), env=env
-        )
-        compiler = ["gcc"] if source.suffix == ".c" else ["g++", "-std=c++20"]
-        binary = prefix / source.stem
-        built = run(*compiler, source, *flags.stdout.split(), "-o", binary)
-        printed[source.stem] = built.stderr if built.returncode else run(binary, *inputs, cwd=folder, env=env).stdout
-    return printed
-
-
-def contains(now, was):
-    """A JSON object may have gained members."""
-    if isinstance(now, dict) and isinstance(was, dict):
-        return all(key in now and contains(now[key], value) for key, value in was.items())
-    return now == was
-
-
-def same_output(now, was):
-    def parsed(line):
-        try:
-            return json.loads(line)
-        except ValueError:
-            return line
-
-    now, was = now.splitlines(), was.splitlines()
-    return len(now) == len(was) and all(contains(parsed(a), parsed(b)) for a, b in zip(now, was, strict=False))
-
-
-def removed(args, released, present):
-    return [f"{name} was removed" for name in sorted(set(released) - present) if conformance.wanted(args, name)]
-
-
-def check_command(args, release, facts):
-    for command, options in facts["options"].items():
-        present = listed_options(args.kparse, command)
-        for option in set(options) - present:  # it may live on as a hidden alias
-            if not re.search(
-                "no option|unknown|not expected|unrecogni", run(args.kparse, command, option).stderr, re.I
-            ):
-                present.add(option)
-        yield f"options of {command}", removed(args, options, present)
-    for kind, names in command_names(args.kparse).items():
-        if kind in facts["names"]:
-            yield kind, removed(args, facts["names"][kind], names)
-    yield "stored files", conformance.differences(stored(args.kparse, release / "stored"), facts["stored"])
-    rules = reported_rules(args.kparse, "--baseline", release / "stored/baseline.json") & set(facts["known"])
-    yield (
-        "baseline.json",
-        [f"{rule} is no longer suppressed" for rule in sorted(rules) if conformance.wanted(args, rule)],
-    )
-
-
-def check_python_names(args, release, facts):
-    if names := [name for name in facts["names"].get("python", []) if not PYTHON_RESULT.match(name)]:
-        yield "Python names", removed(args, names, python_facts())
-
-
-def check_python_tables(args, release, facts):
-    if names := [name for name in facts["names"].get("python", []) if PYTHON_RESULT.match(name)]:
-        yield "Python tables", removed(args, names, python_facts(CAPTURES[0]))
-
-
-def check_wireshark(args, release, facts):
-    # The plugin registers only those kafka.* fields that this version's built-in dissector lacks.
-    for kind, names in wireshark_names(args.plugin, ("kparse", "kafka")).items():
-        yield kind, removed(args, facts["names"][kind], names)
-
-
-def check_lua(args, release, facts):
-    # A name that this version's built-in dissector has too is listed only once, under that protocol.
-    for kind, names in lua_names(("kparse", "kafka")).items():
-        if kind in facts["names"]:  # Releases before 0.6.0 have no Lua dissector on record.
-            yield kind, removed(args, facts["names"][kind], names)
-
-
-def check_library(args, release, facts):
-    compiler = ["g++", "-std=c++20", "-fsyntax-only", f"-I{installation(args.build).name}/include"]
-
-    def check_header(source):
-        built = run(*compiler, source)
-        return f"api/{source.name}", (
-            re.findall("error: .*", built.stderr) or [built.stderr]
-        ) if built.returncode else []
-
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        yield from pool.map(check_header, sorted(release.glob("api/*.cpp")))
-    for name, printed in programs(args.build, release / "programs").items():
-        yield f"program {name}", [] if same_output(printed, facts["programs"][name]) else [printed or "prints nothing"]
-
-
-def record(args, release):
-    kparse, folder = args.kparse, release / "stored"
-    output_of(kparse, "report", "--format", "json", "-o", folder / "report.json", CAPTURES[0])
-    output_of(kparse, "lint", "--no-config", "--write-baseline", folder / "baseline.json", *CAPTURES)
-    for shard in (0, 1):
-        output_of(kparse, "report", "--shard", f"{shard}/2", "--save", folder / f"{shard}.kps", INCIDENTS[0])
-    (folder / "whole").mkdir(exist_ok=True)  # Shards save events, and a whole capture saves changes and series.
-    output_of(kparse, "report", "--save", folder / "whole/0.kps", INCIDENTS[0])
-    (folder / "selected").mkdir(exist_ok=True)  # It also has the traffic of the other clients.
-    output_of(kparse, "report", "--client", "checkout-api", "--save", folder / "selected/0.kps", INCIDENTS[0])
-    commands = re.findall(r"^  ([a-z]+)  ", output_of(kparse, "--help"), re.M)
-    facts = {
-        "options": {command: listed_options(kparse, command) for command in commands},
-        "names": {
-            **command_names(kparse),
-            **wireshark_names(args.plugin),
-            **lua_names(),
-            "python": python_facts() | python_facts(CAPTURES[0]),
-        },
-        "stored": stored(kparse, folder),
-        "programs": programs(args.build, release / "programs"),
-        "known": reported_rules(kparse),
-    }
-    (release / "facts.json").write_text(json.dumps(facts, indent=0, default=sorted) + "\n")
-    releases.compress(release)
+    def _stored_summary(self, installation, release):
+        file, facts = release / "stored/summary.json", releases.facts(release)
+        if not file.exists() and "summary" not in facts:  # 0.1.0 could not store one.
+            return
+        results = installation.output(SUMMARY_PROGRAM, "show", file).splitlines()
+        rewritten = json.loads(installation.output(SUMMARY_PROGRAM, "rewrite", file))
+        lost = released_library.losses(rewritten["summary"], conformance.load(file)["summary"])
+        problems = conformance.differences(results, facts["summary"]) + [f"{path} was lost" for path in lost]
+        self.tally.add(f"{release.name}: summary.json", problems)
 
 
 PARTS = {
-    "command": check_command,
-    "python-names": check_python_names,
-    "python-tables": check_python_tables,
-    "wireshark": check_wireshark,
-    "lua": check_lua,
-    "library": check_library,
+    "command": Checks.command,
+    "python-names": Checks.python_names,
+    "python-tables": Checks.python_tables,
+    "wireshark": Checks.wireshark,
+    "lua": Checks.lua,
+    "library": Checks.library,
 }
 
 
-def main():
-    parser = conformance.parser(__doc__)
+def arguments():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("kparse", type=os.path.abspath, help="the path of the command")
+    parser.add_argument("records", type=conformance.DATA.joinpath, help="a folder of tests/data, or an absolute path")
     parser.add_argument("--part", choices=PARTS, default="command")
     parser.add_argument("--plugin", type=os.path.abspath, help="the Wireshark plugin")
     parser.add_argument("--build", type=os.path.abspath, help="a finished CMake build")
-    parser.add_argument(
-        "--record", metavar="NAME", help="first record this build as a release; needs what all parts need"
-    )
+    parser.add_argument("--changelog", type=Path, default=ROOT / "CHANGELOG.md", help="the file with the upgrade steps")
+    parser.add_argument("--skip", metavar="GLOB", action="append", default=[], help="leave these names out")
+    parser.add_argument("--record", metavar="VERSION", help="first record this build; needs what all parts need")
+    parser.add_argument("-v", action="store_true", help="show what passed, and every difference in full")
     args = parser.parse_args()
     for part, option in (("wireshark", "plugin"), ("library", "build")):
         if (args.record or args.part == part) and not getattr(args, option):
             parser.error(f"--{option} is required")
+    return args
+
+
+def main():
+    args = arguments()
     if args.record:
-        record(args, conformance.DATA / args.set / args.record)
-    tally = conformance.Tally(args)
-    for facts in conformance.files(args, "*/facts.json*"):
-        release = releases.unpacked(facts.parent)
-        with tally.guard(release.name):
-            for name, problems in PARTS[args.part](args, release, conformance.load(release / "facts.json")):
-                tally.add(f"{release.name}: {name}", problems)
-    tally.end()
+        record(args.records / args.record, args.kparse, args.plugin, args.build)
+    checks = Checks(args)
+    with checks.tally.guard(args.part):
+        PARTS[args.part](checks)
+    checks.tally.end()
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # kparse against outside evidence: brokers' logs, Kafka's own vectors, stated cases and earlier releases.
-# Each test names a set in tests/data, and also reads what KPARSE_SHARED adds to that set.
+# Each test names a set in tests/data, and also reads what KPARSE_SHARED adds to that set, except for released.py.
 if(NOT TARGET kparse_command OR NOT Python3_FOUND)
   return()
 endif()
@@ -37,6 +37,7 @@ conformance_test(cases_need_output cases_need_output.py)
 
 conformance_test(released_command released.py released)
 conformance_test(released_python_names released.py released --part python-names)
+add_test(NAME conformance_upgrading COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_LIST_DIR}/upgrading_test.py)
 
 # The rest loads kparse into programs that are built without sanitizers.
 if(KPARSE_SANITIZE)
@@ -49,8 +50,7 @@ if(TARGET kparse_c)
   add_test(NAME conformance_released_python_tables
     COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/tests/bindings/python/environment.py ${PROJECT_BINARY_DIR}
             ${CMAKE_CURRENT_LIST_DIR}/released.py $<TARGET_FILE:kparse_command> released --part python-tables)
-  set_tests_properties(conformance_released_python_tables PROPERTIES
-    SKIP_RETURN_CODE 77 TIMEOUT 1200 ENVIRONMENT KPARSE_SHARED=${shared})
+  set_tests_properties(conformance_released_python_tables PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 1200)
 endif()
 
 if(TARGET kparse_plugin)

@@ -4,12 +4,15 @@
 import atexit
 import functools
 import gzip
+import json
+import re
 import shutil
 import tempfile
 from pathlib import Path
 
 from kit.paths import TESTS
 
+RECORDS = TESTS / "data/released"
 LARGEST_PLAIN_FILE = 10_000
 
 
@@ -27,8 +30,28 @@ def unpacked(release):
     return copy
 
 
-def all_releases():
-    return [unpacked(folder) for folder in sorted((TESTS / "data/released").iterdir()) if folder.is_dir()]
+def folders(records):
+    """A folder without facts.json is a release that is still to be recorded."""
+    return sorted({file.parent for file in records.glob("*/facts.json*")})
+
+
+def all_releases(records=RECORDS):
+    return [unpacked(folder) for folder in folders(records)]
+
+
+def version(release):
+    """For ordering. The first two releases are named after their commits, and come before all others."""
+    numbers = re.fullmatch(r"(\d+)\.(\d+)\.(\d+)", release.name)
+    return tuple(map(int, numbers.groups())) if numbers else ()
+
+
+def newest(releases):
+    return max(releases, key=version)
+
+
+def facts(release):
+    """The release must be unpacked."""
+    return json.loads((release / "facts.json").read_bytes())
 
 
 def compress(release):

@@ -1,3 +1,0 @@
-#include "kparse/encode.h"
-#include "probe.h"
-USE(std::declval<::kparse::Encoder&>().fill_defaults(true))

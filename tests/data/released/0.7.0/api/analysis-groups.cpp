@@ -1,3 +1,0 @@
-#include "kparse/analysis/groups.h"
-#include "probe.h"
-USE(std::declval<::kparse::analysis::groups::Group&>().ends_missed)
