@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "compat.h"
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 #include "kparse/schema.h"
 #include "label.h"
 #include "value_strings.h"

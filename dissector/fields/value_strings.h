@@ -3,7 +3,7 @@
 #pragma once
 
 #include "compat.h"
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 #include "kparse/schema.h"
 
 namespace kparse::dissector {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/wire/json_scan.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 
 namespace kparse::dissector {
 

@@ -6,8 +6,8 @@
 
 #include "experts.h"
 #include "fields.h"
-#include "kparse/saturate.h"
-#include "kparse/text.h"
+#include "base/support/saturate.h"
+#include "base/wire/text.h"
 #include "open_capture.h"
 
 namespace kparse::dissector {

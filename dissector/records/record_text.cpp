@@ -6,8 +6,8 @@
 
 #include "decoded_values.h"
 #include "kparse/carriers.h"
-#include "kparse/payload.h"
-#include "kparse/text.h"
+#include "protocol/dump/payload.h"
+#include "base/wire/text.h"
 #include "payload_tree.h"
 #include "preferences.h"
 #include "typed_header_items.h"

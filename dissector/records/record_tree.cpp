@@ -9,7 +9,7 @@
 #include "experts.h"
 #include "fields.h"
 #include "item_writer.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "kparse/record_walk.h"
 #include "link_items.h"
 #include "listeners.h"

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "kparse/record_walk.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::dissector {
 namespace {

@@ -9,7 +9,7 @@
 #include "protocol/decode/unmatched_response.h"
 #include "facts.h"
 #include "kparse/decode.h"
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 #include "no_memory.h"
 #include "notices.h"
 #include "open_capture.h"

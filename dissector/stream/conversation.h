@@ -16,7 +16,7 @@
 #include "kparse/connection.h"
 #include "kparse/events.h"
 #include "kparse/interpreter.h"
-#include "kparse/tee.h"
+#include "stream/session/tee.h"
 #include "lint.h"
 #include "message_contents.h"
 #include "pdu.h"

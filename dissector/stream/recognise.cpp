@@ -10,7 +10,7 @@
 #include "stream/frame/guess.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 #include "no_memory.h"
 #include "base/wire/batch_header.h"
 

@@ -4,7 +4,7 @@
 
 #include "protocol/decode/read_fields.h"
 #include "kparse/decode.h"
-#include "kparse/long_poll.h"
+#include "stream/frame/long_poll.h"
 #include "listeners.h"
 
 namespace kparse::dissector {

@@ -11,7 +11,7 @@
 #include "broken_items.h"
 #include "experts.h"
 #include "kparse/record_walk.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "link_items.h"
 #include "listeners.h"
 #include "message_text.h"

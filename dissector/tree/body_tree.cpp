@@ -6,7 +6,7 @@
 #include "fields.h"
 #include "item_writer.h"
 #include "items.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "protocol/schema/secrets.h"
 #include "schema_fields.h"
 #include "wanted.h"

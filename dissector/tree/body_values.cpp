@@ -11,7 +11,7 @@
 #include "item_writer.h"
 #include "kparse/lint.h"
 #include "kparse/node.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "kparse/varint.h"
 #include "legacy.h"
 #include "mistake_items.h"

@@ -8,7 +8,7 @@
 
 #include "body.h"
 #include "body_records.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "wanted.h"
 
 namespace kparse::dissector {

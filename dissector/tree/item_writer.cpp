@@ -2,7 +2,7 @@
 #include "item_writer.h"
 
 #include "fields.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "text_line.h"
 #include "value_kind.h"
 

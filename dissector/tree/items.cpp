@@ -8,7 +8,7 @@
 
 #include "experts.h"
 #include "fields.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "protocol.h"
 #include "subdissectors.h"
 #include "text_line.h"

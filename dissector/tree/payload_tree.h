@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "body.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse::dissector {
 

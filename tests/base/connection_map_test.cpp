@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/connection_map.h"
+#include "stream/frame/connection_map.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/request_map.h"
+#include "stream/frame/request_map.h"
 
 #include <gtest/gtest.h>
 

@@ -15,7 +15,7 @@
 #include "kparse/crc.h"
 #include "kparse/interpreter.h"
 #include "kparse/record_walk.h"
-#include "kparse/tee.h"
+#include "stream/session/tee.h"
 #include "analysis/report/report_observer.h"
 
 namespace kparse {

@@ -12,7 +12,7 @@
 #include "options/lint_setup.h"
 #include "options/option_kinds.h"
 #include "kparse/analysis/pipeline.h"
-#include "kparse/releases.h"
+#include "protocol/schema/releases.h"
 
 namespace kparse::cli {
 namespace {

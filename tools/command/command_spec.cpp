@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "kparse/draft_headers.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "kparse/schema.h"
 #include "process/words.h"
 

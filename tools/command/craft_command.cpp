@@ -10,7 +10,7 @@
 #include "options/option_kinds.h"
 #include "options/result_name.h"
 #include "kparse/convert.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "platform/files.h"
 #include "rewrite/craft/item.h"
 #include "rewrite/craft/script.h"

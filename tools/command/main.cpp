@@ -27,7 +27,7 @@
 #include "options/topic_id_files.h"
 #include "options/usage.h"
 #include "command/version.h"
-#include "kparse/cpu.h"
+#include "base/wire/cpu.h"
 #include "platform/files.h"
 #include "platform/process/environment.h"
 #include "platform/process/interrupt.h"

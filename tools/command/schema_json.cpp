@@ -5,9 +5,9 @@
 
 #include "command/json_document.h"
 #include "command/schema_about.h"
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 #include "kparse/json.h"
-#include "kparse/releases.h"
+#include "protocol/schema/releases.h"
 #include "kparse/version.h"
 
 namespace kparse::cli {

@@ -5,8 +5,8 @@
 
 #include "command/schema_about.h"
 #include "command/schema_json.h"
-#include "kparse/enums.h"
-#include "kparse/releases.h"
+#include "protocol/schema/enums.h"
+#include "protocol/schema/releases.h"
 #include "process/file_output.h"
 #include "analysis/render/table.h"
 

@@ -11,7 +11,7 @@
 #include "analysis/render/human.h"
 #include "capture/file/source.h"
 #include "kparse/analysis/inputs.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "options/command.h"
 #include "platform/process/environment.h"
 #include "process/memory_file.h"

@@ -12,7 +12,7 @@
 #include "analysis/render/short_escapes.h"
 #include "kparse/compress.h"
 #include "kparse/convert.h"
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 #include "kparse/record_walk.h"
 #include "paste/cut_body.h"
 #include "protocol/decode/cut_records.h"

@@ -7,7 +7,7 @@
 #include "base/support/proxy_comments.h"
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "process/words.h"
 
 namespace kparse::proxy {

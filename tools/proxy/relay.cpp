@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "base/support/proxy_comments.h"
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 #include "protocol/decode/read_fields.h"
 #include "proxy/redact.h"
 

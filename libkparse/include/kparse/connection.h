@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
 // A Kafka connection: from the bytes of both directions to requests, responses, SASL tokens and gaps.
-// Put together from a Framer for each direction and one Tracker for both (frame/framer.h, frame/tracker.h).
 #pragma once
 
 #include <cstdint>
@@ -164,7 +163,7 @@ struct ConnectionOptions {
   bool trust_port = false;               ///< the caller knows that this is Kafka (--port-only): no detection
   std::uint32_t max_frame = 512u << 20;  ///< a larger size field isn't believed
   std::uint32_t max_pending = 16384;     ///< unanswered requests kept; past it the oldest is given up (on_unanswered)
-  bool short_cut = true;                 ///< for routine frames (tracker.h); off to test that it changes nothing
+  bool short_cut = true;                 ///< for routine frames; off to test that it changes nothing
   bool draft_produce = false;            ///< Produce v3 may lack the transactional id field, as in KIP-82's first draft
 };
 

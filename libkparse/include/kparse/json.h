@@ -229,8 +229,8 @@ class JsonDump {
   /// others do with RecordOptions::values. Returns the first error of a batch.
   Error records(JsonWriter&, Bytes record_set, std::string_view topic = {}) noexcept;
 
-  /// A payload by its kind (see payload.h) as one JSON value. False: no such kind, or nothing of it could be read;
-  /// nothing is written then. `error`: where reading stopped.
+  /// A payload as one JSON value. `kparse decode --help` lists the kinds. False: no such kind, or nothing of it could
+  /// be read; nothing is written then. `error`: where reading stopped.
   bool payload(JsonWriter&, std::string_view kind, int version, int api_key, Bytes, Error& error) noexcept;
 
   struct Impl;

@@ -5,7 +5,7 @@
 #include <map>
 
 #include "kparse/compress.h"
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 #include "serde/decoder_impl.h"
 #include "serde/http_reader.h"
 #include "serde/inflate.h"

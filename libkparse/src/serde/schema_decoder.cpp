@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "kparse/convert.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "platform/files.h"
 #include "platform/patterns.h"
 #include "serde/decoder_impl.h"

@@ -5,7 +5,7 @@
 #include "../../analysis/details/rig.h"
 #include "analysis/audit/audit.h"
 #include "analysis/audit/audit_observer.h"
-#include "kparse/releases.h"
+#include "protocol/schema/releases.h"
 
 namespace kparse::analysis::audit {
 namespace {

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "json_check.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse::test {
 namespace {

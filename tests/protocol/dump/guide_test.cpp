@@ -2,7 +2,7 @@
 // What a bytes field holds, told field by field.
 #include <gtest/gtest.h>
 
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse::test {
 namespace {

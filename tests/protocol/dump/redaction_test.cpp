@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "json_check.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "protocol/schema/secrets.h"
 
 namespace kparse::test {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Texts made fit to be shown.
-#include "kparse/text.h"
+#include "base/wire/text.h"
 
 #include <gtest/gtest.h>
 

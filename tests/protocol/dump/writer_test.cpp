@@ -9,7 +9,6 @@
 
 #include "protocol/dump/easy_run.h"
 #include "json_check.h"
-#include "kparse/header_writer.h"
 
 namespace kparse::test {
 namespace {
@@ -237,10 +236,10 @@ TEST(Writer, ShortStringsAreEscapedAtEveryPlace) {
   }
 }
 
-TEST(HeaderWriter, WritesTheHeadersOfARecord) {
+TEST(WriteHeaders, WritesTheHeadersOfARecord) {
   const std::vector<std::uint8_t> headers = {2, 'n', 2, 'w'};
   JsonWriter out;
-  HeaderWriter(BytesAs::text).write(out, {}, {.key = {}, .value = {}, .header_count = 1, .headers = headers});
+  write_headers(out, {}, {.key = {}, .value = {}, .header_count = 1, .headers = headers}, BytesAs::text);
   EXPECT_EQ(out.view(), R"([["n","w"]])");
 }
 

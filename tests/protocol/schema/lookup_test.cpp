@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 #include "kparse/node.h"
 #include "kparse/schema.h"
 #include "tsv.h"

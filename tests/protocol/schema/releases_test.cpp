@@ -2,7 +2,7 @@
 // data/api-version-matrix.tsv: the versions that each release's ApiKeys had, one patch level per release line.
 #include <gtest/gtest.h>
 
-#include "kparse/releases.h"
+#include "protocol/schema/releases.h"
 #include "tsv.h"
 
 namespace kparse {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // What Kafka 4 refuses, against the lists of KIP-896 and of the message files of 3.9 and 4.1.
-#include "kparse/upgrade.h"
+#include "protocol/schema/upgrade.h"
 
 #include <gtest/gtest.h>
 

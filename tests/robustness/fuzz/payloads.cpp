@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 
 #include <string>
 #include <vector>
@@ -11,7 +11,7 @@
 #include "kparse/draft_headers.h"
 #include "kparse/header_register.h"
 #include "kparse/headers.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "kparse/wrappers.h"
 #include "paper.h"
 #include "targets.h"

@@ -7,7 +7,7 @@
 #include "kparse/encode.h"
 #include "kparse/json.h"
 #include "kparse/record_walk.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "kparse/tree.h"
 
 namespace kparse {

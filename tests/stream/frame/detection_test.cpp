@@ -2,7 +2,7 @@
 // Kafka or not, and who is the client.
 #include <gtest/gtest.h>
 
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 #include "support.h"
 
 using namespace kparse;

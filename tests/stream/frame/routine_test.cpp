@@ -6,8 +6,8 @@
 #include <random>
 #include <sstream>
 
-#include "kparse/frame_memory.h"
-#include "kparse/tracker.h"
+#include "stream/frame/frame_memory.h"
+#include "stream/frame/tracker.h"
 #include "support.h"
 
 namespace kparse::test {

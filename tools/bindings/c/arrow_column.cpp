@@ -7,7 +7,7 @@
 #include <memory>
 #include <stdexcept>
 
-#include "kparse/text.h"
+#include "base/wire/text.h"
 
 namespace kparse::c {
 namespace {

@@ -8,7 +8,7 @@
 #include "paste/cut_body.h"
 #include "protocol/decode/misread.h"
 #include "protocol/dump/internal_log.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse::cli {
 namespace {

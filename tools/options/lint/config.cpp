@@ -24,7 +24,7 @@
 #define TOML_UNREACHABLE __builtin_unreachable()
 #include <toml++/toml.h>
 
-#include "kparse/releases.h"
+#include "protocol/schema/releases.h"
 #include "options/lint/settings.h"
 #include "platform/files.h"
 #include "process/whole_file.h"

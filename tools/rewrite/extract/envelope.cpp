@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 #include "kparse/writer.h"
 
 namespace kparse::cli {

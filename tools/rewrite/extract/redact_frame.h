@@ -11,7 +11,7 @@
 #include "rewrite/extract/redact_records.h"
 #include "kparse/connection.h"
 #include "kparse/decode.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse::cli {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <new>
 
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 
 namespace kparse::cli {
 namespace {

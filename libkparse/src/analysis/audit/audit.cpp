@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "analysis/audit/clients.h"
-#include "kparse/releases.h"
+#include "protocol/schema/releases.h"
 #include "analysis/render/human.h"
 #include "analysis/render/sort_rows.h"
 

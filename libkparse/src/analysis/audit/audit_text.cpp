@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "analysis/audit/audit.h"
-#include "kparse/releases.h"
+#include "protocol/schema/releases.h"
 #include "analysis/render/human.h"
 
 namespace kparse::analysis::audit {

@@ -6,7 +6,7 @@
 
 #include "analysis/audit/verdict.h"
 #include "analysis/common/people.h"
-#include "kparse/releases.h"
+#include "protocol/schema/releases.h"
 
 namespace kparse::analysis::audit {
 namespace {

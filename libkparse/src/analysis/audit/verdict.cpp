@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "analysis/audit/libraries.h"
-#include "kparse/releases.h"
+#include "protocol/schema/releases.h"
 
 namespace kparse::analysis::audit {
 namespace {

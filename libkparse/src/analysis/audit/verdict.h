@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// What a broker release makes of a call. Source: kparse/releases.h, KIP-896.
+// What a broker release makes of a call. Source: protocol/schema/releases.h, KIP-896.
 //
 // A client that negotiates versions passes a target that is older than its brokers, unless it needs an API which that
 // release lacks.

@@ -6,7 +6,7 @@
 
 #include "analysis/common/model.h"
 #include "kparse/api_key.h"
-#include "kparse/long_poll.h"
+#include "stream/frame/long_poll.h"
 
 namespace kparse::analysis {
 

@@ -2,7 +2,7 @@
 #include "analysis/common/describe.h"
 
 #include "analysis/common/topic_index.h"
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 
 namespace kparse::analysis {
 

@@ -12,7 +12,7 @@
 #include "kparse/analysis/run_stats.h"
 #include "kparse/analysis/table_limit.h"
 #include "kparse/analysis/topics.h"
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 
 namespace kparse::analysis {
 

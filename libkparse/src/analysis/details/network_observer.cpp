@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "kparse/analysis/summary.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "model/cluster/brokers.h"
 #include "model/network/ports.h"
 

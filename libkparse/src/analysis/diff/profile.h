@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "kparse/connection_map.h"
+#include "stream/frame/connection_map.h"
 #include "kparse/decode.h"
 #include "kparse/events.h"
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "kparse/cluster.h"
-#include "kparse/connection_map.h"
+#include "stream/frame/connection_map.h"
 #include "kparse/events.h"
 
 namespace kparse::analysis {

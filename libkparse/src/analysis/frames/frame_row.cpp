@@ -4,7 +4,7 @@
 #include <string>
 
 #include "analysis/frames/frame_line.h"
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 
 namespace kparse::analysis {
 

@@ -9,7 +9,7 @@
 #include "kparse/analysis/fields.h"
 #include "kparse/analysis/listing.h"
 #include "kparse/analysis/output.h"
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 #include "kparse/events.h"
 
 namespace kparse::analysis {

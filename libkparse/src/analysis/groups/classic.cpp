@@ -5,7 +5,7 @@
 
 #include "analysis/groups/group_state.h"
 
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "platform/per_thread.h"
 #include "stream/session/consumer_protocol.h"
 #include "model/error_code.h"

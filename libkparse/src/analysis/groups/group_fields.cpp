@@ -6,7 +6,7 @@
 #include "analysis/groups/group_out.h"
 #include "kparse/events.h"
 #include "kparse/json.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::groups {
 namespace {

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <limits>
 
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 #include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::groups {

@@ -10,7 +10,7 @@
 #include "analysis/common/people.h"
 #include "analysis/common/topic_labels.h"
 #include "kparse/analysis/groups.h"
-#include "kparse/quota.h"
+#include "base/support/quota.h"
 #include "model/consumers/assignments.h"
 
 namespace kparse::analysis::groups {

@@ -11,7 +11,7 @@
 #include "analysis/common/phrases.h"
 #include "analysis/groups/group_out.h"
 #include "kparse/events.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "analysis/render/human.h"
 #include "analysis/render/sort_rows.h"
 

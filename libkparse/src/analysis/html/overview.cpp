@@ -19,7 +19,7 @@
 #include "analysis/render/shell.h"
 #include "analysis/render/sort_rows.h"
 #include "analysis/timeline/buckets.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::html {
 namespace {

@@ -12,7 +12,7 @@
 #include "analysis/incidents/candidate.h"
 #include "analysis/incidents/signals.h"
 #include "analysis/render/human.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::incidents {
 

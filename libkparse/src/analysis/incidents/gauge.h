@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/incidents/log.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::incidents {
 

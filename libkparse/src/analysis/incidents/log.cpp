@@ -3,7 +3,7 @@
 
 #include "analysis/common/merge_limits.h"
 #include "analysis/render/sort_rows.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::incidents {
 namespace {

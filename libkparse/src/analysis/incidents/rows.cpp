@@ -3,7 +3,7 @@
 
 #include "analysis/incidents/log.h"
 #include "kparse/analysis/packet.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::incidents {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/pipeline/message_matcher.h"
-#include "kparse/forwarding_observer.h"
+#include "stream/session/forwarding_observer.h"
 
 namespace kparse::analysis {
 

@@ -13,7 +13,7 @@
 #include "analysis/pipeline/delayed_info.h"
 #include "analysis/pipeline/event_copier.h"
 #include "analysis/pipeline/event_queue.h"
-#include "kparse/frame_memory.h"
+#include "stream/frame/frame_memory.h"
 
 namespace kparse::analysis {
 

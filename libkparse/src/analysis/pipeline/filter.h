@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "kparse/cluster.h"
-#include "kparse/forwarding_observer.h"
+#include "stream/session/forwarding_observer.h"
 #include "analysis/pipeline/message_matcher.h"
 
 namespace kparse::analysis {

@@ -14,7 +14,7 @@
 #include "base/wire/batch_header.h"
 #include "capture/file/head.h"
 #include "capture/file/log_segment.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "kparse/record_walk.h"
 #include "platform/descriptors.h"
 #include "platform/patterns.h"

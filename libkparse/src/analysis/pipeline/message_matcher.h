@@ -6,8 +6,8 @@
 #include <optional>
 
 #include "analysis/pipeline/matching.h"
-#include "kparse/connection_map.h"
-#include "kparse/request_map.h"
+#include "stream/frame/connection_map.h"
+#include "stream/frame/request_map.h"
 
 namespace kparse::analysis {
 

@@ -14,7 +14,7 @@
 #include "analysis/pipeline/filter.h"
 #include "analysis/pipeline/unnamed_topics.h"
 #include "kparse/analysis/run_stats.h"
-#include "kparse/tee.h"
+#include "stream/session/tee.h"
 
 namespace kparse::analysis {
 

@@ -6,7 +6,7 @@
 #include <tuple>
 #include <utility>
 
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 #include "model/network/ports.h"
 
 namespace kparse::analysis {

@@ -14,7 +14,7 @@
 #include "kparse/analysis/topics.h"
 #include "kparse/cluster.h"
 #include "kparse/fetch_session.h"
-#include "kparse/forwarding_observer.h"
+#include "stream/session/forwarding_observer.h"
 #include "kparse/records.h"
 #include "protocol/dump/record_match.h"
 

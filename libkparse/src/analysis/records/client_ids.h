@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "kparse/request_map.h"
+#include "stream/frame/request_map.h"
 
 namespace kparse::analysis {
 

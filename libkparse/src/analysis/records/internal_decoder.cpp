@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/records/internal_decoder.h"
 
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse::analysis {
 

@@ -4,7 +4,7 @@
 #include <cstring>
 #include <new>
 
-#include "kparse/decimal.h"
+#include "base/wire/decimal.h"
 #include "kparse/same.h"
 
 namespace kparse::analysis {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "kparse/decimal.h"
+#include "base/wire/decimal.h"
 #include "kparse/json.h"
 #include "kparse/json.h"
 #include "analysis/render/human.h"

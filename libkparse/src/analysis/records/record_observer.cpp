@@ -9,7 +9,7 @@
 #include "kparse/api_key.h"
 #include "kparse/prefetch.h"
 #include "kparse/record_walk.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "protocol/records/first_batch.h"
 #include "protocol/schema/secrets.h"
 #include "base/wire/batch_header.h"

@@ -12,7 +12,7 @@
 
 #include "kparse/analysis/output.h"
 #include "kparse/cluster.h"
-#include "kparse/connection_map.h"
+#include "stream/frame/connection_map.h"
 #include "kparse/events.h"
 #include "analysis/records/client_ids.h"
 #include "analysis/records/produce_hold.h"

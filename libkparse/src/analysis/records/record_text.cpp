@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "kparse/convert.h"
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 #include "analysis/render/human.h"
 #include "analysis/render/null_text.h"
 #include "analysis/render/short_escapes.h"

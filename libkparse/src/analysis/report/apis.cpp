@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/report/tables.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::report {
 

@@ -15,7 +15,7 @@
 #include "base/support/hash_table.h"
 #include "kparse/events.h"
 #include "kparse/prefetch.h"
-#include "kparse/request_map.h"
+#include "stream/frame/request_map.h"
 #include "analysis/report/tables.h"
 #include "analysis/report/version_ranges.h"
 

@@ -6,8 +6,8 @@
 
 #include "kparse/analysis/traffic.h"
 #include "kparse/connection.h"
-#include "kparse/long_poll.h"
-#include "kparse/saturate.h"
+#include "stream/frame/long_poll.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::report {
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kparse/record_summary.h"
+#include "protocol/records/record_summary.h"
 #include "kparse/record_walk.h"
 #include "base/wire/batch_header.h"
 

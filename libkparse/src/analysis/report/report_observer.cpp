@@ -7,7 +7,7 @@
 #include "analysis/report/latency.h"
 #include "kparse/analysis/summary.h"
 #include "kparse/api_key.h"
-#include "kparse/long_poll.h"
+#include "stream/frame/long_poll.h"
 #include "model/producers/header_support.h"
 #include "model/error_code.h"
 

@@ -13,7 +13,7 @@
 #include "analysis/report/record_counter.h"
 #include "analysis/report/tables.h"
 #include "kparse/analysis/analyzer.h"
-#include "kparse/connection_map.h"
+#include "stream/frame/connection_map.h"
 #include "model/core/request_facts.h"
 #include "model/network/connections.h"
 

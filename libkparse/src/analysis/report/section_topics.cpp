@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "analysis/common/topic_index.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "analysis/render/human.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"

@@ -27,7 +27,7 @@
 #include "analysis/trace/trace_out.h"
 #include "analysis/transactions/txn_out.h"
 #include "base/support/extract_inputs.h"
-#include "kparse/releases.h"
+#include "protocol/schema/releases.h"
 
 namespace kparse::analysis {
 namespace {

@@ -12,7 +12,7 @@
 #include "analysis/pipeline/selection_values.h"
 #include "analysis/render/human.h"
 #include "capture/file/log_segment.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "kparse/record_walk.h"
 #include "protocol/dump/internal_log.h"
 

@@ -5,7 +5,7 @@
 
 #include "kparse/analysis/packet.h"
 #include "kparse/api_key.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::parts {
 

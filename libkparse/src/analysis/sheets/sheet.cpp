@@ -5,7 +5,7 @@
 #include <cmath>
 #include <set>
 
-#include "kparse/text.h"
+#include "base/wire/text.h"
 
 namespace kparse::analysis::sheets {
 namespace {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "analysis/render/sort_rows.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::timeline {
 namespace {

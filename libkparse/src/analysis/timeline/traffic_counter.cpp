@@ -7,7 +7,7 @@
 #include "analysis/common/broker_speed.h"
 #include "analysis/report/latency.h"
 #include "analysis/timeline/buckets.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::timeline {
 namespace {

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "analysis/trace/origin.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::trace {
 namespace {

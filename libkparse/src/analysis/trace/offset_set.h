@@ -8,7 +8,7 @@
 #include <iterator>
 #include <map>
 
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::trace {
 

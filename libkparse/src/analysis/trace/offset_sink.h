@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "kparse/record_walk.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "kparse/topic_ref.h"
 
 namespace kparse::analysis::trace {

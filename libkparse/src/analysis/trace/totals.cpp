@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/trace/totals.h"
 
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::trace {
 namespace {

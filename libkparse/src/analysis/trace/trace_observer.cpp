@@ -8,7 +8,7 @@
 #include "protocol/headers/trace_context.h"
 #include "kparse/analysis/summary.h"
 #include "kparse/record_walk.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "base/support/extract_inputs.h"
 #include "base/support/stored_hash.h"
 

@@ -19,7 +19,7 @@
 #include "protocol/dump/record_match.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/trace.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "kparse/value_decoder.h"
 #include "model/consumers/acquired_records.h"
 #include "model/producers/sequences.h"

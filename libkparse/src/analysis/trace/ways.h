@@ -9,7 +9,7 @@
 #include "analysis/common/people.h"
 #include "analysis/trace/origin.h"
 #include "kparse/analysis/trace.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::analysis::trace {
 

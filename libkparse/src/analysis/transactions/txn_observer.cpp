@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "base/wire/batch_header.h"
 
 namespace kparse::analysis::txns {

@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/cpu.h"
-
 #include "base/wire/cpu.h"
 
 namespace kparse {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "kparse/bytes.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/text.h"
+#include "base/wire/text.h"
 
 #include <cstring>
 

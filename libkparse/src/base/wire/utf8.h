@@ -7,7 +7,7 @@
 #include <cstddef>
 #include <string_view>
 
-#include "kparse/text.h"
+#include "base/wire/text.h"
 
 namespace kparse {
 

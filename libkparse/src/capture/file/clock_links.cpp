@@ -7,7 +7,7 @@
 #include <tuple>
 
 #include "capture/elapsed.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::capture {
 namespace {

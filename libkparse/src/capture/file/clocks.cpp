@@ -13,7 +13,7 @@
 #include "capture/net/decoder.h"
 #include "capture/net/fingerprint.h"
 #include "capture/tcp/tcp_options.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::capture {
 namespace {

@@ -8,7 +8,7 @@
 #include "capture/file/head.h"
 #include "capture/file/reader.h"
 #include "kparse/convert.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::capture {
 namespace {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::capture {
 

@@ -7,7 +7,7 @@
 #include <span>
 
 #include "capture/file/timeline.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::capture {
 namespace {

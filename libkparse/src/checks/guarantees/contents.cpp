@@ -5,7 +5,7 @@
 
 #include "kparse/crc.h"
 #include "kparse/record_walk.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::model {
 namespace {

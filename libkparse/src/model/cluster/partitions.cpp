@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "model/error_code.h"
 #include "stream/session/cluster_state.h"
 

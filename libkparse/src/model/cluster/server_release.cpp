@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "kparse/api_key.h"
-#include "kparse/releases.h"
+#include "protocol/schema/releases.h"
 
 namespace kparse::model {
 namespace server_releases {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "model/network/addresses.h"
 
 namespace kparse::model {

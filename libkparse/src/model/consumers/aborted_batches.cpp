@@ -7,7 +7,7 @@
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/record_walk.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "model/consumers/aborted_transactions.h"
 #include "protocol/decode/cut_records.h"
 #include "protocol/decode/read_fields.h"

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "model/consumers/aborted_transactions.h"
 
 namespace kparse::model {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "kparse/api_key.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "model/error_code.h"
 
 namespace kparse::model {

@@ -19,7 +19,7 @@
 #include <vector>
 
 #include "kparse/cluster.h"
-#include "kparse/quota.h"
+#include "base/support/quota.h"
 #include "model/core/budget.h"
 #include "model/core/observer_set.h"
 

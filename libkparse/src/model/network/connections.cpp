@@ -2,7 +2,7 @@
 #include "model/network/connections.h"
 
 #include "kparse/api_key.h"
-#include "kparse/between_brokers.h"
+#include "stream/frame/between_brokers.h"
 #include "kparse/node.h"
 #include "kparse/prefetch.h"
 #include "kparse/walker.h"

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "kparse/api_key.h"
-#include "kparse/between_brokers.h"
+#include "stream/frame/between_brokers.h"
 #include "stream/frame/produce_acks.h"
 
 namespace kparse::model {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::model {
 namespace {

@@ -17,7 +17,7 @@
 
 #include <string>
 
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "model/network/connection.h"
 
 namespace kparse::model {

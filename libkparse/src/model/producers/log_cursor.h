@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "kparse/records.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse::model {
 

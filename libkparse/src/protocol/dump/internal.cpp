@@ -5,7 +5,7 @@
 
 #include "protocol/dump/internal_log.h"
 #include "protocol/dump/plain_reader.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "kparse/record_walk.h"
 #include "protocol/records/cut_batch.h"
 #include "protocol/schema/secrets.h"

@@ -4,7 +4,7 @@
 
 #include "protocol/dump/json_sink.h"
 #include "kparse/convert.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse {
 namespace {

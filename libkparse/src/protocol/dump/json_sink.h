@@ -7,7 +7,7 @@
 
 #include "protocol/decode/cut_records.h"
 #include "protocol/dump/payloads.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "kparse/walk.h"
 
 namespace kparse {

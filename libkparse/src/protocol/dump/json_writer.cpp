@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "kparse/convert.h"
-#include "kparse/decimal.h"
+#include "base/wire/decimal.h"
 #include "kparse/json.h"
 
 namespace kparse {

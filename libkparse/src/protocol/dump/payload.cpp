@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 
 #include <array>
 #include <new>

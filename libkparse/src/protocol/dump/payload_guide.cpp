@@ -3,7 +3,7 @@
 #include <cstring>
 
 #include "kparse/api_key.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse {
 

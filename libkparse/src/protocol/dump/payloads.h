@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "protocol/dump/shared.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "kparse/reader.h"
 
 namespace kparse {

@@ -6,7 +6,7 @@
 #include "protocol/dump/easy_run.h"
 #include "protocol/dump/payloads.h"
 #include "kparse/framing.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "kparse/record_walk.h"
 #include "kparse/value_decoder.h"
 #include "protocol/records/cut_batch.h"

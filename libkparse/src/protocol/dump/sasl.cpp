@@ -5,7 +5,7 @@
 
 #include "protocol/dump/shared.h"
 #include "kparse/convert.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "base/wire/json_scan.h"
 
 namespace kparse {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "protocol/dump/json_sink.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "protocol/schema/secrets.h"
 
 namespace kparse {

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "kparse/carriers.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "protocol/dump/record_match.h"
 #include "protocol/headers/amqp_value.h"
 

@@ -3,7 +3,7 @@
 
 #include "kparse/convert.h"
 #include "kparse/json.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse {
 

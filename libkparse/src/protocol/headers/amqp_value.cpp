@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "kparse/text.h"
+#include "base/wire/text.h"
 
 namespace kparse {
 namespace {

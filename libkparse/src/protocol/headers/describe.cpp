@@ -10,7 +10,7 @@
 #include "protocol/headers/trace_context.h"
 #include "kparse/carriers.h"
 #include "kparse/convert.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "kparse/wrappers.h"
 #include "base/wire/json_scan.h"
 #include "base/wire/utf8.h"

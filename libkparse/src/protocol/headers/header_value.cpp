@@ -11,7 +11,7 @@
 
 #include "base/support/ascii.h"
 #include "kparse/convert.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "protocol/headers/amqp_value.h"
 #include "protocol/headers/marks.h"
 

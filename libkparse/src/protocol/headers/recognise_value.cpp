@@ -7,7 +7,7 @@
 #include "protocol/headers/find_pair.h"
 #include "protocol/headers/string_map_shapes.h"
 #include "kparse/carriers.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "kparse/wrappers.h"
 #include "base/wire/json_scan.h"
 #include "base/wire/schema_id.h"

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstring>
 
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "kparse/wrappers.h"
 #include "base/wire/json_scan.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 
 #include <algorithm>
 

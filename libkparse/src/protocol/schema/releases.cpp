@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/releases.h"
+#include "protocol/schema/releases.h"
 
 #include "protocol/schema/tables.h"
 

@@ -6,8 +6,8 @@
 #include <span>
 #include <string_view>
 
-#include "kparse/enums.h"
-#include "kparse/releases.h"
+#include "protocol/schema/enums.h"
+#include "protocol/schema/releases.h"
 #include "kparse/schema.h"
 #include "protocol/schema/field_class.h"
 

@@ -9,7 +9,7 @@
 #include <algorithm>
 
 #include "base/wire/proto_wire.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "serde/avro_logical.h"
 
 namespace kparse::serde {

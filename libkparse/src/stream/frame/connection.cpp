@@ -8,7 +8,7 @@
 
 #include "stream/frame/dialogue.h"
 #include "stream/frame/prelude.h"
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 #include "kparse/prefetch.h"
 
 namespace kparse {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 
 #include <algorithm>
 

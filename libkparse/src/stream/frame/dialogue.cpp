@@ -5,7 +5,7 @@
 #include <tuple>
 
 #include "stream/frame/guess.h"
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 
 namespace kparse::frame {
 

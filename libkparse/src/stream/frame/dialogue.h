@@ -9,8 +9,8 @@
 #include "stream/frame/held.h"
 #include "stream/frame/seek.h"
 #include "kparse/connection.h"
-#include "kparse/framer.h"
-#include "kparse/tracker.h"
+#include "stream/frame/framer.h"
+#include "stream/frame/tracker.h"
 
 namespace kparse::frame {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/framer.h"
+#include "stream/frame/framer.h"
 
 #include <algorithm>
 #include <limits>

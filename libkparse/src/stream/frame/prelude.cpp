@@ -9,7 +9,7 @@
 #include "stream/frame/head.h"
 #include "stream/frame/sasl.h"
 #include "kparse/api_key.h"
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 
 namespace kparse::frame {
 

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 #include "platform/addresses.h"
 
 namespace kparse {

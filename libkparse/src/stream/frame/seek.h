@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <string_view>
 
-#include "kparse/framer.h"
-#include "kparse/tracker.h"
+#include "stream/frame/framer.h"
+#include "stream/frame/tracker.h"
 
 namespace kparse::frame {
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "kparse/bytes.h"
-#include "kparse/frame_memory.h"
+#include "stream/frame/frame_memory.h"
 #include "kparse/prefetch.h"
 #include "kparse/stamp.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/tracker.h"
+#include "stream/frame/tracker.h"
 
 #include <new>
 #include <string>

@@ -12,7 +12,7 @@
 #include "stream/frame/sasl_mechanism.h"
 #include "kparse/api_key.h"
 #include "kparse/decode.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "stream/session/body_sink.h"
 #include "stream/session/detail_reader.h"
 #include "stream/session/metadata_topics.h"

@@ -2,7 +2,7 @@
 #include "stream/session/share_sink.h"
 
 #include "kparse/node.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 
 namespace kparse {
 namespace {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/wire/portable_crc.h"
-#include "kparse/cpu.h"
+#include "base/wire/cpu.h"
 
 int main(int count, char**) {
   using namespace kparse::portable_crc;

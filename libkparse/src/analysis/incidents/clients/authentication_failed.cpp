@@ -3,7 +3,7 @@
 // the connection. One failure is enough, because a retry does not cure it.
 #include "analysis/incidents/detector.h"
 #include "checks/lint/errors/error_severity.h"
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 
 namespace kparse::analysis::incidents::authentication_failed {
 namespace {

@@ -8,7 +8,7 @@
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/work/signals.h"
 #include "checks/lint/errors/error_severity.h"
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 #include "model/consumers/offsets.h"
 #include "model/core/failures.h"
 #include "model/error_code.h"

@@ -4,7 +4,7 @@
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/network/addresses.h"
-#include "kparse/enums.h"
+#include "protocol/schema/enums.h"
 #include "model/cluster/leader_denials.h"
 #include "model/cluster/node_facts.h"
 #include "model/cluster/routing.h"

@@ -4,7 +4,7 @@
 #include "analysis/incidents/readers/backlog.h"
 #include "analysis/incidents/signals.h"
 #include "kparse/convert.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "model/consumers/offsets.h"
 
 namespace kparse::analysis::incidents::readers {

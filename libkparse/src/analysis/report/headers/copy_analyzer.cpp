@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "kparse/analysis/summary.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "kparse/record_walk.h"
 #include "model/network/addresses.h"
 

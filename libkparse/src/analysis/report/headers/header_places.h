@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "kparse/carriers.h"
-#include "kparse/header_layout.h"
+#include "protocol/records/header_layout.h"
 #include "kparse/records.h"
 #include "analysis/report/headers/headers.h"
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "kparse/upgrade.h"
+#include "protocol/schema/upgrade.h"
 #include "checks/lint/connections/advertised.h"
 #include "model/cluster/brokers.h"
 #include "model/cluster/server_release.h"

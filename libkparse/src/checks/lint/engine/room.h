@@ -8,7 +8,7 @@
 #include <string_view>
 #include <unordered_set>
 
-#include "kparse/quota.h"
+#include "base/support/quota.h"
 #include "model/core/budget.h"
 
 namespace kparse::lint {

@@ -7,7 +7,7 @@
 #include "kparse/cluster.h"
 #include "kparse/convert.h"
 #include "kparse/events.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 
 namespace kparse::lint {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "checks/lint/passes/body_pass.h"
 
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "kparse/walker.h"
 
 namespace kparse::lint {

@@ -8,7 +8,7 @@
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
 #include "kparse/api_key.h"
-#include "kparse/detect.h"
+#include "stream/frame/detect.h"
 #include "model/cluster/brokers.h"
 #include "protocol/decode/plausible.h"
 

@@ -4,7 +4,7 @@
 
 #include "kparse/compress.h"
 #include "kparse/record_listener.h"
-#include "kparse/record_summary.h"
+#include "protocol/records/record_summary.h"
 #include "checks/lint/responses/first_batch.h"
 #include "checks/lint/passes/header_pass.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "checks/lint/records/batch_rule.h"
 
 namespace kparse::lint::kp_batch_lod {

@@ -4,7 +4,7 @@
 
 #include "checks/lint/records/batch_rule.h"
 #include "kparse/api_key.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "model/producers/header_support.h"
 
 namespace kparse::lint::kp_legacy_stored {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "kparse/upgrade.h"
+#include "protocol/schema/upgrade.h"
 #include "checks/lint/connections/old_calls.h"
 #include "model/producers/header_support.h"
 

@@ -12,7 +12,7 @@
 #include "checks/lint/responses/requested_partitions.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "kparse/saturate.h"
+#include "base/support/saturate.h"
 #include "kparse/walker.h"
 #include "model/cluster/metadata_log.h"
 #include "protocol/decode/misread.h"

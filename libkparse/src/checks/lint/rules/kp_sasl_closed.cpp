@@ -2,7 +2,7 @@
 #include <string>
 
 #include "checks/lint/text/telling.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "stream/frame/sasl_mechanism.h"
 
 namespace kparse::lint::kp_sasl_closed {

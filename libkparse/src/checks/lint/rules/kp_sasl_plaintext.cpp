@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "stream/frame/sasl_mechanism.h"
 #include "kparse/api_key.h"
-#include "kparse/payload.h"
+#include "protocol/dump/payload.h"
 #include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_sasl_plaintext {

@@ -5,7 +5,7 @@
 
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "checks/lint/text/telling.h"
 
 namespace kparse::lint::kp_topic_recreated {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
 
-#include "kparse/text.h"
+#include "base/wire/text.h"
 #include "checks/lint/text/telling.h"
 #include "protocol/schema/secrets.h"
 

@@ -8,7 +8,7 @@
 #include <memory>
 
 #include "kparse/connection.h"
-#include "kparse/framer.h"
+#include "stream/frame/framer.h"
 
 namespace kparse {
 

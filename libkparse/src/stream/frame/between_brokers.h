@@ -3,7 +3,7 @@
 #pragma once
 
 #include "kparse/api_key.h"
-#include "kparse/tracker.h"
+#include "stream/frame/tracker.h"
 
 namespace kparse {
 

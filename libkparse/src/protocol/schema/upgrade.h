@@ -7,7 +7,7 @@
 #include <cstdint>
 
 #include "kparse/api_key.h"
-#include "kparse/releases.h"
+#include "protocol/schema/releases.h"
 
 namespace kparse {
 
