@@ -134,7 +134,6 @@ void register_batch_fields(int proto) {
       hex(b.crc, "kparse.batch.crc", "CRC", FT_UINT32, "CRC-32C of what follows it (magic 0 and 1: CRC-32)"),
       row(b.crc_status, "kparse.batch.crc.status", "CRC Status", FT_UINT8, BASE_NONE, VALS(proto_checksum_vals),
           "Is the CRC right?"),
-      flag(b.crc_good, "kparse.batch.crcValid", "CRC Valid", "The CRC is right"),
       hex(b.attributes, "kparse.batch.attributes", "Attributes", FT_UINT16, "Codec and flags"),
       row(b.codec, "kparse.batch.codec", "Codec", FT_UINT8, BASE_DEC, VALS(codecs), "How the records are compressed"),
       row(b.timestamp_type, "kparse.batch.timestampType", "Timestamp Type", FT_INT8, BASE_DEC, VALS(timestamp_types),

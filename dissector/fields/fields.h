@@ -60,7 +60,6 @@ struct Fields {
     int magic = -1;                   // magic                 INT8
     int crc = -1;                     // crc                   UINT32
     int crc_status = -1;              // crc.status            UINT8, PROTO_CHECKSUM_E_*
-    int crc_good = -1;                // crcValid              BOOLEAN
     int attributes = -1;              // attributes            UINT16
     int codec = -1;                   // codec                 UINT8, with names: kparse::Codec
     int timestamp_type = -1;          // timestampType         INT8, with names: -1 none, 0 CreateTime, 1 LogAppendTime

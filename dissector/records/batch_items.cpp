@@ -22,7 +22,6 @@ void add_crc(const ItemWriter& out, const Batch& b, Bytes entry, int at) {
   }
   if (item && out.all) proto_item_append_text(item, b.crc_valid ? " [correct]" : " [incorrect]");
   out.unseen(fields.batch.crc_status, at, 4, b.crc_valid ? PROTO_CHECKSUM_E_GOOD : PROTO_CHECKSUM_E_BAD);
-  out.unseen(fields.batch.crc_good, at, 4, b.crc_valid);
   if (b.crc_valid) return;
   if (hide_if_explained(Trouble::checksum, &experts.bad_crc, item ? item : out.tree)) return;
   const std::uint32_t computed = b.magic == 2 && !b.draft ? crc32c(entry.subspan(batch_format::crc.end))

@@ -35,7 +35,6 @@ int batch_fields_asked_for() {
               b.magic,
               b.crc,
               b.crc_status,
-              b.crc_good,
               b.attributes,
               b.codec,
               b.timestamp_type,

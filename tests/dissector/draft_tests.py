@@ -29,14 +29,14 @@ def test_drafts(c):
         batches = dumped(c, profile)
         sets = len(batches) // 3  # of three messages each, the third without headers
         row = c.fields(path, 'kparse.record.header', 'kparse.record.value.text', 'kparse.batch.draft', 'kparse.batch.draftIntegers',
-                       'kparse.batch.crcValid', 'kparse.record.offset', filter='kparse.api == "Produce" && kparse.request', options=option)
+                       'kparse.batch.crc.status', 'kparse.record.offset', filter='kparse.api == "Produce" && kparse.request', options=option)
         assert len(row) == 1, f'{profile}: {row}'
         shown, values, drafts, integers, crcs, offsets = (column.split(',') for column in row[0])
         assert shown == headers * 2 * sets, f'{profile}: {shown}'
         assert row[0][1].count('placed') == sets, f'{profile}: {values}'
         assert set(drafts) == {profile} and len(drafts) == len(batches), f'{profile}: {drafts}'
         assert integers == [b['draftIntegers'] for b in batches], f'{profile}: {integers}'
-        assert len(crcs) == len(batches) and set(crcs) <= {'1', 'True'}, f'{profile}: {crcs}'
+        assert len(crcs) == len(batches) and set(crcs) == {'1'}, f'{profile}: {crcs}'
         assert offsets == [str(b['records'][0]['offset']) for b in batches], f'{profile}: {offsets}'
         keys = c.fields(path, 'kparse.record.header.key', 'kparse.record.header.registered', options=option,
                         filter='kparse.record.header.value == "nr"')

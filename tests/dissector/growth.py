@@ -22,7 +22,7 @@ import sys
 
 from wireshark import Wireshark
 
-FILTERS = ('kparse', 'kparse.api == "Fetch"', 'kparse.record.header contains "a"', 'kafka.topic_name', 'kparse.batch.crcValid == 1',
+FILTERS = ('kparse', 'kparse.api == "Fetch"', 'kparse.record.header contains "a"', 'kafka.topic_name', 'kparse.batch.crc.status == 1',
            'kparse.response_time > 0.001', '_ws.expert', 'tcp.len > 100', 'kparse.FetchResponse.responses.partitions.highWatermark > 3')
 OTHER_FILTERS = ('tcp', 'tcp.len > 100', '_ws.expert')
 WARM = 100  # rounds until caches are filled

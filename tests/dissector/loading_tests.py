@@ -30,7 +30,7 @@ def test_fields_are_registered(c):
         if parts[0] == 'F':
             names.setdefault(parts[2], set()).add(parts[3])
     for name, kind in (('kparse.api_key', 'FT_INT16'), ('kparse.FetchRequest.topics.partitions.fetchOffset', 'FT_INT64'),
-                       ('kparse.record.header', 'FT_STRING'), ('kparse.batch.crcValid', 'FT_BOOLEAN'), ('kafka.header', 'FT_STRING'),
+                       ('kparse.record.header', 'FT_STRING'), ('kparse.batch.crc.status', 'FT_UINT8'), ('kafka.header', 'FT_STRING'),
                        ('kparse.response_time', 'FT_RELATIVE_TIME'), ('kparse.ShareAcknowledgeResponse.errorCode', 'FT_INT16')):
         assert names.get(name) == {kind}, f'{name}: {names.get(name)}'
     twice = [n for n, kinds in names.items() if n.startswith('kparse.') and len(kinds) > 1]

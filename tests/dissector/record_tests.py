@@ -72,7 +72,7 @@ def test_big_batches(c):
             rows = c.fields(path, 'kparse.record.offset', options=options)
             assert occurrences(rows) == made, f'{codec} {options}: {occurrences(rows)} records, made {made}'
         assert occurrences(c.fields(path, 'kparse.record.header', options=())) == made, codec
-        assert c.count(path, 'kparse.batch.crcValid == 1') == 1, codec
+        assert c.count(path, 'kparse.batch.crc.status == 1') == 1, codec
         assert c.count(path, '_ws.expert.severity >= 6291456') == 0, codec
         os.unlink(path)
 

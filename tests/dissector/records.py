@@ -84,7 +84,7 @@ def batch(want, fields, rows, where, problems, found):
     if want.get('timestampType') is not None:
         one(fields, 'kparse.batch.timestampType', 'int8', TYPES.get(want['timestampType'], want['timestampType']), where, problems, found)
     if want.get('crcValid') is not None:
-        one(fields, 'kparse.batch.crcValid', 'bool', want['crcValid'], where, problems, found)
+        one(fields, 'kparse.batch.crc.status', 'bool', want['crcValid'], where, problems, found)
     if want.get('deleteHorizon') is not None:
         one(fields, 'kparse.batch.deleteHorizon', 'int64', want['deleteHorizon'], where, problems, found)
     records = want.get('records', [])

@@ -87,7 +87,7 @@ TEST_F(ApicurioReferences, NestedOnesAreFetchedOnceByGroupAndVersion) {
 }
 
 TEST_F(ApicurioReferences, ProtobufImportsThem) {
-  if (!serde::has_protobuf()) GTEST_SKIP();
+  if (!KPARSE_BUILT_WITH_PROTOBUF) GTEST_SKIP();
   serve(global_id, R"(syntax = "proto3"; import "a.proto"; message B { A c = 3; })", "[" + reference("a.proto") + "]");
   serve(artifact("a.proto"), R"(syntax = "proto3"; message A { int32 a = 1; })");
   EXPECT_EQ(decoded("1a03089601"), R"({"c":{"a":150}})");  // The encoding guide's third example.

@@ -8,7 +8,7 @@ namespace {
 class Protobuf : public SerdeTest {
  protected:
   void SetUp() override {
-    if (!serde::has_protobuf()) GTEST_SKIP() << "this build has no Protobuf";
+    if (!KPARSE_BUILT_WITH_PROTOBUF) GTEST_SKIP() << "this build has no Protobuf";
   }
   void proto3(const std::string& text, const std::string& more = "") {
     use("PROTOBUF", "syntax = 'proto3'; package p; " + text, more);

@@ -153,7 +153,7 @@ TEST_F(Sources, SchemasInUseHaveALimit) {
 }
 
 TEST_F(Sources, ProtoFilesFindTheirImports) {
-  if (!serde::has_protobuf()) GTEST_SKIP() << "this build has no Protobuf";
+  if (!KPARSE_BUILT_WITH_PROTOBUF) GTEST_SKIP() << "this build has no Protobuf";
   file("shop/common/money.proto", "syntax = 'proto3'; package c; message Money { int32 cents = 1; }");
   const std::string order = file("shop/order.proto",
                                  "syntax = 'proto3'; package shop; import 'shop/common/money.proto';"

@@ -3,6 +3,7 @@
 if(TARGET kparse_serde)
   kparse_test(serde_test SOURCES apicurio_references_test.cpp avro_test.cpp json_test.cpp protobuf_test.cpp
               sources_test.cpp traffic_test.cpp USES kparse_serde kparse_private)
+  target_compile_definitions(serde_test PRIVATE KPARSE_BUILT_WITH_PROTOBUF=$<TARGET_EXISTS:kparse_serde_protobuf>)
 endif()
 foreach(test command registry framings fastavro apicurio)
   if(TARGET kparse_command AND Python3_FOUND)

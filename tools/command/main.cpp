@@ -122,7 +122,7 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
 
   const bool has_dashes = std::ranges::count(args, "--") > 0;
   command->take_arguments(args);
-  const ParsedLine line = parse_command_line(table, name, args);
+  const ParsedLine line = parse_command_line(table, args);
   if (const std::string& wrong = line.error; !wrong.empty()) {
     const bool lacks_dashes = info.arguments.ends_with("[-- COMMAND...]") && wrong.starts_with("unknown") && !wrong.ends_with("?") && !has_dashes;
     return usage(name, lacks_dashes ? wrong + "; put -- before a command to run" : with_other_commands(wrong));

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "options/arguments.h"
+#include "options/habits.h"
 #include "options/command.h"
 #include "options/option_kinds.h"
 #include "analysis/render/json_renderer.h"

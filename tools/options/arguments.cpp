@@ -8,46 +8,12 @@
 
 #include "options/habits.h"
 #include "platform/files.h"
-#include "process/words.h"
 #include "base/support/url.h"
 
 namespace kparse::cli {
 namespace {
 
-/// Levenshtein's distance. Quadratic in short words only: the caller bounds them.
-std::size_t distance(std::string_view a, std::string_view b) {
-  std::vector<std::size_t> row(b.size() + 1);
-  for (std::size_t j = 0; j <= b.size(); ++j) row[j] = j;
-  for (std::size_t i = 1; i <= a.size(); ++i) {
-    std::size_t diagonal = row[0];
-    row[0] = i;
-    for (std::size_t j = 1; j <= b.size(); ++j) {
-      const std::size_t above = row[j];
-      row[j] = std::min({row[j - 1] + 1, above + 1, diagonal + (a[i - 1] == b[j - 1] ? 0 : 1)});
-      diagonal = above;
-    }
-  }
-  return row.back();
-}
-
-/// The option that `typed` stood for in a release, or "".
-std::string released_meaning(std::string_view command, std::string_view typed) {
-  constexpr std::pair<std::string_view, std::string_view> released[] = {
-#include "options/abbreviations.inc"
-  };
-  for (auto [name, options] : released) {
-    while (name == command && !options.empty()) {
-      std::string option(take_word(options));
-      const std::size_t shortest = option.find('|');
-      if (option.erase(shortest, 1).starts_with(typed) && typed.size() >= shortest) return option;
-    }
-  }
-  return "";
-}
-
-std::vector<std::string> completions_of(std::string_view command, const std::vector<std::string>& names,
-                                        std::string_view typed) {
-  if (const std::string option = released_meaning(command, typed); std::ranges::count(names, option) > 0) return {option};
+std::vector<std::string> completions_of(const std::vector<std::string>& names, std::string_view typed) {
   std::vector<std::string> meant;
   std::ranges::copy_if(names, std::back_inserter(meant), [typed](const auto& name) { return name.starts_with(typed); });
   std::ranges::sort(meant);
@@ -66,22 +32,7 @@ std::string hint_among_listed(const std::string& typed, std::vector<OptionName> 
 
 }  // namespace
 
-std::string nearest(std::string_view typed, const std::vector<std::string>& names) {
-  if (typed.empty() || typed.size() > 40) return "";
-  std::string best;
-  std::size_t best_distance = std::max<std::size_t>(1, typed.size() / 3) + 1;
-  for (const auto& name : names) {
-    const std::size_t d = distance(typed, name);
-    if (d < best_distance) {
-      best = name;
-      best_distance = d;
-    }
-  }
-  return best;
-}
-
-std::string expand_options(std::string_view command, const std::vector<OptionName>& options,
-                           std::vector<std::string>& args) {
+std::string expand_options(const std::vector<OptionName>& options, std::vector<std::string>& args) {
   const auto find = [&options](const std::string& name) { return std::ranges::find(options, name, &OptionName::name); };
   std::vector<std::string> names;
   for (const OptionName& option : options)
@@ -100,7 +51,7 @@ std::string expand_options(std::string_view command, const std::vector<OptionNam
     const std::string shown = url::without_credentials(arg);  // The name itself may be a URL, and is quoted below.
     std::string name = shown.substr(2, shown.find('=') - 2);
     if (std::find(names.begin(), names.end(), name) == names.end()) {
-      const std::vector<std::string> meant = completions_of(command, names, name);
+      const std::vector<std::string> meant = completions_of(names, name);
       const std::string value = equals != std::string::npos ? arg.substr(equals + 1) : i + 1 < args.size() ? args[i + 1] : "";
       if (is_record_filter(name, value))
         return fmt::format("unknown option '--{0}'; to find records, use kparse records --{0}", name);

@@ -3,13 +3,9 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace kparse::cli {
-
-/// The name in `names` that `typed` most likely meant; "" when none is near.
-[[nodiscard]] std::string nearest(std::string_view typed, const std::vector<std::string>& names);
 
 struct OptionName {
   std::string name;  ///< With its dashes.
@@ -20,7 +16,6 @@ struct OptionName {
 
 /// Writes shortened long options in `args` (those of a command, without program and command name) in full.
 /// Returns "" or what is wrong with an option.
-[[nodiscard]] std::string expand_options(std::string_view command, const std::vector<OptionName>& options,
-                                         std::vector<std::string>& args);
+[[nodiscard]] std::string expand_options(const std::vector<OptionName>& options, std::vector<std::string>& args);
 
 }  // namespace kparse::cli

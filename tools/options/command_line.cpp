@@ -136,18 +136,18 @@ ParsedLine parse_words(OptionTable& table, const std::vector<std::string>& words
 
 }  // namespace
 
-ParsedLine parse_command_line(OptionTable& table, std::string_view command, std::vector<std::string> words) {
+ParsedLine parse_command_line(OptionTable& table, std::vector<std::string> words) {
   std::vector<OptionName> names = option_names(table);
   names.insert(names.end(), {{"--help", false}, {"-h", false}});
-  if (std::string wrong = expand_options(command, names, words); !wrong.empty()) return {std::move(wrong)};
+  if (std::string wrong = expand_options(names, words); !wrong.empty()) return {std::move(wrong)};
   const auto remaining = std::ranges::find(table.rows, Option::Kind::remaining, &Option::kind);
   return parse_words(table, words, remaining != table.rows.end() ? &*remaining : nullptr);
 }
 
-std::string parse_binding_options(OptionTable& table, std::string_view command, const std::vector<std::string>& words) {
+std::string parse_binding_options(OptionTable& table, const std::vector<std::string>& words) {
   if (words.empty()) return "";
   std::vector<std::string> expanded = words;
-  if (std::string wrong = expand_options(command, option_names(table), expanded); !wrong.empty()) return wrong;
+  if (std::string wrong = expand_options(option_names(table), expanded); !wrong.empty()) return wrong;
   if (const auto [typed, full] = std::ranges::mismatch(words, expanded); typed != words.end())
     return fmt::format("unknown option '{}'; did you mean {}?", url::shown_argument(*typed),
                        url::shown_argument(*full));

@@ -15,13 +15,11 @@ struct ParsedLine {
   bool wants_help = false;
 };
 
-/// Calls the setters of `table`. `words` are those after the name of `command`.
-[[nodiscard]] ParsedLine parse_command_line(OptionTable& table, std::string_view command,
-                                            std::vector<std::string> words);
+/// Calls the setters of `table`. `words` are those after the command's name.
+[[nodiscard]] ParsedLine parse_command_line(OptionTable& table, std::vector<std::string> words);
 
 /// The same for C and Python, which refuse abbreviations, arguments, and options that are not Option::for_bindings.
-/// Returns what is wrong, or "". `command` may be empty.
-[[nodiscard]] std::string parse_binding_options(OptionTable& table, std::string_view command,
-                                                const std::vector<std::string>& words);
+/// Returns what is wrong, or "".
+[[nodiscard]] std::string parse_binding_options(OptionTable& table, const std::vector<std::string>& words);
 
 }  // namespace kparse::cli

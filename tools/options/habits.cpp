@@ -170,12 +170,16 @@ std::string hint_for_option(std::string_view typed, const std::vector<OptionName
   return meant == options.end() ? "" : fmt::format("; did you mean {}?", meant->name);
 }
 
+std::string nearest(std::string_view typed, const std::vector<std::string>& names) {
+  const auto meant = std::ranges::find_if(names, [typed](const auto& name) { return is_typing_error(typed, name); });
+  return meant == names.end() ? "" : *meant;
+}
+
 std::string hint_for_command(std::string_view typed, const std::vector<std::string>& commands) {
   for (const auto& [words, command] : command_habits)
     if (lists_word(words, typed)) return fmt::format("; use kparse {}", command);
-  const auto meant =
-      std::ranges::find_if(commands, [typed](const std::string& name) { return is_typing_error(typed, name); });
-  return meant == commands.end() ? "" : fmt::format("; did you mean '{}'?", *meant);
+  const std::string meant = nearest(typed, commands);
+  return meant.empty() ? "" : fmt::format("; did you mean '{}'?", meant);
 }
 
 }  // namespace kparse::cli

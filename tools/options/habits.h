@@ -10,6 +10,9 @@
 
 namespace kparse::cli {
 
+/// The first of `names` of which `typed` is a typing error, or "".
+[[nodiscard]] std::string nearest(std::string_view typed, const std::vector<std::string>& names);
+
 /// "; HINT" or "". `typed` has its dashes. The hint names only what is in `options`.
 [[nodiscard]] std::string hint_for_option(std::string_view typed, const std::vector<OptionName>& options);
 /// The same for a word that is none of `commands`.

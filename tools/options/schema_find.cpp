@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "process/words.h"
-#include "options/arguments.h"
+#include "options/habits.h"
 
 namespace kparse::cli {
 namespace {

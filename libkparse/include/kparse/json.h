@@ -219,9 +219,8 @@ class JsonDump {
 
   /// The body as one JSON object, valid also when decoding breaks off: it then holds what came before.
   Error body(JsonWriter&, const Message&, int version, Bytes body, const BodyContext& = {}) noexcept;
-  /// Of the last body, at most `max_notes` of them; all_notes() counts the rest too.
+  /// Of the last body, at most `max_notes` of them.
   [[nodiscard]] std::span<const Note> notes() const noexcept;
-  [[nodiscard]] std::uint64_t all_notes() const noexcept;
   [[nodiscard]] BodyFacts facts() const noexcept;
   static constexpr std::size_t max_notes = 64;
 

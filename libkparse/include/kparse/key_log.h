@@ -75,7 +75,6 @@ class KeyLog {
   /// The premaster secret of a TLS 1.2 connection, by client random or by the first 8 bytes of the encrypted one.
   [[nodiscard]] Bytes premaster(const TlsRandom& client_random) const noexcept;
   [[nodiscard]] Bytes premaster_encrypted(Bytes first_8) const noexcept;
-  [[nodiscard]] bool has_premasters() const noexcept { return !premasters_.empty(); }
   /// A master secret that was found otherwise and has proved right.
   void remember_master(const TlsRandom& client_random, const TlsSecret&) noexcept;
   /// TLS 1.2 sessions by session id (at most 32 bytes), or whatever else names them: a resumed one has the master

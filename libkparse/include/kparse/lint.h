@@ -193,8 +193,6 @@ class Linter final : public Observer {
   /// add theirs only at its end.
   [[nodiscard]] std::vector<Finding> findings_so_far() const;
   [[nodiscard]] std::uint64_t findings_left_out() const noexcept;
-  /// Always 0: what was counted under a topic's id and under its name is added up.
-  [[nodiscard]] std::uint64_t topics_in_two_parts() const;
   /// The tables that were full, by rule; after finish(). Where a request waits for an answer so long that thousands
   /// came after it on its connection, it is forgotten; that counts where answers are captured.
   [[nodiscard]] std::vector<LintLimit> limits() const;

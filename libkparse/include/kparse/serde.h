@@ -38,9 +38,6 @@ inline constexpr std::size_t compiled_bytes = 32 << 20;  ///< The texts in use, 
 inline constexpr std::size_t registry_misses = 1000;     ///< Unknown ids that a registry is asked for in a minute.
 }  // namespace limits
 
-/// Whether this build has Protobuf. Without it, Protobuf values have an error that says so.
-[[nodiscard]] bool has_protobuf() noexcept;
-
 /// A schema registry with Confluent's REST interface.
 class Registry {
  public:

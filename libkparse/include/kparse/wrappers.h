@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: MIT
 // Headers before Kafka had them, and beside those it has: the wrappers that frameworks put around a record's value, the
-// prefixes that name a schema. One read and one write function each; whether bytes are one of them is carriers.h's
-// guess. Views point into what was read. Sources stand at each.
+// prefixes that name a schema. Whether bytes are one of them is carriers.h's guess.
+// Views point into what was read. Sources stand at each.
 #pragma once
 
 #include <array>
 #include <cstdint>
-#include <optional>
-#include <span>
 #include <string_view>
-#include <utility>
 
 #include "kparse/bytes.h"
 #include "kparse/writer.h"
@@ -32,8 +29,6 @@ struct SchemaPrefix {
 };
 /// False: too short, or another first byte. No plausibility is asked for.
 [[nodiscard]] bool read_schema_prefix(Bytes, SchemaPrefix::Form, SchemaPrefix& out) noexcept;
-/// Prefix and payload.
-void write_schema_prefix(const SchemaPrefix&, Writer& out) noexcept;
 
 /// Which message of a Protobuf schema: Confluent's serializer puts it between prefix and message, a count and as many
 /// numbers, zigzag varints; [0] is the single byte 00.
@@ -45,7 +40,6 @@ struct MessageIndexes {
   Bytes message;  ///< what follows
 };
 [[nodiscard]] bool read_message_indexes(Bytes payload, MessageIndexes& out) noexcept;
-void write_message_indexes(std::span<const std::int32_t>, Writer& out) noexcept;
 
 /// Spring Cloud Stream's embedded headers (EmbeddedHeaderUtils): ff, count, name and JSON text each, payload. Spring
 /// XD's before them have neither the ff nor JSON, and lengths of one byte: they can't be recognised, only read.
@@ -63,9 +57,6 @@ struct EmbeddedHeaders {
   [[nodiscard]] bool next(Bytes& rest, Item& out) const noexcept;
 };
 [[nodiscard]] bool read_embedded_headers(Bytes, EmbeddedHeaders::Form, EmbeddedHeaders& out) noexcept;
-/// False, and nothing written: more than 255 headers, a name over 255 bytes, a value too long for the form.
-bool write_embedded_headers(EmbeddedHeaders::Form, std::span<const EmbeddedHeaders::Item>, Bytes payload,
-                            Writer& out) noexcept;
 
 /// LinkedIn's headers in the value (li-apache-kafka-clients, development branches of 2016 and 2017): magic, version and
 /// flags, length, headers, the user's value. Keys were integers first and strings then, under the same magic and
@@ -86,8 +77,6 @@ struct LinkedInHeaders {
   [[nodiscard]] bool next(Bytes& rest, Item& out) const noexcept;
 };
 [[nodiscard]] bool read_linkedin_headers(Bytes, LinkedInHeaders& out) noexcept;
-/// False, and nothing written: a key that the form can't hold (names of 1 to 127 bytes, keys from 0).
-bool write_linkedin_headers(bool int_keys, std::span<const LinkedInHeaders::Item>, Bytes value, Writer& out) noexcept;
 
 /// A part of a large message by the same library: before the payload (DefaultSegmentSerializer), or as header `_lm`.
 struct LinkedInSegment {
@@ -99,9 +88,7 @@ struct LinkedInSegment {
 };
 /// By length, version, checksum and numbers, as its reader does it (but version 0 only).
 [[nodiscard]] bool read_linkedin_segment(Bytes value, LinkedInSegment& out) noexcept;
-void write_linkedin_segment(const LinkedInSegment&, Writer& out) noexcept;
 [[nodiscard]] bool read_linkedin_lm(Bytes header, LinkedInSegment& out) noexcept;
-void write_linkedin_lm(const LinkedInSegment&, Writer& out) noexcept;
 
 /// What KIP-82 proposed in its first weeks: one blob of a Map<String, String>. The page names the three encodings and
 /// no bytes; these are their natural readings.
@@ -138,6 +125,5 @@ class StringMap {
 };
 /// Appends the text without escapes (JSON's, or the pairs' percent signs).
 void unescape(std::string_view, MapForm, Writer& out) noexcept;
-void write_string_map(MapForm, std::span<const std::pair<std::string_view, std::string_view>>, Writer& out) noexcept;
 
 }  // namespace kparse

@@ -5,14 +5,6 @@
 
 namespace kparse::serde {
 
-bool has_protobuf() noexcept {
-#ifdef KPARSE_HAS_PROTOBUF
-  return true;
-#else
-  return false;
-#endif
-}
-
 #ifndef KPARSE_HAS_PROTOBUF
 std::unique_ptr<CompiledSchema> compile_protobuf(const SchemaText& /*schema*/, Imports& /*imports*/,
                                                  const std::string& /*message*/) {

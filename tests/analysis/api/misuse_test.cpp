@@ -114,8 +114,6 @@ TEST(Misuse, ViewsThatTheSummaryLacks) {
       EXPECT_TRUE(refused(render(summary, options, out), "made without"));
       EXPECT_TRUE(refused(compose(summary, options, document), "made without"));
     }
-    audit::Verdict verdict{};
-    EXPECT_TRUE(refused(audit_verdict(summary, 0, verdict), "audit"));
     EXPECT_EQ(out.text(), "");
   }
 }

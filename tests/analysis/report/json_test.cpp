@@ -47,7 +47,7 @@ TEST(ReportJson, LatencyOfNoAnswersIsNull) {
   EXPECT_STREQ(row["api"].GetString(), "Metadata");
   EXPECT_EQ(row["versions"]["12"].GetInt(), 1);
   for (const char* p : {"p50", "p90", "p99", "max", "mean"}) EXPECT_TRUE(row["latencyMs"][p].IsNull()) << p;
-  EXPECT_FALSE(row["longPoll"].GetBool());
+  EXPECT_EQ(row["longPolls"].GetInt(), 0);
 }
 
 TEST(ReportJson, TopicsHeadersErrorsAndClients) {

@@ -178,21 +178,18 @@ TEST(Sarif, UrisAreEncoded) {
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
 }
 
-TEST(Sarif, TheSecondFingerprintSurvivesRewording) {
-  const auto print = [](const Finding& f, const std::string& version) {
+TEST(Sarif, TheFingerprintSurvivesRewording) {
+  const auto print = [](const Finding& f) {
     const std::string text = rendered({.findings = {f}}, Format::sarif);
-    return text.substr(text.find("\"kparse/" + version + "\""), 30);
+    return text.substr(text.find("\"kparse/v2\""), 30);
   };
-  EXPECT_EQ(print(finding(), "v2"), print(finding("Other words."), "v2"));
-  EXPECT_NE(print(finding(), "v1"), print(finding("Other words."), "v1"));
-  EXPECT_EQ(print(finding("Batch at 12 of 1,234 bytes (10.0.0.1:9092, id 9f86d081884c): 3.5 ms over."), "v1"),
-            print(finding("Batch at 7 of 99 bytes ([2001:db8::ab]:7, id 1b4f0e985197): 1 ms over."), "v1"));
+  EXPECT_EQ(print(finding()), print(finding("Other words.")));
   Finding other = finding();
   other.cause = "v2";
-  EXPECT_NE(print(finding(), "v2"), print(other, "v2"));
+  EXPECT_NE(print(finding()), print(other));
   other = finding();
   other.error_code = 6;
-  EXPECT_NE(print(finding(), "v2"), print(other, "v2"));
+  EXPECT_NE(print(finding()), print(other));
 }
 
 TEST(Rules, OneExplained) {

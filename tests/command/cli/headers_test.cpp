@@ -216,7 +216,7 @@ TEST(HeadersCommand, PrintsRulesAndRegister) {
   Document d;
   d.Parse(json.out.c_str());
   ASSERT_FALSE(d.HasParseError()) << json.out;
-  EXPECT_EQ(d["schemaVersion"].GetInt(), 1);
+  EXPECT_EQ(d["schemaVersion"].GetInt(), 2);
   EXPECT_EQ(d["keys"][0]["key"].GetInt(), 4711);
   EXPECT_TRUE(d["keys"][0]["yours"].GetBool());
   EXPECT_EQ(d["keys"].Size(), 12u);

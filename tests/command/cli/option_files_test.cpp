@@ -123,11 +123,13 @@ TEST_F(OptionFiles, NoOutputReplacesEvidenceWithAnotherKindOfFile) {
   });
 }
 
-TEST(Abbreviations, ALaterOptionTakesNoneThatWasReleased) {
+TEST(Abbreviations, MustBeUnique) {
   const std::vector<OptionName> options{{"--format", true}, {"--filter", true}, {"--fork", false}};
-  std::vector<std::string> words{"--f", "json", "--for=text", "--fi", "tcp"};
-  EXPECT_EQ(expand_options("headers", options, words), "");
-  EXPECT_EQ(words, (std::vector<std::string>{"--format", "json", "--format=text", "--filter", "tcp"}));
+  std::vector<std::string> words{"--form=text", "--fi", "tcp"};
+  EXPECT_EQ(expand_options(options, words), "");
+  EXPECT_EQ(words, (std::vector<std::string>{"--format=text", "--filter", "tcp"}));
+  words = {"--for", "json"};
+  EXPECT_EQ(expand_options(options, words), "'--for' could be --fork or --format");
 }
 
 }  // namespace

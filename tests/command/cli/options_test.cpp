@@ -19,7 +19,7 @@ std::string parse(Strings args, CommonOptions& options) {
   OptionTable table;
   add_common_options(table, options, Takes::captures | Takes::values | Takes::secrets | Takes::records | Takes::headers,
                      {Format::text, Format::json});
-  return parse_command_line(table, "report", args).error;
+  return parse_command_line(table, args).error;
 }
 
 std::string wrong_with(const Strings& args) {
@@ -32,7 +32,7 @@ TEST(Options, WhatACommandDoesNotTakeIsUnknownToIt) {
     CommonOptions options;
     OptionTable table;
     add_common_options(table, options, t, {Format::text});
-    return parse_command_line(table, "test", args).error.empty();
+    return parse_command_line(table, args).error.empty();
   };
   EXPECT_TRUE(takes(Takes::limits, {"--max-ratio", "7"}));
   EXPECT_FALSE(takes(Takes::limits, {"--bytes", "hex"}));

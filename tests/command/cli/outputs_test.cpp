@@ -126,7 +126,7 @@ TEST(Usage, HelpAndVersion) {
   EXPECT_EQ(version.find(" ,"), std::string::npos) << "a library has no version: " << version;
   EXPECT_NE(version.find(", zstd 1."), std::string::npos) << version;
   EXPECT_TRUE(run({"--version", "--format", "json"}).out.starts_with(
-      "{\"schemaVersion\":1,\"kparse\":\"" KPARSE_VERSION "\",\"features\":[\"live-capture\","));
+      "{\"schemaVersion\":2,\"kparse\":\"" KPARSE_VERSION "\",\"features\":[\"live-capture\","));
 }
 
 TEST(Determinism, ThreadsChangeNothing) {

@@ -94,7 +94,7 @@ class Search(KparseCase):
         self.assertIn("append +01:00", self.said)
 
     def test_abbreviations(self):
-        self.run_kparse("records", "--k", self.file("keys", ""), "--o", "out", "--v", "--recognize", self.capture)
+        self.run_kparse("records", "--keyl", self.file("keys", ""), "--outp", "out", "--verb", "--recog", self.capture)
         self.assertIn("a1", (self.folder / "out").read_text())
         self.run_kparse("report", "--key", "a1", self.capture, status=2)
         self.assertIn("kparse records --key", self.said)

@@ -4,7 +4,6 @@ if(KPARSE_TOOLS)
   kparse_test(cli_options_test SOURCES parse_test.cpp options_test.cpp option_files_test.cpp process.cpp USES kparse_tool_commands)
   add_dependencies(cli_options_test kparse_command)
   target_compile_definitions(cli_options_test PRIVATE KPARSE_COMMAND="$<TARGET_FILE:kparse_command>")
-  kparse_script_test(cli_abbreviations abbreviations.py)
 
   foreach(test inputs outputs large encode headers carriers tls)
     kparse_test(cli_${test}_test SOURCES ${test}_test.cpp captures.cpp process.cpp USES kparse)

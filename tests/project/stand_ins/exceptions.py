@@ -19,7 +19,6 @@ EXCEPTIONS = {
     "agreement_lua_mangled": "It looks for errors of the Lua dissector.",
     "agreement_lua_plugin_real": "It compares the Lua dissector with the Wireshark plugin.",
     "c_installed": "It tests the installed C library.",
-    "cli_abbreviations": "It compares a source file with the recorded releases.",
     "conformance_plugin_cases": "It tests the Wireshark plugin.",
     "conformance_released_library": "It tests the C++ library.",
     "conformance_released_lua": "It tests the Lua dissector.",

@@ -157,12 +157,14 @@ TEST(DraftRecords, DamagedOnesAreReadAndSaidToBe) {
 }
 
 TEST(DraftRecords, MapsHaveNames) {
-  const std::pair<std::string_view, std::string_view> entries[] = {{"a b", "1&\"x\""}, {"größe", "ä=\n"}};
-  for (const MapForm form : {MapForm::pairs, MapForm::json, MapForm::avro}) {
-    Writer map, set;
-    write_string_map(form, entries, map);
+  const std::pair<MapForm, std::string_view> maps[] = {
+      {MapForm::pairs, "a%20b=1%26%22x%22&gr%C3%B6%C3%9Fe=%C3%A4%3D%0A"},
+      {MapForm::json, R"({"a b":"1&\"x\"","größe":"ä=\n"})"},
+      {MapForm::avro, {"\004\006a b\0121&\"x\"\016größe\010ä=\n", 25}}};  // The literal's zero ends the map.
+  for (const auto& [form, map] : maps) {
+    Writer set;
     DraftMessage m;
-    m.headers = map.view();
+    m.headers = view(map);
     m.value = view("v");
     ASSERT_TRUE(write_draft_map_message(m, DraftProfile::kip82_map, set));
     DraftReader reader(DraftProfile::kip82_map);

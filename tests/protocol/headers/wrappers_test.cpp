@@ -14,8 +14,6 @@ namespace {
 using test::string;
 using test::view;
 
-std::string vector_hex(const char* name) { return test::to_hex(test::vector(name)); }
-
 TEST(SchemaPrefix, Confluent) {
   const auto bytes = test::vector("confluent");
   SchemaPrefix p;
@@ -24,9 +22,6 @@ TEST(SchemaPrefix, Confluent) {
   EXPECT_EQ(string(p.payload),
             "\x02"
             "AB");
-  Writer out;
-  write_schema_prefix(p, out);
-  EXPECT_EQ(test::hex(out), vector_hex("confluent"));
 }
 
 TEST(SchemaPrefix, ProtobufIndexes) {
@@ -39,11 +34,6 @@ TEST(SchemaPrefix, ProtobufIndexes) {
     ASSERT_TRUE(read_message_indexes(p.payload, m)) << name;
     EXPECT_EQ(std::vector(m.items.begin(), m.items.begin() + static_cast<std::ptrdiff_t>(m.count)), indexes) << name;
     EXPECT_TRUE(m.message.empty());
-    Writer out;
-    p.payload = {};
-    write_schema_prefix(p, out);
-    write_message_indexes(indexes, out);
-    EXPECT_EQ(test::hex(out), vector_hex(name));
   }
   MessageIndexes m;
   EXPECT_FALSE(read_message_indexes(test::from_hex("02 41"), m));  // a negative index
@@ -57,24 +47,17 @@ TEST(SchemaPrefix, Uuids) {
   SchemaPrefix p;
   ASSERT_TRUE(read_schema_prefix(bytes, SchemaPrefix::Form::confluent_guid, p));
   EXPECT_EQ(test::to_hex(p.uuid), "00112233445566778899aabbccddeeff");
-  Writer out;
-  write_schema_prefix(p, out);
-  EXPECT_EQ(test::hex(out), vector_hex("guid"));
 
-  SchemaPrefix glue{.form = SchemaPrefix::Form::glue, .uuid = p.uuid, .compression = 5, .payload = view("x")};
-  out.clear();
-  write_schema_prefix(glue, out);
-  EXPECT_EQ(test::hex(out), "030500112233445566778899aabbccddeeff78");
-  ASSERT_TRUE(read_schema_prefix(out.view(), SchemaPrefix::Form::glue, p));
+  const auto glue = test::from_hex("030500112233445566778899aabbccddeeff78");
+  ASSERT_TRUE(read_schema_prefix(glue, SchemaPrefix::Form::glue, p));
+  EXPECT_EQ(test::to_hex(p.uuid), "00112233445566778899aabbccddeeff");
   EXPECT_EQ(p.compression, 5);
   EXPECT_EQ(string(p.payload), "x");
 
-  out.clear();
-  write_schema_prefix({.form = SchemaPrefix::Form::apicurio, .id = 42, .payload = view("x")}, out);
-  EXPECT_EQ(test::hex(out), "00000000000000002a78");
-  ASSERT_TRUE(read_schema_prefix(out.view(), SchemaPrefix::Form::apicurio, p));
+  const auto apicurio = test::from_hex("00000000000000002a78");
+  ASSERT_TRUE(read_schema_prefix(apicurio, SchemaPrefix::Form::apicurio, p));
   EXPECT_EQ(p.id, 42);
-  EXPECT_FALSE(read_schema_prefix(out.view().first(8), SchemaPrefix::Form::apicurio, p));
+  EXPECT_FALSE(read_schema_prefix(Bytes(apicurio).first(8), SchemaPrefix::Form::apicurio, p));
 }
 
 std::vector<std::pair<std::string, std::string>> items_of(const EmbeddedHeaders& h) {
@@ -91,10 +74,6 @@ TEST(EmbeddedHeaders, SpringCloudStream) {
   EXPECT_EQ(items_of(h),
             (std::vector<std::pair<std::string, std::string>>{{"contentType", "\"text/plain\""}, {"a", "1"}}));
   EXPECT_EQ(string(h.payload), "hi");
-  Writer out;
-  const std::array<EmbeddedHeaders::Item, 2> items{{{"contentType", "\"text/plain\""}, {"a", "1"}}};
-  ASSERT_TRUE(write_embedded_headers(EmbeddedHeaders::Form::stream, items, view("hi"), out));
-  EXPECT_EQ(test::hex(out), vector_hex("scs"));
 }
 
 TEST(EmbeddedHeaders, SpringXd) {
@@ -103,13 +82,6 @@ TEST(EmbeddedHeaders, SpringXd) {
   ASSERT_TRUE(read_embedded_headers(bytes, EmbeddedHeaders::Form::xd, h));
   EXPECT_EQ(items_of(h), (std::vector<std::pair<std::string, std::string>>{{"contentType", "text/plain"}}));
   EXPECT_EQ(string(h.payload), "hi");
-  Writer out;
-  const std::array<EmbeddedHeaders::Item, 1> items{{{"contentType", "text/plain"}}};
-  ASSERT_TRUE(write_embedded_headers(EmbeddedHeaders::Form::xd, items, view("hi"), out));
-  EXPECT_EQ(test::hex(out), vector_hex("xd"));
-  const std::string longer(256, 'x');
-  const std::array<EmbeddedHeaders::Item, 1> too_long{{{"n", longer}}};
-  EXPECT_FALSE(write_embedded_headers(EmbeddedHeaders::Form::xd, too_long, {}, out));
 }
 
 TEST(LinkedIn, HeadersInTheValue) {
@@ -133,9 +105,6 @@ TEST(LinkedIn, HeadersInTheValue) {
     EXPECT_EQ(item.name, c.int_keys ? "" : "a");
     EXPECT_EQ(item.key, c.int_keys ? 1 : 0);
     EXPECT_EQ(string(item.value), "1");
-    Writer out;
-    ASSERT_TRUE(write_linkedin_headers(c.int_keys, {&item, 1}, h.value, out));
-    EXPECT_EQ(test::hex(out), vector_hex(c.name));
   }
   LinkedInHeaders h;
   auto bad = test::vector("li");
@@ -155,9 +124,6 @@ TEST(LinkedIn, Segments) {
   EXPECT_EQ(s.count, 2);
   EXPECT_EQ(s.total_size, 6);
   EXPECT_EQ(string(s.payload), "abc");
-  Writer out;
-  write_linkedin_segment(s, out);
-  EXPECT_EQ(test::hex(out), vector_hex("li_seg"));
   for (const std::size_t at : {0, 4, 20, 24, 28, 32}) {
     auto bad = bytes;
     bad[at] ^= at == 24 ? 2 : at == 28 ? 2 : at == 32 ? 6 : 1;  // number 2, count 0, size 0
@@ -174,14 +140,10 @@ TEST(LinkedIn, SegmentHeader) {
   EXPECT_EQ(test::to_hex(s.uuid), "00112233445566778899aabbccddeeff");
   EXPECT_EQ(s.count, 2);
   EXPECT_EQ(s.total_size, 6);
-  Writer out;
-  write_linkedin_lm(s, out);
-  EXPECT_EQ(test::hex(out), vector_hex("li_lm"));
-  s.type = 0;
-  out.clear();
-  write_linkedin_lm(s, out);
-  EXPECT_EQ(out.size(), 25u);
-  ASSERT_TRUE(read_linkedin_lm(out.view(), s));
+  auto without_size = bytes;
+  without_size[0] = 0;
+  without_size.resize(25);
+  ASSERT_TRUE(read_linkedin_lm(without_size, s));
   EXPECT_EQ(s.total_size, -1);
 }
 
@@ -200,17 +162,10 @@ std::vector<std::pair<std::string, std::string>> entries_of(Bytes b, MapForm exp
 }
 
 TEST(StringMap, ThreeForms) {
-  const std::array<std::pair<std::string_view, std::string_view>, 2> entries{{{"a", "1"}, {"b", "2"}}};
   const std::vector<std::pair<std::string, std::string>> same{{"a", "1"}, {"b", "2"}};
-  const std::pair<MapForm, std::string> all[] = {{MapForm::avro, vector_hex("avro_map")},
-                                                 {MapForm::pairs, "613d3126623d32"},
-                                                 {MapForm::json, test::to_hex(view(R"({"a":"1","b":"2"})"))}};
-  for (const auto& [form, hex] : all) {
-    Writer out;
-    write_string_map(form, entries, out);
-    EXPECT_EQ(test::hex(out), hex) << name_of(form);
-    EXPECT_EQ(entries_of(out.view(), form), same);
-  }
+  EXPECT_EQ(entries_of(test::vector("avro_map"), MapForm::avro), same);
+  EXPECT_EQ(entries_of(view("a=1&b=2"), MapForm::pairs), same);
+  EXPECT_EQ(entries_of(view(R"({"a":"1","b":"2"})"), MapForm::json), same);
 }
 
 TEST(StringMap, WhatElseIsOne) {

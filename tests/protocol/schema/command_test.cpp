@@ -18,7 +18,7 @@ rapidjson::Document parsed(const std::string& text) {
   rapidjson::Document doc;
   doc.Parse(text.c_str());
   EXPECT_FALSE(doc.HasParseError()) << text.substr(0, 200);
-  EXPECT_EQ(doc["schemaVersion"].GetInt(), 1);
+  EXPECT_EQ(doc["schemaVersion"].GetInt(), 2);
   return doc;
 }
 

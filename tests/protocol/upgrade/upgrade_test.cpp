@@ -23,7 +23,7 @@ TEST(Upgrade, FloorsAreThoseOfKafka41) {
 
 TEST(Upgrade, KeptThoughDeprecated) {
   for (const int key : {3, 10, 11, 17, 42}) {
-    EXPECT_TRUE(deprecated_before_kafka4(api(key), 0)) << key;
+    EXPECT_TRUE(deprecated_but_kept(key).has(0)) << key;
     EXPECT_FALSE(below_kafka4(api(key), 0)) << key;
   }
   EXPECT_TRUE(deprecated_but_kept(3).has(3));
@@ -35,9 +35,8 @@ TEST(Upgrade, KeptThoughDeprecated) {
 TEST(Upgrade, ProduceHasBothAndAdvertisesMore) {
   EXPECT_TRUE(below_kafka4(api(0), 2));
   EXPECT_FALSE(below_kafka4(api(0), 3));
-  EXPECT_TRUE(deprecated_before_kafka4(api(0), 0));
-  EXPECT_TRUE(deprecated_before_kafka4(api(0), 6));
-  EXPECT_FALSE(deprecated_before_kafka4(api(0), 7));
+  EXPECT_TRUE(deprecated_but_kept(0).has(6));
+  EXPECT_FALSE(deprecated_but_kept(0).has(7));
   EXPECT_TRUE(advertised_but_refused(0, 2));
   EXPECT_FALSE(advertised_but_refused(0, 3));
   EXPECT_FALSE(advertised_but_refused(1, 2));
@@ -45,9 +44,9 @@ TEST(Upgrade, ProduceHasBothAndAdvertisesMore) {
 
 TEST(Upgrade, BetweenBrokersNeverDeprecated) {
   EXPECT_TRUE(below_kafka4(api(27), 0));
-  EXPECT_FALSE(deprecated_before_kafka4(api(27), 0));
+  EXPECT_FALSE(deprecated_but_kept(27).has(0));
   EXPECT_TRUE(below_kafka4(api(56), 1));
-  EXPECT_FALSE(deprecated_before_kafka4(api(56), 1));
+  EXPECT_FALSE(deprecated_but_kept(56).has(1));
 }
 
 TEST(Upgrade, GoneWithZooKeeper) {

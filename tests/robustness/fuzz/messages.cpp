@@ -81,7 +81,7 @@ void messages(Bytes input) {
   json.clear();
   const Error error = exact.body(json, m, chosen.version, body);
   KPARSE_HOLDS(is_json(json.view()));
-  if (exact.all_notes() > 0) return;  // also another layout
+  if (!exact.notes().empty()) return;  // also another layout
   skipped(m, chosen.version, body, error.code != Code::none);
   if (error) return;
   rapidjson::Document document;

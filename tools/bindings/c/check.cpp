@@ -67,7 +67,7 @@ kparse_result* kparse_check(const void* bytes, size_t size, const char* const* o
     cli::OptionTable table;
     chosen.declare(table);
     std::vector<Finding> findings;
-    std::string wrong = cli::parse_binding_options(table, "check", c::words_of(options));
+    std::string wrong = cli::parse_binding_options(table, c::words_of(options));
     if (wrong.empty()) wrong = c::check({static_cast<const std::uint8_t*>(bytes), size}, chosen, findings);
     if (!wrong.empty()) return {KPARSE_BAD_ARGUMENT, wrong};
     return c::result_of_findings(findings);
@@ -83,7 +83,7 @@ kparse_result* kparse_check_exchange(const void* request, size_t request_size, c
     LintOptions chosen;
     cli::OptionTable table;
     c::add_ignore(table, chosen);
-    std::string wrong = cli::parse_binding_options(table, "check_exchange", c::words_of(options));
+    std::string wrong = cli::parse_binding_options(table, c::words_of(options));
     if (wrong.empty()) wrong = wrong_with(chosen);
     if (!wrong.empty()) return {KPARSE_BAD_ARGUMENT, wrong};
     return c::result_of_findings(check_exchange({static_cast<const std::uint8_t*>(request), request_size},

@@ -48,7 +48,7 @@ int Invocation::refuse(std::string_view why) {
 }
 
 int Invocation::parse(const Words& options) {
-  if (const std::string wrong = cli::parse_binding_options(table_, name_, options); !wrong.empty())
+  if (const std::string wrong = cli::parse_binding_options(table_, options); !wrong.empty())
     return refuse(wrong);
   if (std::ranges::count(options_.topic_id_files, "-") > 0)
     return refuse("standard input is only for the command line");

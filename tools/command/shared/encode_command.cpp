@@ -50,8 +50,6 @@ class Encode final : public Command {
     add_flag(table, "--raw", raw_, "Write the bytes, not their hex digits");
     add_flag(table, "--batch", batch_, "Read and write ndjson. Each line has {\"message\",\"version\",\"json\"}")
         .command_line_only();
-    add_flag(table, "--unknown-tags", unknown_tags_,
-             "Has no effect: the tagged fields in \"$tags\" are always encoded");
     add_text(table,
              {"input", "JSON|FILE|-", "A file with JSON, - for standard input, or the JSON object itself"},
              input_)
@@ -163,7 +161,6 @@ class Encode final : public Command {
   EncodeJob job_;
   std::string input_;
   bool raw_ = false, batch_ = false;
-  bool unknown_tags_ = false;  // so that decode's options may stay when a line is turned round
 };
 
 }  // namespace

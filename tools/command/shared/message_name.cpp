@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "options/arguments.h"
+#include "options/habits.h"
 #include "options/schema_find.h"
 
 namespace kparse::cli {

@@ -62,7 +62,7 @@ class RecordsCommand final : public Command {
                  {"--header-type", "NAME=TYPE",
                   "Show and search these headers as TYPE: " + header_type_names() + ". NAME may have * and ?"},
                  append_to(listing_.header_types));
-    add_flag(table, "--recognise,--recognize", listing_.recognise,
+    add_flag(table, "--recognise", listing_.recognise,
              "Name the conventions that headers and values follow: trace contexts, CloudEvents, schema ids, wrappers");
   }
 

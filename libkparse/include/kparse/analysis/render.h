@@ -22,7 +22,7 @@
 namespace kparse::analysis {
 
 /// `schemaVersion` of every JSON document. Members are added within a version, but never renamed or removed.
-inline constexpr int schema_version = 1;
+inline constexpr int schema_version = 2;
 
 enum class Format : std::uint8_t { text, json, ndjson, csv, sarif, markdown, html };
 
@@ -79,9 +79,5 @@ Status render_text(const Document& document, bool color, std::size_t width, Outp
 
 /// Visits the members of the view's JSON document, without `schemaVersion` and `kparse`.
 Status describe(const Summary& summary, const RenderOptions& options, FieldVisitor& visitor) noexcept;
-
-/// The worst verdict that the audit has for a client, against the release `target`. It is at least Verdict::unknown if
-/// some clients could not be seen.
-Status audit_verdict(const Summary& summary, std::size_t target, audit::Verdict& verdict) noexcept;
 
 }  // namespace kparse::analysis

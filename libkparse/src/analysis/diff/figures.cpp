@@ -233,7 +233,7 @@ class FigureReader {
     api.request_bytes = count(number_at(row, "requestBytes"), requests, "requestBytes", owner);
     api.response_bytes = count(number_at(row, "responseBytes"), api.responses, "responseBytes", owner);
     api.failed = count(number_at(row, "failed"), api.responses, "errors", owner);
-    api.long_poll = member(row, "longPoll").IsTrue();
+    api.long_poll = number_at(row, "longPolls") > 0;
     add_counts(api.versions, member(row, "versions"));
     add_counts(api.errors, member(row, "errors"));
     out_.bytes += api.request_bytes.total + api.response_bytes.total;

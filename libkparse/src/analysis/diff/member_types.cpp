@@ -53,8 +53,7 @@ constexpr std::string_view report_members = R"(
 @reader       number: partitions partitionsMeasured sentAgain broker lag behindMs  text: trend  flag: partial
               behindAtLeast
 @api          count: requests responses failed requestBytes responseBytes longPolls  number: unanswered queuedMeanMs
-              flag: longPoll  {count: versions errors  distribution: latencyMs ownLatencyMs firstByteMs
-              {ms: queuedBehind
+              {count: versions errors  distribution: latencyMs ownLatencyMs firstByteMs  {ms: queuedBehind
 @topic        {count: headers codecs framings  flow: produced fetched  distribution: recordBytes recordsPerBatch
               number: partitions nullKeys nullValues recordsWithHeaders firstTimestamp lastTimestamp
               [carrier: looksLike  [client: producers consumers

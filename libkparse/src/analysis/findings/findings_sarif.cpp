@@ -175,7 +175,6 @@ void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Fo
   number(json, "occurrenceCount", static_cast<std::int64_t>(f.count));
   json.key("partialFingerprints");
   json.begin_object();
-  text(json, "kparse/v1", hash_of(message_fingerprint(f)));
   const std::string hash = hash_of(fingerprint(f));
   text(json, "kparse/v2", hash);
   // A dismissed alert about a harmless finding must not hide a harmful one.
@@ -209,8 +208,7 @@ void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Fo
 // - The packet number is the `startLine` of the `region`, which GitHub requires.
 // - Notices have the level `"note"`, and infos are `"informational"`. `injected` is among the `properties`.
 // - Full tables and the reason for an inconclusive result are `toolExecutionNotifications`.
-// - The fingerprints `"kparse/v2"` and `"primaryLocationLineHash"` are as stable as a baseline, but `"kparse/v1"`
-//   changes with the finding's wording.
+// - The fingerprints `"kparse/v2"` and `"primaryLocationLineHash"` are as stable as a baseline.
 void write_run(JsonWriter& json, const Found& found, const CheckResult& check) {
   // The rules that speak, by id.
   const auto by_id = [](const RuleInfo* a, const RuleInfo* b) { return a->id < b->id; };

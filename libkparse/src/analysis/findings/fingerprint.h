@@ -3,7 +3,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 
 #include "kparse/analysis/findings.h"
 
@@ -16,7 +15,5 @@ struct FindingParts {
   std::string cause;
 };
 [[nodiscard]] FindingParts parts_of(const Finding& finding);
-/// SARIF's "kparse/v1". It has the message without its numbers, so it changes when the message is reworded.
-[[nodiscard]] std::string message_fingerprint(const Finding& finding);
 
 }  // namespace kparse::analysis

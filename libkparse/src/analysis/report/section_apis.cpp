@@ -118,7 +118,6 @@ void describe_api(Fields& f, const ApiRow& a) {
   f.percentiles("latencyMs", a.latency(), in_ms);
   f.percentiles("ownLatencyMs", a.own_latency, in_ms);
   f.percentiles("firstByteMs", a.first_byte, in_ms);
-  f.flag("longPoll", a.long_polls > 0);
   f.count("longPolls", a.long_polls);
   f.add("queuedMeanMs", FieldType::milliseconds, in_ms(mean_queued_ns(a)), knows_queue(a));
   if (!knows_queue(a)) return f.add("queuedBehind", FieldType::milliseconds, {}, false);

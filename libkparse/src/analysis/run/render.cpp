@@ -456,13 +456,4 @@ CheckResult check_of_audit(const Summary& summary, std::size_t target) {
   return check_of(JudgedSummary(summary, {.audit_target = target}).audit, summary.run);
 }
 
-Status audit_verdict(const Summary& summary, std::size_t target, audit::Verdict& verdict) noexcept {
-  return guarded([&] {
-    const RenderOptions options{.view = View::audit, .audit_target = target};
-    Status status = check_view(summary, options);
-    if (status.ok()) verdict = worst(JudgedSummary(summary, options).audit);
-    return status;
-  });
-}
-
 }  // namespace kparse::analysis

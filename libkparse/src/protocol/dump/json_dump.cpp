@@ -34,7 +34,6 @@ std::span<const Note> JsonDump::notes() const noexcept {
   return {impl_->notes.data(), static_cast<std::size_t>(std::min<std::uint64_t>(impl_->note_count, max_notes))};
 }
 
-std::uint64_t JsonDump::all_notes() const noexcept { return impl_->note_count; }
 BodyFacts JsonDump::facts() const noexcept { return impl_->facts; }
 
 Error JsonDump::body(JsonWriter& out, const Message& m, int version, Bytes body, const BodyContext& context) noexcept try {

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: MIT
 // Source: Spring Cloud Stream's EmbeddedHeaderUtils; Spring XD's EmbeddedHeadersMessageConverter.
-#include <limits>
-
 #include "kparse/reader.h"
 #include "kparse/wrappers.h"
 
@@ -43,30 +41,6 @@ bool read_embedded_headers(Bytes in, EmbeddedHeaders::Form form, EmbeddedHeaders
   if (!r.ok()) return false;
   out.headers = r.since(begin);
   out.payload = r.take(r.left());
-  return true;
-}
-
-bool write_embedded_headers(EmbeddedHeaders::Form form, std::span<const EmbeddedHeaders::Item> items, Bytes payload,
-                            Writer& out) noexcept {
-  const bool stream = form == EmbeddedHeaders::Form::stream;
-  const std::size_t longest = stream ? std::size_t{std::numeric_limits<std::int32_t>::max()} : 255;
-  if (items.size() > (stream ? 255u : 254u)) return false;
-  for (const auto& i : items) {
-    if (i.name.size() > 255 || i.value.size() > longest) return false;
-  }
-  if (stream) out.be(std::uint8_t{0xff});
-  out.be(static_cast<std::uint8_t>(items.size()));
-  for (const auto& i : items) {
-    out.be(static_cast<std::uint8_t>(i.name.size()));
-    out.text(i.name);
-    if (stream) {
-      out.be(static_cast<std::int32_t>(i.value.size()));
-    } else {
-      out.be(static_cast<std::uint8_t>(i.value.size()));
-    }
-    out.text(i.value);
-  }
-  out.bytes(payload);
   return true;
 }
 

@@ -76,30 +76,6 @@ bool read_linkedin_headers(Bytes in, LinkedInHeaders& out) noexcept {
   return out.count >= 0 && (!null || value.empty());
 }
 
-bool write_linkedin_headers(bool int_keys, std::span<const LinkedInHeaders::Item> items, Bytes value,
-                            Writer& out) noexcept {
-  for (const auto& i : items) {
-    if (int_keys ? i.key < 0 : i.name.empty() || i.name.size() > 127) return false;
-  }
-  out.bytes(LinkedInHeaders::magic);
-  out.be(static_cast<std::uint8_t>(value.data() ? version : version | null_flag));
-  const std::size_t length = out.size();
-  out.be(std::int32_t{0});
-  for (const auto& i : items) {
-    if (int_keys) {
-      out.be(i.key);
-    } else {
-      out.be(static_cast<std::int8_t>(i.name.size()));
-      out.text(i.name);
-    }
-    out.be(static_cast<std::int32_t>(i.value.size()));
-    out.bytes(i.value);
-  }
-  out.patch_be(length, static_cast<std::int32_t>(out.size() - length - 4));
-  out.bytes(value);
-  return true;
-}
-
 bool read_linkedin_segment(Bytes value, LinkedInSegment& out) noexcept {
   constexpr std::size_t fixed = 33;
   if (value.size() < fixed || value[0] != 0) return false;
@@ -114,16 +90,6 @@ bool read_linkedin_segment(Bytes value, LinkedInSegment& out) noexcept {
   return sound(out) && out.total_size >= 0 && static_cast<std::size_t>(out.total_size) >= out.payload.size();
 }
 
-void write_linkedin_segment(const LinkedInSegment& s, Writer& out) noexcept {
-  out.be(std::uint8_t{0});
-  out.be(checksum(s.uuid.data()));
-  out.bytes(s.uuid);
-  out.be(s.number);
-  out.be(s.count);
-  out.be(s.total_size);
-  out.bytes(s.payload);
-}
-
 bool read_linkedin_lm(Bytes header, LinkedInSegment& out) noexcept {
   if (header.empty() || header[0] > 2 || header.size() != (header[0] == 0 ? 25u : 29u)) return false;
   const std::uint8_t* p = header.data();
@@ -135,15 +101,6 @@ bool read_linkedin_lm(Bytes header, LinkedInSegment& out) noexcept {
   out.count = load_be<std::int32_t>(p + 21);
   if (out.type > 0) out.total_size = load_be<std::int32_t>(p + 25);
   return sound(out);
-}
-
-void write_linkedin_lm(const LinkedInSegment& s, Writer& out) noexcept {
-  out.be(s.type);
-  out.bytes(Bytes(s.uuid).subspan(8));
-  out.bytes(Bytes(s.uuid).first(8));
-  out.be(s.number);
-  out.be(s.count);
-  if (s.type > 0) out.be(s.total_size);
 }
 
 }  // namespace kparse

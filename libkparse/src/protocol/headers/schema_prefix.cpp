@@ -44,19 +44,6 @@ bool read_schema_prefix(Bytes in, SchemaPrefix::Form form, SchemaPrefix& out) no
   return true;
 }
 
-void write_schema_prefix(const SchemaPrefix& p, Writer& out) noexcept {
-  const Layout l = layout_of(p.form);
-  out.be(l.first);
-  if (p.form == SchemaPrefix::Form::glue) out.be(p.compression);
-  if (p.form == SchemaPrefix::Form::apicurio) {
-    out.be(p.id);
-  } else if (l.id) {
-    out.be(static_cast<std::int32_t>(p.id));
-  }
-  if (l.uuid) out.bytes(p.uuid);
-  out.bytes(p.payload);
-}
-
 bool read_message_indexes(Bytes payload, MessageIndexes& out) noexcept {
   const std::uint8_t* at = payload.data();
   const std::uint8_t* const end = at + payload.size();
@@ -71,12 +58,6 @@ bool read_message_indexes(Bytes payload, MessageIndexes& out) noexcept {
   out.count = static_cast<std::size_t>(count == 0 ? 1 : count);
   out.message = {at, static_cast<std::size_t>(end - at)};
   return true;
-}
-
-void write_message_indexes(std::span<const std::int32_t> items, Writer& out) noexcept {
-  if (items.empty() || (items.size() == 1 && items[0] == 0)) return out.varint(0);
-  out.varint(static_cast<std::int32_t>(items.size()));
-  for (const std::int32_t i : items) out.varint(i);
 }
 
 }  // namespace kparse

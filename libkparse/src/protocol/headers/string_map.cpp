@@ -42,40 +42,6 @@ bool avro_block(Bytes& rest, std::int64_t& left) noexcept {
   return true;
 }
 
-void json_text(std::string_view s, Writer& out) noexcept {
-  out.be(std::uint8_t{'"'});
-  for (const char c : s) {
-    if (c == '"' || c == '\\') {
-      out.be(std::uint8_t{'\\'});
-      out.be(static_cast<std::uint8_t>(c));
-    } else if (static_cast<unsigned char>(c) < 0x20) {
-      const char escaped[6] = {'\\', 'u', '0', '0', hex_digit(c >> 4), hex_digit(c)};
-      out.text({escaped, sizeof escaped});
-    } else {
-      out.be(static_cast<std::uint8_t>(c));
-    }
-  }
-  out.be(std::uint8_t{'"'});
-}
-
-void percent_text(std::string_view s, Writer& out) noexcept {
-  for (const char c : s) {
-    const auto b = static_cast<std::uint8_t>(c);
-    if (token(b) && b != '%' && b != '+') {
-      out.be(b);
-      continue;
-    }
-    static constexpr char digits[] = "0123456789ABCDEF";
-    const char escaped[3] = {'%', digits[b >> 4], digits[b & 15]};
-    out.text({escaped, sizeof escaped});
-  }
-}
-
-void avro_text(std::string_view s, Writer& out) noexcept {
-  out.varlong(static_cast<std::int64_t>(s.size()));
-  out.text(s);
-}
-
 }  // namespace
 
 std::string_view name_of(MapForm f) noexcept {
@@ -169,32 +135,6 @@ void unescape(std::string_view s, MapForm form, Writer& out) noexcept {
       out.be(static_cast<std::uint8_t>(c));
     }
   }
-}
-
-void write_string_map(MapForm form, std::span<const std::pair<std::string_view, std::string_view>> entries,
-                      Writer& out) noexcept {
-  if (form == MapForm::json) out.be(std::uint8_t{'{'});
-  if (form == MapForm::avro && !entries.empty()) out.varlong(static_cast<std::int64_t>(entries.size()));
-  bool first = true;
-  for (const auto& [name, value] : entries) {
-    if (form == MapForm::avro) {
-      avro_text(name, out);
-      avro_text(value, out);
-    } else if (form == MapForm::json) {
-      if (!first) out.be(std::uint8_t{','});
-      json_text(name, out);
-      out.be(std::uint8_t{':'});
-      json_text(value, out);
-    } else {
-      if (!first) out.be(std::uint8_t{'&'});
-      percent_text(name, out);
-      out.be(std::uint8_t{'='});
-      percent_text(value, out);
-    }
-    first = false;
-  }
-  if (form == MapForm::json) out.be(std::uint8_t{'}'});
-  if (form == MapForm::avro) out.varlong(0);
 }
 
 }  // namespace kparse

@@ -64,8 +64,6 @@ inline constexpr Kept kept[] = {
     {17, 0, 0},   // SaslHandshake
     {42, 0, 0},   // DeleteGroups
 };
-/// Dropped without ever having been on that list: only brokers send them.
-inline constexpr std::int16_t unlisted[] = {27, 56};   // WriteTxnMarkers, AlterPartition
 }  // namespace upgrade_detail
 
 /// Deprecated in 3.7, but still served by Kafka 4: no hurry.
@@ -73,13 +71,6 @@ inline constexpr std::int16_t unlisted[] = {27, 56};   // WriteTxnMarkers, Alter
   for (const upgrade_detail::Kept& k : upgrade_detail::kept)
     if (k.key == api_key) return {k.lo, k.hi};
   return {};
-}
-
-/// Brokers 3.7 to 3.9 count it in DeprecatedRequestsPerSec. Source: deprecatedVersions in their message files.
-[[nodiscard]] inline bool deprecated_before_kafka4(const Api& api, int version) noexcept {
-  for (const std::int16_t key : upgrade_detail::unlisted)
-    if (key == api.key) return false;
-  return deprecated_but_kept(api.key).has(version) || below_kafka4(api, version);
 }
 
 }  // namespace kparse

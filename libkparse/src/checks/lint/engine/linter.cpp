@@ -34,7 +34,6 @@ std::vector<Finding> Linter::finish(Stamp end) { return impl_->engine.finish(end
 Error Linter::error() const noexcept { return impl_->engine.error(); }
 std::vector<Finding> Linter::findings_so_far() const { return impl_->engine.findings_so_far(); }
 std::uint64_t Linter::findings_left_out() const noexcept { return impl_->engine.findings_left_out(); }
-std::uint64_t Linter::topics_in_two_parts() const { return 0; }  // NOLINT(*-to-static)
 std::vector<LintLimit> Linter::limits() const { return impl_->engine.limits(); }
 const std::vector<StuckFetch>& Linter::stuck_fetches() const noexcept {
   static const std::vector<StuckFetch> none;
