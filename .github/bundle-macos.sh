@@ -50,7 +50,10 @@ mkdir "$folder" "$folder/lib"
 cp build/release/bin/kparse dissector/kparse.lua LICENSE "$folder"
 bundle "$folder/kparse"
 # These put code into the command by their headers or by static libraries.
-for formula in abseil asio cli11 fmt llhttp lz4 rapidjson snappy tomlplusplus; do copy_licences $formula; done
+for formula in abseil asio cli11 fast_float fmt howard-hinnant-date llhttp lz4 rapidjson snappy tomlplusplus utf8cpp \
+  utf8proc xxhash; do
+  copy_licences $formula
+done
 # lz4's LICENSE only names the library's licence. The text is in its header.
 sed '/\*\//q' "$prefix/opt/lz4/include/lz4.h" >"$folder/licences/lz4/library.txt"
 

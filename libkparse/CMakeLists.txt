@@ -32,6 +32,7 @@ pkg_check_modules(LZ4 REQUIRED IMPORTED_TARGET liblz4)
 pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET GLOBAL libzstd)
 find_package(OpenSSL 3.0 ${needed} COMPONENTS Crypto ${global})
 include(archives.cmake)
+include(header_libraries.cmake)
 set(codecs ${gzip_library} PkgConfig::SNAPPY PkgConfig::LZ4 PkgConfig::ZSTD)
 kparse_link_archives(${codecs})
 
@@ -41,6 +42,7 @@ add_custom_target(kparse_generated_headers DEPENDS ${generated}/include/kparse/a
 # Linking this gives a target the private headers too, as "group/folder/file.h".
 add_library(kparse_private INTERFACE)
 target_include_directories(kparse_private INTERFACE include ${generated}/include src ${generated})
+target_include_directories(kparse_private SYSTEM INTERFACE ${header_library_dirs})
 add_dependencies(kparse_private kparse_generated_headers)
 
 # libkparse.a has the objects of kparse::protocol too, so that -lkparse is enough.

@@ -7,7 +7,7 @@
 #               command, the library and both dissectors. It reuses the build of tools/demo.sh
 #   extended    what CI runs after that: the longer tests, Python, the optional data, the linters and the type checker,
 #               and the byte readers under ASan and UBSan
-#   slow        the other tests: Chromium, Java interop, real brokers and a registry, the released C++ API, and the
+#   slow        the other tests: Chromium, Java interop, real brokers and a registry, the released C++ programs, and the
 #               plugin on real captures
 #   analyzer    clang's static analyzer
 #   sanitizers  the tests under ASan and UBSan, and fuzzing

@@ -13,18 +13,23 @@ dependencies:
   - pkg-config
   - asio
   - cli11
+  - fast_float
   - fmt
+  - howardhinnant_date
   - isa-l
   - libabseil
   - libarchive
   - libcurl
   - libpcap
   - libprotobuf
+  - libutf8proc
   - lz4-c
   - openssl>=3
   - rapidjson>1.1.0  # Release 1.1.0 does not compile with gcc 16 or clang 19.
   - snappy
   - tomlplusplus
+  - utfcpp
+  - xxhash
   - yaml-cpp
   - zlib
   - zstd

@@ -10,9 +10,10 @@ esac
 
 # What the plugin needs without the command.
 library_packages="g++ cmake ninja-build pkg-config libisal-dev libsnappy-dev liblz4-dev libzstd-dev rapidjson-dev
-  libprotobuf-dev libprotoc-dev $http_package libcurl4-openssl-dev"
+  libfast-float-dev libutfcpp-dev libxxhash-dev libprotobuf-dev libprotoc-dev $http_package libcurl4-openssl-dev"
 build_packages="$library_packages libarchive-dev libasio-dev libpcap-dev zlib1g-dev libssl-dev libabsl-dev libfmt-dev
-  libcli11-dev libyaml-cpp-dev libtomlplusplus-dev dpkg-dev file"  # the last two for cpack
+  libcli11-dev libyaml-cpp-dev libtomlplusplus-dev libhowardhinnant-date-dev libutf8proc-dev
+  dpkg-dev file"  # the last two for cpack
 plugin_packages="wireshark-dev"  # and Wireshark itself, where the plugin is to be used
 tshark_package=tshark
 quick_packages="libgtest-dev ccache mold tshark python3 jq zstd"  # the default run of tests/run.sh
@@ -33,8 +34,9 @@ if is_macos; then
   # Neither Homebrew on Apple silicon nor Wireshark.app adds itself to the search path.
   PATH=$PATH:/opt/homebrew/bin:/Applications/Wireshark.app/Contents/MacOS
   # The compiler, zlib and libcurl come with Apple's Command Line Tools, which Homebrew requires.
-  library_packages="cmake ninja pkgconf snappy lz4 zstd rapidjson protobuf llhttp"
-  build_packages="$library_packages libarchive asio libpcap openssl@3 abseil fmt cli11 yaml-cpp tomlplusplus"
+  library_packages="cmake ninja pkgconf snappy lz4 zstd rapidjson fast_float utf8cpp xxhash protobuf llhttp"
+  build_packages="$library_packages libarchive asio libpcap openssl@3 abseil fmt cli11 yaml-cpp tomlplusplus
+    howard-hinnant-date utf8proc"
   plugin_packages=''
   tshark_package=wireshark
   homebrew_python=3.13  # Apple's Python is too old for the tests.

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "decoded_values.h"
+#include "platform/wildcards.h"
 #include "preferences.h"
 #include "protocol/dump/record_match.h"
 #include "typed_header_items.h"
@@ -24,7 +25,7 @@ struct ActiveFilter {
   [[nodiscard]] bool has_topic(const RecordSet& set) const noexcept {
     return topics.empty() ||
            std::ranges::any_of(topics,
-                               [&](const std::string& pattern) { return matches_pattern(pattern, set.name); }) ||
+                               [&](const std::string& pattern) { return platform::matches_wildcards(pattern, set.name); }) ||
            (set.id &&
             std::ranges::any_of(topic_ids, [&](const auto& id) { return std::equal(id.begin(), id.end(), set.id); }));
   }

@@ -3,6 +3,8 @@
 
 #include <epan/uat.h>
 
+#include "platform/wildcards.h"
+
 namespace kparse::dissector {
 namespace {
 
@@ -87,7 +89,7 @@ void register_topic_formats(module_t* module) {
 
 const TopicFormat* find_topic_format(const char* topic) {
   for (unsigned i = 0; i < topic_row_count; ++i)
-    if (topic_rows[i].topic && g_pattern_match_simple(topic_rows[i].topic, topic)) return &topic_rows[i];
+    if (topic_rows[i].topic && platform::matches_wildcards(topic_rows[i].topic, topic)) return &topic_rows[i];
   return nullptr;
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "kparse/kparse.h"
+#include "stream/session/forwarding_observer.h"
 
 namespace kparse {
 namespace {

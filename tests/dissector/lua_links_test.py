@@ -10,6 +10,7 @@ from types import SimpleNamespace
 import link_tests
 import lua_case
 import place_tests
+import viewing_tests
 from link_tests import batch
 from list_tests import NAMES
 from lua_case import LuaCase, main, needs_plugin
@@ -36,6 +37,7 @@ class Links(PlacesCase):
             link_tests.test_record_links,
             place_tests.test_record_places,
             place_tests.test_places_and_links_of_unlisted_records,
+            viewing_tests.test_a_question_mark_is_one_character,
         ):
             with self.subTest(test.__name__):
                 test(self.context)

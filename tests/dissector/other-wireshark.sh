@@ -28,7 +28,7 @@ skip() {
 root=${KPARSE_OTHER:-${XDG_CACHE_HOME:-$HOME/.cache}/kparse}/$suite
 kparse=${KPARSE_COMMAND:-build/release/bin/kparse}
 packages=tshark,wireshark-dev,g++,cmake,ninja-build,pkg-config,libisal-dev,libsnappy-dev,liblz4-dev,libzstd-dev,zlib1g-dev,libssl-dev
-packages+=,rapidjson-dev,libprotobuf-dev,libprotoc-dev
+packages+=,libfast-float-dev,libutfcpp-dev,libxxhash-dev,rapidjson-dev,libprotobuf-dev,libprotoc-dev
 
 [ -z "${KPARSE_WITH_LUA:-}" ] || { root=$root-tshark; packages=tshark; }
 

@@ -47,6 +47,7 @@ if(TARGET kparse_plugin AND TARGET kparse_command AND Python3_FOUND AND NOT KPAR
       topic_id_names stored_tables tls_on_a_kafka_port ordinary_fetch_is_whole detail_goes_before_records
       wide_message_keeps_its_partitions batches_share_a_byte_tab order_of_visits one_pass one_pass_of_real_captures
       quiet_connections the_port_names_the_client cut_message preferences_take_effect_at_once aborted_records
+      a_question_mark_is_one_character
       records_are_listed_first list_agrees_with_the_body list_says_what_it_leaves_out listed_header_needs_no_setting
       visible_rows_serve_every_api lengths_are_shown_when_wrong_or_wanted old_topic_name_for_an_id
       header_statistics_by_direction drafts_in_the_list list_fields_cover_a_large_message

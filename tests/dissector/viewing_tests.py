@@ -244,6 +244,15 @@ def test_preferences_take_effect_at_once(c):
             assert shown.endswith(info), shown
 
 
+def test_a_question_mark_is_one_character(c):
+    keys = ["Müller", "Miller", "Mueller", "M日ller", "日", "[a]", {"hex": "4dff6c6c6572"}, {"hex": "01c3bc02"}]
+    path = capture(c, produce([{"records": [{"key": key, "value": str(i)} for i, key in enumerate(keys)]}]))
+    for pattern, expected in (("M?ller", "0136"), ("M??ller", "2"), ("?", "4"), ("*??", "0123567"), ("[a]", "5")):
+        equal(values(c, path, "kparse.record.value.text", "-o", f"kparse.only_key:{pattern}"), list(expected))
+        command = [c.kparse, "records", "--key", pattern, "-f", "%s", path]
+        equal(subprocess.run(command, capture_output=True, check=True, text=True).stdout, expected)
+
+
 def test_aborted_records(c):
     """As in Kafka's consumer, a transaction is aborted from its listed first offset to its producer's marker."""
 

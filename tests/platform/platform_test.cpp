@@ -9,6 +9,7 @@
 #include "base/support/stored_hash.h"
 #include "platform/paths.h"
 #include "platform/patterns.h"
+#include "platform/wildcards.h"
 
 namespace kparse::platform {
 namespace {
@@ -43,16 +44,29 @@ TEST(Platform, WildcardsAgreeWithFnmatch) {
         random_text(random, {"a", "b", "*", "*", "?", "]", "[ab]", "[!a]", "[a-c]", "[]a]", "[a-]"});
     const std::string text = random_text(random, {"a", "a", "b", "c", "-", "]", "A"});
     const bool expected = fnmatch(pattern.c_str(), text.c_str(), 0) == 0;
-    ASSERT_EQ(matches_wildcards(pattern, text), expected) << pattern << ' ' << text;
+    ASSERT_EQ(matches_wildcards(pattern, text, Brackets::sets), expected) << pattern << ' ' << text;
     matched += expected ? 1 : 0;
   }
   EXPECT_GT(matched, 1000);
 }
 
 TEST(Platform, WildcardsMatchWholeCharacters) {
-  EXPECT_TRUE(matches_wildcards("?[ä-ü]?[", "日ö😀["));
+  EXPECT_TRUE(matches_wildcards("?[ä-ü]?[", "日ö😀[", Brackets::sets));
+  EXPECT_TRUE(matches_wildcards("M?ller", "Müller"));
   EXPECT_FALSE(matches_wildcards("??", "ö"));
+  EXPECT_FALSE(matches_wildcards("*??", "日"));
   EXPECT_FALSE(matches_wildcards("*a*a*a*a*a*a*a*a*a*a*a*a*b", std::string(1000, 'a')));
+}
+
+TEST(Platform, WildcardsTakeSingleBytesOfBinaryData) {
+  EXPECT_TRUE(matches_wildcards("????", "a\x80\xff\xc3"));
+  EXPECT_TRUE(matches_wildcards("???", "\xed\xa0\x80")) << "a surrogate is no character";
+  EXPECT_TRUE(matches_wildcards("*\xbc*", "\x01\xc3\xbc\x02"));
+}
+
+TEST(Platform, BracketsAreLiteralInFilters) {
+  EXPECT_TRUE(matches_wildcards("*[ab]", "x[ab]"));
+  EXPECT_FALSE(matches_wildcards("[ab]", "a"));
 }
 
 TEST(Platform, TheStoredHashIsThatOfReleasedFiles) {

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: MIT
 # What the system and its linker can do. A missing function defines KPARSE_NO_NAME, which selects a portable fallback.
-include(CheckCXXSourceCompiles)
 include(CheckCXXSymbolExists)
 include(CheckLinkerFlag)
 
@@ -10,9 +9,7 @@ check_cxx_symbol_exists(memfd_create sys/mman.h KPARSE_HAS_MEMFD_CREATE)
 check_cxx_symbol_exists(memmem string.h KPARSE_HAS_MEMMEM)
 check_cxx_symbol_exists(posix_spawn_file_actions_addclosefrom_np spawn.h KPARSE_HAS_SPAWN_CLOSEFROM)
 check_cxx_symbol_exists(SI_KERNEL signal.h KPARSE_HAS_SI_KERNEL)
-check_cxx_source_compiles("#include <charconv>
-  int main(int, char** text) { double value; std::from_chars(text[0], text[0], value); }" KPARSE_HAS_FROM_CHARS_DOUBLE)
-foreach(feature FOPENCOOKIE MEMFD_CREATE MEMMEM SPAWN_CLOSEFROM SI_KERNEL FROM_CHARS_DOUBLE)
+foreach(feature FOPENCOOKIE MEMFD_CREATE MEMMEM SPAWN_CLOSEFROM SI_KERNEL)
   if(KPARSE_FALLBACKS OR NOT KPARSE_HAS_${feature})
     add_compile_definitions(KPARSE_NO_${feature})
   endif()

@@ -4,6 +4,8 @@
 #include <cstdlib>
 #include <memory>
 
+#include <fast_float/fast_float.h>
+
 #include <fmt/format.h>
 
 #include "analysis/render/human.h"
@@ -64,10 +66,9 @@ class TopCommand final : public Command {
               {"--speed", "N", "Replay at N times real time (default: 1 for files on the screen, otherwise no waiting)",
                option_group::own, "a number from 0.01 to 1000000"},
               [this](const std::string& text) {
-                char* end = nullptr;
-                const double speed = std::strtod(text.c_str(), &end);
-                speed_ = speed;
-                return *end == '\0' && speed >= 0.01 && speed <= 1e6;
+                const char* const last = text.data() + text.size();
+                double& speed = speed_.emplace(0);
+                return fast_float::from_chars(text.data(), last, speed).ptr == last && speed >= 0.01 && speed <= 1e6;
               });
   }
 

@@ -18,6 +18,7 @@
 #include "kparse/key_log.h"
 #include "platform/descriptors.h"
 #include "platform/patterns.h"
+#include "platform/wildcards.h"
 #include "process/key_files.h"
 #include "process/words.h"
 
@@ -147,10 +148,11 @@ Paths existing_files(const std::string& folder, const char* pattern) {
   Paths files = platform::list_folder(folder).paths;
   std::erase_if(files, [&](const std::string& path) {
     std::string name(platform::file_name(path));
-    if (platform::matches(pattern, name)) return false;
+    const auto matches = [&] { return platform::matches_wildcards(pattern, name, platform::Brackets::sets); };
+    if (matches()) return false;
     // Where the file system ignores case, a name in capitals would be replaced too.
     std::ranges::transform(name, name.begin(), to_lower);
-    return !platform::matches(pattern, name) || file_id(platform::join(folder, name)) != file_id(path);
+    return !matches() || file_id(platform::join(folder, name)) != file_id(path);
   });
   return files;
 }

@@ -9,8 +9,9 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 
 cross_packages=(g++ cmake ninja-build pkg-config make perl dpkg-dev)
-codec_sources=(zlib snappy lz4 libzstd)
-command_sources=("${codec_sources[@]}" abseil yaml-cpp http-parser fmtlib rapidjson cli11 tomlplusplus openssl)
+protocol_sources=(zlib snappy lz4 libzstd fast-float utfcpp xxhash)
+command_sources=("${protocol_sources[@]}" abseil yaml-cpp http-parser fmtlib rapidjson cli11 tomlplusplus openssl
+  howardhinnant-date utf8proc)
 
 # write_toolchain SYSTEM PROCESSOR [LINE...]: writes $prefix/toolchain.cmake, with which CMake finds only these libraries.
 write_toolchain() {
@@ -109,6 +110,21 @@ recipe_libzstd() {
   compile_library zstd "$cc" lib/{common,compress,decompress}/*.[cS]
   cp lib/zstd*.h "$prefix/include"
   write_pkg_config libzstd zstd
+}
+
+recipe_fast-float() { cp -r include/fast_float "$prefix/include"; }
+
+recipe_utfcpp() { cp -r source/utf8 "$prefix/include"; }
+
+recipe_xxhash() { cp xxhash.h "$prefix/include"; }
+
+recipe_howardhinnant-date() { cp -r include/date "$prefix/include"; }
+
+recipe_utf8proc() {
+  sed -i 's/^#ifdef UTF8PROC_STATIC/#if 1/' utf8proc.h  # For Windows, it would declare the functions of a DLL.
+  compile_library utf8proc "$cc" utf8proc.c
+  cp utf8proc.h "$prefix/include"
+  write_pkg_config libutf8proc utf8proc
 }
 
 recipe_abseil() {  # Only the hash tables. The whole library takes minutes, and Debian's patches assume GNU's linker.

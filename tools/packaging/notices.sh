@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
 # Prints the copyright files of installed Debian packages, with the common licences that they refer to.
-# The libraries whose headers put code into every build of kparse come first, unless --only is given.
+# The libraries whose headers or archives put code into every build of kparse come first, unless --only is given.
 # usage: tools/packaging/notices.sh [--only] [PACKAGE|FILE...]
 # FILE is the absolute path of a notice that has its own heading.
 # KPARSE_DEBS and KPARSE_ROOT: for a cross build, the folders with the downloaded packages and with their contents.
@@ -18,7 +18,8 @@ version_of() {
 if [ "${1-}" = --only ]; then
   shift
 else
-  set -- libabsl-dev libasio-dev libcli11-dev libfmt-dev libtomlplusplus-dev rapidjson-dev "$@"
+  set -- libabsl-dev libasio-dev libcli11-dev libfast-float-dev libfmt-dev libhowardhinnant-date-dev \
+    libtomlplusplus-dev libutf8proc-dev libutfcpp-dev libxxhash-dev rapidjson-dev "$@"
 fi
 files=()
 for package; do

@@ -3,14 +3,17 @@
 
 #include <array>
 #include <charconv>
-#include <chrono>
 #include <limits>
+#include <string>
 
+#include "analysis/render/time_format.h"
 #include "process/words.h"
 
 namespace kparse::cli {
 namespace {
 
+using analysis::take_fraction;
+using analysis::take_time;
 using Number = std::optional<std::int64_t>;
 
 constexpr std::int64_t second_ns = 1'000'000'000;
@@ -30,48 +33,18 @@ Number take_number(std::string_view& text, std::size_t fewest, std::size_t most)
   return value;
 }
 
-/// Billionths, from a decimal point or comma and its digits. 0 if there is none.
-std::int64_t take_fraction(std::string_view& text) noexcept {
-  if (text.size() < 2 || (text[0] != '.' && text[0] != ',') || !is_digit(text[1])) return 0;
-  text.remove_prefix(1);
-  const std::string_view digits = take_while(text, is_digit);
-  std::int64_t value = 0;
-  for (std::size_t i = 0; i < 9; ++i) value = value * 10 + (i < digits.size() ? digits[i] - '0' : 0);
-  return value;
-}
-
 Number scaled(std::int64_t whole, std::int64_t billionths, std::int64_t unit_ns) noexcept {
   if (whole >= most_ns / unit_ns) return std::nullopt;
   return whole * unit_ns + (unit_ns >= second_ns ? unit_ns / second_ns * billionths : billionths * unit_ns / second_ns);
 }
 
-/// The index of a name that starts with three letters of `names`.
-Number take_name(std::string_view& text, std::string_view names) noexcept {
-  std::string_view rest = text;
-  const std::string_view word = take_while(rest, is_letter);
-  for (std::size_t at = 0; at < names.size(); at += 3) {
-    if (!equal_ignoring_case(word.substr(0, 3), names.substr(at, 3))) continue;
-    take_prefix(rest, ",");
-    skip_spaces(text = rest);
-    return at / 3;
-  }
-  return std::nullopt;
-}
-
-Number take_month(std::string_view& text) noexcept {
-  const Number index = take_name(text, "janfebmaraprmayjunjulaugsepoctnovdec");
-  return index ? Number(*index + 1) : std::nullopt;
-}
+std::size_t leading_digits(std::string_view text) noexcept { return take_while(text, is_digit).size(); }
 
 /// Nanoseconds since midnight.
-Number take_clock(std::string_view& text, bool compact) noexcept {
-  const Number hours = take_number(text, compact ? 2 : 1, 2);
-  if (!hours || (!take_prefix(text, ":") && !compact)) return std::nullopt;
-  const Number minutes = take_number(text, 2, 2);
-  const bool has_seconds = take_prefix(text, ":") || (compact && !text.empty() && is_digit(text[0]));
-  const Number seconds = has_seconds ? take_number(text, 2, 2) : 0;
-  if (!minutes || !seconds || *hours > 23 || *minutes > 59 || *seconds > 60) return std::nullopt;
-  return (*hours * 3600 + *minutes * 60 + *seconds) * second_ns + (has_seconds ? take_fraction(text) : 0);
+Number take_clock(std::string_view& text) {
+  const std::size_t digits = leading_digits(text);
+  if (digits == 4 || digits == 6) return take_time(text, {"%H%M%S", "%H%M"});
+  return take_time(text, {"%H:%M:%S", "%H:%M"});
 }
 
 /// Nanoseconds east of UTC. Other names than UTC's are left, because they are ambiguous.
@@ -94,69 +67,49 @@ Number take_zone(std::string_view& text) noexcept {
   return (west ? -1 : 1) * (*hours * 3600 + *minutes * 60) * second_ns;
 }
 
-struct CivilDate {
-  Number year, month, day;
-
-  [[nodiscard]] Number midnight() const noexcept {
-    if (!year || !month || !day || *year < 1700 || *year > 2260) return std::nullopt;
-    const std::chrono::year_month_day date(std::chrono::year(static_cast<int>(*year)),
-                                           std::chrono::month(static_cast<unsigned>(*month)),
-                                           std::chrono::day(static_cast<unsigned>(*day)));
-    if (!date.ok()) return std::nullopt;
-    return std::int64_t{std::chrono::sys_days(date).time_since_epoch().count()} * 86400 * second_ns;
-  }
-};
-
-/// The year may be missing: Java's Date and date(1) print it last.
-CivilDate take_date(std::string_view& text) noexcept {
-  CivilDate date;
-  (void)take_name(text, "montuewedthufrisatsun");
-  if ((date.year = take_number(text, 4, 4))) {
-    const bool separated = take_prefix(text, "-") || take_prefix(text, "/");
-    date.month = take_number(text, separated ? 1 : 2, 2);
-    if (!separated || take_prefix(text, "-") || take_prefix(text, "/"))
-      date.day = take_number(text, separated ? 1 : 2, 2);
-    return date;
-  }
-  date.month = take_month(text);
-  date.day = take_number(text, 1, 2);
-  take_prefix(text, ",");
-  skip_spaces(text);
-  if (!date.month) date.month = take_month(text);
-  date.year = take_number(text, 4, 4);
-  return date;
+/// The date's midnight.
+Number take_date(std::string_view& text) {
+  if (leading_digits(text) == 8) return take_time(text, {"%Y%m%d"});
+  return take_time(text, {"%Y-%m-%d", "%Y/%m/%d", "%b %d, %Y", "%b %d %Y", "%d %b %Y", "%Y %b %d", "%Y %d %b"});
 }
 
-std::optional<TypedTime> parse_date_and_time(std::string_view text) noexcept {
-  CivilDate date = take_date(text);
+/// Java's Date and date(1) print the year after the clock time.
+std::string with_year_first(std::string_view text) {
+  const std::size_t space = text.rfind(' ');
+  const bool ends_in_year =
+      text.find(':') < space && space + 5 == text.size() && leading_digits(text.substr(space + 1)) == 4;
+  if (!ends_in_year) return std::string(text);
+  return std::string(text.substr(space + 1)).append(" ").append(trimmed(text.substr(0, space)));
+}
+
+std::optional<TypedTime> parse_date_and_time(std::string_view text) {
+  (void)take_time(text, {"%a, ", "%a "});
+  const std::string reordered = with_year_first(text);
+  text = reordered;
+  const Number midnight = take_date(text);
   const bool iso = take_prefix(text, "T") || take_prefix(text, "t");
   skip_spaces(text);
-  const bool has_clock = iso || (!text.empty() && is_digit(text[0]));
-  const Number clock = has_clock ? take_clock(text, iso) : 0;
+  const bool has_clock = iso || leading_digits(text) > 0;
+  const Number clock = has_clock ? take_clock(text) : 0;
   const Number zone = has_clock || text.starts_with("UTC") || text == "Z" ? take_zone(text) : std::nullopt;
-  skip_spaces(text);
-  if (!date.year) date.year = take_number(text, 4, 4);
-  const Number midnight = date.midnight();
   if (!midnight || !clock || !text.empty()) return std::nullopt;
   return TypedTime{.ns = *midnight + *clock - zone.value_or(0), .zone_assumed = has_clock && !zone};
 }
 
-std::optional<TypedTime> parse_time_of_day(std::string_view text) noexcept {
-  const Number clock = take_clock(text, false);
+std::optional<TypedTime> parse_time_of_day(std::string_view text) {
+  const Number clock = take_time(text, {"%H:%M:%S", "%H:%M"});
   const Number zone = take_zone(text);
   if (!clock || !text.empty()) return std::nullopt;
   return TypedTime{.kind = TypedTime::Kind::time_of_day, .ns = *clock - zone.value_or(0), .zone_assumed = !zone};
 }
 
 /// The unit follows from the size: in seconds, 10^11 would be in the year 5138.
-std::optional<TypedTime> parse_unix_time(std::string_view text) noexcept {
+std::optional<TypedTime> parse_unix_time(std::string_view text) {
   std::string_view digits = text;
   if (std::string_view rest = text; (text.size() == 12 || text.size() == 14) && text.starts_with("20")) {
     // YYYYMMDDhhmm[ss]. In milliseconds it would be in 1976, or in the 27th century.
-    const Number midnight = take_date(rest).midnight();
-    const Number clock = take_clock(rest, true);
-    if (midnight && clock && rest.empty() && std::ranges::all_of(text, is_digit))
-      return TypedTime{.ns = *midnight + *clock, .zone_assumed = true};
+    const Number time = leading_digits(text) == text.size() ? take_time(rest, {"%Y%m%d%H%M%S", "%Y%m%d%H%M"}) : Number();
+    if (time && rest.empty()) return TypedTime{.ns = *time, .zone_assumed = true};
   }
   const Number whole = take_number(text, 1, 19);
   const std::int64_t fraction = take_fraction(text);
@@ -166,7 +119,7 @@ std::optional<TypedTime> parse_unix_time(std::string_view text) noexcept {
   const Number ns = scaled(*whole, fraction, unit_ns);
   if (!ns) return std::nullopt;
   if (*ns >= small_time_ns) return TypedTime{.ns = *ns};
-  const Number date = digits.size() == 8 ? take_date(digits).midnight() : std::nullopt;
+  const Number date = digits.size() == 8 ? take_date(digits) : std::nullopt;
   return TypedTime{.kind = TypedTime::Kind::small_number, .ns = *ns, .date = date};
 }
 
@@ -208,7 +161,7 @@ std::optional<std::int64_t> parse_duration(std::string_view text) noexcept {
   return total;
 }
 
-std::optional<TypedTime> parse_typed_time(std::string_view text) noexcept {
+std::optional<TypedTime> parse_typed_time(std::string_view text) {
   using Kind = TypedTime::Kind;
   text = trimmed(text, " \t\r\n[]\"'|");
   // As kafka-console-consumer prints a record's time.

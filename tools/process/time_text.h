@@ -27,7 +27,7 @@ inline constexpr std::int64_t small_time_ns = 100'000'000'000'000'000;
 
 /// Besides the forms in the help of --from, it takes "[2026-11-30 03:07:23,893]", "Nov 30, 2026 03:07:23 UTC", "0.032"
 /// (seconds after the first packet), and Unix times in milliseconds, microseconds or nanoseconds.
-[[nodiscard]] std::optional<TypedTime> parse_typed_time(std::string_view text) noexcept;
+[[nodiscard]] std::optional<TypedTime> parse_typed_time(std::string_view text);
 /// Nanoseconds from "250ms", "1.5 s", "1h30m" or "3 min 20 s". A unit is required, except after 0.
 [[nodiscard]] std::optional<std::int64_t> parse_duration(std::string_view text) noexcept;
 

@@ -5,10 +5,11 @@
 #include <charconv>
 #include <set>
 
+#include <fast_float/fast_float.h>
+
 #include <fmt/format.h>
 
 #include "base/support/ascii.h"
-#include "platform/read_number.h"
 #include "process/time_text.h"
 #include "process/words.h"
 #include "proxy/fields.h"
@@ -22,9 +23,14 @@ using Mistake = std::optional<RuleError>;
 template <class T>
 std::optional<T> number_of(std::string_view text) {
   T value{};
-  const auto [end, error] = read_number(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return value;
+  const char* const last = text.data() + text.size();
+  const auto if_whole = [&](auto result) {
+    return result.ec == std::errc() && result.ptr == last ? std::optional(value) : std::nullopt;
+  };
+  if constexpr (std::is_floating_point_v<T>)
+    return if_whole(fast_float::from_chars(text.data(), last, value));
+  else
+    return if_whole(std::from_chars(text.data(), last, value));
 }
 
 /// One "key=value" or "key" of a rule.

@@ -3,6 +3,8 @@
 // Sources: JavaKeyStore, both KeyProtector classes and PBES1Core of OpenJDK.
 #include <array>
 
+#include <utf8/unchecked.h>
+
 #include <openssl/asn1.h>
 #include <openssl/evp.h>
 
@@ -20,21 +22,14 @@ std::string digest_of(const EVP_MD* algorithm, const std::string& bytes) {
   return {digest.begin(), digest.begin() + size};
 }
 
-/// Java's characters: big-endian UTF-16. Surrogates that a properties file has escaped pass through.
+/// Java's characters: big-endian UTF-16.
 std::string java_characters(std::string_view password) {
-  std::string units;
-  const auto add = [&units](unsigned long unit) { units += {static_cast<char>(unit >> 8), static_cast<char>(unit)}; };
-  while (!password.empty()) {
-    const auto lead = static_cast<unsigned char>(password[0]);
-    const std::size_t size = lead < 0xc0 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
-    const std::string_view character = password.substr(0, size);
-    password.remove_prefix(character.size());
-    unsigned long code = size == 1 ? lead : lead & (0x7fU >> size);
-    for (const char byte : character.substr(1)) code = code << 6 | (static_cast<unsigned char>(byte) & 0x3fU);
-    if (code > 0xffff) add(0xd7c0 + (code >> 10));
-    add(code > 0xffff ? 0xdc00 + (code & 0x3ff) : code);
-  }
-  return units;
+  std::string valid, bytes;
+  std::u16string units;
+  utf8::unchecked::replace_invalid(password.begin(), password.end(), std::back_inserter(valid));
+  utf8::unchecked::utf8to16(valid.begin(), valid.end(), std::back_inserter(units));
+  for (const char16_t unit : units) bytes += {static_cast<char>(unit >> 8), static_cast<char>(unit)};
+  return bytes;
 }
 
 std::string_view view_of(const ASN1_STRING* text) {

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "base/support/utf8_of.h"
+#include "base/wire/utf16.h"
 #include "process/words.h"
 
 namespace kparse::proxy {
@@ -32,6 +32,7 @@ std::string take_logical_line(std::string_view& text) {
 std::string take_unescaped(std::string_view& line, bool is_key) {
   constexpr std::string_view letters = "tnrf", controls = "\t\n\r\f";
   std::string text;
+  std::u16string units;  // A character can take two escapes.
   while (!line.empty() && !(is_key && (line[0] == '=' || line[0] == ':' || is_property_blank(line[0])))) {
     const bool escaped = line.size() > 1 && cli::take_prefix(line, "\\");
     const char c = line[0];
@@ -39,13 +40,14 @@ std::string take_unescaped(std::string_view& line, bool is_key) {
     unsigned code = 0;
     if (escaped && c == 'u' && line.size() >= 4 &&
         std::from_chars(line.data(), line.data() + 4, code, 16).ptr == line.data() + 4) {
-      text += utf8_of(code);
+      units += static_cast<char16_t>(code);
       line.remove_prefix(4);
     } else {
+      text += utf16_to_utf8(std::exchange(units, {}));
       text += escaped && letters.find(c) != std::string_view::npos ? controls[letters.find(c)] : c;
     }
   }
-  return text;
+  return text + utf16_to_utf8(units);
 }
 
 class TlsProperties {

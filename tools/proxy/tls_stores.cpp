@@ -7,11 +7,12 @@
 #include <memory>
 #include <utility>
 
+#include <utf8/unchecked.h>
+
 #include <fmt/format.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 
-#include "base/support/utf8_of.h"
 #include "process/key_files.h"
 #include "process/words.h"
 #include "proxy/java_store.h"
@@ -47,7 +48,7 @@ std::string with_pem_lines(std::string_view text) {
 /// Java reads a properties file as ISO 8859-1, whatever the editor has saved.
 std::string as_latin_1(std::string_view bytes) {
   std::string text;
-  for (const char byte : bytes) text += utf8_of(static_cast<unsigned char>(byte));
+  for (const char byte : bytes) utf8::unchecked::append(static_cast<unsigned char>(byte), std::back_inserter(text));
   return text;
 }
 

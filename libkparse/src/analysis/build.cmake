@@ -1,16 +1,18 @@
 # SPDX-License-Identifier: MIT
-# kparse::analysis runs analyzers over captures, and renders their results. Abseil, fmt, RapidJSON and zlib are private:
-# no public header includes them.
+# kparse::analysis runs analyzers over captures, and renders their results. Abseil, fmt, RapidJSON, utf8proc and zlib are
+# private: no public header includes them.
 find_package(fmt REQUIRED GLOBAL)
 find_package(RapidJSON REQUIRED)
+pkg_check_modules(UTF8PROC REQUIRED IMPORTED_TARGET GLOBAL libutf8proc)
+kparse_link_archives(PkgConfig::UTF8PROC)
 
 add_library(kparse_analysis STATIC $<TARGET_OBJECTS:kparse_capture>)
 set_target_properties(kparse_analysis PROPERTIES
   EXPORT_NAME analysis ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib LINKER_LANGUAGE CXX)
 target_link_libraries(kparse_analysis
   PUBLIC kparse
-  PRIVATE kparse_tls absl::flat_hash_map absl::flat_hash_set PkgConfig::ZSTD ZLIB::ZLIB Threads::Threads
-          ${CMAKE_DL_LIBS})
+  PRIVATE kparse_tls absl::flat_hash_map absl::flat_hash_set PkgConfig::ZSTD PkgConfig::UTF8PROC ZLIB::ZLIB
+          Threads::Threads ${CMAKE_DL_LIBS})
 
 if(KPARSE_STATIC AND KPARSE_HAS_LIBPCAP)
   target_link_libraries(kparse_analysis PRIVATE pcap dbus-1)  # Debian's libpcap uses D-Bus
@@ -58,6 +60,10 @@ set_target_properties(kparse_analysis_detectors PROPERTIES UNITY_BUILD_BATCH_SIZ
 kparse_analysis_unit(once ${run_once})
 
 target_link_libraries(kparse_analysis_saved PRIVATE PkgConfig::ZSTD)
+target_link_libraries(kparse_analysis_render PRIVATE PkgConfig::UTF8PROC)
+# gcc 12 warns about the parser in date.h. With options of its own, the file is also compiled alone.
+set_source_files_properties(src/analysis/render/time_format.cpp PROPERTIES
+  COMPILE_OPTIONS "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
 
 # The HTML report embeds its style sheet and script. Its content security policy allows them by their hashes.
 set(html ${CMAKE_CURRENT_LIST_DIR}/html)

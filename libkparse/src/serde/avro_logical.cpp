@@ -7,7 +7,8 @@
 #include <chrono>
 #include <cmath>
 
-#include "platform/read_number.h"
+#include <fast_float/fast_float.h>
+
 
 namespace kparse::serde {
 namespace {
@@ -143,7 +144,7 @@ void write_short_float(JsonWriter& out, float value) noexcept {
   std::array<char, 32> digits{};
   double nearest = value;
   if (std::isfinite(value))
-    read_number(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr, nearest);
+    fast_float::from_chars(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr, nearest);
   out.float64(nearest);
 }
 

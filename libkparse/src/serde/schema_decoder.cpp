@@ -7,7 +7,7 @@
 #include "kparse/convert.h"
 #include "base/wire/text.h"
 #include "platform/files.h"
-#include "platform/patterns.h"
+#include "platform/wildcards.h"
 #include "serde/decoder_impl.h"
 
 namespace kparse::serde {
@@ -109,7 +109,7 @@ void SchemaDecoder::Impl::enter_topic(std::string_view topic, Part& part) {
 
 const SchemaDecoder::Impl::Resolved* SchemaDecoder::Impl::format_of(const std::string& name, Part& part) {
   for (TopicFormat& format : part.formats) {
-    if (!platform::matches(format.topics, name)) continue;
+    if (!platform::matches_wildcards(format.topics, name)) continue;
     format.used = true;
     return &format.resolved;
   }

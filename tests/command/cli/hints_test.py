@@ -48,6 +48,8 @@ class Hints(KparseCase):
                 ("report --format json -o", "kparse diff"),
                 ("report --format html -o", "browser"),
                 ("lint --write-baseline", "kparse lint --baseline"),
+                ("lint --format json -o", "result of kparse"),
+                ("lint --select KP-CRC --format json -o", "result of kparse"),
                 ("lint --format sarif -o", "result of kparse"),
                 ("groups --format json -o", "result of kparse"),
                 ("records --format csv -o", "result of kparse"),

@@ -29,7 +29,7 @@ BUDGETS = {
     "docs/installing.md": 1000,
     "docs/kip82.md": 400,
     "docs/large-captures.md": 600,
-    "docs/library/README.md": 800,
+    "docs/library/README.md": 850,
     "docs/library/analysis.md": 550,
     "docs/limits.md": 450,
     "docs/output-formats.md": 1350,

@@ -30,7 +30,7 @@ done
 
 cc=aarch64-linux-gnu-gcc cxx=aarch64-linux-gnu-g++ ar=aarch64-linux-gnu-ar ranlib=aarch64-linux-gnu-ranlib optimisation=-O0
 write_toolchain Linux aarch64 "set(CMAKE_EXE_LINKER_FLAGS_INIT -static)"
-build_libraries "${codec_sources[@]}" rapidjson googletest
+build_libraries "${protocol_sources[@]}" rapidjson googletest
 cmake -S tests/project/portability/arm -B "$work" -G Ninja --toolchain "$prefix/toolchain.cmake" >/dev/null
 cmake --build "$work" -j "$(nproc)"
 qemu-aarch64 "$work/compress_test" --gtest_brief=1 --gtest_filter='Crc.*:Varint.*'  # The codecs' own tests take minutes.

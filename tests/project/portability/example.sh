@@ -5,7 +5,8 @@
 . tests/project/portability/common.sh
 
 [ -e .git ] || skip "this is not a git checkout"
-install_packages git wine wine64 zlib1g-dev libsnappy-dev liblz4-dev libzstd-dev python3-{snappy,lz4,zstandard}
+install_packages git wine wine64 zlib1g-dev libsnappy-dev liblz4-dev libzstd-dev libfast-float-dev libutfcpp-dev \
+  libxxhash-dev python3-{snappy,lz4,zstandard}
 tools/windows.sh --libraries
 work=$PWD/build/example
 rm -rf "$work"

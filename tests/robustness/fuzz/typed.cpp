@@ -15,6 +15,7 @@
 #include "paste/recognise.h"
 #include "platform/paths.h"
 #include "platform/patterns.h"
+#include "platform/wildcards.h"
 #include "process/capture_origin.h"
 #include "process/key_files.h"
 #include "process/time_text.h"
@@ -65,7 +66,7 @@ void option_values(Bytes input) {
   KPARSE_HOLDS(cli::parse_duration(typed).value_or(0) >= 0);
   (void)analysis::topic_id_of(typed);
   (void)analysis::HostPattern(typed).matches("10.0.0.1:9092");
-  KPARSE_HOLDS(analysis::matches_pattern(typed, typed));
+  KPARSE_HOLDS(platform::matches_wildcards(typed, typed));
   const std::string key(typed);
   KPARSE_HOLDS(key.empty() || RecordMatcher({&key, 1}, {}, {}).matches_key(input, {}));
   std::size_t split = 0;
@@ -81,7 +82,8 @@ void option_values(Bytes input) {
   const std::string without = url::without_credentials(with_password);
   KPARSE_HOLDS(without == "https://host" || without == "https://...");
   const std::string_view half = typed.substr(typed.size() / 2, 200);
-  (void)platform::matches_wildcards(typed.substr(0, std::min<std::size_t>(typed.size() / 2, 200)), half);
+  (void)platform::matches_wildcards(typed.substr(0, std::min<std::size_t>(typed.size() / 2, 200)), half,
+                                    platform::Brackets::sets);
   KPARSE_HOLDS(platform::has_wildcard(half) || platform::matches_wildcards(std::string(half) + '*', half));
   KPARSE_HOLDS(std::string(platform::folder_prefix(typed)).append(platform::file_name(typed)) == typed);
   KPARSE_HOLDS(platform::parent_of(typed).size() < typed.size() || platform::path_parts(typed).empty());

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // One column of an Arrow batch while it is filled, and its export through the C data interface.
+// nanoarrow would do the same, but Debian 12 does not have it.
 #pragma once
 
 #include <cstdint>

@@ -11,6 +11,8 @@
 #include <cmath>
 #include <cstdlib>
 
+#include <fast_float/fast_float.h>
+
 #include <fmt/format.h>
 #include <rapidjson/error/en.h>
 #include <rapidjson/stringbuffer.h>
@@ -55,8 +57,9 @@ std::size_t huge_number(std::string_view text) {
     const std::string_view number = text.substr(i, end - i);
     // Without an exponent it takes 309 digits.
     const bool large = number.size() > 300 || number.find_first_of("eE") != number.npos;
-    if (large && std::isinf(std::strtod(std::string(number).c_str(), nullptr)))
-      return i;
+    double value = 0;
+    if (large) fast_float::from_chars(number.data(), number.data() + number.size(), value);
+    if (std::isinf(value)) return i;
     i = end - 1;
   }
   return text.npos;

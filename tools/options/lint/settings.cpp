@@ -4,9 +4,10 @@
 #include <charconv>
 #include <cmath>
 
+#include <fast_float/fast_float.h>
+
 #include <fmt/format.h>
 
-#include "platform/read_number.h"
 
 namespace kparse::findings {
 
@@ -29,7 +30,7 @@ std::string add_setting(LintOptions& options, std::string_view text) {
     return fmt::format("'{}' is not of the form RULE.option=value", text);
   const std::string_view name = text.substr(0, equals), number = text.substr(equals + 1);
   double value = 0;
-  const auto [end, error] = read_number(number.data(), number.data() + number.size(), value);
+  const auto [end, error] = fast_float::from_chars(number.data(), number.data() + number.size(), value);
   if (error != std::errc{} || end != number.data() + number.size())
     return fmt::format("'{}' is not a number: {}", number, text);
   if (!std::isfinite(value) || value < 0) return fmt::format("'{}' is not a valid threshold (expected a number, 0 or more): {}", number, text);

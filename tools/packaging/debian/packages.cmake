@@ -81,7 +81,7 @@ endif()
 kparse_package(libkparse-dev libdevel "This package has the headers, the static libraries, and the files for CMake\nand pkg-config."
   COMPONENTS development ${links}
   DEPENDS "libkparse${abi} ${same}" "libkparse-c1 ${same}" pkgconf libisal-dev libsnappy-dev liblz4-dev libzstd-dev zlib1g-dev
-          libssl-dev libabsl-dev ${http_package} libprotobuf-dev)
+          libssl-dev libabsl-dev libutf8proc-dev ${http_package} libprotobuf-dev)
 if(TARGET kparse_plugin)
   add_dependencies(kparse_package_contents kparse_plugin)
   kparse_package(kparse-wireshark net "This package has the Wireshark plugin, its profile, and the extcap of\nthe proxy."

@@ -5,10 +5,11 @@
 #include <charconv>
 #include <cmath>
 
+#include <fast_float/fast_float.h>
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "platform/read_number.h"
 
 namespace kparse::craft {
 
@@ -125,7 +126,7 @@ std::int64_t as_duration(const Item& i) {
   if (i.is(Item::Kind::integer) && i.integer == 0) return 0;
   double v = -1;
   const char* const last = i.text.data() + i.text.size();
-  const auto [end, error] = read_number(i.text.data(), last, v);
+  const auto [end, error] = fast_float::from_chars(i.text.data(), last, v);
   if (i.is(Item::Kind::text) && error == std::errc{})
     for (const auto& u : units)
       if (u.name == std::string_view(end, static_cast<std::size_t>(last - end)) && v >= 0 && v * u.ns < 9e17)

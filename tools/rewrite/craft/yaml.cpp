@@ -3,8 +3,11 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 #include <sstream>
 #include <unordered_set>
+
+#include <fast_float/fast_float.h>
 
 #include <fmt/format.h>
 #include <yaml-cpp/eventhandler.h>
@@ -13,7 +16,6 @@
 #include "process/words.h"
 #include "rewrite/craft/base64.h"
 #include "kparse/convert.h"
-#include "platform/read_number.h"
 
 namespace kparse::craft {
 namespace {
@@ -40,7 +42,8 @@ bool number(const std::string& t, Item& to) {
   }
   if (hex || (digits[0] != '.' && (digits[0] < '0' || digits[0] > '9'))) return false;
   double d = 0;
-  if (const auto [end, e] = read_number(digits.data(), last, d); e != std::errc{} || end != last) return false;
+  if (const auto [end, e] = fast_float::from_chars(digits.data(), last, d); e != std::errc{} || end != last || std::isinf(d))
+    return false;
   to.kind = Item::Kind::real;
   to.real = negative ? -d : d;
   return true;

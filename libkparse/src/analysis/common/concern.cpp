@@ -9,6 +9,7 @@
 #include "base/support/url.h"
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
+#include "platform/wildcards.h"
 
 namespace kparse::analysis {
 namespace {
@@ -26,7 +27,7 @@ bool each_is_in(std::string_view value, const std::set<std::string_view>& names)
   if (names.contains(value)) return true;
   while (!value.empty()) {
     const std::string_view item = take_item(value);
-    const auto matches = [item](std::string_view name) { return matches_pattern(item, name); };
+    const auto matches = [item](std::string_view name) { return platform::matches_wildcards(item, name); };
     if (!item.empty() && std::ranges::none_of(names, matches)) return false;
   }
   return true;

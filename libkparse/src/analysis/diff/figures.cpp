@@ -2,13 +2,13 @@
 #include "analysis/diff/figures.h"
 
 #include <algorithm>
-#include <chrono>
 #include <span>
 #include <string_view>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "analysis/render/time_format.h"
 #include "model/consumers/offsets.h"
 #include "protocol/dump/record_match.h"
 
@@ -54,14 +54,13 @@ void add_counts(Counts& counts, const Json& object) {
 
 /// Seconds since 1970 of a time as reports write it.
 std::optional<double> time_at(const Json& object, const char* name) {
-  constexpr std::string_view form = "0000-00-00T00:00:00.000000000Z";
   const std::string text = text_at(object, name);
-  const auto fits = [](char c, char wanted) { return wanted == '0' ? c >= '0' && c <= '9' : c == wanted; };
-  if (!std::ranges::equal(text, form, fits)) return std::nullopt;
-  const auto digits = [&](std::size_t at, std::size_t count) { return std::stoi(text.substr(at, count)); };
-  const std::chrono::sys_days day = std::chrono::year(digits(0, 4)) / digits(5, 2) / digits(8, 2);
-  return static_cast<double>(day.time_since_epoch().count()) * 86400 + digits(11, 2) * 3600 + digits(14, 2) * 60 +
-         digits(17, 2) + digits(20, 9) * 1e-9;
+  std::string_view rest = text;
+  const std::optional<std::int64_t> ns = take_time(rest, {"%Y-%m-%dT%H:%M:%S"});
+  if (!ns || rest != "Z") return std::nullopt;
+  constexpr std::int64_t second = 1'000'000'000;
+  const std::int64_t seconds = *ns / second;
+  return static_cast<double>(seconds) + static_cast<double>(*ns % second) * 1e-9;
 }
 
 /// In a report, only the timeline shows what --from and --to selected.

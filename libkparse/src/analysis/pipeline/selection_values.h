@@ -11,7 +11,6 @@
 
 namespace kparse::analysis {
 
-using kparse::matches_pattern;
 using kparse::topic_id_of;
 
 /// "10.0.0.1", "10.0.0.1:9092", "[::1]:9092", "10.0.0.0/24", Java's "kafka/10.0.0.1:9092", or a listener such as

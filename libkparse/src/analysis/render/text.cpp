@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include <fmt/format.h>
+#include <utf8proc.h>
 
 namespace kparse::analysis {
 namespace {
@@ -13,48 +14,18 @@ namespace {
 constexpr std::string_view style_sequences[] = {"\x1b[0m",  "\x1b[1m",  "\x1b[2m",  "\x1b[31m",
                                                 "\x1b[32m", "\x1b[33m", "\x1b[34m", "\x1b[36m"};
 
-/// Length of the valid UTF-8 sequence at the start of `s` and its code point; 0: not valid (RFC 3629: shortest form, no
-/// surrogates).
-std::size_t decode_utf8(std::string_view s, char32_t& code) noexcept {
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(s[i]); };
-  const auto follows = [&](std::size_t i) { return i < s.size() && (byte(i) & 0xc0) == 0x80; };
-  const unsigned char b = byte(0);
-  if (b < 0x80) {
-    code = b;
-    return 1;
-  }
-  if (b >= 0xc2 && b < 0xe0 && follows(1)) {
-    code = static_cast<char32_t>((b & 0x1f) << 6 | (byte(1) & 0x3f));
-    return 2;
-  }
-  if (b >= 0xe0 && b < 0xf0 && follows(1) && follows(2)) {
-    code = static_cast<char32_t>((b & 0x0f) << 12 | (byte(1) & 0x3f) << 6 | (byte(2) & 0x3f));
-    return code >= 0x800 && (code < 0xd800 || code > 0xdfff) ? 3 : 0;
-  }
-  if (b >= 0xf0 && b < 0xf5 && follows(1) && follows(2) && follows(3)) {
-    code = static_cast<char32_t>((b & 0x07) << 18 | (byte(1) & 0x3f) << 12 | (byte(2) & 0x3f) << 6 | (byte(3) & 0x3f));
-    return code >= 0x10000 && code <= 0x10ffff ? 4 : 0;
-  }
-  return 0;
+/// The length of the character at the start of `s`, and its code point. The length is 0 if it is not valid UTF-8.
+std::size_t decode_utf8(std::string_view s, utf8proc_int32_t& code) noexcept {
+  const auto length = utf8proc_iterate(reinterpret_cast<const utf8proc_uint8_t*>(s.data()), std::ssize(s), &code);
+  return length > 0 ? static_cast<std::size_t>(length) : 0;
 }
 
-bool is_control(char32_t c) noexcept { return c < 0x20 || (c >= 0x7f && c < 0xa0); }
+bool is_control(utf8proc_int32_t c) noexcept { return c < 0x20 || (c >= 0x7f && c < 0xa0); }
 
 /// Line separators, and what changes the direction or order of the text around it (Unicode bidi controls).
-bool is_deceptive(char32_t c) noexcept {
+bool is_deceptive(utf8proc_int32_t c) noexcept {
   return c == 0x61c || (c >= 0x200e && c <= 0x200f) || (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069) ||
          c == 0xfeff;
-}
-
-bool is_combining(char32_t c) noexcept {
-  return (c >= 0x300 && c <= 0x36f) || (c >= 0x200b && c <= 0x200d) || (c >= 0x20d0 && c <= 0x20ff) ||
-         (c >= 0xfe00 && c <= 0xfe0f);
-}
-
-bool is_wide(char32_t c) noexcept {
-  return (c >= 0x1100 && c <= 0x115f) || (c >= 0x2e80 && c <= 0xa4cf) || (c >= 0xac00 && c <= 0xd7a3) ||
-         (c >= 0xf900 && c <= 0xfaff) || (c >= 0xfe30 && c <= 0xfe6f) || (c >= 0xff00 && c <= 0xff60) ||
-         (c >= 0xffe0 && c <= 0xffe6) || (c >= 0x1f300 && c <= 0x1faff) || (c >= 0x20000 && c <= 0x3fffd);
 }
 
 }  // namespace
@@ -77,7 +48,7 @@ void append_printable(std::string& to, std::string_view text) {
     to.append(text.substr(0, plain));
     text.remove_prefix(plain);
     if (text.empty()) return;
-    char32_t code = 0;
+    utf8proc_int32_t code = 0;
     const std::size_t length = decode_utf8(text, code);
     if (length == 0 || is_control(code)) {
       const std::size_t shown = length == 0 ? 1 : length;
@@ -112,14 +83,14 @@ std::size_t width_of(std::string_view text) noexcept {
       text.remove_prefix(end + 1);
       continue;
     }
-    char32_t code = 0;
+    utf8proc_int32_t code = 0;
     const std::size_t length = static_cast<unsigned char>(text[0]) < 0x80 ? 0 : decode_utf8(text, code);
     if (length == 0) {
       ++width;
       text.remove_prefix(1);
       continue;
     }
-    if (!is_combining(code)) width += is_wide(code) ? 2 : 1;
+    width += static_cast<std::size_t>(utf8proc_charwidth(code));
     text.remove_prefix(length);
   }
   return width;

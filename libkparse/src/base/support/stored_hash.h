@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // A hash for saved files, which must be the same on every system.
+// No library's hash can replace it, because stored files and shard numbers depend on its values.
 #pragma once
 
 #include <cstdint>

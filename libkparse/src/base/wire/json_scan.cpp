@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "base/wire/json_scan.h"
-#include "base/support/utf8_of.h"
 
 #include <algorithm>
 #include <charconv>
 #include <cstring>
+
+#include <utf8/unchecked.h>
 
 namespace kparse {
 
@@ -84,8 +85,9 @@ Pointer skip_nested(Pointer at, Pointer end, JsonLimits left) noexcept {
   }
 }
 
-void utf8(std::uint32_t c, Writer& out) noexcept {
-  for (const char byte : utf8_of(c)) out.be(static_cast<std::uint8_t>(byte));
+void write_character(std::uint32_t c, Writer& out) noexcept {
+  char bytes[4];
+  out.text({bytes, utf8::unchecked::append(c, +bytes)});
 }
 
 /// Four digits; the text was checked.
@@ -101,12 +103,12 @@ std::size_t json_unicode(std::string_view rest, Writer& out) noexcept {
   if (c >= 0xd800 && c < 0xdc00 && rest.size() >= 10 && rest[4] == '\\' && rest[5] == 'u') {
     const std::uint32_t low = unit(rest.substr(6));
     if (low >= 0xdc00 && low < 0xe000) {
-      utf8(0x10000 + ((c - 0xd800) << 10) + (low - 0xdc00), out);
+      write_character(0x10000 + ((c - 0xd800) << 10) + (low - 0xdc00), out);
       return 10;
     }
   }
   if (c >= 0xd800 && c < 0xe000) c = 0xfffd;
-  utf8(c, out);
+  write_character(c, out);
   return 4;
 }
 

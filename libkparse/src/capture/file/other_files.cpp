@@ -28,6 +28,9 @@ constexpr OtherFile other_files[] = {
      "is a summary that a program has stored. The library reads it with Summary::deserialize"},
     {R"({"schemaVersion":)", R"(","incidents":[)",
      "is a report in JSON. kparse diff compares it with another report or a capture"},
+    // The JSON of lint begins like a baseline, but its findings have a severity, and other members follow them.
+    {R"({"schemaVersion":)", R"(","severity":")", is_result},
+    {R"({"schemaVersion":)", R"(","findings":[],)", is_result},
     {R"({"schemaVersion":2,)", R"(","findings":[)",
      "is a baseline. Give it beside the capture: kparse lint --baseline FILE CAPTURE"},
     {R"({"schemaVersion":)", R"("kparse":)", is_result},

@@ -82,6 +82,7 @@ class TcpdumpReader final : public Reader {
   }
 
   /// "12:00:00.000050", "2024-05-01 12:00:00.000050" (-tttt) or "1714564800.000050" (-tt).
+  /// With date.h's parser for each packet's date, a report on such text takes 11 % more instructions.
   void read_time(std::string_view line) {
     constexpr std::int64_t second = 1'000'000'000, day = 86400;
     if (std::string_view rest = line; take_number(rest, ' ') && rest.starts_with(' '))  // the packet number of -#

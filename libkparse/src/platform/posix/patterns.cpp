@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "platform/patterns.h"
 
-#include <fnmatch.h>
 #include <glob.h>
 
 #include <memory>
@@ -13,10 +12,6 @@ std::vector<std::string> expand_pattern(const std::string& pattern) {
   const std::unique_ptr<glob_t, void (*)(glob_t*)> owner(&found, globfree);
   if (::glob(pattern.c_str(), 0, nullptr, &found) != 0) return {};
   return {found.gl_pathv, found.gl_pathv + found.gl_pathc};
-}
-
-bool matches(const std::string& pattern, const std::string& text) noexcept {
-  return ::fnmatch(pattern.c_str(), text.c_str(), 0) == 0;
 }
 
 }  // namespace kparse::platform

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "platform/files.h"
+#include "platform/wildcards.h"
 #include "platform/windows/win32.h"
 
 namespace kparse::platform {
@@ -21,14 +22,12 @@ std::vector<std::string> expand_pattern(const std::string& pattern) {
       found.push_back(prefix + name);
     } else if (has_wildcard(name)) {
       for (const std::string& path : list_folder(folder.empty() ? "." : folder, name.starts_with('.')).paths)
-        if (matches_wildcards(wanted, win32::upper_case(file_name(path))))
+        if (matches_wildcards(wanted, win32::upper_case(file_name(path)), Brackets::sets))
           found.push_back(prefix + std::string(file_name(path)));
     }
   }
   std::ranges::sort(found);
   return found;
 }
-
-bool matches(const std::string& pattern, const std::string& text) noexcept { return matches_wildcards(pattern, text); }
 
 }  // namespace kparse::platform

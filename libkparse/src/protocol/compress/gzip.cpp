@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // RFC 1952 as java.util.zip.GZIPInputStream reads it.
+// ISA-L is 1.7 times as fast as zlib, but the portable builds lack it and use gzip_zlib.cpp.
 #include <isa-l/igzip_lib.h>
 
 #include <algorithm>

@@ -37,9 +37,9 @@ Error read_header(Bytes in, Lz4Header mode, Header& out, bool& wrong_checksum) n
   out.block = std::size_t{1} << (8 + 2 * std::max(code, 4));
 
   std::uint8_t& checksum = out.bytes[out.size - 1];
-  const auto right = static_cast<std::uint8_t>(xxh32_short(in.subspan(4, out.size - 5)) >> 8);
+  const auto right = static_cast<std::uint8_t>(xxh32(in.subspan(4, out.size - 5)) >> 8);
   if (checksum != right) {
-    const bool old = checksum == static_cast<std::uint8_t>(xxh32_short(in.first(out.size - 1)) >> 8);
+    const bool old = checksum == static_cast<std::uint8_t>(xxh32(in.first(out.size - 1)) >> 8);
     if (mode == Lz4Header::checked || (mode == Lz4Header::either && !old)) return corrupt(out.size - 1);
     wrong_checksum = true;
     checksum = right;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+// RapidJSON's writer is not used, because it is much slower on strings: see json_escape.cpp.
 #include <algorithm>
 #include <charconv>
 #include <cmath>

@@ -6,10 +6,12 @@
 #include <cstring>
 #include <utility>
 
-#include "base/support/utf8_of.h"
+#include <utf8/unchecked.h>
+
 #include "base/wire/utf8.h"
 #include "kparse/convert.h"
 #include "platform/search.h"
+#include "platform/wildcards.h"
 #include "protocol/dump/typed_headers.h"
 
 namespace kparse {
@@ -31,7 +33,7 @@ std::string without_escapes(std::string_view text) {
       out += static_cast<char>(code);
       used = 4;
     } else if (is_code && count > 0 && digits.substr(count).starts_with('}')) {
-      out += utf8_of(code);
+      utf8::unchecked::append(code, std::back_inserter(out));
       used = count + 4;
     } else {
       out += text[0];
@@ -60,25 +62,6 @@ std::optional<std::array<std::uint8_t, 16>> topic_id_of(std::string_view text) n
   return read_hex({digits.data(), digits.size()}, id.data()) ? std::optional(id) : std::nullopt;
 }
 
-bool matches_pattern(std::string_view pattern, std::string_view name) noexcept {
-  std::size_t p = 0, n = 0, star = pattern.npos, resume = 0;
-  while (n < name.size()) {
-    if (p < pattern.size() && pattern[p] == '*') {
-      star = p++;
-      resume = n;
-    } else if (p < pattern.size() && (pattern[p] == '?' || pattern[p] == name[n])) {
-      ++p;
-      ++n;
-    } else if (star != pattern.npos) {
-      p = star + 1;
-      n = ++resume;
-    } else {
-      return false;
-    }
-  }
-  return pattern.find_first_not_of('*', p) == pattern.npos;
-}
-
 std::string_view take_item(std::string_view& list) noexcept {
   std::string_view item = list.substr(0, list.find(','));
   list.remove_prefix(std::min(item.size() + 1, list.size()));
@@ -90,10 +73,10 @@ std::string_view take_item(std::string_view& list) noexcept {
 namespace {
 
 bool matches_value(std::string_view value, std::string_view name) noexcept {
-  if (matches_pattern(value, name)) return true;
+  if (platform::matches_wildcards(value, name)) return true;
   if (value.find(',') == value.npos) return false;
   while (!value.empty())
-    if (const std::string_view item = take_item(value); !item.empty() && matches_pattern(item, name)) return true;
+    if (const std::string_view item = take_item(value); !item.empty() && platform::matches_wildcards(item, name)) return true;
   return false;
 }
 
@@ -128,8 +111,8 @@ RecordMatcher::Wanted::Wanted(std::string_view typed) : text(typed) {
 
 bool RecordMatcher::Wanted::is_whole(Bytes bytes) const noexcept {
   if (bytes.data() == nullptr) return text == "null";
-  return matches_pattern(text, kparse::text(bytes)) || binary == kparse::text(bytes) ||
-         (unescaped && matches_pattern(*unescaped, kparse::text(bytes)));
+  return platform::matches_wildcards(text, kparse::text(bytes)) || binary == kparse::text(bytes) ||
+         (unescaped && platform::matches_wildcards(*unescaped, kparse::text(bytes)));
 }
 
 bool RecordMatcher::Wanted::is_part(Bytes bytes) const noexcept {
@@ -193,7 +176,7 @@ bool RecordMatcher::matches(ValueDecoder* decoder, std::string_view topic, const
   TypedHeaders typed(record, types_);
   for (RecordHeader header; !headers_.empty() && reader.next(header);) {
     for (const auto& [name, value] : headers_) {
-      if (!matches_pattern(name, header.name)) continue;
+      if (!platform::matches_wildcards(name, header.name)) continue;
       if (!value || value->is_whole(header.value)) return true;
       if (const TypedHeader read = typed.read(header); read.value && value->is_value(*read.value)) return true;
     }

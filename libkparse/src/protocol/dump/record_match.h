@@ -17,9 +17,6 @@ namespace kparse {
 /// Accepts base64 in either alphabet, with or without padding, and 32 hex digits with or without dashes.
 [[nodiscard]] std::optional<std::array<std::uint8_t, 16>> topic_id_of(std::string_view text) noexcept;
 
-/// `*` stands for any bytes and `?` for one. Each also matches itself, and nothing else is special.
-[[nodiscard]] bool matches_pattern(std::string_view pattern, std::string_view name) noexcept;
-
 /// Removes the text up to the first comma from `list`, and returns it without spaces around it.
 [[nodiscard]] std::string_view take_item(std::string_view& list) noexcept;
 

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include <utf8/unchecked.h>
+
 #include "base/wire/text.h"
 
 namespace kparse {
@@ -74,12 +76,8 @@ std::optional<AmqpItem> take_amqp_item(Bytes& rest) noexcept {
 
 std::optional<HeaderValue> amqp_character(std::uint32_t point) noexcept {
   if (point > 0x10ffff || (point >= 0xd800 && point <= 0xdfff)) return std::nullopt;
-  constexpr std::array<std::uint32_t, 4> first_byte{0x00, 0xc0, 0xe0, 0xf0};
-  const std::size_t more = std::size_t{point >= 0x80} + std::size_t{point >= 0x800} + std::size_t{point >= 0x10000};
-  std::array<char, 4> utf8{};
-  for (std::size_t i = more; i > 0; --i, point >>= 6) utf8[i] = static_cast<char>(0x80 | (point & 0x3f));
-  utf8[0] = static_cast<char>(first_byte[more] | point);
-  return HeaderValue::of_own_text({utf8.data(), more + 1});
+  std::array<char, 4> bytes{};
+  return HeaderValue::of_own_text({bytes.data(), utf8::unchecked::append(point, bytes.data())});
 }
 
 /// A sign, 14 bits of exponent and a binary coefficient of 113 bits. It becomes text, which keeps every digit.

@@ -4,7 +4,8 @@
 #include <algorithm>
 #include <charconv>
 
-#include "platform/read_number.h"
+#include <fast_float/fast_float.h>
+
 
 namespace kparse {
 
@@ -21,7 +22,7 @@ std::int64_t default_integer(const Field& f) noexcept {
 
 double default_float(const Field& f) noexcept {
   double v = 0;
-  read_number(f.default_value.data(), f.default_value.data() + f.default_value.size(), v);
+  fast_float::from_chars(f.default_value.data(), f.default_value.data() + f.default_value.size(), v);
   return v;
 }
 

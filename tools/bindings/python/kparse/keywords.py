@@ -174,8 +174,6 @@ class EncodeOptions(TypedDict, total=False):
     """Give fields that the JSON leaves out their default values."""
     raw: bool | None
     """Write the bytes, not their hex digits."""
-    unknown_tags: bool | None
-    """Has no effect: the tagged fields in "$tags" are always encoded."""
     quiet: bool | None
     """Print no warnings."""
     verbose: bool | None
@@ -242,8 +240,6 @@ class RecordsOptions(_CaptureOptions, _ValueOptions, total=False):
     le, uint-le, float-le, double-le, digits, bool, timestamp, uuid, amqp. NAME may have * and ?"""
     recognise: bool | None
     """Name the conventions that headers and values follow: trace contexts, CloudEvents, schema ids, wrappers."""
-    recognize: bool | None
-    """The same as recognise."""
     bytes: Literal["auto", "base64", "hex", "none"] | None
     """How to show keys, values and header values (default: auto, text where possible)."""
     header_register: _Path | None
