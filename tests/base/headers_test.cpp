@@ -8,8 +8,13 @@
 #include <string>
 #include <vector>
 
+#include "base/support/quota.h"
+#include "base/support/saturate.h"
 #include "kparse/kparse.h"
+#include "protocol/schema/enums.h"
+#include "stream/frame/long_poll.h"
 #include "stream/session/forwarding_observer.h"
+#include "stream/session/tee.h"
 
 namespace kparse {
 namespace {

@@ -14,6 +14,7 @@
 #include "capture/file/secrets.h"
 #include "failing_new.h"
 #include "kparse/kparse.h"
+#include "stream/session/tee.h"
 #include "kparse/tls.h"
 
 namespace kparse::test {
