@@ -171,7 +171,14 @@ std::string hint_for_option(std::string_view typed, const std::vector<OptionName
 }
 
 std::string nearest(std::string_view typed, const std::vector<std::string>& names) {
-  const auto meant = std::ranges::find_if(names, [typed](const auto& name) { return is_typing_error(typed, name); });
+  const auto folded = [](std::string_view word) {
+    std::string result;
+    for (const char c : word) result += c == '_' ? '-' : to_lower(c);
+    return result;
+  };
+  auto meant = std::ranges::find(names, folded(typed), folded);
+  if (meant == names.end())
+    meant = std::ranges::find_if(names, [&](const auto& name) { return is_typing_error(folded(typed), folded(name)); });
   return meant == names.end() ? "" : *meant;
 }
 

@@ -10,7 +10,7 @@
 
 namespace kparse::cli {
 
-/// The first of `names` of which `typed` is a typing error, or "".
+/// The first of `names` of which `typed` is a typing error, or "". Case does not matter.
 [[nodiscard]] std::string nearest(std::string_view typed, const std::vector<std::string>& names);
 
 /// "; HINT" or "". `typed` has its dashes. The hint names only what is in `options`.

@@ -70,7 +70,18 @@ Number take_zone(std::string_view& text) noexcept {
 /// The date's midnight.
 Number take_date(std::string_view& text) {
   if (leading_digits(text) == 8) return take_time(text, {"%Y%m%d"});
-  return take_time(text, {"%Y-%m-%d", "%Y/%m/%d", "%b %d, %Y", "%b %d %Y", "%d %b %Y", "%Y %b %d", "%Y %d %b"});
+  return take_time(text, {"%Y-%m-%d", "%Y/%m/%d", "%b %d %Y", "%d %b %Y", "%Y %b %d", "%Y %d %b"});
+}
+
+/// Cuts names such as "Sept" and "Thurs" to three letters, and drops each comma before a space.
+std::string with_short_names(std::string_view text) {
+  std::string result;
+  while (!text.empty()) {
+    result += take_while(text, is_letter).substr(0, 3);
+    if (!text.empty() && !text.starts_with(", ")) result += text.front();
+    text.remove_prefix(text.empty() ? 0 : 1);
+  }
+  return result;
 }
 
 /// Java's Date and date(1) print the year after the clock time.
@@ -83,10 +94,13 @@ std::string with_year_first(std::string_view text) {
 }
 
 std::optional<TypedTime> parse_date_and_time(std::string_view text) {
-  (void)take_time(text, {"%a, ", "%a "});
+  const std::string shortened = with_short_names(text);
+  text = shortened;
+  (void)take_time(text, {"%a "});
   const std::string reordered = with_year_first(text);
   text = reordered;
   const Number midnight = take_date(text);
+  if (leading_digits(text) > 0) return std::nullopt;
   const bool iso = take_prefix(text, "T") || take_prefix(text, "t");
   skip_spaces(text);
   const bool has_clock = iso || leading_digits(text) > 0;

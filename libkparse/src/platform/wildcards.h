@@ -12,7 +12,7 @@ namespace kparse::platform {
 
 enum class Brackets : std::uint8_t {
   literal,  ///< In filters.
-  sets,     ///< In file names: [a-z] and [!a-z], without classes such as [:digit:].
+  sets,     ///< In file names, and where no name has brackets: [a-z] and [!a-z], but not [:digit:].
 };
 
 namespace wildcards {

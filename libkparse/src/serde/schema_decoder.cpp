@@ -109,7 +109,7 @@ void SchemaDecoder::Impl::enter_topic(std::string_view topic, Part& part) {
 
 const SchemaDecoder::Impl::Resolved* SchemaDecoder::Impl::format_of(const std::string& name, Part& part) {
   for (TopicFormat& format : part.formats) {
-    if (!platform::matches_wildcards(format.topics, name)) continue;
+    if (!platform::matches_wildcards(format.topics, name, platform::Brackets::sets)) continue;
     format.used = true;
     return &format.resolved;
   }

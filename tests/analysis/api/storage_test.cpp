@@ -97,7 +97,12 @@ void expect_changed_numbers_refused_or_harmless(const std::string& text) {
     }
     ++accepted;
     EXPECT_OK(summary.merge(Summary(summary)));
-    EXPECT_FALSE(rendered_in_all_ways(summary).empty());
+    for (const RenderOptions& options : all_renderings()) {
+      if (options.view == View::audit && !summary.audit) continue;
+      if (options.view == View::trace && !summary.shards.at(0).trace) continue;
+      StringOutput out;
+      EXPECT_OK(render(summary, options, out));
+    }
   }
   EXPECT_GT(refused, 0);
   EXPECT_GT(accepted, 0);

@@ -47,6 +47,7 @@ TEST(Width, CountsColumns) {
   EXPECT_EQ(width_of("abc"), 3u);
   EXPECT_EQ(width_of("日本"), 4u);
   EXPECT_EQ(width_of("\u0e01\u0e34"), 1u) << "a Thai letter with a vowel above it";
+  EXPECT_EQ(width_of("हिन्दी"), 5u) << "as by glibc's wcswidth()";
   EXPECT_EQ(width_of("\u2705"), 2u) << "East_Asian_Width is W";
   EXPECT_EQ(width_of("e\xcc\x81"), 1u) << "combining accent";
   EXPECT_EQ(width_of("\x1b[31mred\x1b[0m"), 3u);

@@ -49,7 +49,8 @@ def checks(kparse):
         code = "\n".join(inline_code(prose(page)) + [content for _, content in code_blocks(page)])
         for path in PATH.findall(code):
             yield page, (ROOT / path).exists(), f"no path {path}"
-        for header in HEADER.findall(code):
+        # Upgrade steps name the headers that are gone.
+        for header in HEADER.findall(code) if page.name != "CHANGELOG.md" else ():
             yield (
                 page,
                 any(next(ROOT.glob(f"{top}/include/{header}*"), None) for top in ("libkparse", "tools/bindings/c")),

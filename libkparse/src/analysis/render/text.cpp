@@ -90,7 +90,8 @@ std::size_t width_of(std::string_view text) noexcept {
       text.remove_prefix(1);
       continue;
     }
-    width += static_cast<std::size_t>(utf8proc_charwidth(code));
+    // Terminals give a column to a spacing mark, such as a vowel sign of Hindi.
+    width += utf8proc_category(code) == UTF8PROC_CATEGORY_MC ? 1 : static_cast<std::size_t>(utf8proc_charwidth(code));
     text.remove_prefix(length);
   }
   return width;
