@@ -4,10 +4,10 @@
 #include <cstdio>
 #include <utility>
 
-#include "experts.h"
-#include "fields.h"
 #include "base/support/saturate.h"
 #include "base/wire/text.h"
+#include "experts.h"
+#include "fields.h"
 #include "open_capture.h"
 
 namespace kparse::dissector {

@@ -24,8 +24,8 @@ struct ActiveFilter {
 
   [[nodiscard]] bool has_topic(const RecordSet& set) const noexcept {
     return topics.empty() ||
-           std::ranges::any_of(topics,
-                               [&](const std::string& pattern) { return platform::matches_wildcards(pattern, set.name); }) ||
+           std::ranges::any_of(
+               topics, [&](const std::string& pattern) { return platform::matches_wildcards(pattern, set.name); }) ||
            (set.id &&
             std::ranges::any_of(topic_ids, [&](const auto& id) { return std::equal(id.begin(), id.end(), set.id); }));
   }

@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <array>
 
+#include "base/wire/text.h"
 #include "decoded_values.h"
 #include "kparse/carriers.h"
-#include "protocol/dump/payload.h"
-#include "base/wire/text.h"
 #include "payload_tree.h"
 #include "preferences.h"
+#include "protocol/dump/payload.h"
 #include "typed_header_items.h"
 #include "value_kind.h"
 

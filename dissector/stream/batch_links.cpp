@@ -5,8 +5,8 @@
 #include <optional>
 #include <utility>
 
-#include "kparse/record_walk.h"
 #include "base/support/saturate.h"
+#include "kparse/record_walk.h"
 
 namespace kparse::dissector {
 namespace {

@@ -8,10 +8,10 @@
 #include <optional>
 #include <string>
 
+#include "base/wire/text.h"
 #include "broken_items.h"
 #include "experts.h"
 #include "kparse/record_walk.h"
-#include "base/wire/text.h"
 #include "link_items.h"
 #include "listeners.h"
 #include "message_text.h"

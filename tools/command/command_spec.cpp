@@ -8,9 +8,9 @@
 #include <fmt/ranges.h>
 
 #include "kparse/draft_headers.h"
-#include "protocol/dump/payload.h"
 #include "kparse/schema.h"
 #include "process/words.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse::cli {
 namespace {

@@ -9,9 +9,9 @@
 
 #include "analysis/pipeline/log_segment_files.h"
 #include "analysis/render/human.h"
+#include "base/support/saturate.h"
 #include "capture/file/source.h"
 #include "kparse/analysis/inputs.h"
-#include "base/support/saturate.h"
 #include "options/command.h"
 #include "platform/process/environment.h"
 #include "process/memory_file.h"

@@ -12,11 +12,11 @@
 #include "analysis/render/short_escapes.h"
 #include "kparse/compress.h"
 #include "kparse/convert.h"
-#include "protocol/schema/enums.h"
 #include "kparse/record_walk.h"
 #include "paste/cut_body.h"
 #include "protocol/decode/cut_records.h"
 #include "protocol/decode/error_text.h"
+#include "protocol/schema/enums.h"
 
 namespace kparse::cli {
 namespace {

@@ -122,7 +122,8 @@ std::optional<TypedTime> parse_unix_time(std::string_view text) {
   std::string_view digits = text;
   if (std::string_view rest = text; (text.size() == 12 || text.size() == 14) && text.starts_with("20")) {
     // YYYYMMDDhhmm[ss]. In milliseconds it would be in 1976, or in the 27th century.
-    const Number time = leading_digits(text) == text.size() ? take_time(rest, {"%Y%m%d%H%M%S", "%Y%m%d%H%M"}) : Number();
+    const Number time =
+        leading_digits(text) == text.size() ? take_time(rest, {"%Y%m%d%H%M%S", "%Y%m%d%H%M"}) : Number();
     if (time && rest.empty()) return TypedTime{.ns = *time, .zone_assumed = true};
   }
   const Number whole = take_number(text, 1, 19);

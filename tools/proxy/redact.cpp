@@ -7,8 +7,8 @@
 #include "base/support/proxy_comments.h"
 #include "kparse/api_key.h"
 #include "kparse/convert.h"
-#include "protocol/dump/payload.h"
 #include "process/words.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse::proxy {
 namespace {

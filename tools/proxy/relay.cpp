@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 
 #include "base/support/proxy_comments.h"
-#include "stream/frame/detect.h"
 #include "protocol/decode/read_fields.h"
 #include "proxy/redact.h"
+#include "stream/frame/detect.h"
 
 namespace kparse::proxy {
 

@@ -9,7 +9,6 @@
 
 #include <fast_float/fast_float.h>
 
-
 namespace kparse::serde {
 namespace {
 
@@ -144,7 +143,8 @@ void write_short_float(JsonWriter& out, float value) noexcept {
   std::array<char, 32> digits{};
   double nearest = value;
   if (std::isfinite(value))
-    fast_float::from_chars(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr, nearest);
+    fast_float::from_chars(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr,
+                           nearest);
   out.float64(nearest);
 }
 

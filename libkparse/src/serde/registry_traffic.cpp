@@ -5,10 +5,10 @@
 #include <map>
 
 #include "kparse/compress.h"
-#include "stream/frame/detect.h"
 #include "serde/decoder_impl.h"
 #include "serde/http_reader.h"
 #include "serde/inflate.h"
+#include "stream/frame/detect.h"
 
 namespace kparse::serde {
 namespace {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "kparse/convert.h"
 #include "base/wire/text.h"
+#include "kparse/convert.h"
 #include "platform/files.h"
 #include "platform/wildcards.h"
 #include "serde/decoder_impl.h"

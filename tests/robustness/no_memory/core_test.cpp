@@ -14,8 +14,8 @@
 #include "capture/file/secrets.h"
 #include "failing_new.h"
 #include "kparse/kparse.h"
-#include "stream/session/tee.h"
 #include "kparse/tls.h"
+#include "stream/session/tee.h"
 
 namespace kparse::test {
 namespace {

@@ -48,8 +48,7 @@ int Invocation::refuse(std::string_view why) {
 }
 
 int Invocation::parse(const Words& options) {
-  if (const std::string wrong = cli::parse_binding_options(table_, options); !wrong.empty())
-    return refuse(wrong);
+  if (const std::string wrong = cli::parse_binding_options(table_, options); !wrong.empty()) return refuse(wrong);
   if (std::ranges::count(options_.topic_id_files, "-") > 0)
     return refuse("standard input is only for the command line");
   if (const std::string wrong = wrong_with(options_.split); !wrong.empty()) return refuse(wrong);

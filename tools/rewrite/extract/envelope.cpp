@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
-#include "stream/frame/detect.h"
 #include "kparse/writer.h"
+#include "stream/frame/detect.h"
 
 namespace kparse::cli {
 namespace {

@@ -14,12 +14,12 @@
 #include "analysis/render/text.h"
 #include "checks/diagnose/diagnoser.h"
 #include "kparse/api_key.h"
-#include "stream/frame/connection_map.h"
-#include "stream/frame/detect.h"
 #include "kparse/json.h"
-#include "stream/frame/request_map.h"
 #include "protocol/decode/misread.h"
 #include "protocol/dump/shared.h"
+#include "stream/frame/connection_map.h"
+#include "stream/frame/detect.h"
+#include "stream/frame/request_map.h"
 
 namespace kparse::analysis {
 namespace {

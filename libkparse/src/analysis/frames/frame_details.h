@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "kparse/cluster.h"
-#include "stream/frame/connection_map.h"
 #include "kparse/events.h"
+#include "stream/frame/connection_map.h"
 
 namespace kparse::analysis {
 

@@ -9,8 +9,8 @@
 #include "kparse/analysis/fields.h"
 #include "kparse/analysis/listing.h"
 #include "kparse/analysis/output.h"
-#include "protocol/schema/enums.h"
 #include "kparse/events.h"
+#include "protocol/schema/enums.h"
 
 namespace kparse::analysis {
 

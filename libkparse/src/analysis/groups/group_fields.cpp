@@ -4,9 +4,9 @@
 #include "analysis/common/members.h"
 #include "analysis/common/phrases.h"
 #include "analysis/groups/group_out.h"
+#include "base/support/saturate.h"
 #include "kparse/events.h"
 #include "kparse/json.h"
-#include "base/support/saturate.h"
 
 namespace kparse::analysis::groups {
 namespace {

@@ -2,8 +2,8 @@
 #include "analysis/incidents/rows.h"
 
 #include "analysis/incidents/log.h"
-#include "kparse/analysis/packet.h"
 #include "base/support/saturate.h"
+#include "kparse/analysis/packet.h"
 
 namespace kparse::analysis::incidents {
 

@@ -14,11 +14,11 @@
 #include "base/wire/batch_header.h"
 #include "capture/file/head.h"
 #include "capture/file/log_segment.h"
-#include "protocol/dump/payload.h"
 #include "kparse/record_walk.h"
 #include "platform/descriptors.h"
 #include "platform/patterns.h"
 #include "protocol/dump/internal_log.h"
+#include "protocol/dump/payload.h"
 #include "protocol/schema/secrets.h"
 
 namespace kparse::analysis {

@@ -14,9 +14,9 @@
 #include "kparse/analysis/topics.h"
 #include "kparse/cluster.h"
 #include "kparse/fetch_session.h"
-#include "stream/session/forwarding_observer.h"
 #include "kparse/records.h"
 #include "protocol/dump/record_match.h"
+#include "stream/session/forwarding_observer.h"
 
 namespace kparse::analysis {
 

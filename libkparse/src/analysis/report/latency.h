@@ -4,10 +4,10 @@
 
 #include <cstdint>
 
+#include "base/support/saturate.h"
 #include "kparse/analysis/traffic.h"
 #include "kparse/connection.h"
 #include "stream/frame/long_poll.h"
-#include "base/support/saturate.h"
 
 namespace kparse::analysis::report {
 

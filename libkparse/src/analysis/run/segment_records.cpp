@@ -12,9 +12,9 @@
 #include "analysis/pipeline/selection_values.h"
 #include "analysis/render/human.h"
 #include "capture/file/log_segment.h"
-#include "protocol/dump/payload.h"
 #include "kparse/record_walk.h"
 #include "protocol/dump/internal_log.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse::analysis {
 namespace {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "kparse/api_key.h"
 #include "base/support/saturate.h"
+#include "kparse/api_key.h"
 #include "model/cluster/brokers.h"
 #include "model/error_code.h"
 

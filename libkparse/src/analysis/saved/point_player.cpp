@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
+#include "base/support/saturate.h"
 #include "kparse/analysis/packet.h"
 #include "kparse/api_key.h"
-#include "base/support/saturate.h"
 
 namespace kparse::analysis::parts {
 

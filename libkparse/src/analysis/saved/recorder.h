@@ -12,9 +12,9 @@
 #include "analysis/saved/descriptions.h"
 #include "analysis/saved/log_writer.h"
 #include "kparse/analysis/parts.h"
-#include "stream/frame/connection_map.h"
 #include "model/cluster/cluster_id.h"
 #include "model/consumers/acquired_records.h"
+#include "stream/frame/connection_map.h"
 
 namespace kparse::analysis::parts {
 

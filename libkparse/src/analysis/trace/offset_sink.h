@@ -6,8 +6,8 @@
 #include <span>
 #include <vector>
 
-#include "kparse/record_walk.h"
 #include "base/support/saturate.h"
+#include "kparse/record_walk.h"
 #include "kparse/topic_ref.h"
 
 namespace kparse::analysis::trace {

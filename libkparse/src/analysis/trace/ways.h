@@ -8,8 +8,8 @@
 
 #include "analysis/common/people.h"
 #include "analysis/trace/origin.h"
-#include "kparse/analysis/trace.h"
 #include "base/support/saturate.h"
+#include "kparse/analysis/trace.h"
 
 namespace kparse::analysis::trace {
 

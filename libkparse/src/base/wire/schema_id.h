@@ -2,8 +2,8 @@
 // Tells the prefix of a schema registry from the numbers, lengths and times that look like it.
 #pragma once
 
-#include "kparse/bytes.h"
 #include "base/support/saturate.h"
+#include "kparse/bytes.h"
 
 namespace kparse {
 

@@ -6,8 +6,8 @@
 #include <set>
 #include <tuple>
 
-#include "capture/elapsed.h"
 #include "base/support/saturate.h"
+#include "capture/elapsed.h"
 
 namespace kparse::capture {
 namespace {

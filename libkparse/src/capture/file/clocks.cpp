@@ -7,13 +7,13 @@
 #include <utility>
 
 #include "base/support/hash_table.h"
+#include "base/support/saturate.h"
 #include "capture/file/clock_links.h"
 #include "capture/file/source.h"
 #include "capture/file/virtual_file.h"
 #include "capture/net/decoder.h"
 #include "capture/net/fingerprint.h"
 #include "capture/tcp/tcp_options.h"
-#include "base/support/saturate.h"
 
 namespace kparse::capture {
 namespace {

@@ -5,10 +5,10 @@
 #include <chrono>
 #include <utility>
 
+#include "base/support/saturate.h"
 #include "capture/file/head.h"
 #include "capture/file/reader.h"
 #include "kparse/convert.h"
-#include "base/support/saturate.h"
 
 namespace kparse::capture {
 namespace {

@@ -6,8 +6,8 @@
 #include <set>
 #include <span>
 
-#include "capture/file/timeline.h"
 #include "base/support/saturate.h"
+#include "capture/file/timeline.h"
 
 namespace kparse::capture {
 namespace {

@@ -3,9 +3,9 @@
 
 #include <utility>
 
+#include "base/support/saturate.h"
 #include "kparse/crc.h"
 #include "kparse/record_walk.h"
-#include "base/support/saturate.h"
 
 namespace kparse::model {
 namespace {

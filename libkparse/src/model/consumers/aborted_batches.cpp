@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/support/saturate.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/record_walk.h"
-#include "base/support/saturate.h"
 #include "model/consumers/aborted_transactions.h"
 #include "protocol/decode/cut_records.h"
 #include "protocol/decode/read_fields.h"

@@ -18,8 +18,8 @@
 #include <typeinfo>
 #include <vector>
 
-#include "kparse/cluster.h"
 #include "base/support/quota.h"
+#include "kparse/cluster.h"
 #include "model/core/budget.h"
 #include "model/core/observer_set.h"
 

@@ -2,7 +2,6 @@
 #include "model/network/connections.h"
 
 #include "kparse/api_key.h"
-#include "stream/frame/between_brokers.h"
 #include "kparse/node.h"
 #include "kparse/prefetch.h"
 #include "kparse/walker.h"
@@ -11,6 +10,7 @@
 #include "model/error_code.h"
 #include "model/network/tcp.h"
 #include "protocol/decode/read_fields.h"
+#include "stream/frame/between_brokers.h"
 
 namespace kparse::model {
 namespace {

@@ -6,8 +6,8 @@
 #include <map>
 #include <optional>
 
-#include "kparse/records.h"
 #include "base/support/saturate.h"
+#include "kparse/records.h"
 
 namespace kparse::model {
 

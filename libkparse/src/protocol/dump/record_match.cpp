@@ -76,7 +76,8 @@ bool matches_value(std::string_view value, std::string_view name) noexcept {
   if (platform::matches_wildcards(value, name)) return true;
   if (value.find(',') == value.npos) return false;
   while (!value.empty())
-    if (const std::string_view item = take_item(value); !item.empty() && platform::matches_wildcards(item, name)) return true;
+    if (const std::string_view item = take_item(value); !item.empty() && platform::matches_wildcards(item, name))
+      return true;
   return false;
 }
 

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "kparse/carriers.h"
 #include "base/wire/text.h"
+#include "kparse/carriers.h"
 #include "platform/wildcards.h"
 #include "protocol/dump/record_match.h"
 #include "protocol/headers/amqp_value.h"
@@ -54,7 +54,8 @@ std::string HeaderTypes::check(std::string_view assignment) {
 }
 
 const HeaderType* HeaderTypes::find(std::string_view header) const noexcept {
-  const auto row = std::ranges::find_if(rows_, [header](const Row& r) { return platform::matches_wildcards(r.pattern, header); });
+  const auto row =
+      std::ranges::find_if(rows_, [header](const Row& r) { return platform::matches_wildcards(r.pattern, header); });
   return row == rows_.end() ? nullptr : row->type;
 }
 

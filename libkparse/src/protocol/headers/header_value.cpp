@@ -10,8 +10,8 @@
 #include <cmath>
 
 #include "base/support/ascii.h"
-#include "kparse/convert.h"
 #include "base/wire/text.h"
+#include "kparse/convert.h"
 #include "protocol/headers/amqp_value.h"
 #include "protocol/headers/marks.h"
 

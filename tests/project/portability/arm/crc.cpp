@@ -5,8 +5,8 @@
 
 #include <vector>
 
-#include "base/wire/portable_crc.h"
 #include "base/wire/cpu.h"
+#include "base/wire/portable_crc.h"
 
 int main(int count, char**) {
   using namespace kparse::portable_crc;

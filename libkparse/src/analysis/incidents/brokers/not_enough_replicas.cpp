@@ -3,10 +3,10 @@
 // is enough, unless a transaction only had to wait briefly for its predecessor.
 #include "analysis/common/topic_index.h"
 #include "analysis/incidents/detector.h"
-#include "protocol/schema/enums.h"
 #include "model/cluster/topics.h"
 #include "model/error_code.h"
 #include "model/producers/producers.h"
+#include "protocol/schema/enums.h"
 
 namespace kparse::analysis::incidents::not_enough_replicas {
 namespace {

@@ -8,11 +8,11 @@
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/work/signals.h"
 #include "checks/lint/errors/error_severity.h"
-#include "protocol/schema/enums.h"
 #include "model/consumers/offsets.h"
 #include "model/core/failures.h"
 #include "model/error_code.h"
 #include "model/producers/producers.h"
+#include "protocol/schema/enums.h"
 
 namespace kparse::analysis::incidents::failing_requests {
 namespace {

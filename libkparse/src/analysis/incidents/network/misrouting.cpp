@@ -4,10 +4,10 @@
 #include "analysis/common/phrases.h"
 #include "analysis/incidents/detector.h"
 #include "analysis/incidents/network/addresses.h"
-#include "protocol/schema/enums.h"
 #include "model/cluster/leader_denials.h"
 #include "model/cluster/node_facts.h"
 #include "model/cluster/routing.h"
+#include "protocol/schema/enums.h"
 
 namespace kparse::analysis::incidents::misrouting {
 namespace {

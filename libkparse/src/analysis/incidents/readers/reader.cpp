@@ -3,8 +3,8 @@
 
 #include "analysis/incidents/readers/backlog.h"
 #include "analysis/incidents/signals.h"
-#include "kparse/convert.h"
 #include "base/support/saturate.h"
+#include "kparse/convert.h"
 #include "model/consumers/offsets.h"
 
 namespace kparse::analysis::incidents::readers {

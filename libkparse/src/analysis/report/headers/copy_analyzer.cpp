@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "kparse/analysis/summary.h"
-#include "protocol/dump/payload.h"
 #include "kparse/record_walk.h"
 #include "model/network/addresses.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse::analysis::report {
 namespace {

@@ -15,9 +15,9 @@
 #include "base/support/ascii.h"
 #include "base/support/extract_inputs.h"
 #include "base/support/url.h"
-#include "protocol/dump/payload.h"
 #include "kparse/schema.h"
 #include "model/producers/header_support.h"
+#include "protocol/dump/payload.h"
 #include "protocol/dump/record_match.h"
 
 namespace kparse::analysis::report {

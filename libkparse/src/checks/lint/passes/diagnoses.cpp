@@ -8,9 +8,9 @@
 #include "checks/lint/text/subject.h"
 #include "checks/lint/text/telling.h"
 #include "kparse/api_key.h"
-#include "stream/frame/detect.h"
 #include "model/cluster/brokers.h"
 #include "protocol/decode/plausible.h"
+#include "stream/frame/detect.h"
 
 namespace kparse::lint {
 namespace {

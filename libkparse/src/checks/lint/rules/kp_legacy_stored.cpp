@@ -4,8 +4,8 @@
 
 #include "checks/lint/records/batch_rule.h"
 #include "kparse/api_key.h"
-#include "protocol/dump/payload.h"
 #include "model/producers/header_support.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse::lint::kp_legacy_stored {
 namespace {

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/support/saturate.h"
 #include "checks/lint/records/batch_rule.h"
 #include "checks/lint/responses/cluster_responses.h"
 #include "checks/lint/responses/first_batch.h"
@@ -12,7 +13,6 @@
 #include "checks/lint/responses/requested_partitions.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
-#include "base/support/saturate.h"
 #include "kparse/walker.h"
 #include "model/cluster/metadata_log.h"
 #include "protocol/decode/misread.h"
