@@ -7,6 +7,7 @@
 #include "item_writer.h"
 #include "items.h"
 #include "protocol/dump/payload.h"
+#include "protocol/schema/credentials.h"
 #include "protocol/schema/secrets.h"
 #include "schema_fields.h"
 #include "wanted.h"
@@ -57,7 +58,7 @@ bool holds_secret(const BodyItems& b) noexcept {
     const Field& f = field(t.node);
     if (f.secret && t.value_length > 0) return true;
     if (f.mark == Mark::config_sensitive && t.what == What::boolean && t.integer != 0) return true;
-    if (f.mark == Mark::config_name && t.what == What::string && sensitive_config(text(b.value(t)))) return true;
+    if (f.mark == Mark::config_name && t.what == What::string && is_secret_config(text(b.value(t)), {})) return true;
   }
   return false;
 }

@@ -38,7 +38,7 @@ def main():
         for r in rows
     ]
     problems, total = defaultdict(list), defaultdict(int)
-    for r, o in zip(rows, batch(args, ask, "decode", "--payload", "--batch"), strict=False):
+    for r, o in zip(rows, batch(args, ask, "decode", "--payload", "--batch", "--secrets", "show"), strict=False):
         key = r["kind"], r["version"]
         total[key] += 1
         loose = ordered if "without order" in (r.get("note") or "") else lambda v: v

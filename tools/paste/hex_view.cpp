@@ -77,11 +77,12 @@ struct BatchCheck : RecordSink {
 
 }  // namespace
 
-HexView::HexView(Output& out, Painter paint, std::size_t width, const RecordOptions& records)
+HexView::HexView(Output& out, Painter paint, std::size_t width, const RecordOptions& records, bool show_credentials)
     : out_(out),
       paint_(paint),
       width_(width == 0 ? SIZE_MAX / 2 : std::max<std::size_t>(width, 60)),
-      records_(records) {}
+      records_(records),
+      show_credentials_(show_credentials) {}
 
 void HexView::row(Bytes bytes, std::size_t depth, std::string_view label, bool hidden) {
   const std::size_t indent = std::min<std::size_t>(2 * depth, 16);
@@ -185,6 +186,10 @@ void HexView::leaf(const TreeNode& node, Bytes bytes, std::size_t depth, const s
   if (hide_secrets && !value.empty() &&
       (opaque || field(node.node).secret || field(node.node).mark == Mark::config_value))
     return row(own, depth, name + " = (redacted)", true);
+  if (!show_credentials_ && node.what == What::string && !value.empty() && is_free_text(field(node.node))) {
+    const std::string shown = without_secrets(text(value), request_secrets_);
+    if (shown != text(value)) return row(own, depth, fmt::format("{} = {}", name, quoted(bytes_of(shown))), true);
+  }
   switch (node.what) {
     case What::null:
       return show(null_text(length_of_null(own)));
@@ -304,7 +309,7 @@ void HexView::key_and_value(Bytes& rest, std::size_t depth) {
 }
 
 void HexView::entry_field(const EntryField& f, std::size_t depth, bool hide_data) {
-  const bool hidden = hide_data && !f.data.empty();
+  const bool hidden = (hide_data && !f.data.empty()) || (f.holds_credential && !show_credentials_);
   std::string value = std::to_string(f.number);
   if (f.is_data) value = f.number < 0 ? null_text(f.number) : data_text(f.data);
   if (is_invalid_name(f)) value = fmt::format("invalid length {}", f.number);

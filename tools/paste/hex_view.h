@@ -13,6 +13,7 @@
 #include "kparse/tree.h"
 #include "paste/readings.h"
 #include "process/library.h"
+#include "protocol/decode/message_secrets.h"
 #include "protocol/records/entry_fields.h"
 
 namespace kparse::cli {
@@ -20,7 +21,10 @@ namespace kparse::cli {
 class HexView {
  public:
   /// `width` is the terminal's, or 0. `out` must outlive this object.
-  HexView(Output& out, Painter paint, std::size_t width, const RecordOptions& records);
+  HexView(Output& out, Painter paint, std::size_t width, const RecordOptions& records, bool show_credentials);
+
+  /// Sets the secrets of the request, which the next message's error messages may repeat.
+  void expect_secrets(std::optional<SecretWords> words) { request_secrets_ = std::move(words); }
 
   /// With `hide_secrets`, fields that may hold one are shown as "**". Offsets count from the size prefix, if any.
   void message(const FoundMessage& found, bool hide_secrets);
@@ -51,6 +55,8 @@ class HexView {
   Painter paint_;
   std::size_t width_;
   RecordOptions records_;
+  bool show_credentials_;
+  std::optional<SecretWords> request_secrets_ = SecretWords();
   std::size_t offset_ = 0;
   bool cut_ = false;  ///< Whether the end of the current message is known to be missing.
   ProgramSet programs_{Interest::everything()};

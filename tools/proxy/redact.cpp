@@ -9,6 +9,7 @@
 #include "kparse/convert.h"
 #include "process/words.h"
 #include "protocol/dump/payload.h"
+#include "protocol/schema/credentials.h"
 
 namespace kparse::proxy {
 namespace {

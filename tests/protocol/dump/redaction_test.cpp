@@ -3,6 +3,7 @@
 
 #include "json_check.h"
 #include "protocol/dump/payload.h"
+#include "protocol/schema/credentials.h"
 #include "protocol/schema/secrets.h"
 
 namespace kparse::test {
@@ -89,9 +90,9 @@ TEST(Secrets, ConfigsOfRequests) {
 TEST(Secrets, ConfigNamesOfPlugins) {
   for (const char* name : {"confluent.basic.auth.user.info", "rsm.config.storage.azure.account.key",
                            "rsm.config.storage.azure.connection.string", "SCHEMA_REGISTRY_BASIC_AUTH_USER_INFO"})
-    EXPECT_TRUE(sensitive_config(name)) << name;
+    EXPECT_TRUE(is_secret_config(name, {})) << name;
   for (const char* name : {"rsm.config.storage.azure.account.name", "connections.max.idle.ms"})
-    EXPECT_FALSE(sensitive_config(name)) << name;
+    EXPECT_FALSE(is_secret_config(name, {})) << name;
 }
 
 TEST(Secrets, NamesInAnyCaseButNotTheLevelsOfLoggers) {

@@ -7,7 +7,7 @@
 #include <memory>
 #include <random>
 
-#include "protocol/headers/find_pair.h"
+#include "base/wire/find_pair.h"
 #include "kparse/carriers.h"
 #include "kparse/draft_headers.h"
 #include "kparse/header_register.h"

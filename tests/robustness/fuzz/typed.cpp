@@ -29,7 +29,7 @@ void annotate(const cli::Paste& paste, const cli::MessageHints& hints) {
   std::string joined;
   const cli::Interpretation found = cli::find_messages(paste.chunks, hints, joined);
   analysis::StringOutput out;
-  cli::HexView view(out, analysis::Painter(false), 80, {.max_batch = 1U << 20});
+  cli::HexView view(out, analysis::Painter(false), 80, {.max_batch = 1U << 20}, false);
   std::size_t covered = 0;
   for (const cli::FoundMessage& message : found.messages) {
     covered += message.bytes.size() + (message.size ? 4 : 0);

@@ -100,7 +100,7 @@ class Decode final : public Command {
     const CommonOptions& o = context.options;
     JsonOptions json;
     // A payload comes without what is around it, and shows as Kafka's classes print it.
-    json.show_secrets = o.show_secrets || payload_;
+    json.show_secrets = o.show_secrets;
     json.unknown_tags = unknown_tags_;
     if (raw_records_) json.records = RecordsAs::base64;
     json.bytes = o.bytes;

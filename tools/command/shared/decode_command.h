@@ -12,6 +12,7 @@
 #include "kparse/json.h"
 #include "process/file_output.h"
 #include "command/shared/decode_findings.h"
+#include "protocol/dump/shared.h"
 
 namespace kparse::cli {
 
@@ -39,6 +40,8 @@ class JobDecoder {
   /// then. error(): where decoding stopped. What Kafka's own readers refuse or read otherwise is an error here,
   /// although it doesn't stop decoding: null where none is allowed, a tag of the wrong size.
   std::string run(const DecodeJob&, Bytes, JsonWriter&);
+  /// Sets the secrets of the request, which the error messages of later jobs may repeat.
+  void expect_secrets(std::optional<SecretWords> words) { dump_.impl().request_secrets = std::move(words); }
   [[nodiscard]] const Error& error() const noexcept { return error_; }
   /// There was an error, also one that stands in the JSON already (of a record batch).
   [[nodiscard]] bool failed() const noexcept { return failed_ || error_; }

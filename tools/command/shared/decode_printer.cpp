@@ -11,6 +11,7 @@
 #include "paste/recognise.h"
 #include "process/words.h"
 #include "protocol/decode/error_text.h"
+#include "protocol/schema/credentials.h"
 
 namespace kparse::cli {
 namespace {
@@ -40,7 +41,7 @@ DecodePrinter::DecodePrinter(Context& context, JobDecoder& decoder, DecodeFindin
     : context_(context),
       decoder_(decoder),
       findings_(findings),
-      view_(context.out, Painter(context.color()), context.width(), records),
+      view_(context.out, Painter(context.color()), context.width(), records, context.options.show_secrets),
       annotate_(context.options.format == Format::text) {}
 
 void DecodePrinter::warn_of_other(const Paste& taken, const Paste& other) {
@@ -127,12 +128,28 @@ int DecodePrinter::print(const Interpretation& reading, const MessageHints& hint
   return status;
 }
 
+void DecodePrinter::follow_secrets(const FoundMessage& found) {
+  const Message& message = *found.message;
+  std::optional<SecretWords>& words = request_secrets_.try_emplace(message.api_key, SecretWords()).first->second;
+  const std::optional<SecretWords> expected = message.kind == Kind::response ? words : SecretWords();
+  decoder_.expect_secrets(expected);
+  view_.expect_secrets(expected);
+  if (message.kind != Kind::request || !words) return;
+  const std::size_t header = found.header ? decode_request_header(found.bytes).size : 0;
+  const auto more = secret_words_of(programs_, message, found.version, found.bytes.subspan(header));
+  if (more && words->size() < max_secret_words)
+    words->insert(words->end(), more->begin(), more->end());
+  else
+    words.reset();
+}
+
 int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::string& label) {
   const bool redacts = !context_.options.show_secrets;
   if (found.message == nullptr) {
     if (annotate_) view_.message(found, redacts);  // It may be a SASL token.
     return status_findings;
   }
+  if (redacts) follow_secrets(found);
   JsonWriter json;
   const DecodeJob job{.name = std::string(found.message->name),
                       .version = found.version,
@@ -146,8 +163,10 @@ int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::s
   if (annotate_ && decoder_.withheld()) {
     view_.withheld(found.bytes, label);
   } else if (annotate_) {
-    view_.message(found, (redacts && contains(json.view(), "(redacted)")) ||
-                             (has_secrets && (decoder_.failed() || !decoder_.notes().empty())));
+    // The view itself hides the credentials in error messages and in an application's records.
+    const bool has_secret_field =
+        redacts && contains(json.view(), redacted_text) && (has_secrets || contains(json.view(), "\"valueDecoded\""));
+    view_.message(found, has_secret_field || (has_secrets && (decoder_.failed() || !decoder_.notes().empty())));
   } else if (with_name && json.size() > 0) {
     const std::string object =
         fmt::format(R"({{"message":"{}","version":{},{}{}{})", job.name, job.version,

@@ -48,6 +48,7 @@ class Dump final : public Observer {
         paint_(options.color) {}
 
   void end_request(const ConversationInfo& c, const Request& r, const Error& error) override {
+    remember_secrets(c, r);
     if (!start(c, r.frame) && !gives_context(r.api)) return;
     append_request_members(w_, options_.captures, c, r);
     heading(c, r.frame, "request", r.api, r.api_key, r.version, r.correlation_id);
@@ -63,6 +64,7 @@ class Dump final : public Observer {
   }
 
   void end_response(const ConversationInfo& c, const Response& r, const Error& error) override {
+    recall_secrets(c, r);
     if (!start(c, r.frame) && !gives_context(r.api)) return;
     append_response_members(w_, options_.captures, c, r);
     heading(c, r.frame, "response", r.api, r.api_key, r.request_version, r.correlation_id);
@@ -85,7 +87,10 @@ class Dump final : public Observer {
   }
 
   void on_unanswered(const ConversationInfo& c, std::uint64_t serial) override {
-    if (Context* const context = contexts_.find(c)) context->inner.erase(serial);
+    Context* const context = contexts_.find(c);
+    if (context == nullptr) return;
+    context->inner.erase(serial);
+    context->secrets.erase(serial);
   }
 
   void on_sasl(const ConversationInfo& c, const SaslToken& t) override {
@@ -131,6 +136,7 @@ class Dump final : public Observer {
   struct Context {
     std::string protocol_type, protocol_name, mechanism;
     RequestMap<std::pair<int, int>> inner;  ///< of Envelope requests without an answer yet
+    RequestMap<SecretWords> secrets;        ///< of pending requests that may hold some, and could be read
     bool lossy = false;                     ///< After a gap or a wrong size, the start of a message is uncertain.
   };
 
@@ -138,6 +144,20 @@ class Dump final : public Observer {
   static bool gives_context(const Api* api) noexcept {
     return api && (api->key == api_key::join_group || api->key == api_key::sync_group ||
                    api->key == api_key::sasl_handshake || api->key == api_key::envelope);
+  }
+
+  bool hides_secrets_of(const Api* api) const noexcept {
+    return !options_.show_secrets && api != nullptr && api->request != nullptr && may_hold_secrets(*api->request);
+  }
+  void remember_secrets(const ConversationInfo& c, const Request& r) {
+    json_.impl().request_secrets.emplace();
+    if (!hides_secrets_of(r.api) || !r.known || !r.header_whole || !r.frame.whole()) return;
+    if (auto words = secret_words_of(json_.impl().programs, *r.api->request, r.version, r.body))
+      contexts_[c].secrets.add(r.serial, std::move(*words));
+  }
+  void recall_secrets(const ConversationInfo& c, const Response& r) {
+    json_.impl().request_secrets =
+        r.matched && hides_secrets_of(r.api) ? contexts_[c].secrets.take(r.serial) : SecretWords();
   }
 
   bool start(const ConversationInfo& c, const Frame& f) { return start(!selection_ || selection_->admit(c, f)); }

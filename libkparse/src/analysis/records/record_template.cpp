@@ -8,8 +8,10 @@
 #include "analysis/render/human.h"
 #include "analysis/render/print.h"
 #include "analysis/render/short_escapes.h"
+#include "base/support/ascii.h"
 #include "kparse/analysis/listing.h"
 #include "kparse/convert.h"
+#include "protocol/schema/credentials.h"
 
 namespace kparse::analysis {
 namespace {
@@ -126,9 +128,7 @@ void RecordTemplate::write_header(const Record& record, std::string_view name) {
 }
 
 void RecordTemplate::record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) {
-  constexpr std::string_view redacted_text = "(redacted)";
-  const Bytes redacted(reinterpret_cast<const std::uint8_t*>(redacted_text.data()), redacted_text.size());
-  const Bytes value = internal_.decode(batch, record) ? redacted : record.value;
+  const Bytes value = internal_.decode(batch, record) ? bytes_of(redacted_text) : record.value;
   const auto shown = [&](RecordPart part, Bytes raw) {
     const DecodedValue decoded = decode_part(values_, topic_name_, batch, record, part);
     return decoded.decoded() ? decoded.bytes() : raw;

@@ -13,6 +13,7 @@
 #include "analysis/run/record_listing.h"
 #include "kparse/analysis/inputs.h"
 #include "kparse/convert.h"
+#include "protocol/schema/credentials.h"
 
 namespace kparse::analysis {
 namespace {
@@ -93,10 +94,9 @@ class CallbackRecords final : public RecordOut {
 
   void record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) override {
     if (!switch_.wanted() || !place_) return;
-    constexpr std::string_view redacted = "(redacted)";
     Record shown = record;
     if (!show_secrets_ && internal_.internal() && internal_.decode(batch, record))
-      shown.value = {reinterpret_cast<const std::uint8_t*>(redacted.data()), redacted.size()};
+      shown.value = {reinterpret_cast<const std::uint8_t*>(redacted_text.data()), redacted_text.size()};
     const kparse::detail::UnchangedHeaders headers(record);
     const RecordsPlace& place = *place_;
     const CapturedRecord captured{{.topic = topic_,

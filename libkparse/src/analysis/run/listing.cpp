@@ -15,6 +15,7 @@
 #include "analysis/pipeline/log_segment_files.h"
 #include "analysis/pipeline/matching.h"
 #include "analysis/pipeline/reading.h"
+#include "analysis/records/masked_records.h"
 #include "analysis/records/record_json.h"
 #include "analysis/records/record_observer.h"
 #include "analysis/records/record_rows.h"
@@ -261,7 +262,9 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
                             .unverified = setup.unverified,
                             .unmatched = setup.unmatched};
   const auto formatter = input.records != nullptr ? nullptr : make_record_out(setup, extras, out, csv, segments);
-  RecordOut* const lines = input.records != nullptr ? input.records : formatter.get();
+  std::optional<MaskedRecords> masked;
+  if (formatter && !setup.show_secrets && setup.bytes != BytesAs::nothing) masked.emplace(*formatter);
+  RecordOut* const lines = masked ? &*masked : formatter ? formatter.get() : input.records;
   RecordSelection selection(setup.record_filter, !setup.record_template, limit, *lines, setup.records.values,
                             &header_types);
   if (setup.record_filter.without_aborted)
@@ -298,6 +301,9 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
   for (const std::string& warning : selection.warnings()) diagnostics_of(pipeline).warning("", warning);
   if (filtered && !input.explained && observer.records() == 0)
     diagnostics_of(pipeline).warning("", no_records_match(pipeline));
+  if (masked && masked->changed() > 0)
+    diagnostics_of(pipeline).warning("", fmt::format("credentials in {} are redacted; --secrets show prints them",
+                                                     plural(masked->changed(), "record")));
   warn_of_unread(observer.unread(), setup, diagnostics_of(pipeline));
   return status;
 }

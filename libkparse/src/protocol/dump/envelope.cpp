@@ -111,7 +111,10 @@ PayloadResult envelope_request(const PayloadOut& to, Bytes b) {
   if (!h.error && data.data()) {
     write_header(out, h);
     out.key("innerBodyHex");
-    out.hex(data.subspan(h.size));
+    if (result.secret)
+      (void)out.string(redacted_text);
+    else
+      out.hex(data.subspan(h.size));
   }
   const Message* principal = principal_message();
   if (principal && who.size() > 2) {

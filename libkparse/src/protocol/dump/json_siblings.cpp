@@ -115,7 +115,7 @@ void JsonSink::sibling(const Field& f, Bytes v, std::size_t from, std::size_t to
   if (!result.any || !to_.siblings) out_.truncate(before);
   if (!may_hide_secret(kind, result, shared_.options.show_secrets)) return;
   secret_ = true;
-  (void)out_.replace(from, to, redacted);
+  (void)out_.replace(from, to, redacted_text);
 }
 
 }  // namespace kparse

@@ -103,7 +103,7 @@ void JsonSink::uuid(NodeId n, Bytes id) noexcept {
   guide_.uuid(field(n), id.data());
 }
 
-void JsonSink::string(NodeId n, std::string_view v, Bytes span) noexcept {
+void JsonSink::string(NodeId n, std::string_view v, Bytes span) {
   const Field& f = field(n);
   leaf(n, f.default_value == "null" ? false : v == f.default_value);
   Scope& s = top();
@@ -112,9 +112,10 @@ void JsonSink::string(NodeId n, std::string_view v, Bytes span) noexcept {
   const bool secret = f.secret || (f.mark == Mark::config_value && s.sensitive);
   if (secret && !shared_.options.show_secrets && !v.empty()) {
     secret_ = true;
-    (void)out_.string(redacted);
+    (void)out_.string(redacted_text);
     return;
   }
+  if (!v.empty() && !shared_.options.show_secrets && is_free_text(f) && secret_text(v)) return;
   const std::size_t from = out_.size();
   if (!out_.string(v))
     note({.rule = Note::Rule::badUtf8,
@@ -139,7 +140,11 @@ void JsonSink::bytes(NodeId n, Bytes v, Bytes) {
 
 void JsonSink::records(NodeId n, Bytes v, Bytes) {
   leaf(n, false);
-  if (shared_.options.records == RecordsAs::base64) return out_.base64(v);
+  if (shared_.options.records == RecordsAs::base64) {
+    if (shared_.options.show_secrets || !records_hold_secret(shared_, v, guide_.topic())) return out_.base64(v);
+    secret_ = true;
+    return (void)out_.string(redacted_text);
+  }
   write_records_field(shared_, out_, v, guide_.topic(), guide_.whole_records());
 }
 

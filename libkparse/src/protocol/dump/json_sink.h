@@ -43,7 +43,7 @@ class JsonSink : public Sink {
   void integer(NodeId, std::int64_t, Bytes) noexcept;
   void float64(NodeId, double, Bytes) noexcept;
   void uuid(NodeId, Bytes) noexcept;
-  void string(NodeId, std::string_view, Bytes) noexcept;
+  void string(NodeId, std::string_view, Bytes);
   void bytes(NodeId, Bytes, Bytes);
   void records(NodeId, Bytes, Bytes);
   void begin_tag(NodeId, Bytes) noexcept;
@@ -74,6 +74,8 @@ class JsonSink : public Sink {
   void write_tags(Scope&) noexcept;
   void write_cut_records();
   void redact_config() noexcept;
+  /// Writes an error message if it holds a secret, and returns whether it does.
+  bool secret_text(std::string_view);
   [[nodiscard]] bool expects_sensitive(NodeId) const noexcept;
   bool secret_bytes(const Field&, Bytes) noexcept;
   void sibling(const Field&, Bytes, std::size_t from, std::size_t to);

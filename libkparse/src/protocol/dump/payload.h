@@ -108,9 +108,6 @@ struct PayloadDecoded {
 /// The value of NAME.decoded for a bytes field that isn't a secret itself. Learns the inner request of an Envelope.
 PayloadDecoded decode_payload(JsonDump&, JsonWriter&, PayloadGuide&, const Field&, Bytes) noexcept;
 
-/// Config values with such names, in any case, are redacted whatever the broker says of them. A logger's level is not.
-[[nodiscard]] bool sensitive_config(std::string_view name) noexcept;
-
 struct InternalDecoded {
   bool done = false;    ///< a JSON value was written: {"message","apiKey","messageVersion","json"}
   bool secret = false;  ///< something in it was redacted: the raw bytes hold a secret

@@ -45,8 +45,9 @@ class RecordsSink : public RecordSink {
     return listed_ && has_room();
   }
 
-  void record(const Batch& b, const Record& r) {
+  void record(const Batch& b, const Record& original) {
     if (!has_room()) return;
+    const Record& r = shared_.options.show_secrets ? original : shared_.mask.apply(original);
     out_.begin_object();
     integer("offset", r.offset);
     integer("timestamp", r.timestamp);
@@ -183,8 +184,8 @@ class RecordsSink : public RecordSink {
     const bool value_secret = member("valueDecoded", [&] { return internal_value(to, topic_, r.key, r.value); });
     const bool key_secret = member("keyDecoded", [&] { return internal_key(to, topic_, r.key); });
     if (shared_.options.bytes == BytesAs::nothing) return;
-    if (value_secret && r.value.data()) (void)out_.replace(value.from, value.to, redacted);
-    if (key_secret && r.key.data()) (void)out_.replace(key.from, key.to, redacted);
+    if (value_secret && r.value.data()) (void)out_.replace(value.from, value.to, redacted_text);
+    if (key_secret && r.key.data()) (void)out_.replace(key.from, key.to, redacted_text);
   }
 
   template <class F>
@@ -268,7 +269,8 @@ void write_entry_field(JsonWriter& out, const EntryField& f, BytesAs as) {
       out.key("cutFields");
       out.begin_array();
     }
-    if (++count <= most_fields) write_entry_field(out, f, secret || start.codec != 0 ? BytesAs::nothing : options.bytes);
+    const bool hidden = secret || start.codec != 0 || (f.holds_credential && !options.show_secrets);
+    if (++count <= most_fields) write_entry_field(out, f, hidden ? BytesAs::nothing : options.bytes);
   });
   if (!in_records && fields.header(start.magic)) fields.key_and_value();
   if (in_records && start.codec == 0) {
@@ -317,7 +319,8 @@ void write_headers(JsonWriter& out, const Batch& b, const Record& r, BytesAs as,
     } else {
       (void)out.string(h.name);
     }
-    if (as != BytesAs::nothing) write_bytes(out, h.value, as);
+    // An encoded "(redacted)" would pass for the value.
+    if (as != BytesAs::nothing) write_bytes(out, h.value, text(h.value) == redacted_text ? BytesAs::text : as);
     if (int_keys) {
       if (const std::string_view name = draft->key_name(h.name); !name.empty()) (void)out.string(name);
     }
@@ -343,6 +346,20 @@ Error write_record_set(JsonDump::Impl& shared, JsonWriter& out, Bytes records, s
     write_cut_fields(shared.options, out, records.last(sink.partial_bytes()), set_size - records.size(), topic);
   }
   return sink.first_error();
+}
+
+bool records_hold_secret(JsonDump::Impl& shared, Bytes records, std::string_view topic) {
+  struct Search : RecordSink {
+    JsonDump::Impl& shared;
+    std::string_view topic;
+    bool found = false;
+    void record(const Batch& /*batch*/, const Record& r) {
+      JsonWriter unseen;
+      found = found || &shared.mask.apply(r) != &r || internal_value({shared, unseen, true, 1}, topic, r.key, r.value).secret;
+    }
+  } search{{}, shared, topic};
+  read_records(records, shared.options.record_limits, shared.records_scratch, search);
+  return search.found;
 }
 
 void write_records_field(JsonDump::Impl& shared, JsonWriter& out, Bytes records, std::string_view topic,

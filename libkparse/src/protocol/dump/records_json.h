@@ -17,4 +17,7 @@ void write_cut_records_field(JsonDump::Impl&, JsonWriter&, const CutRecords&, st
 /// size of `records` if their end is missing.
 Error write_record_set(JsonDump::Impl&, JsonWriter&, Bytes records, std::string_view topic, std::uint64_t set_size);
 
+/// Whether a readable record has something that would be redacted.
+[[nodiscard]] bool records_hold_secret(JsonDump::Impl&, Bytes records, std::string_view topic);
+
 }  // namespace kparse

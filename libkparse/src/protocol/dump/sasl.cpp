@@ -120,7 +120,7 @@ class TokenWriter {
     (void)out_.string(*v);
   }
   void secret(Text name, std::optional<Text> v) noexcept {
-    value(name, v && !show_ ? std::optional<Text>(redacted) : v);
+    value(name, v && !show_ ? std::optional<Text>(redacted_text) : v);
   }
 
  private:

@@ -5,8 +5,6 @@
 
 namespace kparse {
 
-bool sensitive_config(std::string_view name) noexcept { return is_secret_config(name, {}); }
-
 bool JsonSink::secret_bytes(const Field& f, Bytes v) noexcept {
   if (!f.secret || v.empty()) return false;
   const bool show = shared_.options.show_secrets;
@@ -14,7 +12,7 @@ bool JsonSink::secret_bytes(const Field& f, Bytes v) noexcept {
     out_.base64(v);
   } else {
     secret_ = true;
-    (void)out_.string(redacted);
+    (void)out_.string(redacted_text);
   }
   if (f.mark != Mark::auth_bytes || !to_.siblings || guide_.mechanism().empty()) return true;
   const std::size_t before = out_.size();
@@ -23,10 +21,18 @@ bool JsonSink::secret_bytes(const Field& f, Bytes v) noexcept {
   return true;
 }
 
+bool JsonSink::secret_text(std::string_view message) {
+  const std::string shown = without_secrets(message, shared_.request_secrets);
+  if (shown == message) return false;
+  secret_ = true;
+  (void)out_.string(shown);
+  return true;
+}
+
 void JsonSink::redact_config() noexcept {
   Scope& s = top();
   if (s.value_to == 0 || shared_.options.show_secrets) return;
-  (void)out_.replace(s.value_from, s.value_to, redacted);
+  (void)out_.replace(s.value_from, s.value_to, redacted_text);
   s.value_to = 0;
   secret_ = true;
 }

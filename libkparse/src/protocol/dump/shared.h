@@ -5,10 +5,11 @@
 #include <array>
 
 #include "kparse/json.h"
+#include "protocol/decode/message_secrets.h"
+#include "protocol/records/record_mask.h"
+#include "protocol/schema/credentials.h"
 
 namespace kparse {
-
-inline constexpr std::string_view redacted = "(redacted)";
 
 struct JsonDump::Impl {
   explicit Impl(const JsonOptions& o) : options(o), programs(Interest::everything()) {}
@@ -27,6 +28,9 @@ struct JsonDump::Impl {
   BodyFacts facts;
   bool broken_batch = false, partial_batch = false;  ///< The last body had one.
   std::uint64_t missing = UINT64_MAX;  ///< Bytes that the next body lacks, if its caller knows.
+  /// Of the request whose response is the next body. Without a value, all its error messages are withheld.
+  std::optional<SecretWords> request_secrets = SecretWords();
+  RecordMask mask;
   Scratch records_scratch;  ///< in use while records are told
   Scratch payload_scratch;
 };

@@ -8,11 +8,11 @@
 #include "protocol/encode/scalar.h"
 #include "kparse/convert.h"
 #include "kparse/walker.h"
+#include "protocol/schema/credentials.h"
 
 namespace kparse {
 namespace {
 
-constexpr std::string_view redacted = "(redacted)";
 constexpr std::size_t max_count = std::numeric_limits<std::int32_t>::max();
 
 }  // namespace
@@ -117,7 +117,7 @@ bool Encoder::Impl::array(NodeId n, const Value& v) noexcept {
 }
 
 bool Encoder::Impl::single(NodeId n, const Value& v) noexcept {
-  if (v.kind == Value::Kind::string && kparse::text(v.data) == redacted) return fail(Code::redacted, n, v);
+  if (v.kind == Value::Kind::string && kparse::text(v.data) == redacted_text) return fail(Code::redacted, n, v);
   switch (field(n).type) {
     case Type::structure:
       return structure(n, v);

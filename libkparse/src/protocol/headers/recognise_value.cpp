@@ -4,7 +4,7 @@
 #include <cstring>
 
 #include "platform/search.h"
-#include "protocol/headers/find_pair.h"
+#include "base/wire/find_pair.h"
 #include "protocol/headers/string_map_shapes.h"
 #include "kparse/carriers.h"
 #include "base/wire/text.h"

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "protocol/records/record_cursor.h"
+#include "protocol/schema/credentials.h"
 
 namespace kparse {
 
@@ -20,6 +21,7 @@ struct EntryField {
   std::int64_t number = 0;  ///< Of data: its declared size, which is negative for null.
   bool is_data = false;
   Bytes data = {};
+  bool holds_credential = false;  ///< Of a value or a header's value.
 
   [[nodiscard]] bool is_cut() const noexcept { return is_data && number > std::ssize(data); }
 };
@@ -96,11 +98,16 @@ class EntryFields {
   bool data(std::string_view name, std::size_t width, std::int64_t length) {
     const auto size = std::clamp<std::int64_t>(length, 0, std::ssize(rest_.subspan(width)));
     const Bytes encoded = take(width + static_cast<std::size_t>(size));
-    report_({name, encoded, length, true, encoded.subspan(width)});
+    const std::string_view content = text(encoded.subspan(width));
+    const bool secret = name == "header value" ? is_secret_header(last_key_, content)
+                                               : name == "value" && value_holds_credential(last_key_, content);
+    last_key_ = content;
+    report_({name, encoded, length, true, encoded.subspan(width), secret});
     return length <= size;
   }
 
   Bytes rest_;
+  std::string_view last_key_;  ///< The data before a value is its key.
   std::function<void(const EntryField&)> report_;
 };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// What a secret is, for every output. The schema marks the fields that are always secret.
+// Which messages can hold a secret. The schema marks the fields that always do, and credentials.h recognises the rest.
 #pragma once
 
 #include <string_view>
@@ -12,12 +12,6 @@ namespace kparse {
 /// KRaft's log, whose records hold configs and credentials, and its fixed id (Uuid.METADATA_TOPIC_ID).
 inline constexpr std::string_view metadata_log_name = "__cluster_metadata";
 inline constexpr std::string_view metadata_log_id("\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\1", 16);
-
-/// Whether this value is redacted, whatever the broker says of it. The level of a logger such as
-/// DelegationTokenManager is not.
-[[nodiscard]] bool is_secret_config(std::string_view name, std::string_view value) noexcept;
-/// Whether such a config is redacted only as a precaution, because it says where a secret is or how it is used.
-[[nodiscard]] bool only_describes_secret(std::string_view name, std::string_view value) noexcept;
 
 /// Whether the message has a field that is redacted, or can carry a message that has one.
 [[nodiscard]] bool may_hold_secrets(const Message& message) noexcept;

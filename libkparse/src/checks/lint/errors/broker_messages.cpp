@@ -7,23 +7,17 @@
 #include <vector>
 
 #include "checks/lint/engine/keys.h"
-#include "checks/lint/errors/message_secrets.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
+#include "protocol/decode/message_secrets.h"
 #include "protocol/decode/misread.h"
-#include "protocol/decode/read_fields.h"
-#include "protocol/schema/field_class.h"
+#include "protocol/schema/secrets.h"
 
 namespace kparse::lint {
 namespace {
 
 constexpr std::size_t max_quoted_bytes = 400;
-constexpr std::size_t max_secret_words = 1000;
 constexpr std::size_t uuid_bytes = 16;
-
-bool is_free_text(const Field& f) noexcept {
-  return class_of(static_cast<NodeId>(&f - fields().data())) == FieldClass::text;
-}
 
 /// errorMessage explains errorCode, and acknowledgeErrorMessage explains acknowledgeErrorCode.
 bool is_message_of(NodeId message, NodeId code) noexcept {
@@ -172,11 +166,8 @@ class BrokerMessages::Reader {
     const Asked* const exchange = desk_.traffic().exchange;
     if (exchange == nullptr || !request.known || !request.header_whole || !carries_secrets(*request.api)) return;
     if (secrets_.find(*exchange) != nullptr) return;
-    const Message& message = *request.api->request;
-    // A wrong length can put a secret in any field, which the broker may then repeat.
-    if (is_malformed(request_programs_, message, request.version, request.body)) return;
-    std::vector<std::string> words = secret_words(request_programs_.require(message, request.version), request.body);
-    if (words.size() <= max_secret_words) secrets_[*exchange] = std::move(words);
+    if (auto words = secret_words_of(request_programs_, *request.api->request, request.version, request.body))
+      secrets_[*exchange] = std::move(*words);
   }
 
   std::string quote(const ErrorSeen& seen) {
@@ -198,24 +189,6 @@ class BrokerMessages::Reader {
     const auto [entry, is_new] = carries_secrets_.try_emplace(api.key);
     if (is_new) entry->second = may_hold_secrets(*api.request);
     return entry->second;
-  }
-
-  static std::vector<std::string> secret_words(const Program& program, Bytes body) {
-    std::vector<std::string> words;
-    std::string_view config;
-    (void)read_fields(program, body, [&](const FieldValue& value) {
-      const Field& f = field(value.node);
-      const std::string_view bytes = text(value.bytes);
-      if (f.mark == Mark::config_name)
-        config = bytes;
-      else if (f.mark == Mark::auth_bytes)
-        add_token_words(bytes, words);
-      else if (f.mark == Mark::config_value && is_secret_config(config, bytes))
-        add_secret_words(bytes, words);
-      else if (f.secret)
-        words.emplace_back(bytes);
-    });
-    return words;
   }
 
   void read(const Response& response) {

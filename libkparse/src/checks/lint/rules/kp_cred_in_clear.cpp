@@ -7,6 +7,7 @@
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "checks/lint/text/telling.h"
+#include "protocol/schema/credentials.h"
 
 namespace kparse::lint::kp_cred_in_clear {
 namespace {

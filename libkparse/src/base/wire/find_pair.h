@@ -16,9 +16,10 @@ namespace kparse {
 #if defined(__x86_64__)
 namespace detail {
 
-/// has_pair() of at least 32 + 3 bytes, 32 places at a time.
+/// has_pair() of at least 32 + `apart` bytes, 32 places at a time.
+template <std::size_t apart>
 [[gnu::target("avx2")]] [[nodiscard]] inline bool has_pair_wide(Bytes in, std::uint8_t a, std::uint8_t b) noexcept {
-  constexpr std::size_t apart = 3, step = 32;
+  constexpr std::size_t step = 32;
   const __m256i first = _mm256_set1_epi8(static_cast<char>(a)), second = _mm256_set1_epi8(static_cast<char>(b));
   const std::size_t last = in.size() - step - apart;
   // Four steps between two branches, the last four overlapping those before: values of a topic differ in length, but
@@ -40,8 +41,9 @@ namespace detail {
 #endif
 
 /// has_pair() on any processor.
+template <std::size_t apart = 3>
 [[gnu::noinline]] [[nodiscard]] inline bool has_pair_narrow(Bytes in, std::uint8_t a, std::uint8_t b) noexcept {
-  constexpr std::size_t apart = 3, step = 16;
+  constexpr std::size_t step = 16;
   using Block = std::uint8_t __attribute__((vector_size(step)));
   const auto at = [&](std::size_t i) noexcept {
     Block first, second;
@@ -77,13 +79,14 @@ namespace detail {
   return any(at(last));
 }
 
-/// Is there a byte `a` with `b` three places behind it? Many places at a time: most JSON values are told from
+/// Is there a byte `a` with `b` `apart` places behind it? Many places at a time: most JSON values are told from
 /// CloudEvents by this alone, at a third of what memmem needs for short ones.
+template <std::size_t apart = 3>
 [[nodiscard]] inline bool has_pair(Bytes in, std::uint8_t a, std::uint8_t b) noexcept {
 #if defined(__x86_64__)
-  if (cpu::has_avx2 && in.size() >= 32 + 3) return detail::has_pair_wide(in, a, b);
+  if (cpu::has_avx2 && in.size() >= 32 + apart) return detail::has_pair_wide<apart>(in, a, b);
 #endif
-  return has_pair_narrow(in, a, b);
+  return has_pair_narrow<apart>(in, a, b);
 }
 
 }  // namespace kparse

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: MIT
-#include "checks/lint/errors/message_secrets.h"
+#include "protocol/decode/message_secrets.h"
 
 #include <algorithm>
 
+#include "kparse/api_key.h"
+#include "kparse/node.h"
+#include "protocol/decode/misread.h"
+#include "protocol/decode/read_fields.h"
+#include "protocol/schema/credentials.h"
+#include "protocol/schema/field_class.h"
 #include "protocol/schema/secrets.h"
 
-namespace kparse::lint {
+namespace kparse {
 namespace {
 
 constexpr std::size_t not_in_message = std::string_view::npos;
@@ -73,16 +79,11 @@ class SecretMask {
     }
   }
 
-  [[nodiscard]] std::string shown() const {
-    std::string result;
-    for (std::size_t i = 0; i < hidden_.size(); ++i) {
-      if (!hidden_[i])
-        result += message_[i];
-      else if (i == 0 || !hidden_[i - 1])
-        result += "(redacted)";
-    }
-    return hidden_.size() < message_.size() ? result + "..." : result;
+  void hide_credentials() {
+    find_credentials(message_, Forms::likely, [this](std::size_t at, std::size_t size) { hide(at, at + size); });
   }
+
+  [[nodiscard]] std::vector<bool> hidden() && { return std::move(hidden_); }
 
  private:
   /// In "Invalid value v for configuration a.b: why", Kafka's colon precedes the reason and not the value.
@@ -111,13 +112,14 @@ class SecretMask {
   std::vector<bool> hidden_;
 };
 
-}  // namespace
-
 void add_secret_words(std::string_view value, std::vector<std::string>& words) {
   words.emplace_back(value);
   add_words(value, 1, words);
+  find_credentials(value, Forms::likely,
+                   [&](std::size_t at, std::size_t size) { words.emplace_back(value.substr(at, size)); });
 }
 
+/// Adds the password of a PLAIN token, or the long values of another SASL token.
 void add_token_words(std::string_view token, std::vector<std::string>& words) {
   // Shorter values are attribute names and user names.
   constexpr std::size_t min_value = 12;
@@ -131,12 +133,68 @@ void add_token_words(std::string_view token, std::vector<std::string>& words) {
   add_words(token, min_value, words);
 }
 
-std::string without_secrets(std::string_view message, std::span<const std::string> words, std::size_t limit) {
+/// Kafka never puts an Envelope into another.
+std::optional<SecretWords> secret_words_inside(ProgramSet& programs, Bytes request) {
+  const RequestHeader header = decode_request_header(request);
+  if (header.error || header.api == nullptr || header.api_key == api_key::envelope) return std::nullopt;
+  if (header.api->request == nullptr || !header.api->request->versions.has(header.version)) return std::nullopt;
+  return secret_words_of(programs, *header.api->request, header.version, request.subspan(header.size));
+}
+
+}  // namespace
+
+std::optional<SecretWords> secret_words_of(ProgramSet& programs, const Message& request, int version, Bytes body) {
+  SecretWords words;
+  if (!may_hold_secrets(request)) return words;
+  if (is_malformed(programs, request, version, body)) return std::nullopt;
+  std::string_view config;
+  std::optional<Bytes> inner;
+  (void)read_fields(programs.require(request, version), body, [&](const FieldValue& value) {
+    const Field& f = field(value.node);
+    const std::string_view bytes = text(value.bytes);
+    if (value.node == node::envelope_request::request_data)
+      inner = value.bytes;
+    else if (f.mark == Mark::config_name)
+      config = bytes;
+    else if (f.mark == Mark::auth_bytes)
+      add_token_words(bytes, words);
+    else if (f.mark == Mark::config_value && is_secret_config(config, bytes))
+      add_secret_words(bytes, words);
+    else if (f.secret)
+      words.emplace_back(bytes);
+  });
+  if (inner) return secret_words_inside(programs, *inner);
+  if (words.size() > max_secret_words) return std::nullopt;
+  return words;
+}
+
+bool is_free_text(const Field& field) noexcept {
+  return class_of(static_cast<NodeId>(&field - fields().data())) == FieldClass::text;
+}
+
+std::vector<bool> secret_bytes_of(std::string_view message, std::span<const std::string> words, std::size_t limit) {
   SecretMask mask(message, limit);
   for (const std::string& word : words) mask.hide_word(word);
   mask.hide_invalid_values();
   mask.hide_assigned_values();
-  return mask.shown();
+  mask.hide_credentials();
+  return std::move(mask).hidden();
 }
 
-}  // namespace kparse::lint
+std::string without_secrets(std::string_view message, std::span<const std::string> words, std::size_t limit) {
+  const std::vector<bool> hidden = secret_bytes_of(message, words, limit);
+  std::string result;
+  for (std::size_t i = 0; i < hidden.size(); ++i) {
+    if (!hidden[i])
+      result += message[i];
+    else if (i == 0 || !hidden[i - 1])
+      result += redacted_text;
+  }
+  return hidden.size() < message.size() ? result + "..." : result;
+}
+
+std::string without_secrets(std::string_view message, const std::optional<SecretWords>& words) {
+  return words ? without_secrets(message, *words, SIZE_MAX) : std::string(redacted_text);
+}
+
+}  // namespace kparse

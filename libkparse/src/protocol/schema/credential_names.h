@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: MIT
+// The part of credentials.h that looks at names.
+#pragma once
+
+#include <string_view>
+
+namespace kparse {
+
+/// For the name of a header, of a URL's parameter, or before an equals sign.
+[[nodiscard]] bool is_credential_name(std::string_view name) noexcept;
+[[nodiscard]] bool is_signature_name(std::string_view name) noexcept;
+/// Whether the name alone says that a config's value is a credential, and does not merely describe one.
+[[nodiscard]] bool is_credential_config(std::string_view name) noexcept;
+
+}  // namespace kparse

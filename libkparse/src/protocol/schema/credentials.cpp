@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: MIT
+// The forms of credentials. Sources: RFC 3986 (URLs), 7468 (PEM), 7519 (JWT), 6750 (Bearer) and 7617 (Basic), and
+// Connect's KafkaConfigBackingStore and KafkaStatusBackingStore.
+#include "protocol/schema/credentials.h"
+
+#include <algorithm>
+#include <array>
+#include <cstring>
+
+#include "base/support/ascii.h"
+#include "base/wire/find_pair.h"
+#include "base/wire/utf8.h"
+#include "kparse/convert.h"
+#include "protocol/schema/credential_names.h"
+
+namespace kparse {
+namespace {
+
+constexpr std::size_t nowhere = std::string_view::npos;
+
+bool is_alphanumeric(char c) noexcept { return is_digit(c) || (to_lower(c) >= 'a' && to_lower(c) <= 'z'); }
+bool is_name_character(char c) noexcept { return is_alphanumeric(c) || c == '.' || c == '_' || c == '-'; }
+bool is_token_character(char c) noexcept { return is_name_character(c) || contains("~+/=", {&c, 1}); }
+bool is_url_character(char c) noexcept { return static_cast<unsigned char>(c) > ' ' && !contains("\"<>\\", {&c, 1}); }
+
+template <class Test>
+std::string_view leading(std::string_view text, Test test) noexcept {
+  return text.substr(0, static_cast<std::size_t>(std::ranges::find_if_not(text, test) - text.begin()));
+}
+
+std::string_view last_name(std::string_view text) noexcept {
+  const auto size = std::find_if_not(text.rbegin(), text.rend(), is_name_character) - text.rbegin();
+  return text.substr(text.size() - static_cast<std::size_t>(size));
+}
+
+/// Without "=", ":", " " or the "J" of a JWT, a text has none of the forms. That holds for most ids and numbers.
+bool has_sign_of_any_form(std::string_view text) noexcept {
+  using Block = char __attribute__((vector_size(16)));
+  const auto is_sign = [](auto c) { return (c == '=') | (c == ':') | (c == ' ') | (c == 'J'); };
+  if (text.size() < sizeof(Block)) return std::ranges::any_of(text, is_sign);
+  Block block;
+  std::memcpy(&block, &text[text.size() - sizeof block], sizeof block);
+  auto signs = is_sign(block);
+  for (std::size_t at = 0; at + sizeof block < text.size(); at += sizeof block) {
+    std::memcpy(&block, &text[at], sizeof block);
+    signs |= is_sign(block);
+  }
+  std::array<std::uint64_t, 2> halves{};
+  std::memcpy(halves.data(), &signs, sizeof halves);
+  return (halves[0] | halves[1]) != 0;
+}
+
+class CredentialSearch {
+ public:
+  CredentialSearch(std::string_view text, Forms forms, const CredentialFound& found) noexcept
+      : text_(text), forms_(forms), found_(found) {}
+
+  void run() const {
+    urls();
+    private_keys();
+    if (forms_ == Forms::certain) return;
+    web_tokens();
+    http_schemes();
+    assignments();
+  }
+
+ private:
+  /// "${file:/etc/db:password}" names the place from which a config provider takes the value.
+  void report(std::string_view part) const {
+    const bool is_reference = part.starts_with("${") && part.find('}') + 1 == part.size();
+    if (!part.empty() && !is_reference) found_(static_cast<std::size_t>(part.data() - text_.data()), part.size());
+  }
+
+  /// Calls `use` with the text after each `sign`, up to the next one.
+  template <class Use>
+  void after_each(std::string_view sign, Use use) const {
+    for (std::size_t at = text_.find(sign); at != nowhere;) {
+      const std::size_t start = at + sign.size();
+      at = text_.find(sign, start);
+      use(text_.substr(start, at - start));
+    }
+  }
+
+  void urls() const {
+    after_each("://", [this](std::string_view rest) {
+      const std::string_view url = leading(rest, is_url_character);
+      url_password(url);
+      url_parameters(url);
+    });
+  }
+
+  /// People do not escape "/" or "@" in a password. So it reaches to the last "@" before the path, unless it is a port.
+  void url_password(std::string_view url) const {
+    const std::size_t colon = url.find_first_of(":/?#[");
+    if (colon == nowhere || url[colon] != ':') return;
+    const std::string_view rest = url.substr(colon + 1);
+    const std::size_t digits = leading(rest, is_digit).size();
+    const std::size_t at = rest.find('@');
+    if (at == nowhere || (digits > 0 && contains("/?#,;", rest.substr(digits, 1)))) return;
+    report(rest.substr(0, rest.rfind('@', rest.find_first_of("/?", at))));
+  }
+
+  /// JDBC also separates parameters with semicolons.
+  void url_parameters(std::string_view url) const {
+    for (std::size_t at = url.find_first_of("?#&;"); at != nowhere;) {
+      const std::size_t start = at + 1;
+      at = url.find_first_of("?#&;", start);
+      const std::string_view name = leading(url.substr(start), is_name_character);
+      const std::size_t equals = start + name.size();
+      if (url.substr(equals).starts_with('=') && (is_credential_name(name) || is_signature_name(name))) {
+        at = url.find_first_of("&;", equals);
+        report(url.substr(equals + 1, at - equals - 1));
+      }
+    }
+  }
+
+  void private_keys() const {
+    constexpr std::string_view label = "PRIVATE KEY-----";
+    after_each("-----BEGIN ", [&](std::string_view block) {
+      const std::size_t at = block.find(label);
+      if (at == nowhere || block.find('-') < at) return;
+      const std::string_view body = block.substr(at + label.size());
+      report(body.substr(0, body.find("-----END")));
+    });
+  }
+
+  /// The first part of a JWT is a JSON object in base64url.
+  void web_tokens() const {
+    for (std::size_t at = text_.find("eyJ"); at != nowhere;) {
+      const std::string_view token = leading(text_.substr(at), is_name_character);
+      const bool starts_word = at == 0 || !is_alphanumeric(text_[at - 1]);
+      if (starts_word && std::ranges::count(token, '.') >= 2) report(token);
+      at = text_.find("eyJ", at + token.size());
+    }
+  }
+
+  /// Both words occur in prose, so what follows must look like a token.
+  void http_schemes() const {
+    for (std::size_t at = text_.find(' '); at != nowhere; at = text_.find(' ', at + 1)) {
+      const std::string_view scheme = last_name(text_.substr(0, at));
+      const bool is_bearer = equal_ignoring_case(scheme, "bearer");
+      if (!is_bearer && !equal_ignoring_case(scheme, "basic")) continue;
+      const std::string_view token = leading(text_.substr(at + 1), is_token_character);
+      if (is_bearer ? looks_like_token(token) : encodes_user_and_password(token)) report(token);
+    }
+  }
+
+  static bool looks_like_token(std::string_view word) noexcept {
+    return word.size() >= 20 || (word.size() >= 6 && std::ranges::any_of(word, is_digit));
+  }
+
+  static bool encodes_user_and_password(std::string_view token) noexcept {
+    const std::string_view digits = token.substr(0, std::min<std::size_t>(token.find('='), 128));
+    std::array<std::uint8_t, 96> bytes{};
+    const std::string_view plain = text(Bytes(bytes).first(digits.size() * 3 / 4));
+    return token.size() % 4 == 0 && read_base64(digits, bytes.data()) && printable_utf8(plain) && contains(plain, ":");
+  }
+
+  [[nodiscard]] bool is_secret_name(std::string_view name) const noexcept {
+    if (forms_ == Forms::connect_session && name == "key") return true;
+    return is_credential_name(name) || (forms_ == Forms::connect_config && is_credential_config(name));
+  }
+
+  /// NAME=VALUE, NAME="VALUE" and "NAME":"VALUE". Inside a JSON string, each quotation mark follows a backslash.
+  void assignments() const {
+    for (std::size_t at = text_.find_first_of("=:"); at != nowhere; at = text_.find_first_of("=:", at)) {
+      const bool is_colon = text_[at] == ':';
+      std::string_view before = text_.substr(0, at++);
+      before = before.substr(0, before.find_last_not_of(' ') + 1);
+      const bool has_quoted_name = before.ends_with('"') || before.ends_with('\'');
+      if (has_quoted_name) before.remove_suffix(before.ends_with("\\\"") ? 2 : 1);
+      if ((is_colon && !has_quoted_name) || !is_secret_name(last_name(before))) continue;
+      const std::string_view value = assigned_value(text_.substr(at), is_colon);
+      report(value);
+      at = static_cast<std::size_t>(value.data() + value.size() - text_.data());
+    }
+  }
+
+  /// A JSON value without quotation marks is a number, a boolean, null or a structure.
+  static std::string_view assigned_value(std::string_view rest, bool needs_quotes) noexcept {
+    rest.remove_prefix(std::min(rest.find_first_not_of(' '), rest.size()));
+    if (rest.starts_with("\\\"")) return rest.substr(2, rest.find("\\\"", 2) - 2);
+    if (!rest.starts_with('"') && !rest.starts_with('\''))
+      return rest.substr(0, needs_quotes ? 0 : rest.find_first_of(" \t\r\n\"&;"));
+    std::size_t end = 1;
+    while (end < rest.size() && rest[end] != rest[0]) end += rest[end] == '\\' ? 2 : 1;
+    return rest.substr(1, end - 1);
+  }
+
+  std::string_view text_;
+  Forms forms_;
+  const CredentialFound& found_;
+};
+
+}  // namespace
+
+Forms forms_in_value(std::string_view key, std::string_view value) noexcept {
+  if (!value.starts_with('{')) return Forms::certain;
+  if ((key.starts_with("connector-") || key.starts_with("task-")) && contains(value, "\"properties\""))
+    return Forms::connect_config;
+  // A failed connector's status has the stack trace of its exception.
+  if (key.starts_with("status-") && contains(value, "\"trace\"")) return Forms::likely;
+  return key == "session-key" && contains(value, "\"algorithm\"") ? Forms::connect_session : Forms::certain;
+}
+
+bool value_holds_credential(std::string_view key, std::string_view value) noexcept {
+  return holds_credential(value, forms_in_value(key, value)) && printable_lines(value);
+}
+
+void find_credentials(std::string_view text, Forms forms, const CredentialFound& found) {
+  CredentialSearch(text, forms, found).run();
+}
+
+bool holds_credential(std::string_view text, Forms forms) noexcept {
+  const Bytes bytes = bytes_of(text);
+  const bool may_hold = forms == Forms::certain ? has_pair<1>(bytes, ':', '/') || has_pair<3>(bytes, 'K', '-')
+                                                : has_sign_of_any_form(text);
+  bool holds = false;
+  if (may_hold) find_credentials(text, forms, [&holds](std::size_t, std::size_t) { holds = true; });
+  return holds;
+}
+
+}  // namespace kparse
