@@ -115,7 +115,7 @@ def check_vectors(path):
 
 
 def check_capture(path):
-    done, expected = run(args.kparse, "records", "--format", "ndjson", "--bytes", "hex", path), []
+    done, expected = run(args.kparse, "records", "--format", "ndjson", "--bytes", "hex", "--secrets", "show", path), []
     for row in map(json.loads, done.stdout.split("\n")[:-1]):
         time_ns = int(datetime.fromisoformat(row["time"][:19] + "Z").timestamp()) * 10**9 + int(row["time"][20:29])
         place = [name_word(row["capture"]), row["packet"], time_ns, row["client"], row["server"]]

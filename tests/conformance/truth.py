@@ -567,7 +567,7 @@ def check(args, e):
         problems += found
         summary.append(f"{compared} of {len(log)} requests")
     if (truth := conformance.log(e, "records")) is not None:
-        problems += check_records(e, truth, ask("records", "--bytes", "base64"))
+        problems += check_records(e, truth, ask("records", "--bytes", "base64", "--secrets", "show"))
         summary.append(f"{len(truth)} records")
     return problems, ", ".join(summary)
 

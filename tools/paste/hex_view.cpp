@@ -16,6 +16,7 @@
 #include "paste/cut_body.h"
 #include "protocol/decode/cut_records.h"
 #include "protocol/decode/error_text.h"
+#include "protocol/records/record_mask.h"
 #include "protocol/schema/enums.h"
 
 namespace kparse::cli {
@@ -69,6 +70,8 @@ Bytes take_bytes(Bytes& rest, std::size_t size) {
 struct BatchCheck : RecordSink {
   Batch batch;
   Error error;
+  RecordMask mask;
+  void record(const Batch& /*batch*/, const Record& r) { (void)mask.apply(r); }
   void end_batch(const Batch& b, const Error& e) {
     batch = b;
     error = e;
@@ -249,7 +252,7 @@ void HexView::cut_batch(Bytes bytes, const EntryStart& start, std::size_t depth,
   if (has_header && old) key_and_value(bytes, depth);
   const bool has_records = has_header && !old;
   if (has_records && b.codec != Codec::none)
-    return row(bytes, depth, "compressed records: --format json shows what they yield");
+    return row(bytes, depth, "compressed records: --format json shows what they yield", !show_credentials_);
   for (std::size_t index = 0; has_records && !bytes.empty(); ++index) {
     const bool whole = EntryFields(bytes, {}).whole_record_size() > 0;
     if (!record(bytes, depth, fmt::format("{}record [{}]", whole ? "" : "incomplete ", index),
@@ -287,7 +290,10 @@ void HexView::batch(Bytes bytes, std::size_t depth) {
     ++index;
   if (!current && !b.draft && !check.error) key_and_value(bytes, depth + 1);
   if (check.error) failure("the batch is broken: " + explain_error(check.error));
-  if (!bytes.empty()) row(bytes, depth + 1, plain ? "not decoded" : current ? "compressed records" : "key and value");
+  // Compression leaves much of the text as it is.
+  const bool hidden = !show_credentials_ && check.mask.changed() > 0;
+  const std::string_view rest = plain ? "not decoded" : current ? "compressed records" : "key and value";
+  if (!bytes.empty()) row(bytes, depth + 1, rest, hidden);
 }
 
 bool HexView::record(Bytes& rest, std::size_t depth, std::string_view title, bool hide_data) {

@@ -186,5 +186,19 @@ class Tables(PythonCase):
             self.assertEqual((self.folder / "log").read_bytes(), b"before" + file.read_bytes())
 
 
+class Credentials(PythonCase):
+    def test_they_need_asking_for(self):
+        record = {"value": "pg://app:pw1@db", "headers": [["Authorization", "Bearer t0ken1"], ["tenant", "acme"]]}
+        body = {"acks": 0, "topicData": [{"name": "t", "partitionData": [{"records": [{"records": [record]}]}]}]}
+        capture = self.craft("a.pcapng", {"steps": [{"request": "Produce", "version": 9, "body": body}]})
+        for options, value, header in (
+            ({}, b"pg://app:***@db", b"(redacted)"),
+            ({"secrets": "show"}, b"pg://app:pw1@db", b"Bearer t0ken1"),
+        ):
+            (row,) = pyarrow.table(kparse.records(capture, **options)).to_pylist()
+            self.assertEqual(row["value"], value)
+            self.assertEqual([h["value"] for h in row["headers"]], [header, b"acme"])
+
+
 if __name__ == "__main__":
     unittest.main()

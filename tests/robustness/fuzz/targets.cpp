@@ -15,7 +15,7 @@ std::span<const Target> targets() noexcept {
                                    {"broker_settings", broker_settings}, {"producer_results", producer_results}, {"registry_traffic", registry_traffic},
                                    {"frame_records", frame_records},
                                    {"topic_list", topic_list}, {"failure_facts", failure_facts}, {"log_segment", log_segment}, {"mistakes", mistakes},
-                                   {"redaction", redaction}, {"unmatched", unmatched}};
+                                   {"redaction", redaction}, {"unmatched", unmatched}, {"credentials", credentials}};
   return all;
 }
 

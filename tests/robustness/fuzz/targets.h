@@ -32,6 +32,8 @@ void messages(Bytes);
 void mistakes(Bytes);
 /// Payloads in bytes fields, SASL tokens, what is in keys, values and headers.
 void payloads(Bytes);
+/// Text, to the credentials in it.
+void credentials(Bytes);
 /// A record set, shipped formats and drafts.
 void records(Bytes);
 /// Compressed bytes, and bytes compressed and opened again.

@@ -14,15 +14,16 @@ RUNS = {
     "top": [["--by", by] for by in ("topic", "client", "broker", "group")],
     "frames": [[]],
     "dump": [["--records", r, "--bytes", b] for r, b in (("none", "auto"), ("batches", "hex"), ("full", "auto"), ("full", "base64"), ("full", "hex"))],
-    "records": [["--bytes", b, "--recognise"] for b in ("auto", "base64", "hex", "none")],
+    "records": [["--bytes", b, "--recognise"] for b in ("auto", "base64", "hex", "none")] + [["--full"]],
+    "headers": [["--all"], ["--require", "absent"]],
     "groups": [["--all"], [], ["--table", "offsets"]],
     "txns": [["--all"], ["--table", "transactions"]],
     "trace": [["--list"], ["--by", "key", "--list"], ["--by", "trace", "--list"]],
     "diff": [[OTHER]],
     "lint": [["--all"], []],
     "audit": [[]],
-    "decode": None, "encode": None, "schema": None, "headers": None, "xerial": None, "rules": None, "craft": None,
-    "merge": None,      # tests/analysis/saved has it
+    "decode": None, "encode": None, "schema": None, "xerial": None, "rules": None, "craft": None,
+    "merge": None,      # outputs() runs it on a saved summary
     "man": None, "completions": None,
     "conform": None,    # reads no capture
     "proxy": None,      # reads no capture
@@ -61,7 +62,7 @@ def outputs(kparse, capture, folder, captures_only=False):
                     written = os.path.join(folder, "out.pcapng")
                     words += ["-o", written]
                 p = subprocess.run(words + [capture], capture_output=True, cwd=folder, timeout=120)
-                if p.returncode not in (0, 1):
+                if p.returncode not in (0, 1, 3):
                     raise RuntimeError(f"{words}: status {p.returncode}: {p.stderr.decode(errors='replace')[:300]}")
                 out = p.stdout
                 if written:
@@ -76,6 +77,12 @@ def outputs(kparse, capture, folder, captures_only=False):
         p = subprocess.run([kparse, "diff", "--format", form, OTHER, report], capture_output=True, cwd=folder)
         yield f"diff {form} of reports", form, p.stdout, p.stderr
         os.remove(report)
+    saved = os.path.join(folder, "saved.kps")
+    subprocess.run([kparse, "report", "--details", "--lint", "--save", saved, capture], capture_output=True, cwd=folder)
+    for form in formats(kparse, "merge"):
+        p = subprocess.run([kparse, "merge", "--format", form, saved], capture_output=True, cwd=folder)
+        yield f"merge {form}", form, p.stdout, p.stderr
+    os.remove(saved)
     for words in (["dump", "--output", "no/such/folder"], ["dump", "--keylog", capture], ["craft", "-o", "no/such/folder"], ["decode", "--records"]):
         p = subprocess.run([kparse, *words, capture], capture_output=True, cwd=folder)  # what is said of a failure
         yield " ".join(words), "text", b"", p.stderr

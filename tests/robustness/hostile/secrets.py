@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """Secrets planted in captures come out nowhere: SASL tokens of all mechanisms, delegation tokens, SCRAM credentials,
-sensitive configs, in requests, answers, envelopes, records of the metadata log; whole, cut by the snapshot length, with
+sensitive configs, in requests, answers, envelopes, records of the metadata log; credentials in record headers, in
+Connect's records, in URLs, PEM keys and error messages; whole, cut by the snapshot length, with
 packets lost, begun in the middle. All commands in all formats; raw, base64 at any alignment, hex.
 
 usage: secrets.py KPARSE
@@ -11,12 +12,15 @@ import copy
 import json
 import os
 import random
+import re
+import struct
 import subprocess
 import sys
 import tempfile
 
 from everything import craft, outputs  # noqa: E402
 from kit.encoding import uvarint
+from kit.packets import Packet, segment_of
 from kit.tally import conclude
 
 rng = random.Random(4)
@@ -109,6 +113,57 @@ def conversations(kparse):
             "abortedTransactions": None, "records": [{"baseOffset": 3, "records": [{"value": r} for r in records]}]}]}]}}]
 
 
+def records_with_credentials():
+    pem = f"-----BEGIN PRIVATE KEY-----\n{secret('PEM in a value')}\n-----END PRIVATE KEY-----"
+    headers = [["Authorization", f"Bearer {secret('bearer')}"], ["Cookie", f"id={secret('cookie')}"], ["x-api-key", secret("API key")],
+               ["source", f"amqp://app:{secret('URL in a header')}@mq"], ["caller", jwt("in a header")], ["tenant", "acme"],
+               ["traceparent", f"https://h/?token={secret('URL in a header that lint quotes')}"]]
+    config = {"properties": {"database.user": "cdc", "database.password": secret("Connect's config")}}
+    records = [{"key": "k", "value": pem, "headers": headers}, {"key": "connector-db", "value": json.dumps(config)},
+               {"key": "session-key", "value": json.dumps({"key": secret("Connect's session key"), "algorithm": "HmacSHA256"})},
+               {"key": "k", "value": json.dumps({"url": f"jdbc:mysql://db/a?user=u&password={secret('URL in a value')}"})}]
+    for codec in ("none", "snappy"):
+        batches = [{"codec": codec, "records": records}]
+        yield [{"request": "Produce", "version": 9, "body": {"acks": -1, "topicData": [{"name": "t", "partitionData": [{"records": batches}]}]},
+                "answer": {"responses": [{"name": "t", "partitionResponses": [{"index": 0, "baseOffset": 0}]}]}},
+               {"request": "Fetch", "version": 4, "body": {"topics": [{"topic": "t", "partitions": [{"partition": 0, "fetchOffset": 0}]}]},
+                "answer": {"responses": [{"topic": "t", "partitions": [{"partitionIndex": 0, "highWatermark": 9, "records": batches}]}]}}]
+
+
+def repeated_in_errors():
+    """Kafka's JaasConfig names only the word at which it failed."""
+    word, url = secret("word of a JAAS line"), f"https://svc:{secret('URL in a config')}@metrics/push"
+    pem = f"-----BEGIN RSA PRIVATE KEY-----\n{secret('PEM in a config')}\n-----END RSA PRIVATE KEY-----"
+    configs = [{"name": n, "configOperation": 0, "value": v} for n, v in
+               (("sasl.jaas.config", f"org.x required password=a {word};"), ("metrics.push.url", url), ("my.key", pem))]
+    messages = [f"Value not specified for key '{word}' in JAAS config", f"Cannot reach {url}",
+                f"No route to postgres://admin:{secret('URL in an error message')}@db"]
+    yield [{"request": "IncrementalAlterConfigs", "version": 1, "body": {"resources": [{"resourceType": 4, "resourceName": "1", "configs": configs}]},
+            "answer": {"responses": [{"errorCode": 40, "errorMessage": m, "resourceType": 4, "resourceName": "1"} for m in messages]}}]
+
+
+def pasted(kparse, steps, work):
+    """What decode prints of a connection's messages, given in hex."""
+    capture = os.path.join(work, "pasted.pcapng")
+    craft(kparse, {"steps": steps, "mss": 32768}, capture)
+    with open(capture, "rb") as f:
+        data, at, payloads = f.read(), 0, []
+    while at < len(data):
+        kind, size = struct.unpack_from("<II", data, at)
+        if kind == 1:  # An Interface Description Block.
+            link = struct.unpack_from("<H", data, at + 8)[0]
+        elif kind == 6:  # An Enhanced Packet Block.
+            packet = data[at + 28:][:struct.unpack_from("<I", data, at + 20)[0]]
+            segment = segment_of(link, Packet(0, packet, len(packet)))
+            payloads.append(packet[segment.payload:segment.end].hex())
+        at += size
+    for options in (["--format", "text"], ["--format", "json"], ["--raw-records"], ["--bytes", "hex"]):
+        p = subprocess.run([kparse, "decode", *options], input="\n".join(filter(None, payloads)).encode(), capture_output=True)
+        if steps[0]["request"].encode() not in p.stdout:
+            raise RuntimeError(f"decode {options}: {p.stderr.decode(errors='replace')[:300]}")
+        yield f"decode {options}", p.stdout + p.stderr
+
+
 def envelope(kparse):
     """AlterConfigs as a controller gets it from a broker: header and body inside bytes (KIP-590)."""
     inner = {"resources": [{"resourceType": 4, "resourceName": "1", "configs": [
@@ -148,7 +203,8 @@ def main():
     kparse = os.path.abspath(sys.argv[1])
     checked = wrong = 0
     with tempfile.TemporaryDirectory() as work:
-        connections = [{"steps": s} for s in conversations(kparse)] + [{"steps": envelope(kparse)}]
+        all_steps = [*conversations(kparse), envelope(kparse), *records_with_credentials(), *repeated_in_errors()]
+        connections = [{"steps": s} for s in all_steps]
         whole = os.path.join(work, "whole.pcapng")
         craft(kparse, {"connections": connections}, whole)
         shown = subprocess.run([kparse, "dump", "--format", "ndjson", "--secrets", "show", "--bytes", "base64", whole], capture_output=True, check=True).stdout
@@ -157,6 +213,14 @@ def main():
             if not found(shown, name):
                 wrong += 1
                 print(f"{name}: isn't in the capture, or --secrets show doesn't show it")
+        for steps in all_steps:
+            for ran, out in pasted(kparse, steps, work):
+                checked += 1
+                # The hex view puts a space after each byte, and an offset and a label around eight of them.
+                column = b"".join(re.findall(rb"^[0-9a-f]{4} ((?: [0-9a-f]{2})+)", out, re.M)).replace(b" ", b"")
+                if seen := [(n, how) for n in planted for how in [found(out + column, n)] if how]:
+                    wrong += 1
+                    print(f"{ran}: {seen}")
         variants = {"whole": {"connections": connections}}
         for snaplen in (100, 140):
             variants[f"snaplen {snaplen}"] = {"connections": connections, "snaplen": snaplen}
@@ -175,7 +239,8 @@ def main():
             capture = os.path.join(work, "capture.pcapng")
             craft(kparse, script, capture)
             with tempfile.TemporaryDirectory() as empty:
-                for ran, _, out, err in outputs(kparse, capture, empty):
+                p = subprocess.run([kparse, "records", "-f", "%k %s %h %H{Authorization}", capture], capture_output=True, check=True)
+                for ran, _, out, err in [("a template", None, p.stdout, p.stderr), *outputs(kparse, capture, empty)]:
                     checked += 1
                     seen = [(n, how) for n in planted for how in [found(out + err, n)] if how]
                     if seen:

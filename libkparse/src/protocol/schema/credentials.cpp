@@ -59,6 +59,7 @@ class CredentialSearch {
     urls();
     private_keys();
     if (forms_ == Forms::certain) return;
+    oracle_logins();
     web_tokens();
     http_schemes();
     assignments();
@@ -86,6 +87,15 @@ class CredentialSearch {
       const std::string_view url = leading(rest, is_url_character);
       url_password(url);
       url_parameters(url);
+    });
+  }
+
+  /// Oracle's JDBC driver takes "USER/PASSWORD@DATABASE".
+  void oracle_logins() const {
+    after_each("jdbc:oracle:thin:", [this](std::string_view rest) {
+      const std::string_view url = leading(rest, is_url_character);
+      const std::size_t slash = url.find('/'), at = url.find('@');
+      if (slash < at && at != nowhere) report(url.substr(slash + 1, at - slash - 1));
     });
   }
 
