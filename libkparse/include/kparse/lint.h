@@ -53,7 +53,6 @@ struct RuleInfo {
   std::span<const RuleOption> options{};
   /// Rules that say the same more exactly: where one of these speaks of the same cause, this one is silent.
   std::span<const std::string_view> instead{};
-  bool quotes_records = false;  ///< Its messages may contain parts of keys, values or header values.
 };
 
 /// All rules, ordered by id.
@@ -124,6 +123,10 @@ struct Finding {
   /// The capture does not rule out a legal explanation, which `message` names. It is never combined with a proven
   /// occurrence.
   bool unproven = false;
+
+  /// If `message` quotes bytes that may be those of a record, this is the same without them. Otherwise it is empty.
+  /// Reports, saved summaries and baselines have only this form, as their `message`.
+  std::string report_message{};
 
   /// Severity::info if it is harmless, at most Severity::notice if it is unproven, and otherwise the rule's severity.
   [[nodiscard]] Severity severity() const noexcept {

@@ -24,7 +24,13 @@ void expect_round_trips(const std::vector<std::string>& files) {
       RequestSizes sizes;
       AnalyzerOptions analyzers = all_analyzers({&sizes});
       analyzers.trace.value().by = by;
-      expect_round_trip(analyse({file}, with_keys(), analyzers));
+      Summary summary = analyse({file}, with_keys(), analyzers);
+      // Keys are not stored.
+      std::vector<std::string>& keys = summary.shards.at(0).trace.value().marks;
+      const std::vector<std::string> stored = restored(saved(summary)).shards.at(0).trace.value().marks;
+      for (std::size_t i = 0; i < keys.size(); ++i) keys[i] = '#' + std::to_string(i + 1);
+      EXPECT_EQ(stored, keys);
+      expect_round_trip(summary);
     }
   }
 }
@@ -133,7 +139,10 @@ TEST(Storage, Version8OpensWhole) {
   ASSERT_TRUE(text.starts_with(R"({"kparseSummary":8,"kparse":"0.2.0",)"));
   const Summary summary = restored(text);
   const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
-  EXPECT_TRUE(extends(content(saved(summary)), content(text)));
+  // The details of a mismatch may quote the record.
+  const std::string details = ": the data ends in customer.name at byte 3";
+  EXPECT_TRUE(extends(content(saved(summary)), with_first(content(text), details, "")));
+  EXPECT_EQ(saved(summary).find(details), std::string::npos);
   EXPECT_EQ(summary.traffic.value().seen.records_produced, 44);
   EXPECT_EQ(summary.traffic.value().seen.records_fetched, 40);
   EXPECT_NE(rendered(summary, {}).find("does not match Avro schema 1"), std::string::npos);

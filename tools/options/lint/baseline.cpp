@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "analysis/findings/report_form.h"
 #include "options/lint/baseline.h"
 
 #include <algorithm>
@@ -179,7 +180,7 @@ std::string baseline_text(std::span<const Finding> findings) {
   for (const auto& [key, f] : sorted) {
     text += first ? "\n" : ",\n";
     first = false;
-    text += entry_text(analysis::parts_of(*f), f->message, is_harmless(*f));
+    text += entry_text(analysis::parts_of(*f), analysis::report_message_of(*f), is_harmless(*f));
   }
   return text + "\n]}\n";
 }

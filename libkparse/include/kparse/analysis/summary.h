@@ -37,6 +37,7 @@ struct Shard {
   std::optional<trace::TraceSeen> trace;
   std::optional<trace::TraceSeen> delays;  ///< For `details`: a trace without its lists of records.
   std::optional<details::DetailsSeen> details;
+  /// They quote bytes of records only if the summary is for no report: see Finding::report_message.
   std::optional<Findings> findings;
   std::optional<HeaderCopies> header_copies = {};
 };
@@ -76,7 +77,8 @@ struct Summary {
 
   /// Writes the summary as one JSON document, with everything that merge() and the renderers need. It is a storage
   /// format, not the JSON of `kparse report`.
-  /// It has no checksum, and contains names, addresses, and traced keys or trace ids.
+  /// It has no checksum. It contains names and addresses, but no bytes of records: findings lose their quotations, and
+  /// traced keys and trace ids are replaced by numbers.
   Status serialize(Output& out) const noexcept;
   /// Replaces this summary with one that serialize() wrote. Any text is safe to pass. On an error nothing changes.
   Status deserialize(std::string_view text) noexcept;

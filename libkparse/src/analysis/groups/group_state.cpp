@@ -6,6 +6,8 @@
 
 #include "base/support/saturate.h"
 
+#include "protocol/decode/message_secrets.h"
+#include "protocol/schema/credentials.h"
 #include "protocol/schema/enums.h"
 #include "analysis/render/sort_rows.h"
 
@@ -74,7 +76,8 @@ GroupState::GroupState(std::string name, Budget& budget, model::Topics& topics) 
 }
 
 std::string GroupState::kept_text(std::string_view text) {
-  std::string kept = clipped(text);
+  std::string kept =
+      holds_credential(text, Forms::likely) ? clipped(without_secrets(text, {}, SIZE_MAX)) : clipped(text);
   if (kept.size() > 32 && !budget_->bytes.take(kept.size())) return "...";
   return kept;
 }
@@ -260,7 +263,7 @@ void GroupState::fault(const GroupCall& c, const GroupAnswer& a, const Speaker& 
   if (!e) return;
   e->error = a.error;
   e->call = call_name(c.kind);
-  e->reason = kept_text(a.error_message);
+  e->reason = kept_text(without_secrets(a.error_message, {}, SIZE_MAX));
   faults_[key] = group_.events.size() - 1;
 }
 

@@ -120,12 +120,11 @@ std::string table_of_findings(const std::string& rows) {
 std::string finding_row(const Finding& f, const Found& found, const RunStats& run, const RenderOptions& options) {
   const RuleInfo& rule = *f.rule;
   const std::string client = f.client_id.empty() ? f.client : f.client_id;
-  const std::string message = rule.quotes_records ? fmt::format("{}: {}", f.topic, rule.condition) : f.message;
   std::string html = fmt::format(R"(<tr><td data-sort="{0}"><span class="severity {1}">{1}</span></td>)",
                                  static_cast<int>(f.severity()), name_of(f.severity()));
   html += fmt::format(R"(<td>{}</td><td>{}</td><td class="n">{}</td><td class="long">{}</td><td class="wide">{})",
                       rule.id, time_of_day(f.places.front().time_ns, run), human_count(f.count),
-                      html_text(report::shown(client, 32)), html_text(message));
+                      html_text(report::shown(client, 32)), html_text(f.message));
   html += fmt::format(
       "<details><summary>Explanation and fix</summary><p>{}{}</p>{}", html_text(for_any_client(rule.why)),
       has_own_advice(rule) && f.severity() == rule.severity ? " " + html_text(for_any_client(rule.fix)) : "",

@@ -71,9 +71,7 @@ bool may_belong_to_incident(const Finding& finding) {
 void adopt_finding(Candidate& incident, const std::vector<const Finding*>& findings) {
   const Finding* best = nullptr;
   for (const Finding* finding : findings)
-    if (knows_more(incident, *finding) && !finding->rule->quotes_records &&
-        (best == nullptr || finding->count > best->count))
-      best = finding;
+    if (knows_more(incident, *finding) && (best == nullptr || finding->count > best->count)) best = finding;
   if (best == nullptr) return quote_broker(incident, findings);
   // What the failures have in common was only a clue to the cause.
   if (const std::size_t clue = incident.summary.find(incident.shared_facts); clue != std::string::npos)

@@ -12,6 +12,7 @@
 #include "analysis/common/topic_names.h"
 #include "analysis/details/network_observer.h"
 #include "analysis/findings/findings_out.h"
+#include "analysis/findings/report_form.h"
 #include "analysis/groups/group_observer.h"
 #include "analysis/incidents/incident_analyzer.h"
 #include "analysis/pipeline/not_seen.h"
@@ -233,6 +234,7 @@ void Analyzers::connect_unselected() {
 }
 
 void Analyzers::add_lint(const AnalyzerOptions& options, bool apart) {
+  only_lints_ = count_analyzers(options) == (options.observers.empty() ? 1 : 2);
   LintOptions rules = options.lint.value();
   rules.records = options.records;
   if (!unselected_) {
@@ -405,6 +407,7 @@ Summary Analyzers::snapshot(RunStats run) const {
   if (choice_) choice_->apply(summary);
   if (unselected_) summary.unselected.push_back(unselected_->snapshot(unselected_run(summary.run)));
   select_findings(summary);
+  if (!only_lints_) remove_content(summary);
   report::forget_filler(summary);
   return summary;
 }
@@ -419,6 +422,7 @@ Summary Analyzers::finish(RunStats run) {
   }
   if (unselected_) summary.unselected.push_back(unselected_->finish(unselected_run(summary.run)));
   select_findings(summary);
+  if (!only_lints_) remove_content(summary);
   report::forget_filler(summary);
   return summary;
 }

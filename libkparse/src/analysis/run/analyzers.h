@@ -124,6 +124,7 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
   std::unique_ptr<SelectedFindings> selected_findings_;
   std::unique_ptr<Analyzers> unselected_;
   bool warned_of_expiry_ = false;
+  bool only_lints_ = false;  ///< Then the summary is no report, and its findings may quote records.
 };
 
 }  // namespace kparse::analysis

@@ -14,6 +14,8 @@
 
 #include "analysis/saved/events.h"
 #include "base/support/hash_table.h"
+#include "protocol/decode/message_secrets.h"
+#include "protocol/schema/credentials.h"
 
 namespace kparse::analysis::parts {
 
@@ -70,11 +72,25 @@ class BlockWriter {
     } else if constexpr (std::is_unsigned_v<T> || std::is_enum_v<T>) {
       varint(static_cast<std::uint64_t>(value));
     } else {
-      Members<T>::apply(value, [&](const auto&... member) { (this->put(member), ...); });
+      Members<T>::apply(value, [&](const auto&... member) { (this->put_member(member, free_text_of(value)), ...); });
     }
   }
 
  private:
+  /// The member that may have any text, and so a credential.
+  static const std::string_view* free_text_of(const GroupCall& call) noexcept { return &call.reason; }
+  static const std::string_view* free_text_of(const GroupMember& member) noexcept { return &member.reason; }
+  static const std::string_view* free_text_of(const GroupAnswer& answer) noexcept { return &answer.error_message; }
+  static const std::string_view* free_text_of(const OffsetCommit& commit) noexcept { return &commit.metadata; }
+  static const std::string_view* free_text_of(const OffsetFetched& offset) noexcept { return &offset.metadata; }
+  static const std::string_view* free_text_of(const auto& /*other*/) noexcept { return nullptr; }
+
+  void put_member(const std::string_view& text, const std::string_view* free_text) {
+    if (&text != free_text || !holds_credential(text, Forms::likely)) return put(text);
+    put(std::string_view(without_secrets(text, {}, SIZE_MAX)));
+  }
+  void put_member(const auto& member, const std::string_view* /*free_text*/) { put(member); }
+
   template <class T, class... Types>
   static constexpr std::size_t index_of(const std::variant<Types...>* /*list*/) {
     static_assert((std::is_same_v<T, Types> || ...));

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <rapidjson/error/en.h>
 
+#include "analysis/findings/report_form.h"
 #include "analysis/render/guard.h"
 #include "analysis/render/text.h"
 #include "analysis/saved/consistent.h"
@@ -177,6 +178,7 @@ Status Summary::deserialize(std::string_view text) noexcept {
     Loader loader;
     if (content == nullptr || !loader.load(*content, loaded))
       return {Failure::bad_summary, fmt::format("the summary is damaged at summary{}", loader.path())};
+    if (member_of(json, "withoutRecordBytes") == nullptr) remove_unmarked_content(loaded);
     *this = std::move(loaded);
     return {};
   });

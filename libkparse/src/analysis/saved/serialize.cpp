@@ -8,6 +8,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "analysis/findings/report_form.h"
 #include "analysis/render/guard.h"
 #include "analysis/render/json_renderer.h"
 #include "analysis/saved/stored.h"
@@ -38,6 +39,17 @@ class Saver {
     });
     to_.end(Nesting::object);
   }
+  void save(std::string_view name, const Finding& finding) {
+    Finding stored = finding;
+    remove_content(stored);
+    save_members(name, stored);
+  }
+  void save(std::string_view name, const trace::TraceSeen& seen) {
+    if (seen.marks.empty()) return save_members(name, seen);
+    trace::TraceSeen stored = seen;
+    for (std::size_t i = 0; i < stored.marks.size(); ++i) stored.marks[i] = '#' + std::to_string(i + 1);
+    save_members(name, stored);
+  }
   template <class T>
   void save(std::string_view name, const std::optional<T>& value) {
     value ? save(name, *value) : to_.field({name, FieldType::text, {}});
@@ -60,9 +72,7 @@ class Saver {
     } else if constexpr (HasForm<T>) {
       save(name, Stored<T>::form_of(value));
     } else if constexpr (HasMembers<T>) {
-      to_.begin(name, Nesting::object);
-      each_member(value, *this);
-      to_.end(Nesting::object);
+      save_members(name, value);
     } else {
       // Lists of rows are streamed, so that the text is never in memory as a whole.
       const Nesting nesting = HasMembers<typename T::value_type> ? Nesting::stream : Nesting::list;
@@ -78,6 +88,13 @@ class Saver {
   }
 
  private:
+  template <class T>
+  void save_members(std::string_view name, const T& value) {
+    to_.begin(name, Nesting::object);
+    each_member(value, *this);
+    to_.end(Nesting::object);
+  }
+
   FieldVisitor& to_;
   bool sparse_;
 };
@@ -90,6 +107,7 @@ Status Summary::serialize(Output& out) const noexcept {
     json.begin({}, Nesting::object);
     json.field({"kparseSummary", FieldType::integer, std::int64_t{format_version}});
     json.field({"kparse", FieldType::text, std::string_view(KPARSE_VERSION_STRING)});
+    json.field({"withoutRecordBytes", FieldType::boolean, true});
     Saver(json, timeline && timeline->topics.size() > 100).save("summary", *this);
     json.end(Nesting::object);
     out.flush();

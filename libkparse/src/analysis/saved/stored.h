@@ -194,13 +194,26 @@ KPARSE_STORED(trace::Delay, topic, actor, records, matched, ns);
 KPARSE_STORED(Findings, findings, known, left_out, limits, acknowledged, unselected, undecided);
 KPARSE_STORED(AcknowledgedRecords, count, seen_again, uncompared, lost, stored_twice, changed, forgotten, filtered,
               per_part);
-KPARSE_STORED(Finding, rule, message, count, places, in_conversation, conversation, client, server, client_id, proxied,
-              api, topic, group, partition, order, error_code, cause, harmless, folding, mistakes, injected, aliases,
-              unproven);
 KPARSE_STORED(Finding::Alias, rule, api, cause);
 KPARSE_STORED(Mistake, kind, message, field, offset, length, decompressed, expected, excerpt, excerpt_offset, count,
               other_fields);
 KPARSE_STORED(Finding::Folding, key, peak, any_client, settled);
+
+/// It is stored in its form for reports, in which `report_message` is empty.
+template <>
+struct Stored<Finding> {
+  static constexpr std::string_view member_names =
+      "rule, message, count, places, in_conversation, conversation, client, server, client_id, proxied, api, topic, "
+      "group, partition, order, error_code, cause, harmless, folding, mistakes, injected, aliases, unproven";
+  static void apply(auto& finding, const auto& function) {
+    auto& [rule, message, count, places, in_conversation, conversation, client, server, client_id, proxied, api, topic,
+           group, partition, order, error_code, cause, harmless, folding, mistakes, injected, aliases, unproven,
+           report_message] = finding;
+    function(rule, message, count, places, in_conversation, conversation, client, server, client_id, proxied, api,
+             topic, group, partition, order, error_code, cause, harmless, folding, mistakes, injected, aliases,
+             unproven);
+  }
+};
 
 template <class Row>
 struct Stored<Rows<Row>> {

@@ -5,12 +5,14 @@
 #include <tuple>
 #include <utility>
 
+#include "protocol/decode/message_secrets.h"
 #include "protocol/headers/trace_context.h"
 #include "kparse/analysis/summary.h"
 #include "kparse/record_walk.h"
 #include "base/support/saturate.h"
 #include "base/support/extract_inputs.h"
 #include "base/support/stored_hash.h"
+#include "protocol/schema/credentials.h"
 
 namespace kparse::analysis::trace {
 
@@ -87,7 +89,9 @@ void TraceObserver::add_mark(const PartitionKey& key, std::int64_t offset, std::
     return;
   }
   const auto [it, fresh] = mark_numbers_.try_emplace(std::move(text), static_cast<std::uint32_t>(seen_.marks.size()));
-  if (fresh) seen_.marks.push_back(it->first);
+  const std::string& key_or_id = it->first;
+  if (fresh)
+    seen_.marks.push_back(holds_credential(key_or_id, Forms::likely) ? without_secrets(key_or_id, {}, SIZE_MAX) : key_or_id);
   marked_.push_back({.partition = key, .offset = offset, .written = written, .mark = it->second});
 }
 

@@ -8,6 +8,7 @@
 #include "checks/diagnose/containers.h"
 #include "checks/diagnose/crc_explanation.h"
 #include "checks/diagnose/excerpt.h"
+#include "checks/diagnose/secret_bytes.h"
 #include "checks/diagnose/verify.h"
 #include "checks/diagnose/wording.h"
 #include "kparse/api_key.h"
@@ -150,8 +151,10 @@ Diagnosis unexplained_message(Diagnosis result, const MessageBytes& input, Messa
     reading.stop.length = static_cast<std::size_t>(result.error.have);
   }
   const Source source = source_of(input, subject.message());
-  Mistake& stop =
-      result.mistakes.emplace_back(unexplained(reading.stop, result.error, source.secret_from != SIZE_MAX, searched));
+  // A misread length would show the bytes of a credential as a number.
+  const bool secret = source.secret_from != SIZE_MAX ||
+                      std::ranges::count(secret_bytes(source.bytes, reading.stop.offset, size_field), true) > 0;
+  Mistake& stop = result.mistakes.emplace_back(unexplained(reading.stop, result.error, secret, searched));
   stop.message += clause_of_oddity(reading, subject.message());
   locate(stop, source, reading.stop.offset, reading.stop.length, {});
   return result;

@@ -7,6 +7,7 @@
 
 #include "base/support/ascii.h"
 #include "checks/diagnose/diagnoser.h"
+#include "checks/diagnose/excerpt.h"
 #include "kparse/convert.h"
 #include "kparse/diagnosis.h"
 #include "kparse/headers.h"
@@ -80,15 +81,11 @@ std::optional<Mistake> within_set(Mistake mistake, const std::vector<Mistake>& e
 
 /// For a set in which the search has blamed only the batch around it.
 Mistake where_set_stops(Bytes set, const Error& error) {
-  constexpr std::size_t before = 8, most_shown = 20;
   Mistake mistake;
   mistake.kind = "unexplained";
   mistake.field = "headers";
   mistake.message = "decoding stopped at headers";
-  mistake.offset = error.offset;
-  mistake.excerpt_offset = error.offset - std::min<std::uint64_t>(error.offset, before);
-  const Bytes shown = set.subspan(mistake.excerpt_offset);
-  mistake.excerpt = to_hex(shown.first(std::min(shown.size(), most_shown)));
+  locate(mistake, {set}, static_cast<std::size_t>(error.offset), 0, {});
   return mistake;
 }
 

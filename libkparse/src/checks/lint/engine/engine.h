@@ -237,13 +237,19 @@ struct Engine final : Observer, Desk {
   }
   void say(Text&& t) override {
     if (checks_overdue_) {
-      overdue_->say(fitted(std::move(t), audience_of(*overdue_->last())), {});
+      overdue_->say(fitted(t.without_content(), audience_of(*overdue_->last())), {}, {});
       return listener_->on_overdue(*overdue_->last());
     }
-    std::string sentence = fitted(std::move(t), audience_of(*findings_.last()));
-    std::vector<Mistake> mistakes = mistakes_.mistakes_for(found_rule_, sentence);
-    if (notes_.any() || marks_.content) hide_filler(sentence, mistakes);
-    findings_.say(std::move(sentence), std::move(mistakes), mistakes_.aliases());
+    const Audience audience = audience_of(*findings_.last());
+    std::string cause;
+    std::vector<Mistake> mistakes = mistakes_.mistakes_for(found_rule_, cause);
+    std::string for_reports = t.has_content() ? fitted(t.without_content(), audience) + cause : "";
+    std::string sentence = fitted(std::move(t), audience) + cause;
+    if (notes_.any() || marks_.content) {
+      if (std::vector<Mistake> same = mistakes; !for_reports.empty()) hide_filler(for_reports, same);
+      hide_filler(sentence, mistakes);
+    }
+    findings_.say(std::move(sentence), std::move(for_reports), std::move(mistakes), mistakes_.aliases());
     if (listener_) tell();
   }
   /// Only the finding's own connection counts, so that the message is the same however the traffic is divided.

@@ -30,8 +30,10 @@ constexpr double peak_scale = 1000;
 void rename_topic(Finding& f, std::string_view name) {
   Text shown;
   shown << Quoted{name, 249};
-  if (const std::size_t at = f.message.find(f.topic); at != f.message.npos)
-    f.message.replace(at, f.topic.size(), std::move(shown).take());
+  const std::string quoted = std::move(shown).take();
+  for (std::string* const message : {&f.message, &f.report_message})
+    if (const std::size_t at = message->find(f.topic); at != message->npos && !message->empty())
+      message->replace(at, f.topic.size(), quoted);
   f.topic = name;
 }
 
@@ -277,6 +279,7 @@ void FindingTable::fold(Row&& r) {
   if (r.peak <= kept.peak && !r.renewed) return;
   kept.peak = std::max(kept.peak, r.peak);
   kept.finding.message = std::move(f.message);
+  kept.finding.report_message = std::move(f.report_message);
   kept.finding.error_code = f.error_code;
 }
 

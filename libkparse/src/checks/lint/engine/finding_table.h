@@ -21,9 +21,11 @@ class FindingTable {
   /// `conn`, `at`: where it was found, conn may be nullptr. True: it is new, or Place::renewed, and
   /// say() gives it its message.
   bool add(const RuleInfo&, int number, const Place&, const Conn* conn, std::string_view api, const Stamp& at);
-  void say(std::string message, std::vector<Mistake> mistakes, std::vector<Finding::Alias> aliases = {}) {
+  void say(std::string message, std::string report_message, std::vector<Mistake> mistakes,
+           std::vector<Finding::Alias> aliases = {}) {
     rows_[last_].finding.aliases = std::move(aliases);
     rows_[last_].finding.message = std::move(message);
+    rows_[last_].finding.report_message = std::move(report_message);
     rows_[last_].finding.mistakes = std::move(mistakes);
   }
   /// What the last add() was about, nullptr if there was no place for it. Until the next one.

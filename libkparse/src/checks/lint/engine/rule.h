@@ -12,7 +12,8 @@
 //      python3 tests/checks/lint/reviewed.py KPARSE CAPTURES --update
 //
 // A rule takes its facts from the model and keeps its state there. It must not blame anyone for what an incomplete
-// capture lacks. Its message is one sentence, with captured text passed through Quoted, and never has a secret.
+// capture lacks. Its message is one sentence, and never has a secret. Pass captured names through Quoted, and all other
+// captured bytes through Content or HexContent, which reports leave out.
 //
 // In advice, use the Java client's setting names, and add librdkafka's to text/settings.cpp. Add any Kafka command that
 // you advise to tests/checks/lint/advice/real_advice.py.

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "checks/lint/engine/text.h"
 
+#include <algorithm>
 #include <cstdio>
+#include <functional>
 
 #include "kparse/convert.h"
+#include "checks/diagnose/secret_bytes.h"
 #include "checks/lint/text/settings.h"
+#include "protocol/decode/message_secrets.h"
 
 namespace kparse::lint {
 
@@ -34,6 +38,51 @@ Text& Text::operator<<(const Hex& h) {
   }
   if (shown.size() < h.bytes.size()) text_ += " ...";
   return *this;
+}
+
+Text& Text::operator<<(const Content& content) {
+  const std::size_t begin = text_.size();
+  *this << content.before << Quoted{without_secrets(content.text, {}, content.most), SIZE_MAX} << content.after;
+  contents_.push_back({begin, text_.size(), std::string(content.otherwise)});
+  return *this;
+}
+
+Text& Text::operator<<(const HexContent& content) {
+  const Bytes shown = content.bytes.first(std::min(content.bytes.size(), content.most));
+  const bool is_inside = std::less_equal()(content.around.data(), shown.data()) &&
+                         std::less_equal()(shown.data() + shown.size(), content.around.data() + content.around.size());
+  const Bytes around = is_inside ? content.around : content.bytes;
+  const std::vector<bool> secret =
+      diagnose::secret_bytes(around, static_cast<std::size_t>(shown.data() - around.data()), shown.size());
+  const std::size_t begin = text_.size();
+  text_ += ':';
+  for (std::size_t i = 0; i < shown.size(); ++i) (text_ += ' ') += secret[i] ? "**" : to_hex(shown.subspan(i, 1));
+  if (shown.size() < content.bytes.size()) text_ += " ...";
+  contents_.push_back({begin, text_.size(), {}});
+  return *this;
+}
+
+Text& Text::operator<<(const Text& other) {
+  for (const Span& span : other.contents_)
+    contents_.push_back({text_.size() + span.begin, text_.size() + span.end, span.otherwise});
+  text_ += other.text_;
+  return *this;
+}
+
+Text Text::without_content() const {
+  Text plain;
+  std::size_t at = 0;
+  const auto copy_until = [&](std::size_t end) {
+    if (verbatim_ > at) plain.verbatim_ = plain.text_.size() + std::min(verbatim_, end) - at;
+    plain.text_.append(text_, at, end - at);
+  };
+  for (const Span& span : contents_) {
+    copy_until(span.begin);
+    plain.text_ += span.otherwise;
+    at = span.end;
+  }
+  copy_until(text_.size());
+  return plain;
 }
 
 Text& Text::operator<<(const Decimal& d) {

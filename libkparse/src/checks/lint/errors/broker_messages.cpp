@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checks/lint/engine/keys.h"
+#include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "kparse/walker.h"
 #include "protocol/decode/message_secrets.h"
@@ -170,7 +171,7 @@ class BrokerMessages::Reader {
       secrets_[*exchange] = std::move(*words);
   }
 
-  std::string quote(const ErrorSeen& seen) {
+  Text quote(const ErrorSeen& seen) {
     const Response* const response = desk_.frames().response;
     if (response == nullptr || !response->matched || !response->known || !response->header_whole) return {};
     if (desk_.conn()->info->redacted) return {};
@@ -179,9 +180,12 @@ class BrokerMessages::Reader {
     if (error == nullptr) return {};
     const Asked* const exchange = desk_.traffic().exchange;
     const std::vector<std::string>* const words = exchange != nullptr ? secrets_.find(*exchange) : nullptr;
+    Text said;
     if (misplaces_secret_ || (words == nullptr && carries_secrets(*response->api)))
-      return " The broker's message is withheld because it may repeat a secret.";
-    return sentences_of(*error, words != nullptr ? *words : std::span<const std::string>{});
+      return said << " The broker's message is withheld because it may repeat a secret.";
+    const std::string sentences = sentences_of(*error, words != nullptr ? *words : std::span<const std::string>{});
+    if (response->api_key != api_key::produce) return said << sentences;
+    return said << Content{.before = sentences, .otherwise = " `kparse lint` shows the broker's message."};
   }
 
  private:
@@ -234,6 +238,6 @@ BrokerMessages::BrokerMessages(Desk& desk) {
 
 void BrokerMessages::remember_secrets(const Request& request) { reader_->remember_secrets(request); }
 
-std::string BrokerMessages::quote(const ErrorSeen& error) { return reader_->quote(error); }
+Text BrokerMessages::quote(const ErrorSeen& error) { return reader_->quote(error); }
 
 }  // namespace kparse::lint

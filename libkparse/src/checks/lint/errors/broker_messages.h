@@ -3,7 +3,6 @@
 #pragma once
 
 #include <memory>
-#include <string>
 
 #include "checks/lint/engine/rule.h"
 
@@ -19,8 +18,9 @@ class BrokerMessages {
   void remember_secrets(const Request& request);
 
   /// For an error in the current response: ` The broker says "...".`, escaped, cut and without secrets, or "" if it
-  /// has no message. A `node` of no_node matches any field. In FindCoordinator, `group` is the key.
-  [[nodiscard]] std::string quote(const ErrorSeen& error);
+  /// has no message. A `node` of no_node matches any field. In FindCoordinator, `group` is the key. The message
+  /// of a Produce response is Content, because a broker that validates records may repeat them.
+  [[nodiscard]] Text quote(const ErrorSeen& error);
 
  private:
   class Reader;

@@ -95,7 +95,7 @@ class ErrorRule : public Rule {
           }
           ErrorSeen place = e;
           if (r->api_key == api_key::find_coordinator) place.group = key.key;
-          const std::string quote = messages_.quote(place);
+          const Text quote = messages_.quote(place);
           t << (quote.empty() ? ":" : ".") << quote << " ";
           const model::Explanation why = explain(e);
           if (!why.facts.empty()) t << why.facts << " ";

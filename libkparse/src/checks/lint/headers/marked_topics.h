@@ -2,9 +2,11 @@
 // Rules that say of a topic: its records have headers of a family, and what the first of them tells.
 #pragma once
 
+#include <string>
 #include <utility>
 
 #include "checks/lint/records/batch_rule.h"
+#include "protocol/decode/message_secrets.h"
 
 namespace kparse::lint {
 
@@ -36,7 +38,8 @@ class MarkedTopics : public BatchRule {
   }
 
  protected:
-  static constexpr std::size_t most_kept = 200;   ///< of a header's value
+  /// The start of a header's value. Credentials go first, because a cut one may not be recognised.
+  static std::string kept(const RecordHeader& header) { return without_secrets(text(header.value), {}, 200); }
 
   virtual void remember(First&, const Record&) const = 0;   ///< the topic's first record of the kind
   virtual void tell(Text&, const Quoted& topic, const First&) const = 0;

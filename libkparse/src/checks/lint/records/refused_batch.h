@@ -20,7 +20,7 @@ struct RefusedBatches : SentBatches {
   std::string topic;
   model::Ref<model::Partition> partition;
   std::int16_t code = 0;
-  std::string quote;             ///< Of the broker's message in the first refusal.
+  Text quote;                    ///< Of the broker's message in the first refusal.
   Witness first;                 ///< refusal
   std::uint64_t times = 0;       ///< refused, with those that were under way
   std::uint64_t retries = 0;     ///< refused, without getting smaller

@@ -35,8 +35,10 @@ class Desync final : public Rule {
     hit({.cause = name_of_side(n.from), .at = &n.at}, [&](Text& t) {
       t << "The message boundary in data from " << name_of_side(n.from) << " " << address_of(c, n.from)
         << " is lost at stream offset "
-        << n.offset << ": the size field is " << size;
-      if (letters) t << " (\"" << Quoted{text(n.bytes.first(4))} << "\")";
+        << n.offset << ": the size field is ";
+      const std::string number = std::to_string(size);
+      t << (letters ? Content{number + " (\"", text(n.bytes.first(4)), "\")", "text"}
+                    : Content{.before = number, .otherwise = "negative"});
       t << "; the last valid message is ";
       if (last.key >= 0) {
         t << api_text(last.api, last.key) << " v" << last.version;

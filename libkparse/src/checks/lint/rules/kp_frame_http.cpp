@@ -55,8 +55,9 @@ class Http final : public Rule {
     const std::string what = ssh ? "SSH" : "HTTP", cause = what + ' ' + std::string(name_of_side(f.side));
     hit({.cause = cause, .witness = &f.witness}, [&](Text& t) {
       t << name_of_side(f.side) << " " << f.address << " sends " << what
-        << " on a Kafka port: the first bytes are \"" << Quoted{f.text} << "\" (read as a message size: " << f.size
-        << ").";
+        << " on a Kafka port: the first bytes are \""
+        << Content{.text = f.text, .otherwise = f.text.substr(0, 4) + "..."} << "\" (read as a message size: "
+        << f.size << ").";
     });
   }
 

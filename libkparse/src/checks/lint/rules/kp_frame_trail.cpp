@@ -24,8 +24,8 @@ class Trail final : public Rule {
     const std::string what = s.text(), cause = what + (s.answer ? " response" : "");
     const bool harmless = habit == diagnose::Habit::all_topics;
     hit({.cause = cause, .stable_cause = field_cause(s, {}), .harmless = harmless}, [&](Text& t) {
-      t << what << (s.answer ? " response" : "") << " has " << rest.size() << " bytes left over after its last field: ";
-      may_hold_secrets(message, body) ? t << "(redacted)" : t << Hex{rest};
+      t << what << (s.answer ? " response" : "") << " has " << rest.size() << " bytes left over after its last field";
+      may_hold_secrets(message, body) ? t << ": (redacted)" : t << HexContent{rest, body};
       t << (harmless ? ", as librdkafka sends when it asks for all topics." : ".");
     });
   }

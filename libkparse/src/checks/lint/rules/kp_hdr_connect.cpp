@@ -17,21 +17,20 @@ class HdrConnect final : public MarkedTopics<FirstFailure> {
   bool wants_header(std::string_view name) override { return name.starts_with(family); }
 
  private:
-  static Quoted known(std::string_view s) noexcept { return {s.empty() ? std::string_view("?") : s}; }
+  static std::string_view known(std::string_view s) noexcept { return s.empty() ? "?" : s; }
   void tell(Text& t, const Quoted& topic, const FirstFailure& it) const override {
-    t << topic << ": dead letters from connector " << known(it.connector) << ", stage " << known(it.stage)
-      << ", original topic "
-      << known(it.original) << ".";
+    t << topic << ": dead letters from " << Content{"connector ", known(it.connector), "", "a connector"}
+      << Content{", stage ", known(it.stage)} << Content{", original topic ", known(it.original)} << ".";
   }
   void remember(FirstFailure& it, const Record& record) const override {
     HeaderReader reader(record);
     RecordHeader h;
     while (reader.next(h)) {
       if (!h.name.starts_with(family)) continue;
-      const std::string_view name = h.name.substr(family.size()), value = text(h.value).substr(0, most_kept);
-      if (name == "connector.name") it.connector = value;
-      if (name == "stage") it.stage = value;
-      if (name == "topic") it.original = value;
+      const std::string_view name = h.name.substr(family.size());
+      if (name == "connector.name") it.connector = kept(h);
+      if (name == "stage") it.stage = kept(h);
+      if (name == "topic") it.original = kept(h);
     }
   }
 };
@@ -43,6 +42,6 @@ KPARSE_RULE(HdrConnect, Needs::message, .id = "KP-HDR-CONNECT", .severity = Seve
             .why = "These headers show what failed in Kafka Connect, and at which stage.",
             .fix = "See the header __connect.errors.exception.message.",
             .example = "dlq: dead letters from connector sink-1, stage VALUE_CONVERTER, original topic orders.",
-            .sources = "KIP-298; kafka#5159", .healthy = true, .quotes_records = true);
+            .sources = "KIP-298; kafka#5159", .healthy = true);
 
 }  // namespace kparse::lint::kp_hdr_connect

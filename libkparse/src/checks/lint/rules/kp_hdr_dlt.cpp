@@ -17,24 +17,22 @@ class HdrDlt final : public MarkedTopics<FirstLetter> {
 
  private:
   void tell(Text& t, const Quoted& topic, const FirstLetter& it) const override {
-    t << topic << " contains dead letters from " << (it.original.empty() ? "an unnamed topic" : "")
-      << Quoted{it.original};
-    if (!it.exception.empty()) t << ", caused by " << Quoted{it.exception};
-    if (!it.exception.ends_with('.')) t << ".";
+    t << topic << " contains dead letters"
+      << Content{it.original.empty() ? " from an unnamed topic" : " from ", it.original};
+    t << Content{it.exception.empty() ? "" : ", caused by ", it.exception, it.exception.ends_with('.') ? "" : ".", "."};
   }
   void remember(FirstLetter& it, const Record& record) const override {
     HeaderReader reader(record);
     RecordHeader h;
     while (reader.next(h)) {
-      const std::string_view value = text(h.value).substr(0, most_kept);
       if (h.name.ends_with("original-topic") || h.name == "dead-letter-topic" || h.name == "__streams.errors.topic" ||
           h.name == "__dlq.errors.topic")
-        it.original = value;
+        it.original = kept(h);
       if (h.name.ends_with("exception-fqcn") || h.name.ends_with("exception-cause-fqcn") ||
           h.name == "dead-letter-exception-class-name" || h.name == "__streams.errors.exception" ||
           h.name == "__dlq.errors.message") {
         // A listener's exception wraps that of the application.
-        if (it.exception.empty() || h.name.find("cause") != h.name.npos) it.exception = value;
+        if (it.exception.empty() || h.name.find("cause") != h.name.npos) it.exception = kept(h);
       }
     }
   }
@@ -49,6 +47,6 @@ KPARSE_RULE(HdrDlt, Needs::message, .id = "KP-HDR-DLT", .severity = Severity::in
             .why = "These headers show where the failed records came from.",
             .fix = "See the exception headers of these records.",
             .example = "orders-dlt contains dead letters from orders, caused by java.lang.IllegalStateException.",
-            .sources = "spring-kafka#1995; smallrye#1913; KIP-1034; KIP-1191", .healthy = true, .quotes_records = true);
+            .sources = "spring-kafka#1995; smallrye#1913; KIP-1034; KIP-1191", .healthy = true);
 
 }  // namespace kparse::lint::kp_hdr_dlt

@@ -26,7 +26,7 @@ class HdrTraceBad final : public ContentRule {
       const std::string_view fault = differs ? "the record has a second one with a different value" : fault_of(value);
       t << who(conn())
         << (produced(r) ? " writes a malformed traceparent to " : " reads a malformed traceparent from ")
-        << Quoted{at.topic} << ": \"" << Quoted{value} << "\" (" << fault << ").";
+        << Quoted{at.topic} << Content{": \"", value, "\""} << " (" << fault << ").";
     });
   }
   void end_record(const RecordsSeen&, const Batch&, const Record&) override { seen_ = false; }
@@ -81,6 +81,6 @@ KPARSE_RULE(HdrTraceBad, WithContent{Needs::message},
             .example =
                 "10.0.0.2:50000 (\"billing\") writes a malformed traceparent to orders: "
                 "\"00-00000000000000000000000000000000-2222222222222222-01\" (the trace id is zero).",
-            .sources = "dapr#7372; apm#748; W3C Trace Context", .quotes_records = true);
+            .sources = "dapr#7372; apm#748; W3C Trace Context");
 
 }  // namespace kparse::lint::kp_hdr_trace_bad

@@ -39,7 +39,8 @@ class LeaderDenies final : public Rule {
 
  private:
   struct Run : model::Denial {
-    std::string topic, api, quote;
+    std::string topic, api;
+    Text quote;
     std::int32_t partition = -1;
     std::uint64_t reported = 0;
     double seconds = 0;

@@ -4,6 +4,7 @@
 #include "checks/lint/engine/keys.h"
 #include "checks/lint/engine/rule.h"
 #include "model/consumers/groups.h"
+#include "protocol/decode/message_secrets.h"
 
 namespace kparse::lint::kp_rebal_storm {
 namespace {
@@ -45,7 +46,7 @@ class RebalStorm final : public Rule {
     hit({.group = r.group.name, .any_client = true, .peak = static_cast<double>(rebalances)}, [&](Text& t) {
       t << Quoted{r.group.name} << ": " << rebalances << " rebalances in one minute (" << s->joins << " joins and "
         << s->leaves << " leaves since the group was first seen";
-      if (!s->reason.empty()) t << "; last reason: " << Quoted{s->reason, 200};
+      if (!s->reason.empty()) t << "; last reason: " << Quoted{without_secrets(s->reason, {}, 200), SIZE_MAX};
       t << ").";
     });
   }

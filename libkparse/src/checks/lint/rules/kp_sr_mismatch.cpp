@@ -43,9 +43,12 @@ class SrMismatch final : public ContentRule {
     const std::string cause = std::string(name_of(part)) + " " + value.id.text();
     if (has_known_producer(field)) return;
     const std::string name = topic(field.topic);
+    // The details follow the schema's name.
+    const std::string_view message = value.message;
+    const std::size_t details = std::min(message.find(": "), message.size());
     hit({.topic = name, .partition = field.partition, .cause = cause, .any_client = !produced(field)}, [&](Text& t) {
       t << Partition{name, field.partition} << ": a " << (produced(field) ? "produced " : "fetched ") << name_of(part)
-        << " " << value.message << ".";
+        << " " << message.substr(0, details) << Content{.text = message.substr(details), .most = 1000} << ".";
     });
   }
 
@@ -68,7 +71,6 @@ KPARSE_RULE(SrMismatch, WithContent{Needs::message}, .id = "KP-SR-MISMATCH", .se
             .example =
                 "orders-0: a produced value does not match Avro schema 17: the data ends in customer.name at "
                 "byte 21.",
-            .sources = "Avro specification, Binary Encoding; Confluent Schema Registry, Wire format",
-            .quotes_records = true);
+            .sources = "Avro specification, Binary Encoding; Confluent Schema Registry, Wire format");
 
 }  // namespace kparse::lint::kp_sr_mismatch

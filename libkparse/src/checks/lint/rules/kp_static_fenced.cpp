@@ -54,7 +54,8 @@ class StaticFenced final : public Rule {
 
   std::uint64_t response_ = 0;  ///< that the following is of
   bool fenced_ = false;
-  std::string group_, instance_, quote_;
+  std::string group_, instance_;
+  Text quote_;
   BrokerMessages messages_{desk_};
 };
 

@@ -19,7 +19,7 @@ class Utf8 final : public Rule {
   void begin_request(const Conn& c, const Request& r) override {
     if (r.client_id.empty() || r.client_id.find('\0') != r.client_id.npos || plain_utf8(r.client_id)) return;
     attend(c, Next::request);
-    say("clientId", {reinterpret_cast<const std::uint8_t*>(r.client_id.data()), r.client_id.size()});
+    say("clientId", {reinterpret_cast<const std::uint8_t*>(r.client_id.data()), r.client_id.size()}, {});
   }
 
   bool wants_header(std::string_view name) override {
@@ -30,20 +30,20 @@ class Utf8 final : public Rule {
   void on_header(const RecordsSeen& seen, const Batch&, const HeaderSeen& h) override {
     const std::string name = topic(seen.topic);
     const std::string_view header = h.header.name;
-    say("a record header name", {reinterpret_cast<const std::uint8_t*>(header.data()), header.size()}, name,
+    say("a record header name", {reinterpret_cast<const std::uint8_t*>(header.data()), header.size()}, {}, name,
         seen.partition);
   }
 
   void on_note(const Note& n, Bytes body) override {
     if (n.rule != Note::Rule::badUtf8 || n.node == no_node) return;
     if (const Subject s = subject(frames()); s.api == nullptr || may_hold_secrets(*(s.answer ? s.api->response : s.api->request)))
-      return say(path(n.node), {});
+      return say(path(n.node), {}, {});
     // The note tells where the value begins with its length, and the bytes of text in it.
     const std::size_t at = std::min<std::size_t>(body.size(), static_cast<std::size_t>(n.offset));
     Bytes value = body.subspan(at);
     const std::size_t prefix = prefix_of(value, static_cast<std::size_t>(n.have));
     value = value.subspan(std::min(prefix, value.size()));
-    say(path(n.node), value.first(std::min<std::size_t>(value.size(), static_cast<std::size_t>(n.have))));
+    say(path(n.node), value.first(std::min<std::size_t>(value.size(), static_cast<std::size_t>(n.have))), body);
   }
 
  private:
@@ -55,16 +55,18 @@ class Utf8 final : public Rule {
     return n;
   }
 
-  void say(const std::string& where, Bytes value, std::string_view topic_name = {}, std::int32_t partition = -1) {
+  void say(const std::string& where, Bytes value, Bytes around, std::string_view topic_name = {},
+           std::int32_t partition = -1) {
     const std::string what = subject(frames()).text(), cause = what + ' ' + where;
     hit({.topic = topic_name, .partition = partition, .cause = cause,
          .stable_cause = field_cause(subject(frames()), topic_name.empty() ? std::string_view(where) : "records")},
         [&](Text& t) {
       if (!topic_name.empty() && std::ranges::count(value, 0) > 0) {
-        t << what << ": " << where << " contains NUL: " << Hex{value, 32}
+        t << what << ": " << where << " contains NUL" << HexContent{value, around, 32}
           << ". Kafka stores it, but librdkafka's consumers see only the part before the first NUL.";
       } else {
-        t << what << ": " << where << " is not valid UTF-8: " << (value.empty() ? "(redacted)" : "") << Hex{value, 32} << ".";
+        t << what << ": " << where << " is not valid UTF-8";
+        (value.empty() ? t << ": (redacted)" : t << HexContent{value, around, 32}) << ".";
       }
     });
   }

@@ -16,8 +16,8 @@ class VarintRange final : public Rule {
   void end_request(const Conn&, const Request& r, const Error& e) override { error(e, r.frame.whole(), r.body); }
   void end_response(const Conn&, const Response& r, const Error& e) override { error(e, r.frame.whole(), r.body); }
 
-  void on_overlong(NodeId node, Bytes encoding, Bytes) override {
-    if (encoding.size() == 5 && too_big(encoding) && encoding.data() != told_) say(path(node), encoding);
+  void on_overlong(NodeId node, Bytes encoding, Bytes body) override {
+    if (encoding.size() == 5 && too_big(encoding) && encoding.data() != told_) say(path(node), encoding, body);
   }
 
   // Negative, as readers take it.
@@ -27,21 +27,21 @@ class VarintRange final : public Rule {
     if (!too_big(there)) return;
     told_ = there.data();  // it comes as what it is read as, too
     desk_.not_routine();
-    say(path(n.node), there.first(5));
+    say(path(n.node), there.first(5), body);
   }
 
   void end_batch(const RecordsSeen& seen, const BatchFacts& b, const Error& e) override {
+    // Inside compressed data the place counts from the first byte of what was packed.
+    const Bytes all = b.batch.codec == Codec::none ? seen.records : b.batch.opened;
     if (const OddVarints::Found& f = b.odd_varints.too_big; !f.encoding.empty()) {
       const std::string before = f.record > 0 ? " (" + std::to_string(f.record) + " records before it)" : std::string();
-      return say(f.where + before, f.encoding, seen.topic, seen.partition);
+      return say(f.where + before, f.encoding, all, seen.topic, seen.partition);
     }
     // In a record that does not decode, such a length may be any misread bytes.
     if (const OddVarints::Found& f = b.odd_varints.odd_null; !f.encoding.empty() && !e && sound(b.batch))
-      return report_odd_null(seen, f);
+      return report_odd_null(seen, f, all);
     if (e.code != Code::badVarint) return;
-    // Inside compressed data the place counts from the first byte of what was packed.
-    const Bytes all = b.batch.codec == Codec::none ? seen.records : b.batch.opened;
-    say("a record (" + std::to_string(b.records) + " records before it)", from(all, e.offset), seen.topic,
+    say("a record (" + std::to_string(b.records) + " records before it)", from(all, e.offset), all, seen.topic,
         seen.partition);
   }
 
@@ -56,28 +56,29 @@ class VarintRange final : public Rule {
     return rest.first(std::min<std::size_t>(rest.size(), 11));
   }
 
-  void report_odd_null(const RecordsSeen& seen, const OddVarints::Found& f) {
+  void report_odd_null(const RecordsSeen& seen, const OddVarints::Found& f, Bytes all) {
     const std::string name = topic(seen.topic), cause = subject(frames()).text() + " null";
     hit({.topic = name, .partition = seen.partition, .cause = cause,
          .stable_cause = field_cause(subject(frames()), "records")},
         [&](Text& text) {
-      text << "The varint for " << f.where << " is below -1: " << Hex{f.encoding} << ". Write null as 01 (-1). Kafka "
+      text << "The varint for " << f.where << " is below -1" << HexContent{f.encoding, all}
+           << ". Write null as 01 (-1). Kafka "
            << "stores such a batch, and Java reads null, but librdkafka's consumers get none of its records.";
     });
   }
 
   void error(const Error& e, bool whole, Bytes body) {
     told_ = nullptr;
-    if (whole && e.code == Code::badVarint) say(path(e.node), from(body, e.offset).first(std::min<std::size_t>(6, from(body, e.offset).size())));
+    if (whole && e.code == Code::badVarint) say(path(e.node), from(body, e.offset).first(std::min<std::size_t>(6, from(body, e.offset).size())), body);
   }
 
-  void say(const std::string& where, Bytes bytes, const TopicRef& t = {}, std::int32_t partition = -1) {
+  void say(const std::string& where, Bytes bytes, Bytes around, const TopicRef& t = {}, std::int32_t partition = -1) {
     const std::string name = t.id || !t.name.empty() ? topic(t) : std::string();
     const std::string cause = subject(frames()).text() + ' ' + (name.empty() ? where : "record");
     hit({.topic = name, .partition = partition, .cause = cause,
          .stable_cause = field_cause(subject(frames()), name.empty() ? std::string_view(where) : "records")},
         [&](Text& text) {
-      text << "The varint for " << where << " is too large for its type: " << Hex{bytes} << ".";
+      text << "The varint for " << where << " is too large for its type" << HexContent{bytes, around} << ".";
     });
   }
 
