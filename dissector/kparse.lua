@@ -216,7 +216,7 @@ end
 function batch_items.add(message, batch, tree, index)
   if not items.wanted[FIELDS] then return tree end
   local tvb, at = message.tvb, batch.start
-  local item = add(tree, fields.batch, tvb, at, batch.has_secrets and 0 or batch.stop - at)
+  local item = add(tree, fields.batch, tvb, at, (batch.has_secrets or batch.has_credential) and 0 or batch.stop - at)
   if item then tree = items.set_text(item, label_of(batch, index)) end
   with_alias(tree, fields.batch_baseOffset, legacy.offset, tvb, at, 8)
   with_alias(tree, fields.batch_batchLength, legacy.message_size, tvb, at + 8, 4)
@@ -240,7 +240,8 @@ function modules.batches()
 --
 -- A `batch` has its `start`, `stop` and `magic` in the message. If its header is `readable`, it has a `codec`, which
 -- applies to `payload_size` bytes from `payload_at`. Its records lie from `from` to `to` in `data` and `tvb`, which are
--- the message's unless they are compressed. It is `cut` if the capture lacks its end.
+-- the message's unless they are compressed. It is `cut` if the capture lacks its end. After a search, it
+-- `has_credential` or `is_clean`, or neither if it is malformed.
 local bytes = require("bytes")
 local crc = require("crc")
 local records = require("records")
@@ -412,6 +413,8 @@ function modules.body()
 --
 -- A `message` has its bytes in `data` and `tvb`, the position `at`, and the declared end `stop`, which is past the end
 -- of `data` if it is `cut`. It collects `topics`, `errors`, `group`, `acks` and the number of `records`.
+-- A request that may hold secrets gets its `secret_words` if it is sound. Free text is shown without the
+-- `request_words`; see message_secrets.lua.
 local bytes = require("bytes")
 local cursor = require("cursor")
 local errors = require("errors")
@@ -419,6 +422,7 @@ local fields = require("fields")
 local items = require("items")
 local layouts = require("layouts")
 local legacy = require("legacy")
+local message_secrets = require("message_secrets")
 local topics = require("topics")
 local values = require("values")
 local add, set_text, fail, take, uvarint = items.add, items.set_text, bytes.fail, cursor.take, cursor.uvarint
@@ -428,7 +432,7 @@ local read_struct
 
 -- Some outputs print all bytes that an item covers.
 local function close(message, item, start)
-  if item and not message.hides then item:set_len(message.at - start) end
+  if item and not (message.hides or message.covers_secret) then item:set_len(message.at - start) end
 end
 
 local function read_element(message, tree, row, scope, index)
@@ -586,11 +590,15 @@ function body.read(message, tree, version)
   local layout, start = choose_layout(message, all), message.at
   if message.hides then
     -- This pass finds the sensitive configs. And a wrong length can put a secret in any field.
+    local words = message.is_request and {} or nil
+    message.words = words
     local _, failure, left = fits(message, layout)
+    message.words = nil
     failure = failure or left > 0 and surplus_of(left)
     if failure then
       fail(failure.text .. ". The body is withheld, because it may hold a secret", failure.kind, failure.alias)
     end
+    message.secret_words = words and #words <= message_secrets.MOST_WORDS and words
   end
   if layout.remark then items.expert(tree, "remark", layout.remark) end
   local item = add(tree, kind.field, message.tvb, start, 0)
@@ -954,6 +962,7 @@ local DIGITS = {}
 for i, digit in ("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"):gmatch("()(.)") do
   DIGITS[i - 1] = digit
 end
+bytes.BASE64_DIGITS = DIGITS
 
 local function base64_of_three(three)
   local a, b, c = byte(three, 1, 3)
@@ -1251,6 +1260,7 @@ local amqp = require("amqp")
 local bytes = require("bytes")
 local header_conventions = require("header_conventions")
 local records = require("records")
+local secrets = require("secrets")
 local string_maps = require("string_maps")
 local value_convention = require("value_conventions")
 local conventions = {}
@@ -1299,7 +1309,7 @@ end
 function conventions.of(message, batch, record, timestamp)
   if batch.control or INTERNAL_TOPICS[message.topic] then return {} end
   local marks, maps, names, data = {}, 0, {}, batch.data
-  for name, value in records.headers(record, data) do
+  for name, value in secrets.shown_headers(batch, record) do
     local pattern, text = pattern_of(name), value or ""
     local fits = pattern.mark and pattern.carrier.fits
     if pattern.mark and (not fits or fits(amqp.text_in(text) or text, name)) then marks[pattern.mark] = true end
@@ -1341,6 +1351,344 @@ function crc.is_right(data, at, stop, polynomial)
 end
 
 return crc
+end
+
+function modules.credential_names()
+-- The names that go with a credential, as credential_names.cpp of libkparse has them. The words are generated from that
+-- library's secret_names.h.
+local bytes = require("bytes")
+local schema = require("schema")
+local credential_names = {}
+
+-- A dot stands for any separator, or for none.
+local function patterns_of(words, ending)
+  local patterns = {}
+  for i, word in ipairs(words) do patterns[i] = word:gsub("%.", "[._-]?") .. ending end
+  return patterns
+end
+
+local SECRET_WORDS, ENDINGS = patterns_of(schema.secret_config_words, ""), patterns_of(schema.credential_endings, "")
+local AT_END = { credential = patterns_of(schema.credential_endings, "$"),
+  harmless = patterns_of(schema.harmless_endings, "$"), signature = patterns_of(schema.signature_endings, "$") }
+local LONGEST_ENDING = 64
+
+local function matches_any(lower, patterns)
+  for i = 1, #patterns do
+    if lower:find(patterns[i]) then return true end
+  end
+  return false
+end
+
+-- The cache of bytes.lua keeps only results that are true.
+local function cached_test(test)
+  local known = bytes.cached(function(name) return test(name) and 1 or 0 end)
+  return function(name) return known(name) == 1 end
+end
+
+local function ends_in_any(name, patterns)
+  return matches_any(name:sub(-LONGEST_ENDING):lower(), patterns)
+end
+
+credential_names.is_credential = cached_test(function(name)
+  return ends_in_any(name, AT_END.credential) and not ends_in_any(name, AT_END.harmless)
+end)
+
+credential_names.is_signature = cached_test(function(name) return ends_in_any(name, AT_END.signature) end)
+
+local has_secret_word = cached_test(function(name) return matches_any(name:lower(), SECRET_WORDS) end)
+
+-- Loggers are named after classes. Elsewhere, "DEBUG" may be a poor password.
+local function has_secret_word_in_one_case(name)
+  local lower = name:lower()
+  for _, word in ipairs(SECRET_WORDS) do
+    for from, to in lower:gmatch("()" .. word .. "()") do
+      local found = name:sub(from, to - 1)
+      if not (found:find("[a-z]") and found:find("[A-Z]")) then return true end
+    end
+  end
+  return false
+end
+
+-- `value` may be nil. Its form does not count here.
+function credential_names.is_secret_config(name, value)
+  if schema.log_levels[value] then return has_secret_word_in_one_case(name) end
+  return has_secret_word(name) or credential_names.is_credential(name)
+end
+
+local function has_last_word(name, word)
+  if #name <= #word or name:sub(-#word):lower() ~= word then return false end
+  local border = name:sub(-#word - 1, -#word)
+  return border:find("^[._-]") or border:find("^[^A-Z][A-Z]")
+end
+
+local function only_describes_secret(name)
+  if name:lower():find("^password[._-]?encoder.") then return not has_last_word(name, "secret") end
+  for _, word in ipairs(schema.describing_words) do
+    if has_last_word(name, word) then return true end
+  end
+  return false
+end
+
+credential_names.is_credential_config = cached_test(function(name)
+  return credential_names.is_secret_config(name) and not only_describes_secret(name)
+end)
+
+-- Whether any of these words occurs anywhere in text that is in lower case.
+function credential_names.occur_in(lower)
+  return matches_any(lower, SECRET_WORDS) or matches_any(lower, ENDINGS)
+end
+
+return credential_names
+end
+
+function modules.credentials()
+-- Recognises a credential by its name or its form, as credentials.cpp of libkparse does, in time proportional to the
+-- text. Positions count from 1 here, as in Lua. A search calls found(from, to) for each credential.
+local bytes = require("bytes")
+local names = require("credential_names")
+local byte, find, match, sub = string.byte, string.find, string.match, string.sub
+local credentials = { REDACTED = "(redacted)" }
+
+-- As the enum Forms: each includes the ones before it.
+local CERTAIN, LIKELY, CONNECT_CONFIG, CONNECT_SESSION = 1, 2, 3, 4
+credentials.LIKELY = LIKELY
+
+local NAME_END, URL_END, TOKEN_END = "^[A-Za-z0-9._-]*()", '^[^\0- "<>\\]*()', "^[A-Za-z0-9._~+/=-]*()"
+local SPACE, QUOTE, APOSTROPHE, COLON, BACKSLASH = byte(" \"':\\", 1, 5)
+local IS_NAME_BYTE, BASE64_VALUES = {}, {}
+for code = 0, 127 do IS_NAME_BYTE[code] = match(string.char(code), NAME_END) == 2 end
+for value, digit in pairs(bytes.BASE64_DIGITS) do BASE64_VALUES[byte(digit)] = value end
+
+-- "${file:/etc/db:password}" names the place from which a config provider takes the value.
+local function report(text, from, to, found)
+  local is_reference = sub(text, from, from + 1) == "${" and find(sub(text, from, to), "}", 1, true) == to - from + 1
+  if to >= from and not is_reference then found(from, to) end
+end
+
+-- Calls search(part, found) with the text after each `sign`, up to the next one.
+local function after_each(text, sign, search, found)
+  local _, before = find(text, sign, 1, true)
+  while before do
+    local next_sign, next_before = find(text, sign, before + 1, true)
+    search(sub(text, before + 1, (next_sign or 0) - 1), function(from, to) found(before + from, before + to) end)
+    before = next_before
+  end
+end
+
+-- People do not escape "/" or "@" in a password. So it reaches to the last "@" before the path, unless it is a port.
+local function search_url_password(url, found)
+  local start = match(url, "^[^:/?#[]*:()")
+  local at = start and find(url, "@", start, true)
+  if not at or find(url, "^[0-9]+[/?#,;]", start) then return end
+  report(url, start, match(sub(url, 1, find(url, "[/?]", at) or -1), "^.*()@") - 1, found)
+end
+
+local function search_url(rest, found)
+  local url = sub(rest, 1, match(rest, URL_END) - 1)
+  search_url_password(url, found)
+  -- JDBC also separates parameters with semicolons.
+  local at = find(url, "[?#&;]")
+  while at do
+    local equals = match(url, NAME_END, at + 1)
+    local name = sub(url, equals, equals) == "=" and sub(url, at + 1, equals - 1)
+    local is_secret = name and (names.is_credential(name) or names.is_signature(name))
+    at = find(url, is_secret and "[&;]" or "[?#&;]", equals)
+    if is_secret then report(url, equals + 1, at and at - 1 or #url, found) end
+  end
+end
+
+-- Oracle's JDBC driver takes "USER/PASSWORD@DATABASE".
+local function search_oracle_login(rest, found)
+  local url = sub(rest, 1, match(rest, URL_END) - 1)
+  local from, at = match(url, "^[^/@]*/()[^@]*()@")
+  if from then report(url, from, at - 1, found) end
+end
+
+local function search_pem_block(block, found)
+  local label, last = find(block, "PRIVATE KEY-----", 1, true)
+  if not label or find(block, "-", 1, true) < label then return end
+  report(block, last + 1, (find(block, "-----END", last + 1, true) or #block + 1) - 1, found)
+end
+
+-- The first part of a JWT is a JSON object in base64url.
+local function search_web_tokens(text, found)
+  local at = find(text, "eyJ", 1, true)
+  while at do
+    local after = match(text, NAME_END, at)
+    local starts_word = at == 1 or not find(text, "^[A-Za-z0-9]", at - 1)
+    if starts_word and find(sub(text, at, after - 1), "^[^.]*%.[^.]*%.") then found(at, after - 1) end
+    at = find(text, "eyJ", after, true)
+  end
+end
+
+local function looks_like_token(word)
+  return #word >= 20 or (#word >= 6 and find(word, "[0-9]"))
+end
+
+local function encodes_user_and_password(token)
+  local digits = match(sub(token, 1, 128), "^[^=]*")
+  if #token % 4 ~= 0 or find(digits, "[._~-]") then return false end
+  local codes, bits, count = {}, 0, 0
+  for i = 1, #digits do
+    bits, count = bits * 64 + BASE64_VALUES[byte(digits, i)], count + 6
+    if count >= 8 then
+      count = count - 8
+      codes[#codes + 1], bits = math.floor(bits / bytes.POWER[count]), bits % bytes.POWER[count]
+    end
+  end
+  local plain = string.char(table.unpack(codes))
+  return bytes.is_printable(plain) and find(plain, ":", 1, true)
+end
+
+-- Both words occur in prose, so what follows must look like a token.
+local function search_http_scheme(text, lower, scheme, is_token, found)
+  local at, space = find(lower, scheme, 1, true)
+  while at do
+    if at == 1 or not IS_NAME_BYTE[byte(text, at - 1)] then
+      local last = match(text, TOKEN_END, space + 1) - 1
+      if is_token(sub(text, space + 1, last)) then found(space + 1, last) end
+    end
+    at, space = find(lower, scheme, space + 1, true)
+  end
+end
+
+-- Returns its first and last position. A JSON value without quotation marks is a number, a boolean, null or a
+-- structure.
+local function assigned_value(text, at, needs_quotes)
+  at = match(text, "^ *()", at)
+  local first, second = byte(text, at, at + 1)
+  if first == BACKSLASH and second == QUOTE then return at + 2, (find(text, '\\"', at + 2, true) or #text + 1) - 1 end
+  if first ~= QUOTE and first ~= APOSTROPHE then
+    return at, needs_quotes and at - 1 or match(text, '^[^ \t\r\n"&;]*()', at) - 1
+  end
+  local special = first == QUOTE and '["\\]' or "['\\]"
+  local stop = find(text, special, at + 1)
+  while stop and byte(text, stop) == BACKSLASH do stop = find(text, special, stop + 2) end
+  return at + 1, stop and stop - 1 or #text
+end
+
+-- Returns the name before the sign at `at`, or nil. Inside a JSON string, each quotation mark follows a backslash.
+local function name_before(text, at, needs_quotes)
+  local last = at - 1
+  while last > 0 and byte(text, last) == SPACE do last = last - 1 end
+  local quote = last > 0 and byte(text, last)
+  if quote == QUOTE or quote == APOSTROPHE then
+    last = last - (quote == QUOTE and last > 1 and byte(text, last - 1) == BACKSLASH and 2 or 1)
+  elseif needs_quotes then
+    return nil
+  end
+  local before = last
+  while before > 0 and IS_NAME_BYTE[byte(text, before)] do before = before - 1 end
+  return sub(text, before + 1, last)
+end
+
+local function is_secret_name(name, forms)
+  if forms == CONNECT_SESSION and name == "key" then return true end
+  return names.is_credential(name) or (forms == CONNECT_CONFIG and names.is_credential_config(name))
+end
+
+-- NAME=VALUE, NAME="VALUE" and "NAME":"VALUE".
+local function search_assignments(text, forms, found)
+  local at = find(text, "[=:]")
+  while at do
+    local is_colon = byte(text, at) == COLON
+    local name = name_before(text, at, is_colon)
+    if name and is_secret_name(name, forms) then
+      local from, to = assigned_value(text, at + 1, is_colon)
+      report(text, from, to, found)
+      at = to
+    end
+    at = find(text, "[=:]", at + 1)
+  end
+end
+
+-- The credentials are not sorted, and may overlap.
+function credentials.search(text, forms, found)
+  after_each(text, "://", search_url, found)
+  after_each(text, "-----BEGIN ", search_pem_block, found)
+  if forms == CERTAIN then return end
+  after_each(text, "jdbc:oracle:thin:", search_oracle_login, found)
+  search_web_tokens(text, found)
+  if find(text, " ", 1, true) then
+    local lower = text:lower()
+    search_http_scheme(text, lower, "bearer ", looks_like_token, found)
+    search_http_scheme(text, lower, "basic ", encodes_user_and_password, found)
+  end
+  search_assignments(text, forms, found)
+end
+
+-- Returns a list of { from, to }, or nil if there is no credential.
+local function ranges_in(text, forms)
+  local ranges
+  credentials.search(text, forms, function(from, to)
+    ranges = ranges or {}
+    ranges[#ranges + 1] = { from, to }
+  end)
+  return ranges
+end
+
+-- Without "=", ":", " " or the "J" of a JWT, a text has none of the forms. That holds for most ids and numbers.
+local function holds_likely_form(text)
+  return match(text, "^[^=: J]*()") <= #text and ranges_in(text, LIKELY) ~= nil
+end
+
+-- `value` may be nil.
+function credentials.is_secret_config(name, value)
+  return names.is_secret_config(name, value) or holds_likely_form(value or "")
+end
+
+-- `value` may be nil.
+function credentials.is_secret_header(name, value)
+  return (value or "") ~= "" and (names.is_credential(name) or holds_likely_form(value))
+end
+
+-- Puts replacement(size) in place of each run of `ranges` that overlap or touch.
+function credentials.replaced(text, ranges, replacement)
+  table.sort(ranges, function(a, b) return a[1] < b[1] end)
+  local parts, done, i = {}, 0, 1
+  while ranges[i] do
+    local from, to = ranges[i][1], ranges[i][2]
+    repeat
+      to, i = math.max(to, ranges[i][2]), i + 1
+    until not ranges[i] or ranges[i][1] > to + 1
+    parts[#parts + 1], done = sub(text, done + 1, from - 1) .. replacement(to - from + 1), to
+  end
+  return table.concat(parts) .. sub(text, done + 1)
+end
+
+local function forms_in_value(key, value)
+  if not key or sub(value, 1, 1) ~= "{" then return CERTAIN end
+  local is_config = find(key, "^connector%-") or find(key, "^task%-")
+  if is_config and find(value, '"properties"', 1, true) then return CONNECT_CONFIG end
+  -- A failed connector's status has the stack trace of its exception.
+  if find(key, "^status%-") and find(value, '"trace"', 1, true) then return LIKELY end
+  return key == "session-key" and find(value, '"algorithm"', 1, true) and CONNECT_SESSION or CERTAIN
+end
+
+local function stars(count)
+  return ("*"):rep(count)
+end
+
+-- Returns a record's value with "*" for each byte of a credential, or nil if it has none. `key` may be nil. Only text
+-- counts: in a binary format, nothing shows where a URL ends and the next field begins.
+function credentials.masked_value(key, value)
+  local forms = forms_in_value(key, value)
+  if forms == CERTAIN and not (find(value, "://", 1, true) or find(value, "KEY-", 1, true)) then return nil end
+  local ranges = ranges_in(value, forms)
+  return ranges and bytes.is_text(value) and credentials.replaced(value, ranges, stars) or nil
+end
+
+-- For bytes that cannot be split into fields. Any word or form that goes with a credential counts, as in the plugin's
+-- hidden_credentials.cpp.
+function credentials.may_be_in(data)
+  local lower = data:lower()
+  for _, start in ipairs({ "bearer ", "basic ", "session-key" }) do
+    if find(lower, start, 1, true) then return true end
+  end
+  return find(data, "eyJ", 1, true) ~= nil or names.occur_in(lower) or holds_likely_form(data)
+end
+
+return credentials
 end
 
 function modules.cursor()
@@ -1979,8 +2327,8 @@ function framing_items.add(message, batch, tree)
   local data = message.data:sub(start + 1, start + batch.payload_size)
   local name = codec.framing(data) or "unknown"
   -- Compression leaves short text as it is.
-  if batch.has_secrets then return items.generated(tree, fields.batch_framing, tvb, start, 0, name) end
-  local item = add(tree, fields.batch_framing, tvb, start, #data, name)
+  local hides = batch.has_secrets or batch.has_credential
+  local item = add(tree, fields.batch_framing, tvb, start, hides and 0 or #data, name)
   if item then tree = item:append_text(EXPLANATIONS[name] or "") end
 
   local function count_block()
@@ -2002,7 +2350,9 @@ function framing_items.add(message, batch, tree)
       add(tree, fields.snappy_size, tvb, start, after, content_size)
       at, size = after, size - after
     end
-    if size > 0 then add(tree, fields.batch_data, tvb, start + at, size) end
+    if size <= 0 then return end
+    if hides then return items.absent(tree, fields.batch_data, tvb, start + at, "Data", "(redacted)") end
+    add(tree, fields.batch_data, tvb, start + at, size)
   end
   -- Decompression reports broken data.
   local failure = bytes.try(codec.each_block, data, add_block, name == "xerial" and add_header or nil)
@@ -2360,11 +2710,13 @@ function modules.header_items()
 -- The items of a record's headers. The fields of the body keep a typed header's bytes, and the labels and the list have
 -- its decoded value.
 local bytes = require("bytes")
+local credentials = require("credentials")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
 local record_list = require("record_list")
 local records = require("records")
+local secrets = require("secrets")
 local typed_headers = require("typed_headers")
 require("header_fields")
 local generated, hidden, content, text_or_hex = items.generated, items.hidden, records.content, bytes.text_or_hex
@@ -2417,9 +2769,12 @@ function header_items.add(message, batch, record, row)
     local own, listed = fields.headers[name], fields.listed_headers[name]
     own, listed = own and wanted[own] and own, wants.listed or listed and message.list and wanted[listed]
     local value = (wants.content or own or listed) and content(data, value_at, value_size)
+    local is_secret, after = value and secrets.is_secret_header(batch, name, value), stop
+    -- Some outputs print all bytes that an item covers.
+    if is_secret then value, stop = credentials.REDACTED, value_at end
     local text = (wants.pair or own) and value and text_or_hex(value)
     local decoded, integer, user_type
-    if wants.typed or own or listed then
+    if (wants.typed or own or listed) and not is_secret then
       decoded, integer, user_type = typed_headers.read(batch, record, name, value)
     end
     if wants.pair then
@@ -2432,7 +2787,9 @@ function header_items.add(message, batch, record, row)
     if wants.name then
       items.with_alias(tree, fields.record_header_name, legacy.header_key, tvb, name_at, name_size, bytes.clean(name))
     end
-    if wants.value then
+    if wants.value and is_secret then
+      items.redacted_content(tree, VALUE, tvb, value_at, value)
+    elseif wants.value then
       items.content(tree, VALUE, tvb, value_at, value)
       if not value then hidden(tree, fields.record_header_null, tvb, at, stop - at, bytes.clean(name)) end
     end
@@ -2444,7 +2801,7 @@ function header_items.add(message, batch, record, row)
       append_to_label(row, index, record.headers, name, decoded or value)
     end
     if listed then record_list.header(message.list, tvb(at, stop - at), name, decoded or value) end
-    at = stop
+    at = after
   end
 end
 
@@ -2849,6 +3206,13 @@ function items.content(tree, part, tvb, at, data)
   return item, twin
 end
 
+-- The same for content whose bytes must not be covered. Only its text field gets `text`.
+function items.redacted_content(tree, part, tvb, at, text)
+  hidden(tree, part.alias, tvb, at, 0)
+  local item = items.absent(tree, part.bytes, tvb, at, part.label, bytes.summary(text, 200))
+  items.show_instead(item, hidden(tree, part.text, tvb, at, 0, text))
+end
+
 return items
 end
 
@@ -3032,8 +3396,9 @@ local function media_type_of(record, data)
   return found:match('^[ \t\r\n"\\]*([^; \t\r\n"\\]*)'):lower()
 end
 
--- Queues a value if it is JSON. Its items will go below `tree`. `hidden_item` is then shown, if given.
-function json_values.offer(batch, record, value, tree, hidden_item)
+-- Queues a value if it is JSON. `whole` is its range. Its items will go below `tree`. `hidden_item` is then shown, if
+-- given.
+function json_values.offer(batch, record, whole, value, tree, hidden_item)
   local prefix = not value:find("^\3[^\0]") and PREFIX_SIZES[value:byte()] or 0
   if prefix > #value then prefix = 0 end
   local text, media_type = value:sub(prefix + 1), media_type_of(record, batch.data)
@@ -3047,7 +3412,7 @@ function json_values.offer(batch, record, value, tree, hidden_item)
   end
   -- What is not JSON is shown line by line.
   if not is_valid then cost = cost + select(2, text:gsub("[\r\n]", "")) end
-  local range = batch.tvb(record.value_at + prefix, #text)
+  local range = whole:range(prefix, #text)
   queue[#queue + 1] = { range = range, text = text, tree = tree, item = hidden_item, cost = cost }
 end
 
@@ -4413,6 +4778,7 @@ local NO_REQUEST = "Records may be missing. A response has no request in the cap
   .. "Only its whole batches can be shown, without topic and partition"
 local UNDECODABLE = "Records may be missing. A Kafka message cannot be decoded"
 local WITH_RECORDS = { ProduceRequest = true, FetchResponse = true, ShareFetchResponse = true }
+local NO_WORDS = {}
 local packets_with_records
 
 function messages.reset()
@@ -4463,6 +4829,8 @@ end
 -- Returns the rest of the text for the Info column.
 local function read_body(message, tree, exchange)
   if exchange.protocol_type then message.protocol_type = exchange.protocol_type end
+  local may_repeat_secrets = not message.is_request and message.api and message.api.request.secrets
+  message.request_words = not may_repeat_secrets and NO_WORDS or exchange.secret_words
   local failure = not message.api
       and { kind = "unknown", text = "API key " .. exchange.key .. " is not known here", alias = "unknown_api_key" }
     or message.at > message.stop
@@ -4481,7 +4849,7 @@ local function read_body(message, tree, exchange)
   if message.is_sound then items.hide_length(message.length_item) end
   if message.is_request then
     exchange.group = not message.has_several_groups and message.group or nil
-    exchange.protocol_type = message.protocol_type
+    exchange.protocol_type, exchange.secret_words = message.protocol_type, message.secret_words
     exchange.inner, exchange.no_acks, exchange.max_wait_ms = message.inner, message.acks == 0, message.max_wait_ms
   elseif exchange.group and not message.group then
     generated(tree, fields.group, message.tvb, message.start, 0, exchange.group)
@@ -4634,6 +5002,114 @@ function messages.token(message, tree)
 end
 
 return messages
+end
+
+function modules.message_secrets()
+-- Keeps secrets out of an error message, which may repeat a value of the request, as message_secrets.cpp of libkparse
+-- does. The `words` of a request are a list of its secrets and of their parts. Positions count from 1 here.
+local credential_names = require("credential_names")
+local credentials = require("credentials")
+local find, match, sub = string.find, string.match, string.sub
+local message_secrets = { MOST_WORDS = 1000 }
+
+-- Shorter values of a SASL token are attribute names and user names.
+local SHORTEST_TOKEN_VALUE = 12
+-- A shorter word is part of other words by chance.
+local DISTINCTIVE_SIZE = 6
+local LONGEST_CONFIG_NAME = 250
+-- A message with more is withheld, so that many words cannot make the search slow.
+local MOST_OCCURRENCES = 100000
+
+local function add_parts(words, text, least_size)
+  for word in text:gmatch("[^ \t\r\n\1\"'=;,]+") do
+    if #word >= least_size and word ~= "username" and word ~= "required" then words[#words + 1] = word end
+  end
+end
+
+function message_secrets.add_config_value(words, value)
+  words[#words + 1] = value
+  add_parts(words, value, 1)
+  credentials.search(value, credentials.LIKELY, function(from, to) words[#words + 1] = sub(value, from, to) end)
+end
+
+-- Adds the password of a PLAIN token, or the long values of another SASL token.
+function message_secrets.add_token(words, token)
+  local password = match(token, "^.*\0(.*)")
+  words[#words + 1] = password or match(token, "auth=Bearer ([^\1]*)")
+  if not password then add_parts(words, token, SHORTEST_TOKEN_VALUE) end
+end
+
+local function is_word_character(text, at)
+  return at > 0 and find(text, "^[A-Za-z0-9]", at)
+end
+
+-- Returns false if there are too many occurrences.
+local function hide_words(text, words, hide)
+  local count = 0
+  for _, word in ipairs(words) do
+    -- Messages have the word "password" anyway, so hiding it would give such a password away.
+    local at = word ~= "" and word ~= "password" and find(text, word, 1, true)
+    while at do
+      local is_inside_word = is_word_character(text, at - 1) or is_word_character(text, at + #word)
+      if #word >= DISTINCTIVE_SIZE or not is_inside_word then hide(at, at + #word - 1) end
+      at, count = find(text, word, at + 1, true), count + 1
+      if count > MOST_OCCURRENCES then return false end
+    end
+  end
+  return true
+end
+
+-- The wording of Kafka's ConfigException: "Invalid value VALUE for configuration NAME: REASON".
+local function hide_invalid_values(text, hide)
+  local start, before_value = find(text, "nvalid value ", 1, true)
+  if not start then return end
+  local at, before_name = find(text, " for configuration ", start, true)
+  while at do
+    local name = match(sub(text, before_name + 1, before_name + LONGEST_CONFIG_NAME), "^[A-Za-z0-9._-]*")
+    if credential_names.is_secret_config(name) then hide(before_value + 1, at - 1) end
+    at, before_name = find(text, " for configuration ", at + 1, true)
+  end
+end
+
+-- Where the value starts if the name before `at` is given one. Prose has colons too, so without `any_colon` one counts
+-- only next to a quotation mark.
+local function assigned_value(text, at, any_colon)
+  local sign = match(text, "^[\"' ]*()", at)
+  return match(text, any_colon and "^[=:]()" or "^=()", sign) or match(text, "^%->()", sign)
+    or match(text, "^:() ?[\"']", sign)
+end
+
+-- Nothing reliably marks the end of an assigned value, so the rest of the message is hidden too.
+local function hide_assigned_values(text, hide)
+  local before = "configuration "
+  for at, name, after in text:gmatch("()([A-Za-z0-9._-]+)()") do
+    if credential_names.is_secret_config(name) then
+      -- In "Invalid value v for configuration a.b: why", Kafka's colon precedes the reason and not the value.
+      local is_in_list = find(name, ".", 1, true) and sub(text, math.max(at - #before, 1), at - 1) ~= before
+      local value = assigned_value(text, after, is_in_list)
+      if value then return hide(value, #text) end
+    end
+  end
+end
+
+local function redacted()
+  return credentials.REDACTED
+end
+
+-- Without `words`, the request could not be read, and the whole text is withheld.
+function message_secrets.without(text, words)
+  local ranges = {}
+  local function hide(from, to)
+    if from <= to then ranges[#ranges + 1] = { from, to } end
+  end
+  if not (words and hide_words(text, words, hide)) then return credentials.REDACTED end
+  hide_invalid_values(text, hide)
+  hide_assigned_values(text, hide)
+  credentials.search(text, credentials.LIKELY, hide)
+  return credentials.replaced(text, ranges, redacted)
+end
+
+return message_secrets
 end
 
 function modules.native_codecs()
@@ -5451,6 +5927,7 @@ local LENGTHS = { fields.record_keyLength, fields.record_valueLength }
 local TIME = { fields.record_timestamp, legacy.message_timestamp }
 local ROW = { fields.record, fields.record_aborted, legacy.record_attributes, legacy.message_size, legacy.message_crc,
   legacy.message_magic, legacy.message_codec, legacy.message_timestamp_type }
+local MOST_MASKED_TABS = 20
 
 -- Which parts of the current message's records get items.
 local wants = {}
@@ -5468,7 +5945,9 @@ end
 -- Returns the tree for the other items.
 local function add_row(message, batch, record, tree)
   local tvb, at = batch.tvb, record.start
-  local size = batch.has_secrets and 0 or record.stop - at
+  local is_secret = batch.has_secrets or batch.hides_broken
+    or batch.has_credential and record.parts == records.WHOLE and secrets.has_credential(batch, record)
+  local size = is_secret and 0 or record.stop - at
   local offset = wants.offset and batches.offset_of(message, batch, record)
   local log_offset = (wants.log_offset or wants.links) and linked_batches.log_offset(message, batch, record)
   local assigned = message.is_request and log_offset
@@ -5503,11 +5982,10 @@ end
 
 local function add_object(message, batch, record, tree)
   local key = content(batch.data, record.key_at, record.key_size)
-  local value = content(batch.data, record.value_at, record.value_size)
   hidden(tree, fields.record_json, batch.tvb, record.start, 0, record_json.of(message, batch, record, {
     offset = linked_batches.log_offset(message, batch, record),
     timestamp = timestamp_of(message, batch, record), control = batches.control_type(batch, key), key = key,
-    value = secrets.is_secret_value(batch, value) and "(redacted)" or value }))
+    value = secrets.shown_value(batch, record) }))
 end
 
 local function add_key(message, batch, record, tree)
@@ -5520,17 +5998,29 @@ local function add_key(message, batch, record, tree)
   if wants.list_key then record_list.key(message.list, tvb(at, size), key, control) end
 end
 
--- Returns the value and its size for the list, which has it after the headers.
-local function add_value(batch, record, tree)
+-- Lua can give a field other bytes only in a tab of their own, and the GUI is slow with many tabs. Returns nil if there
+-- are too many.
+local function tvb_of_masked(message, value)
+  message.masked_values = (message.masked_values or 0) + 1
+  if message.masked_values > MOST_MASKED_TABS and not items.is_filtered() then return nil end
+  return ByteArray.new(value, true):tvb("Value without credentials")
+end
+
+-- Returns the value for the list, which has it after the headers, and how many bytes it covers there.
+local function add_value(message, batch, record, tree)
   local tvb, at = batch.tvb, record.value_at
   local value, size = content(batch.data, at, record.value_size), math.max(record.value_size, 0)
+  local masked = secrets.masked_value(batch, record, value)
+  if masked then value, size, tvb, at = masked, 0, tvb_of_masked(message, masked), 0 end
   if secrets.is_secret_value(batch, value) then
     value, size = "(redacted)", 0
-    items.absent(tree, fields.record_value, tvb, at, "Value", value)
+    items.absent(tree, fields.record_value, batch.tvb, record.value_at, "Value", value)
+  elseif not tvb then
+    items.redacted_content(tree, VALUE, batch.tvb, record.value_at, value)
   else
     local item, text_item = items.content(tree, VALUE, tvb, at, value)
-    if wants.json and size > 0 and not batch.control and record.parts == records.WHOLE then
-      json_values.offer(batch, record, value, item or tree, text_item and item)
+    if wants.json and record.value_size > 0 and not batch.control and record.parts == records.WHOLE then
+      json_values.offer(batch, record, tvb(at, #value), value, item or tree, text_item and item)
     end
   end
   if items.visible then items.append_label(tree, " = " .. bytes.summary(value, 60)) end
@@ -5550,13 +6040,13 @@ local function add_record(message, batch, record, tree)
   if record.parts < records.PLACE then return end
   if wants.row then tree = add_row(message, batch, record, tree) end
   -- In a malformed record, a wrong length can put a secret in any part.
-  if record.parts < (batch.has_secrets and records.WHOLE or records.KEY) then return end
+  if record.parts < ((batch.has_secrets or batch.hides_broken) and records.WHOLE or records.KEY) then return end
   if wants.lengths then hidden(tree, fields.record_keyLength, batch.tvb, record.key_at, 0, record.key_size) end
   if wants.key then add_key(message, batch, record, tree) end
   if record.parts < records.VALUE then return end
   if wants.lengths then hidden(tree, fields.record_valueLength, batch.tvb, record.value_at, 0, record.value_size) end
   local value, size
-  if wants.value then value, size = add_value(batch, record, tree) end
+  if wants.value then value, size = add_value(message, batch, record, tree) end
   local followed = wants.conventions and record.parts == records.WHOLE and find_conventions(message, batch, record)
   if wants.headers and record.headers > 0 then header_items.add(message, batch, record, tree) end
   if wants.list_value then record_list.value(message.list, batch.tvb(record.value_at, size), value) end
@@ -5567,7 +6057,8 @@ local function add_record(message, batch, record, tree)
 end
 
 local function add_only_headers(message, batch, record, tree)
-  if record.parts >= (batch.has_secrets and records.WHOLE or records.VALUE) and record.headers > 0 then
+  local hides_broken = batch.has_secrets or batch.hides_broken
+  if record.parts >= (hides_broken and records.WHOLE or records.VALUE) and record.headers > 0 then
     header_items.add(message, batch, record, tree)
   end
 end
@@ -5596,7 +6087,7 @@ end
 function modules.record_json()
 -- The value of the field kparse.record.json, with the members and the escapes of the native plugin.
 local bytes = require("bytes")
-local records = require("records")
+local secrets = require("secrets")
 local record_json = {}
 
 local ESCAPES = { ['"'] = '\\"', ["\\"] = "\\\\", ["\b"] = "\\b", ["\f"] = "\\f", ["\n"] = "\\n", ["\r"] = "\\r",
@@ -5631,7 +6122,7 @@ end
 -- `facts` has the record's `offset` and `timestamp` as Int64, its `control` type, its `key` and its `value`, or nil.
 function record_json.of(message, batch, record, facts)
   local headers = {}
-  for name, value in records.headers(record, batch.data) do
+  for name, value in secrets.shown_headers(batch, record) do
     headers[#headers + 1] = "[" .. quoted(name) .. "," .. content(value) .. "]"
   end
   return place_of(message) .. ',"offset":' .. tostring(facts.offset or "null")
@@ -5828,6 +6319,8 @@ local linked_batches = require("linked_batches")
 local notices = require("notices")
 local record_items = require("record_items")
 local record_list = require("record_list")
+local records = require("records")
+local secrets = require("secrets")
 local selection = require("selection")
 local settings = require("settings")
 local transcript = require("transcript")
@@ -5906,10 +6399,30 @@ local function add_failure(message, tree, failure, record)
   notices.print(failure.kind and failure.text or UNREADABLE, message.packet)
 end
 
+local function note_credential(_, batch, record)
+  batch.has_credential = batch.has_credential or secrets.has_credential(batch, record)
+end
+
+-- Only items that have or cover the raw bytes need this search. It then spares a clean batch's records their own.
+local function search_batch(message, set, batch, unpack_failure)
+  if not message.redacts or not (items.visible or batch.codec > 0 and items.wanted[fields.batch_data]) then return end
+  local failure = unpack_failure or select(2, batches.visit(batch, note_credential))
+  batch.is_clean = not (failure or batch.has_credential)
+  if (failure or batch.cut) and not batch.has_credential then
+    if batch.is_decompressed and not batch.cut then
+      batch.has_credential = secrets.may_be_in(batch.data, 0, batch.to)
+    else
+      batch.has_credential = secrets.may_be_in_batches(message.data, batch.start, batch.stop)
+    end
+  end
+  set.has_credential = set.has_credential or batch.has_credential
+end
+
 local function read_batch(message, tree, set, batch, index, is_aborted)
   local add_record = message.add_record
   local failure = bytes.try(unpack_batch, message, batch, add_record)
   local is_crc_wrong, count, broken = has_wrong_crc(message, batch), 0, nil
+  search_batch(message, set, batch, failure)
   if linked_batches.covers(message) then linked_batches.keep(message, set, batch, failure) end
   if is_aborted and batch.readable then batch.aborted = is_aborted(batch) end
   if header_statistics.covers(message) and not (failure or batch.cut or batch.control) then
@@ -5929,7 +6442,11 @@ local function read_batch(message, tree, set, batch, index, is_aborted)
   if not failure then
     local add = add_record and (selection.is_active and add_if_selected or add_record)
     count, failure, broken = batches.visit(batch, add, message, inside)
-    if broken and add and selection.has_whole_topic(message) then add_record(message, batch, broken, inside) end
+    if broken and add and selection.has_whole_topic(message) then
+      -- A wrong length can put a secret in any part.
+      batch.hides_broken = broken.parts >= records.PLACE and secrets.may_be_in(batch.data, broken.start, batch.to)
+      add_record(message, batch, broken, inside)
+    end
   end
   count_records(message, batch, count)
   if failure then return add_failure(message, inside, failure, broken) end
@@ -5938,13 +6455,17 @@ end
 
 local function add_partial(message, tree, set, at, text)
   items.generated(tree, fields.batch_partial, message.tvb, at, 0, set.stop - at)
-  if not set.has_secrets then items.hidden(tree, legacy.truncated_content, message.tvb, at, set.stop - at) end
+  local shows_bytes = not set.has_secrets and items.wanted[legacy.truncated_content]
+  if shows_bytes and not secrets.may_be_in_batches(message.data, at, set.stop) then
+    items.hidden(tree, legacy.truncated_content, message.tvb, at, set.stop - at)
+  end
   items.expert(tree, "batch.cut", text)
 end
 
 -- For the bytes from `at` on, which are no batch. They claim to be one of `size` bytes.
 local function add_rest(message, tree, set, at, size)
   local is_captured = set.stop == set.declared_stop
+  set.has_credential = set.has_credential or items.visible and secrets.may_be_in_batches(message.data, at, set.stop)
   if at + size <= set.stop or (message.is_request and is_captured) then
     return add_failure(message, tree, { text = "A batch has the wrong length", alias = "bad_bytes_length" })
   end
@@ -6415,29 +6936,85 @@ return runs
 end
 
 function modules.secrets()
--- What is redacted besides the fields that the schema calls secret.
+-- Applies the rules of credentials.lua to records. With the preference show_secrets, nothing here finds or hides any.
 local bytes = require("bytes")
+local credentials = require("credentials")
+local records = require("records")
 local schema = require("schema")
+local settings = require("settings")
+local REDACTED = credentials.REDACTED
 local secrets = { METADATA_TOPIC = "__cluster_metadata", METADATA_ID = ("\0"):rep(15) .. "\1" }
 
--- As is_secret_config() of libkparse. `value` may be nil.
-function secrets.is_secret_config(name, value)
-  local lower = name:lower()
-  for _, word in ipairs(schema.secret_words) do
-    for from, to in lower:gmatch("()" .. word:gsub("%.", "[._-]?") .. "()") do
-      local found = name:sub(from, to - 1)
-      if not (schema.log_levels[value] and found:find("%l") and found:find("%u")) then return true end
-    end
+-- `at` is where a ConfigRecord has its version. Its resource's type and name precede the config's name and value.
+local function is_secret_config_record(value, at)
+  local strings = {}
+  at = at + 2
+  for i = 1, 3 do
+    local size, start = bytes.uvarint(value, at, #value)
+    if not size then return credentials.may_be_in(value) end
+    at = start + math.max(size - 1, 0)
+    strings[i] = value:sub(start + 1, at)
   end
-  return false
+  if value:sub(at + 1) ~= "\0" then return credentials.may_be_in(value) end
+  return credentials.is_secret_config(strings[2], strings[3])
 end
 
 -- Of a record, or nil for null. In the metadata log it begins with the version of its frame, and its type.
 function secrets.is_secret_value(batch, value)
   if not (batch.has_secrets and value) then return false end
   local _, at = bytes.uvarint(value, 0, #value)
-  local kind = schema.secret_records[at and bytes.uvarint(value, at, #value)]
-  return kind == "always" or (kind == "config" and secrets.is_secret_config(value))
+  if not at then return false end
+  local record_type, after = bytes.uvarint(value, at, #value)
+  local kind = schema.secret_records[record_type]
+  return kind == "always" or (kind == "config" and is_secret_config_record(value, after))
+end
+
+-- Returns the record's `value` with "*" in place of its credentials, or nil if it has none.
+function secrets.masked_value(batch, record, value)
+  if not value or batch.is_clean or settings.show_secrets then return nil end
+  return credentials.masked_value(records.content(batch.data, record.key_at, record.key_size), value)
+end
+
+-- Returns the record's value as it may be shown, or nil for null.
+function secrets.shown_value(batch, record)
+  local value = records.content(batch.data, record.value_at, record.value_size)
+  return secrets.is_secret_value(batch, value) and REDACTED or secrets.masked_value(batch, record, value) or value
+end
+
+function secrets.is_secret_header(batch, name, value)
+  return not (batch.is_clean or settings.show_secrets) and credentials.is_secret_header(name, value)
+end
+
+-- As records.headers(), but with "(redacted)" for a secret value.
+function secrets.shown_headers(batch, record)
+  local next_header = records.headers(record, batch.data)
+  return function()
+    local name, value = next_header()
+    return name, name and secrets.is_secret_header(batch, name, value) and REDACTED or value
+  end
+end
+
+function secrets.has_credential(batch, record)
+  for name, value in records.headers(record, batch.data) do
+    if secrets.is_secret_header(batch, name, value) then return true end
+  end
+  return secrets.masked_value(batch, record, records.content(batch.data, record.value_at, record.value_size)) ~= nil
+end
+
+-- For the bytes from `at` to `stop`, which cannot be split into fields.
+function secrets.may_be_in(data, at, stop)
+  return not settings.show_secrets and credentials.may_be_in(data:sub(at + 1, stop))
+end
+
+-- The same for bytes that begin with a batch. Compressed records that were not read may hold anything.
+function secrets.may_be_in_batches(data, at, stop)
+  local start = at
+  while start + 23 <= stop and not settings.show_secrets do
+    if data:byte(start + (data:byte(start + 17) == 2 and 23 or 18)) % 8 > 0 then return true end
+    local length = bytes.int32(data, start + 8)
+    start = length < 0 and stop or start + 12 + length
+  end
+  return secrets.may_be_in(data, at, stop)
 end
 
 return secrets
@@ -6706,7 +7283,8 @@ local PREFERENCES = {
   { "max_linked_batches", Pref.uint("Batches linked between Produce and Fetch", 1000000,
     "Each takes up to 2 kB. Later batches have no links or assigned offsets. 0 turns both off") },
   { "show_lengths", Pref.bool("Show counts and lengths", false, "A malformed message always shows them") },
-  { "show_secrets", Pref.bool("Show secrets", false, "Show SASL tokens, HMACs and sensitive config values") },
+  { "show_secrets", Pref.bool("Show secrets", false,
+    "Show SASL tokens, HMACs, and credentials in configs, records and error messages") },
 }
 
 function settings.register(proto)
@@ -7418,14 +7996,13 @@ local function write_record(total, record)
   local batch = record.batch
   local title = "    " .. without_controls(record.place) .. "@" .. (record.offset and tostring(record.offset) or "?")
   local key = records.content(batch.data, record.key_at, record.key_size)
-  local value = records.content(batch.data, record.value_at, record.value_size)
   if batch.control then return write(total, title .. " " .. batches.control_type(batch, key)) end
   write(total, title .. (batch.aborted and " [aborted]" or "") .. (batch.cut and " [unverified]" or ""))
   write_part(total, "key", key)
-  for name, data in records.headers(record, batch.data) do
+  for name, data in secrets.shown_headers(batch, record) do
     write_part(total, "header " .. without_controls(name), typed_headers.read(batch, record, name, data) or data)
   end
-  write_part(total, "value", secrets.is_secret_value(batch, value) and "(redacted)" or value)
+  write_part(total, "value", secrets.shown_value(batch, record))
 end
 
 function transcript.add(total, tally, pinfo, argument)
@@ -7485,6 +8062,7 @@ local amqp = require("amqp")
 local bytes = require("bytes")
 local header_values = require("header_values")
 local records = require("records")
+local secrets = require("secrets")
 local settings = require("settings")
 local wildcard_test = require("wildcards")
 local typed_headers = {}
@@ -7551,7 +8129,7 @@ end
 local function share_of_amqp(batch, record)
   if batch.amqp_record == record.start then return batch.amqp_share end
   local is_proven, is_mixed = false, false
-  for name, value in records.headers(record, batch.data) do
+  for name, value in secrets.shown_headers(batch, record) do
     local text, integer, is_time = amqp.read(value or "")
     if text then
       is_proven = is_proven or not bytes.is_printable(value) and proves_amqp(name, value, integer, is_time)
@@ -7802,12 +8380,14 @@ function modules.values()
 -- layouts.lua), and the `scope`, which is what is known of the enclosing struct.
 local batches = require("batches")
 local bytes = require("bytes")
+local credentials = require("credentials")
 local cursor = require("cursor")
 local errors = require("errors")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
 local linked_batches = require("linked_batches")
+local message_secrets = require("message_secrets")
 local record_set = require("record_set")
 local schema = require("schema")
 local secrets = require("secrets")
@@ -7902,8 +8482,9 @@ function values.string(message, tree, row, scope)
   if not (role or is_wanted) then return end
   local text = size > 0 and message.data:sub(at + 1, at + size) or ""
   if role == "configName" then scope.config = text end
-  if role == "configValue" and secrets.is_secret_config(scope.config or "", text) then
+  if role == "configValue" and message.redacts and credentials.is_secret_config(scope.config or "", text) then
     message.sensitive[scope.at] = true
+    if message.words then message_secrets.add_config_value(message.words, text) end
   end
   if role == "topic" and text == secrets.METADATA_TOPIC then message.metadata_log = true end
   if not tree then return end
@@ -7915,6 +8496,8 @@ function values.string(message, tree, row, scope)
   if role == "configValue" and scope.sensitive and size > 0 then
     return add(tree, row.field, tvb, at, 0, "(redacted)")
   end
+  local shown = row.free_text and size > 0 and message.redacts and message_secrets.without(text, message.request_words)
+  if shown and shown ~= text then text, size, message.covers_secret = shown, 0, true end
   text = bytes.clean(text)
   if is_wanted then add_aliases(tree, row, tvb, at, size, text) end
   local item = is_wanted and add(tree, row.field, tvb, at, size, text)
@@ -7931,17 +8514,23 @@ function values.string(message, tree, row, scope)
   if not row.array and (role == "group" or role == "configName") then scope.label = scope.label or text end
 end
 
--- An Envelope has another request or response as bytes.
+-- An Envelope has another request or response as bytes. The response may repeat a secret of the request.
 local function is_secret_envelope(message, row, at, size)
   if message.api ~= schema.apis[ENVELOPE] or not row.name:find("Data$") then return false end
   if message.is_request then message.inner = size >= 2 and schema.apis[bytes.int16(message.data, at)] end
-  return not message.inner or message.inner[message.is_request and "request" or "response"].secrets
+  local inner = message.inner
+  if not inner or inner.request.secrets or (inner.response.secrets and not message.is_request) then return true end
+  return secrets.may_be_in(message.data, at, at + size)
 end
 
 -- If they are shown, returns their item or nil, and their size.
 function values.bytes(message, tree, row)
   local size, tvb = length(message, tree, row, 4), message.tvb
   local at = take(message, math.max(size, 0), row.label)
+  if row.secret and message.words and size > 0 then
+    local add_words = row.mark == "authBytes" and message_secrets.add_token or table.insert
+    add_words(message.words, message.data:sub(at + 1, at + size))
+  end
   if size >= 0 and (is_secret_envelope(message, row, at, size) or row.secret) and size > 0 and message.redacts then
     return items.absent(tree, row.field, tvb, at, row.label, "(redacted)")
   end
@@ -7968,6 +8557,10 @@ function values.records(message, tree, row, scope)
       local item = add(tree, row.field, message.tvb, at, has_secrets and 0 or stop - at, size)
       if item then set_text(item, row.label, ": ", size, " bytes") end
       if set then record_set.read(message, item or tree, set) end
+      if set and set.has_credential then
+        message.covers_secret = true
+        if item then item:set_len(0) end
+      end
       message.has_record_bytes = message.has_record_bytes or size > 0
     end
   end
@@ -8403,9 +8996,9 @@ schema.apis[0].response = { fields = {
       { name = "logStartOffset", type = "int64", first = 5, last = 13 },
       { name = "recordErrors", type = "struct", first = 8, last = 13, array = true, fields = {
         { name = "batchIndex", type = "int32", first = 8, last = 13 },
-        { name = "batchIndexErrorMessage", type = "string", first = 8, last = 13, nullable = 8 },
+        { name = "batchIndexErrorMessage", type = "string", first = 8, last = 13, free_text = true, nullable = 8 },
       } },
-      { name = "errorMessage", type = "string", first = 8, last = 13, nullable = 8 },
+      { name = "errorMessage", type = "string", first = 8, last = 13, free_text = true, nullable = 8 },
       { name = "currentLeader", type = "struct", first = 10, last = 13, tag = 0, tagged = 10, fields = {
         { name = "leaderId", type = "int32", first = 10, last = 13 },
         { name = "leaderEpoch", type = "int32", first = 10, last = 13 },
@@ -8803,10 +9396,10 @@ schema.apis[10].response = { fields = {
     { name = "host", type = "string", first = 4, last = 6, mark = "host" },
     { name = "port", type = "int32", first = 4, last = 6, mark = "port" },
     { name = "errorCode", type = "int16", first = 4, last = 6, mark = "error" },
-    { name = "errorMessage", type = "string", first = 4, last = 6, nullable = 4 },
+    { name = "errorMessage", type = "string", first = 4, last = 6, free_text = true, nullable = 4 },
   } },
   { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-  { name = "errorMessage", type = "string", first = 1, last = 3, nullable = 1 },
+  { name = "errorMessage", type = "string", first = 1, last = 3, free_text = true, nullable = 1 },
   { name = "nodeId", type = "int32", first = 0, last = 3, mark = "brokerId" },
   { name = "host", type = "string", first = 0, last = 3, mark = "host" },
   { name = "port", type = "int32", first = 0, last = 3, mark = "port" },
@@ -8823,7 +9416,7 @@ schema.apis[11].request = { fields = {
     { name = "name", type = "string", first = 0, last = 9, mark = "protocolName" },
     { name = "metadata", type = "bytes", first = 0, last = 9, mark = "metadata" },
   } },
-  { name = "reason", type = "string", first = 8, last = 9, nullable = 8 },
+  { name = "reason", type = "string", first = 8, last = 9, free_text = true, nullable = 8 },
 } }
 schema.apis[11].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 2, last = 9, mark = "throttle" },
@@ -8857,7 +9450,7 @@ schema.apis[13].request = { fields = {
   { name = "members", type = "struct", first = 3, last = 5, array = true, fields = {
     { name = "memberId", type = "string", first = 3, last = 5, mark = "member" },
     { name = "groupInstanceId", type = "string", first = 3, last = 5, nullable = 3 },
-    { name = "reason", type = "string", first = 5, last = 5, nullable = 5 },
+    { name = "reason", type = "string", first = 5, last = 5, free_text = true, nullable = 5 },
   } },
   { name = "memberId", type = "string", first = 0, last = 2, mark = "member" },
 } }
@@ -8899,7 +9492,7 @@ schema.apis[15].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 1, last = 6, mark = "throttle" },
   { name = "groups", type = "struct", first = 0, last = 6, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 6, mark = "error" },
-    { name = "errorMessage", type = "string", first = 6, last = 6, nullable = 6 },
+    { name = "errorMessage", type = "string", first = 6, last = 6, free_text = true, nullable = 6 },
     { name = "groupId", type = "string", first = 0, last = 6, mark = "group" },
     { name = "groupState", type = "string", first = 0, last = 6 },
     { name = "protocolType", type = "string", first = 0, last = 6, mark = "protocolType" },
@@ -8990,7 +9583,7 @@ schema.apis[19].response = { secrets = true, fields = {
     { name = "name", type = "string", first = 0, last = 7, mark = "topic" },
     { name = "topicId", type = "uuid", first = 7, last = 7, mark = "topicId" },
     { name = "errorCode", type = "int16", first = 0, last = 7, mark = "error" },
-    { name = "errorMessage", type = "string", first = 1, last = 7, nullable = 1 },
+    { name = "errorMessage", type = "string", first = 1, last = 7, free_text = true, nullable = 1 },
     { name = "topicConfigErrorCode", type = "int16", first = 5, last = 7, tag = 0, tagged = 5, mark = "error" },
     { name = "numPartitions", type = "int32", first = 5, last = 7 },
     { name = "replicationFactor", type = "int16", first = 5, last = 7 },
@@ -9018,7 +9611,7 @@ schema.apis[20].response = { fields = {
     { name = "name", type = "string", first = 0, last = 6, nullable = 6, mark = "topic" },
     { name = "topicId", type = "uuid", first = 6, last = 6, mark = "topicId" },
     { name = "errorCode", type = "int16", first = 0, last = 6, mark = "error" },
-    { name = "errorMessage", type = "string", first = 5, last = 6, nullable = 5 },
+    { name = "errorMessage", type = "string", first = 5, last = 6, free_text = true, nullable = 5 },
   } },
 } }
 schema.apis[21] = { name = "DeleteRecords", last = 2, flexible = 2 }
@@ -9219,7 +9812,7 @@ schema.apis[29].request = { fields = {
 schema.apis[29].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 3, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0 },
   { name = "resources", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "resourceType", type = "int8", first = 0, last = 3, enum = "AclResourceType" },
     { name = "resourceName", type = "string", first = 0, last = 3 },
@@ -9248,7 +9841,7 @@ schema.apis[30].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle" },
   { name = "results", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 3, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0 },
   } },
 } }
 schema.apis[31] = { name = "DeleteAcls", last = 3, flexible = 2 }
@@ -9267,10 +9860,10 @@ schema.apis[31].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 3, mark = "throttle" },
   { name = "filterResults", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 3, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0 },
     { name = "matchingAcls", type = "struct", first = 0, last = 3, array = true, fields = {
       { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 3, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0 },
       { name = "resourceType", type = "int8", first = 0, last = 3, enum = "AclResourceType" },
       { name = "resourceName", type = "string", first = 0, last = 3 },
       { name = "patternType", type = "int8", first = 1, last = 3, enum = "PatternType" },
@@ -9295,7 +9888,7 @@ schema.apis[32].response = { secrets = true, fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 4, mark = "throttle" },
   { name = "results", type = "struct", first = 0, last = 4, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 4, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 4, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 4, free_text = true, nullable = 0 },
     { name = "resourceType", type = "int8", first = 0, last = 4, enum = "ConfigResourceType" },
     { name = "resourceName", type = "string", first = 0, last = 4 },
     { name = "configs", type = "struct", first = 0, last = 4, array = true, fields = {
@@ -9311,7 +9904,7 @@ schema.apis[32].response = { secrets = true, fields = {
         { name = "source", type = "int8", first = 1, last = 4, enum = "ConfigSource" },
       } },
       { name = "configType", type = "int8", first = 3, last = 4, enum = "ConfigType" },
-      { name = "documentation", type = "string", first = 3, last = 4, nullable = 3 },
+      { name = "documentation", type = "string", first = 3, last = 4, free_text = true, nullable = 3 },
     } },
   } },
 } }
@@ -9331,7 +9924,7 @@ schema.apis[33].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
   { name = "responses", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 2, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
     { name = "resourceType", type = "int8", first = 0, last = 2, enum = "ConfigResourceType" },
     { name = "resourceName", type = "string", first = 0, last = 2 },
   } },
@@ -9389,7 +9982,7 @@ schema.apis[36].request = { secrets = true, fields = {
 } }
 schema.apis[36].response = { secrets = true, fields = {
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 2, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
   { name = "authBytes", type = "bytes", first = 0, last = 2, secret = true, mark = "authBytes" },
   { name = "sessionLifetimeMs", type = "int64", first = 1, last = 2 },
 } }
@@ -9410,7 +10003,7 @@ schema.apis[37].response = { fields = {
   { name = "results", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 3, mark = "topic" },
     { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 3, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 3, free_text = true, nullable = 0 },
   } },
 } }
 schema.apis[38] = { name = "CreateDelegationToken", last = 3, flexible = 2 }
@@ -9491,7 +10084,7 @@ schema.apis[42].response = { fields = {
   { name = "results", type = "struct", first = 0, last = 3, array = true, fields = {
     { name = "groupId", type = "string", first = 0, last = 3, mark = "group" },
     { name = "errorCode", type = "int16", first = 0, last = 3, mark = "error" },
-    { name = "errorMessage", type = "string", first = 3, last = 3, nullable = 3 },
+    { name = "errorMessage", type = "string", first = 3, last = 3, free_text = true, nullable = 3 },
   } },
 } }
 schema.apis[43] = { name = "ElectLeaders", last = 2, flexible = 2 }
@@ -9511,7 +10104,7 @@ schema.apis[43].response = { fields = {
     { name = "partitionResult", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "partitionId", type = "int32", first = 0, last = 2, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 2, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
     } },
   } },
 } }
@@ -9532,7 +10125,7 @@ schema.apis[44].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
   { name = "responses", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
     { name = "resourceType", type = "int8", first = 0, last = 1, enum = "ConfigResourceType" },
     { name = "resourceName", type = "string", first = 0, last = 1 },
   } },
@@ -9553,13 +10146,13 @@ schema.apis[45].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
   { name = "allowReplicationFactorChange", type = "bool", first = 1, last = 1 },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
   { name = "responses", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 1, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 1, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 1, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
     } },
   } },
 } }
@@ -9574,7 +10167,7 @@ schema.apis[46].request = { fields = {
 schema.apis[46].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
   { name = "topics", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "name", type = "string", first = 0, last = 0, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
@@ -9618,7 +10211,7 @@ schema.apis[48].request = { fields = {
 schema.apis[48].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
   { name = "entries", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
     { name = "entity", type = "struct", first = 0, last = 1, array = true, fields = {
       { name = "entityType", type = "string", first = 0, last = 1 },
@@ -9649,7 +10242,7 @@ schema.apis[49].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
   { name = "entries", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
     { name = "entity", type = "struct", first = 0, last = 1, array = true, fields = {
       { name = "entityType", type = "string", first = 0, last = 1 },
       { name = "entityName", type = "string", first = 0, last = 1, nullable = 0 },
@@ -9665,11 +10258,11 @@ schema.apis[50].request = { fields = {
 schema.apis[50].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
   { name = "results", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "user", type = "string", first = 0, last = 0 },
     { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
     { name = "credentialInfos", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "mechanism", type = "int8", first = 0, last = 0, enum = "ScramMechanism" },
       { name = "iterations", type = "int32", first = 0, last = 0 },
@@ -9695,7 +10288,7 @@ schema.apis[51].response = { fields = {
   { name = "results", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "user", type = "string", first = 0, last = 0 },
     { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
   } },
 } }
 schema.apis[52] = { name = "Vote", last = 2, flexible = 0 }
@@ -9832,13 +10425,13 @@ schema.apis[55].request = { fields = {
 } }
 schema.apis[55].response = { fields = {
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "errorMessage", type = "string", first = 2, last = 2, nullable = 2 },
+  { name = "errorMessage", type = "string", first = 2, last = 2, free_text = true, nullable = 2 },
   { name = "topics", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 2, mark = "topic" },
     { name = "partitions", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 2, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-      { name = "errorMessage", type = "string", first = 2, last = 2, nullable = 2 },
+      { name = "errorMessage", type = "string", first = 2, last = 2, free_text = true, nullable = 2 },
       { name = "leaderId", type = "int32", first = 0, last = 2 },
       { name = "leaderEpoch", type = "int32", first = 0, last = 2 },
       { name = "highWatermark", type = "int64", first = 0, last = 2 },
@@ -9918,11 +10511,11 @@ schema.apis[57].request = { fields = {
 schema.apis[57].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 2, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
   { name = "results", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "feature", type = "string", first = 0, last = 1 },
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
   } },
 } }
 schema.apis[58] = { name = "Envelope", last = 0, flexible = 0 }
@@ -9990,7 +10583,7 @@ schema.apis[60].request = { fields = {
 schema.apis[60].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 2, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
   { name = "endpointType", type = "int8", first = 1, last = 2, enum = "EndpointType" },
   { name = "clusterId", type = "string", first = 0, last = 2, mark = "clusterId" },
   { name = "controllerId", type = "int32", first = 0, last = 2 },
@@ -10017,7 +10610,7 @@ schema.apis[61].response = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
       { name = "activeProducers", type = "struct", first = 0, last = 0, array = true, fields = {
         { name = "producerId", type = "int64", first = 0, last = 0, mark = "producerId" },
         { name = "producerEpoch", type = "int32", first = 0, last = 0 },
@@ -10079,7 +10672,7 @@ schema.apis[64].request = { fields = {
 schema.apis[64].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
 } }
 schema.apis[65] = { name = "DescribeTransactions", last = 0, flexible = 0 }
 schema.apis[65].request = { fields = {
@@ -10170,7 +10763,7 @@ schema.apis[68].request = { fields = {
 schema.apis[68].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
   { name = "memberId", type = "string", first = 0, last = 1, nullable = 0, mark = "member" },
   { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation" },
   { name = "heartbeatIntervalMs", type = "int32", first = 0, last = 1 },
@@ -10183,7 +10776,7 @@ schema.apis[68].response = { fields = {
 }, alternatives = { { version = 0, flexible = true, fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
   { name = "memberId", type = "string", first = 0, last = 0, nullable = 0, mark = "member" },
   { name = "memberEpoch", type = "int32", first = 0, last = 0, mark = "generation" },
   { name = "shouldComputeAssignment", type = "bool", first = 0, last = 0 },
@@ -10211,7 +10804,7 @@ schema.apis[69].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
   { name = "groups", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
     { name = "groupId", type = "string", first = 0, last = 1, mark = "group" },
     { name = "groupState", type = "string", first = 0, last = 1 },
     { name = "groupEpoch", type = "int32", first = 0, last = 1 },
@@ -10248,7 +10841,7 @@ schema.apis[69].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
   { name = "groups", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
     { name = "groupId", type = "string", first = 0, last = 0, mark = "group" },
     { name = "groupState", type = "string", first = 0, last = 0 },
     { name = "groupEpoch", type = "int32", first = 0, last = 0 },
@@ -10307,7 +10900,7 @@ schema.apis[70].request = { fields = {
 schema.apis[70].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
 } }
 schema.apis[71] = { name = "GetTelemetrySubscriptions", last = 0, flexible = 0 }
 schema.apis[71].request = { fields = {
@@ -10423,7 +11016,7 @@ schema.apis[76].request = { fields = {
 schema.apis[76].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
   { name = "memberId", type = "string", first = 0, last = 1, nullable = 0, mark = "member" },
   { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation" },
   { name = "heartbeatIntervalMs", type = "int32", first = 0, last = 1 },
@@ -10443,7 +11036,7 @@ schema.apis[77].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
   { name = "groups", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
     { name = "groupId", type = "string", first = 0, last = 1, mark = "group" },
     { name = "groupState", type = "string", first = 0, last = 1 },
     { name = "groupEpoch", type = "int32", first = 0, last = 1 },
@@ -10499,16 +11092,16 @@ schema.apis[78].request = { fields = {
 schema.apis[78].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 2, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
   { name = "acquisitionLockTimeoutMs", type = "int32", first = 1, last = 2 },
   { name = "responses", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 2, mark = "topicId" },
     { name = "partitions", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 2, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 2, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
       { name = "acknowledgeErrorCode", type = "int16", first = 0, last = 2, mark = "error" },
-      { name = "acknowledgeErrorMessage", type = "string", first = 0, last = 2, nullable = 0 },
+      { name = "acknowledgeErrorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
       { name = "currentLeader", type = "struct", first = 0, last = 2, fields = {
         { name = "leaderId", type = "int32", first = 0, last = 2 },
         { name = "leaderEpoch", type = "int32", first = 0, last = 2 },
@@ -10549,14 +11142,14 @@ schema.apis[79].request = { fields = {
 schema.apis[79].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 2, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 2, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
   { name = "acquisitionLockTimeoutMs", type = "int32", first = 2, last = 2 },
   { name = "responses", type = "struct", first = 0, last = 2, array = true, fields = {
     { name = "topicId", type = "uuid", first = 0, last = 2, mark = "topicId" },
     { name = "partitions", type = "struct", first = 0, last = 2, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 2, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 2, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 2, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 2, free_text = true, nullable = 0 },
       { name = "currentLeader", type = "struct", first = 0, last = 2, fields = {
         { name = "leaderId", type = "int32", first = 0, last = 2 },
         { name = "leaderEpoch", type = "int32", first = 0, last = 2 },
@@ -10586,7 +11179,7 @@ schema.apis[80].request = { fields = {
 schema.apis[80].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
 } }
 schema.apis[81] = { name = "RemoveRaftVoter", last = 0, flexible = 0 }
 schema.apis[81].request = { fields = {
@@ -10597,7 +11190,7 @@ schema.apis[81].request = { fields = {
 schema.apis[81].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
 } }
 schema.apis[82] = { name = "UpdateRaftVoter", last = 0, flexible = 0 }
 schema.apis[82].request = { fields = {
@@ -10643,7 +11236,7 @@ schema.apis[83].response = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
     } },
   } },
 } }
@@ -10664,7 +11257,7 @@ schema.apis[84].response = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
       { name = "stateEpoch", type = "int32", first = 0, last = 0 },
       { name = "startOffset", type = "int64", first = 0, last = 0 },
       { name = "stateBatches", type = "struct", first = 0, last = 0, array = true, fields = {
@@ -10702,7 +11295,7 @@ schema.apis[85].response = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 1, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 1, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
     } },
   } },
 } }
@@ -10722,7 +11315,7 @@ schema.apis[86].response = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
     } },
   } },
 } }
@@ -10743,7 +11336,7 @@ schema.apis[87].response = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 1, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 1, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
       { name = "stateEpoch", type = "int32", first = 0, last = 1 },
       { name = "leaderEpoch", type = "int32", first = 0, last = 1 },
       { name = "startOffset", type = "int64", first = 0, last = 1 },
@@ -10756,7 +11349,7 @@ schema.apis[87].response = { fields = {
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partition", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
       { name = "stateEpoch", type = "int32", first = 0, last = 0 },
       { name = "startOffset", type = "int64", first = 0, last = 0 },
     } },
@@ -10839,7 +11432,7 @@ schema.apis[88].request = { fields = {
 schema.apis[88].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
   { name = "memberId", type = "string", first = 0, last = 1, mark = "member" },
   { name = "memberEpoch", type = "int32", first = 0, last = 1, mark = "generation" },
   { name = "heartbeatIntervalMs", type = "int32", first = 0, last = 1 },
@@ -10848,7 +11441,7 @@ schema.apis[88].response = { fields = {
   { name = "acceptableRecoveryLag", type = "int64", first = 1, last = 1 },
   { name = "status", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
     { name = "statusCode", type = "int8", first = 0, last = 1, enum = "StreamsStatus" },
-    { name = "statusDetail", type = "string", first = 0, last = 1 },
+    { name = "statusDetail", type = "string", first = 0, last = 1, free_text = true },
   } },
   { name = "activeTasks", type = "struct", first = 0, last = 1, array = true, nullable = 0, fields = {
     { name = "subtopologyId", type = "string", first = 0, last = 1 },
@@ -10889,7 +11482,7 @@ schema.apis[89].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 1, mark = "throttle" },
   { name = "groups", type = "struct", first = 0, last = 1, array = true, fields = {
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
     { name = "groupId", type = "string", first = 0, last = 1, mark = "group" },
     { name = "groupState", type = "string", first = 0, last = 1 },
     { name = "groupEpoch", type = "int32", first = 0, last = 1 },
@@ -11036,11 +11629,11 @@ schema.apis[90].response = { fields = {
         { name = "leaderEpoch", type = "int32", first = 0, last = 1 },
         { name = "lag", type = "int64", first = 1, last = 1 },
         { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-        { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+        { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
       } },
     } },
     { name = "errorCode", type = "int16", first = 0, last = 1, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 1, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 1, free_text = true, nullable = 0 },
   } },
 } }
 schema.apis[91] = { name = "AlterShareGroupOffsets", last = 0, flexible = 0 }
@@ -11057,14 +11650,14 @@ schema.apis[91].request = { fields = {
 schema.apis[91].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
   { name = "responses", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 0, mark = "topic" },
     { name = "topicId", type = "uuid", first = 0, last = 0, mark = "topicId" },
     { name = "partitions", type = "struct", first = 0, last = 0, array = true, fields = {
       { name = "partitionIndex", type = "int32", first = 0, last = 0, mark = "partition" },
       { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-      { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+      { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
     } },
   } },
 } }
@@ -11078,12 +11671,12 @@ schema.apis[92].request = { fields = {
 schema.apis[92].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
   { name = "responses", type = "struct", first = 0, last = 0, array = true, fields = {
     { name = "topicName", type = "string", first = 0, last = 0, mark = "topic" },
     { name = "topicId", type = "uuid", first = 0, last = 0, mark = "topicId" },
     { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-    { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+    { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
   } },
 } }
 schema.apis[93] = { name = "StreamsGroupTopologyDescriptionUpdate", last = 0, flexible = 0 }
@@ -11126,7 +11719,7 @@ schema.apis[93].request = { fields = {
 schema.apis[93].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
 } }
 schema.apis[94] = { name = "UnregisterController", last = 0, flexible = 0 }
 schema.apis[94].request = { fields = {
@@ -11135,7 +11728,7 @@ schema.apis[94].request = { fields = {
 schema.apis[94].response = { fields = {
   { name = "throttleTimeMs", type = "int32", first = 0, last = 0, mark = "throttle" },
   { name = "errorCode", type = "int16", first = 0, last = 0, mark = "error" },
-  { name = "errorMessage", type = "string", first = 0, last = 0, nullable = 0 },
+  { name = "errorMessage", type = "string", first = 0, last = 0, free_text = true, nullable = 0 },
 } }
 schema.consumer.ConsumerProtocolAssignment = { last = 3, fields = {
   { name = "assignedPartitions", type = "struct", first = 0, last = 3, array = true, fields = {
@@ -11330,7 +11923,11 @@ schema.errors[133] = "SHARE_SESSION_LIMIT_REACHED"
 schema.errors[134] = "GROUP_DELETION_FAILED"
 schema.errors[135] = "STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED"
 schema.errors[136] = "CONTROLLER_ID_NOT_REGISTERED"
-schema.secret_words = { "password", "passwd", "passphrase", "secret", "jaas", "credential", "token", "private", "keystore.key", "truststore.certificates", "user.info", "account.key", "api.key", "connection.string", }
+schema.secret_config_words = { "password", "passwd", "passphrase", "secret", "jaas", "credential", "token", "private", "keystore.key", "truststore.certificates", "user.info", "account.key", "api.key", "connection.string", }
+schema.credential_endings = { "authorization", "cookie", "password", "passwd", "passphrase", "pwd", "secret", "token", "jwt", "credential", "credentials", "api.key", "access.key", "secret.key", "private.key", "account.key", "subscription.key", "x.auth", "connection.string", "jaas.config", }
+schema.harmless_endings = { "page.token", "next.token", "continuation.token", "resume.token", "sync.token", "change.token", "delta.token", "idempotency.token", "fencing.token", "lock.token", "correlation.token", "tracking.token", }
+schema.signature_endings = { "sig", "signature", }
+schema.describing_words = { "url", "uri", "endpoint", "class", "provider", "source", "type", "algorithm", "file", "path", "location", "ms", "seconds", "enable", "enabled", "certificates", }
 schema.log_levels = { ALL = true, TRACE = true, DEBUG = true, INFO = true, WARN = true, ERROR = true, FATAL = true, OFF = true, }
 schema.severities[-1] = { "error" }
 schema.severities[1] = { "warning" }

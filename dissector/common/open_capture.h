@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <memory>
 #include <new>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -36,6 +37,7 @@ using ServerKey = std::pair<std::uint32_t, std::array<std::uint8_t, 16>>;  ///< 
 struct Capture {
   Cluster cluster;
   std::unordered_set<std::string> words;  ///< that Pdus point to
+  std::set<std::optional<std::vector<std::string>>> secret_words;  ///< Exchanges point to them.
   ByteStore bytes{in_file_scope};
   std::vector<std::unique_ptr<Conversation>> conversations;
   std::uint8_t* spare = nullptr;  ///< for small things: file scope takes 16 to 32 bytes more for each call

@@ -4,6 +4,8 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -20,6 +22,7 @@ struct Exchange {
   const Pdu* request = nullptr;
   const Pdu* response = nullptr;  ///< nullptr: not seen (yet)
   const std::vector<const Pdu*>* topic_sources = nullptr;  ///< The messages that named its topic ids.
+  const std::optional<std::vector<std::string>>* secret_words = nullptr;  ///< See keep_secret_words().
   bool answer_expected = true;   ///< false: Produce with acks=0
   std::int16_t inner_api_key = -1, inner_version = -1;  ///< of the request inside an Envelope
   std::int32_t max_wait_ms = -1;  ///< how long a Fetch may wait for data; known once somebody listens to the taps

@@ -115,8 +115,8 @@ void register_preferences(int proto) {
                                  "Reading a capture takes longer with them.",
                                  &preferences.lint);
   prefs_register_bool_preference(m, "show_secrets", "Show secrets",
-                                 "SASL tokens, delegation token HMACs, SCRAM salts and keys, sensitive configuration "
-                                 "values. Their bytes are in the capture all the same: the byte view shows them.",
+                                 "SASL tokens, delegation token HMACs, SCRAM salts and keys, and credentials in configs, "
+                                 "records and error messages. Their bytes are in the capture all the same: the byte view shows them.",
                                  &preferences.show_secrets);
   prefs_register_enum_preference(m, "draft_headers", "KIP-82 draft profile",
                                  "Record headers as they were first proposed, with integer keys. No release of Kafka "

@@ -78,7 +78,7 @@ end
 function batch_items.add(message, batch, tree, index)
   if not items.wanted[FIELDS] then return tree end
   local tvb, at = message.tvb, batch.start
-  local item = add(tree, fields.batch, tvb, at, batch.has_secrets and 0 or batch.stop - at)
+  local item = add(tree, fields.batch, tvb, at, (batch.has_secrets or batch.has_credential) and 0 or batch.stop - at)
   if item then tree = items.set_text(item, label_of(batch, index)) end
   with_alias(tree, fields.batch_baseOffset, legacy.offset, tvb, at, 8)
   with_alias(tree, fields.batch_batchLength, legacy.message_size, tvb, at + 8, 4)

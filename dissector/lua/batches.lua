@@ -3,7 +3,8 @@
 --
 -- A `batch` has its `start`, `stop` and `magic` in the message. If its header is `readable`, it has a `codec`, which
 -- applies to `payload_size` bytes from `payload_at`. Its records lie from `from` to `to` in `data` and `tvb`, which are
--- the message's unless they are compressed. It is `cut` if the capture lacks its end.
+-- the message's unless they are compressed. It is `cut` if the capture lacks its end. After a search, it
+-- `has_credential` or `is_clean`, or neither if it is malformed.
 local bytes = require("bytes")
 local crc = require("crc")
 local records = require("records")

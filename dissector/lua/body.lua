@@ -3,6 +3,8 @@
 --
 -- A `message` has its bytes in `data` and `tvb`, the position `at`, and the declared end `stop`, which is past the end
 -- of `data` if it is `cut`. It collects `topics`, `errors`, `group`, `acks` and the number of `records`.
+-- A request that may hold secrets gets its `secret_words` if it is sound. Free text is shown without the
+-- `request_words`; see message_secrets.lua.
 local bytes = require("bytes")
 local cursor = require("cursor")
 local errors = require("errors")
@@ -10,6 +12,7 @@ local fields = require("fields")
 local items = require("items")
 local layouts = require("layouts")
 local legacy = require("legacy")
+local message_secrets = require("message_secrets")
 local topics = require("topics")
 local values = require("values")
 local add, set_text, fail, take, uvarint = items.add, items.set_text, bytes.fail, cursor.take, cursor.uvarint
@@ -19,7 +22,7 @@ local read_struct
 
 -- Some outputs print all bytes that an item covers.
 local function close(message, item, start)
-  if item and not message.hides then item:set_len(message.at - start) end
+  if item and not (message.hides or message.covers_secret) then item:set_len(message.at - start) end
 end
 
 local function read_element(message, tree, row, scope, index)
@@ -177,11 +180,15 @@ function body.read(message, tree, version)
   local layout, start = choose_layout(message, all), message.at
   if message.hides then
     -- This pass finds the sensitive configs. And a wrong length can put a secret in any field.
+    local words = message.is_request and {} or nil
+    message.words = words
     local _, failure, left = fits(message, layout)
+    message.words = nil
     failure = failure or left > 0 and surplus_of(left)
     if failure then
       fail(failure.text .. ". The body is withheld, because it may hold a secret", failure.kind, failure.alias)
     end
+    message.secret_words = words and #words <= message_secrets.MOST_WORDS and words
   end
   if layout.remark then items.expert(tree, "remark", layout.remark) end
   local item = add(tree, kind.field, message.tvb, start, 0)

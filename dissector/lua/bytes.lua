@@ -169,6 +169,7 @@ local DIGITS = {}
 for i, digit in ("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"):gmatch("()(.)") do
   DIGITS[i - 1] = digit
 end
+bytes.BASE64_DIGITS = DIGITS
 
 local function base64_of_three(three)
   local a, b, c = byte(three, 1, 3)

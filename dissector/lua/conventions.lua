@@ -5,6 +5,7 @@ local amqp = require("amqp")
 local bytes = require("bytes")
 local header_conventions = require("header_conventions")
 local records = require("records")
+local secrets = require("secrets")
 local string_maps = require("string_maps")
 local value_convention = require("value_conventions")
 local conventions = {}
@@ -53,7 +54,7 @@ end
 function conventions.of(message, batch, record, timestamp)
   if batch.control or INTERNAL_TOPICS[message.topic] then return {} end
   local marks, maps, names, data = {}, 0, {}, batch.data
-  for name, value in records.headers(record, data) do
+  for name, value in secrets.shown_headers(batch, record) do
     local pattern, text = pattern_of(name), value or ""
     local fits = pattern.mark and pattern.carrier.fits
     if pattern.mark and (not fits or fits(amqp.text_in(text) or text, name)) then marks[pattern.mark] = true end

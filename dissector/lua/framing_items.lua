@@ -22,8 +22,8 @@ function framing_items.add(message, batch, tree)
   local data = message.data:sub(start + 1, start + batch.payload_size)
   local name = codec.framing(data) or "unknown"
   -- Compression leaves short text as it is.
-  if batch.has_secrets then return items.generated(tree, fields.batch_framing, tvb, start, 0, name) end
-  local item = add(tree, fields.batch_framing, tvb, start, #data, name)
+  local hides = batch.has_secrets or batch.has_credential
+  local item = add(tree, fields.batch_framing, tvb, start, hides and 0 or #data, name)
   if item then tree = item:append_text(EXPLANATIONS[name] or "") end
 
   local function count_block()
@@ -45,7 +45,9 @@ function framing_items.add(message, batch, tree)
       add(tree, fields.snappy_size, tvb, start, after, content_size)
       at, size = after, size - after
     end
-    if size > 0 then add(tree, fields.batch_data, tvb, start + at, size) end
+    if size <= 0 then return end
+    if hides then return items.absent(tree, fields.batch_data, tvb, start + at, "Data", "(redacted)") end
+    add(tree, fields.batch_data, tvb, start + at, size)
   end
   -- Decompression reports broken data.
   local failure = bytes.try(codec.each_block, data, add_block, name == "xerial" and add_header or nil)

@@ -2,11 +2,13 @@
 -- The items of a record's headers. The fields of the body keep a typed header's bytes, and the labels and the list have
 -- its decoded value.
 local bytes = require("bytes")
+local credentials = require("credentials")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
 local record_list = require("record_list")
 local records = require("records")
+local secrets = require("secrets")
 local typed_headers = require("typed_headers")
 require("header_fields")
 local generated, hidden, content, text_or_hex = items.generated, items.hidden, records.content, bytes.text_or_hex
@@ -59,9 +61,12 @@ function header_items.add(message, batch, record, row)
     local own, listed = fields.headers[name], fields.listed_headers[name]
     own, listed = own and wanted[own] and own, wants.listed or listed and message.list and wanted[listed]
     local value = (wants.content or own or listed) and content(data, value_at, value_size)
+    local is_secret, after = value and secrets.is_secret_header(batch, name, value), stop
+    -- Some outputs print all bytes that an item covers.
+    if is_secret then value, stop = credentials.REDACTED, value_at end
     local text = (wants.pair or own) and value and text_or_hex(value)
     local decoded, integer, user_type
-    if wants.typed or own or listed then
+    if (wants.typed or own or listed) and not is_secret then
       decoded, integer, user_type = typed_headers.read(batch, record, name, value)
     end
     if wants.pair then
@@ -74,7 +79,9 @@ function header_items.add(message, batch, record, row)
     if wants.name then
       items.with_alias(tree, fields.record_header_name, legacy.header_key, tvb, name_at, name_size, bytes.clean(name))
     end
-    if wants.value then
+    if wants.value and is_secret then
+      items.redacted_content(tree, VALUE, tvb, value_at, value)
+    elseif wants.value then
       items.content(tree, VALUE, tvb, value_at, value)
       if not value then hidden(tree, fields.record_header_null, tvb, at, stop - at, bytes.clean(name)) end
     end
@@ -86,7 +93,7 @@ function header_items.add(message, batch, record, row)
       append_to_label(row, index, record.headers, name, decoded or value)
     end
     if listed then record_list.header(message.list, tvb(at, stop - at), name, decoded or value) end
-    at = stop
+    at = after
   end
 end
 

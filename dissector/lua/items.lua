@@ -191,4 +191,11 @@ function items.content(tree, part, tvb, at, data)
   return item, twin
 end
 
+-- The same for content whose bytes must not be covered. Only its text field gets `text`.
+function items.redacted_content(tree, part, tvb, at, text)
+  hidden(tree, part.alias, tvb, at, 0)
+  local item = items.absent(tree, part.bytes, tvb, at, part.label, bytes.summary(text, 200))
+  items.show_instead(item, hidden(tree, part.text, tvb, at, 0, text))
+end
+
 return items

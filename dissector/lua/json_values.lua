@@ -40,8 +40,9 @@ local function media_type_of(record, data)
   return found:match('^[ \t\r\n"\\]*([^; \t\r\n"\\]*)'):lower()
 end
 
--- Queues a value if it is JSON. Its items will go below `tree`. `hidden_item` is then shown, if given.
-function json_values.offer(batch, record, value, tree, hidden_item)
+-- Queues a value if it is JSON. `whole` is its range. Its items will go below `tree`. `hidden_item` is then shown, if
+-- given.
+function json_values.offer(batch, record, whole, value, tree, hidden_item)
   local prefix = not value:find("^\3[^\0]") and PREFIX_SIZES[value:byte()] or 0
   if prefix > #value then prefix = 0 end
   local text, media_type = value:sub(prefix + 1), media_type_of(record, batch.data)
@@ -55,7 +56,7 @@ function json_values.offer(batch, record, value, tree, hidden_item)
   end
   -- What is not JSON is shown line by line.
   if not is_valid then cost = cost + select(2, text:gsub("[\r\n]", "")) end
-  local range = batch.tvb(record.value_at + prefix, #text)
+  local range = whole:range(prefix, #text)
   queue[#queue + 1] = { range = range, text = text, tree = tree, item = hidden_item, cost = cost }
 end
 

@@ -24,6 +24,7 @@ local NO_REQUEST = "Records may be missing. A response has no request in the cap
   .. "Only its whole batches can be shown, without topic and partition"
 local UNDECODABLE = "Records may be missing. A Kafka message cannot be decoded"
 local WITH_RECORDS = { ProduceRequest = true, FetchResponse = true, ShareFetchResponse = true }
+local NO_WORDS = {}
 local packets_with_records
 
 function messages.reset()
@@ -74,6 +75,8 @@ end
 -- Returns the rest of the text for the Info column.
 local function read_body(message, tree, exchange)
   if exchange.protocol_type then message.protocol_type = exchange.protocol_type end
+  local may_repeat_secrets = not message.is_request and message.api and message.api.request.secrets
+  message.request_words = not may_repeat_secrets and NO_WORDS or exchange.secret_words
   local failure = not message.api
       and { kind = "unknown", text = "API key " .. exchange.key .. " is not known here", alias = "unknown_api_key" }
     or message.at > message.stop
@@ -92,7 +95,7 @@ local function read_body(message, tree, exchange)
   if message.is_sound then items.hide_length(message.length_item) end
   if message.is_request then
     exchange.group = not message.has_several_groups and message.group or nil
-    exchange.protocol_type = message.protocol_type
+    exchange.protocol_type, exchange.secret_words = message.protocol_type, message.secret_words
     exchange.inner, exchange.no_acks, exchange.max_wait_ms = message.inner, message.acks == 0, message.max_wait_ms
   elseif exchange.group and not message.group then
     generated(tree, fields.group, message.tvb, message.start, 0, exchange.group)

@@ -28,6 +28,7 @@ local LENGTHS = { fields.record_keyLength, fields.record_valueLength }
 local TIME = { fields.record_timestamp, legacy.message_timestamp }
 local ROW = { fields.record, fields.record_aborted, legacy.record_attributes, legacy.message_size, legacy.message_crc,
   legacy.message_magic, legacy.message_codec, legacy.message_timestamp_type }
+local MOST_MASKED_TABS = 20
 
 -- Which parts of the current message's records get items.
 local wants = {}
@@ -45,7 +46,9 @@ end
 -- Returns the tree for the other items.
 local function add_row(message, batch, record, tree)
   local tvb, at = batch.tvb, record.start
-  local size = batch.has_secrets and 0 or record.stop - at
+  local is_secret = batch.has_secrets or batch.hides_broken
+    or batch.has_credential and record.parts == records.WHOLE and secrets.has_credential(batch, record)
+  local size = is_secret and 0 or record.stop - at
   local offset = wants.offset and batches.offset_of(message, batch, record)
   local log_offset = (wants.log_offset or wants.links) and linked_batches.log_offset(message, batch, record)
   local assigned = message.is_request and log_offset
@@ -80,11 +83,10 @@ end
 
 local function add_object(message, batch, record, tree)
   local key = content(batch.data, record.key_at, record.key_size)
-  local value = content(batch.data, record.value_at, record.value_size)
   hidden(tree, fields.record_json, batch.tvb, record.start, 0, record_json.of(message, batch, record, {
     offset = linked_batches.log_offset(message, batch, record),
     timestamp = timestamp_of(message, batch, record), control = batches.control_type(batch, key), key = key,
-    value = secrets.is_secret_value(batch, value) and "(redacted)" or value }))
+    value = secrets.shown_value(batch, record) }))
 end
 
 local function add_key(message, batch, record, tree)
@@ -97,17 +99,29 @@ local function add_key(message, batch, record, tree)
   if wants.list_key then record_list.key(message.list, tvb(at, size), key, control) end
 end
 
--- Returns the value and its size for the list, which has it after the headers.
-local function add_value(batch, record, tree)
+-- Lua can give a field other bytes only in a tab of their own, and the GUI is slow with many tabs. Returns nil if there
+-- are too many.
+local function tvb_of_masked(message, value)
+  message.masked_values = (message.masked_values or 0) + 1
+  if message.masked_values > MOST_MASKED_TABS and not items.is_filtered() then return nil end
+  return ByteArray.new(value, true):tvb("Value without credentials")
+end
+
+-- Returns the value for the list, which has it after the headers, and how many bytes it covers there.
+local function add_value(message, batch, record, tree)
   local tvb, at = batch.tvb, record.value_at
   local value, size = content(batch.data, at, record.value_size), math.max(record.value_size, 0)
+  local masked = secrets.masked_value(batch, record, value)
+  if masked then value, size, tvb, at = masked, 0, tvb_of_masked(message, masked), 0 end
   if secrets.is_secret_value(batch, value) then
     value, size = "(redacted)", 0
-    items.absent(tree, fields.record_value, tvb, at, "Value", value)
+    items.absent(tree, fields.record_value, batch.tvb, record.value_at, "Value", value)
+  elseif not tvb then
+    items.redacted_content(tree, VALUE, batch.tvb, record.value_at, value)
   else
     local item, text_item = items.content(tree, VALUE, tvb, at, value)
-    if wants.json and size > 0 and not batch.control and record.parts == records.WHOLE then
-      json_values.offer(batch, record, value, item or tree, text_item and item)
+    if wants.json and record.value_size > 0 and not batch.control and record.parts == records.WHOLE then
+      json_values.offer(batch, record, tvb(at, #value), value, item or tree, text_item and item)
     end
   end
   if items.visible then items.append_label(tree, " = " .. bytes.summary(value, 60)) end
@@ -127,13 +141,13 @@ local function add_record(message, batch, record, tree)
   if record.parts < records.PLACE then return end
   if wants.row then tree = add_row(message, batch, record, tree) end
   -- In a malformed record, a wrong length can put a secret in any part.
-  if record.parts < (batch.has_secrets and records.WHOLE or records.KEY) then return end
+  if record.parts < ((batch.has_secrets or batch.hides_broken) and records.WHOLE or records.KEY) then return end
   if wants.lengths then hidden(tree, fields.record_keyLength, batch.tvb, record.key_at, 0, record.key_size) end
   if wants.key then add_key(message, batch, record, tree) end
   if record.parts < records.VALUE then return end
   if wants.lengths then hidden(tree, fields.record_valueLength, batch.tvb, record.value_at, 0, record.value_size) end
   local value, size
-  if wants.value then value, size = add_value(batch, record, tree) end
+  if wants.value then value, size = add_value(message, batch, record, tree) end
   local followed = wants.conventions and record.parts == records.WHOLE and find_conventions(message, batch, record)
   if wants.headers and record.headers > 0 then header_items.add(message, batch, record, tree) end
   if wants.list_value then record_list.value(message.list, batch.tvb(record.value_at, size), value) end
@@ -144,7 +158,8 @@ local function add_record(message, batch, record, tree)
 end
 
 local function add_only_headers(message, batch, record, tree)
-  if record.parts >= (batch.has_secrets and records.WHOLE or records.VALUE) and record.headers > 0 then
+  local hides_broken = batch.has_secrets or batch.hides_broken
+  if record.parts >= (hides_broken and records.WHOLE or records.VALUE) and record.headers > 0 then
     header_items.add(message, batch, record, tree)
   end
 end

@@ -1,7 +1,7 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- The value of the field kparse.record.json, with the members and the escapes of the native plugin.
 local bytes = require("bytes")
-local records = require("records")
+local secrets = require("secrets")
 local record_json = {}
 
 local ESCAPES = { ['"'] = '\\"', ["\\"] = "\\\\", ["\b"] = "\\b", ["\f"] = "\\f", ["\n"] = "\\n", ["\r"] = "\\r",
@@ -36,7 +36,7 @@ end
 -- `facts` has the record's `offset` and `timestamp` as Int64, its `control` type, its `key` and its `value`, or nil.
 function record_json.of(message, batch, record, facts)
   local headers = {}
-  for name, value in records.headers(record, batch.data) do
+  for name, value in secrets.shown_headers(batch, record) do
     headers[#headers + 1] = "[" .. quoted(name) .. "," .. content(value) .. "]"
   end
   return place_of(message) .. ',"offset":' .. tostring(facts.offset or "null")

@@ -16,6 +16,8 @@ local linked_batches = require("linked_batches")
 local notices = require("notices")
 local record_items = require("record_items")
 local record_list = require("record_list")
+local records = require("records")
+local secrets = require("secrets")
 local selection = require("selection")
 local settings = require("settings")
 local transcript = require("transcript")
@@ -94,10 +96,30 @@ local function add_failure(message, tree, failure, record)
   notices.print(failure.kind and failure.text or UNREADABLE, message.packet)
 end
 
+local function note_credential(_, batch, record)
+  batch.has_credential = batch.has_credential or secrets.has_credential(batch, record)
+end
+
+-- Only items that have or cover the raw bytes need this search. It then spares a clean batch's records their own.
+local function search_batch(message, set, batch, unpack_failure)
+  if not message.redacts or not (items.visible or batch.codec > 0 and items.wanted[fields.batch_data]) then return end
+  local failure = unpack_failure or select(2, batches.visit(batch, note_credential))
+  batch.is_clean = not (failure or batch.has_credential)
+  if (failure or batch.cut) and not batch.has_credential then
+    if batch.is_decompressed and not batch.cut then
+      batch.has_credential = secrets.may_be_in(batch.data, 0, batch.to)
+    else
+      batch.has_credential = secrets.may_be_in_batches(message.data, batch.start, batch.stop)
+    end
+  end
+  set.has_credential = set.has_credential or batch.has_credential
+end
+
 local function read_batch(message, tree, set, batch, index, is_aborted)
   local add_record = message.add_record
   local failure = bytes.try(unpack_batch, message, batch, add_record)
   local is_crc_wrong, count, broken = has_wrong_crc(message, batch), 0, nil
+  search_batch(message, set, batch, failure)
   if linked_batches.covers(message) then linked_batches.keep(message, set, batch, failure) end
   if is_aborted and batch.readable then batch.aborted = is_aborted(batch) end
   if header_statistics.covers(message) and not (failure or batch.cut or batch.control) then
@@ -117,7 +139,11 @@ local function read_batch(message, tree, set, batch, index, is_aborted)
   if not failure then
     local add = add_record and (selection.is_active and add_if_selected or add_record)
     count, failure, broken = batches.visit(batch, add, message, inside)
-    if broken and add and selection.has_whole_topic(message) then add_record(message, batch, broken, inside) end
+    if broken and add and selection.has_whole_topic(message) then
+      -- A wrong length can put a secret in any part.
+      batch.hides_broken = broken.parts >= records.PLACE and secrets.may_be_in(batch.data, broken.start, batch.to)
+      add_record(message, batch, broken, inside)
+    end
   end
   count_records(message, batch, count)
   if failure then return add_failure(message, inside, failure, broken) end
@@ -126,13 +152,17 @@ end
 
 local function add_partial(message, tree, set, at, text)
   items.generated(tree, fields.batch_partial, message.tvb, at, 0, set.stop - at)
-  if not set.has_secrets then items.hidden(tree, legacy.truncated_content, message.tvb, at, set.stop - at) end
+  local shows_bytes = not set.has_secrets and items.wanted[legacy.truncated_content]
+  if shows_bytes and not secrets.may_be_in_batches(message.data, at, set.stop) then
+    items.hidden(tree, legacy.truncated_content, message.tvb, at, set.stop - at)
+  end
   items.expert(tree, "batch.cut", text)
 end
 
 -- For the bytes from `at` on, which are no batch. They claim to be one of `size` bytes.
 local function add_rest(message, tree, set, at, size)
   local is_captured = set.stop == set.declared_stop
+  set.has_credential = set.has_credential or items.visible and secrets.may_be_in_batches(message.data, at, set.stop)
   if at + size <= set.stop or (message.is_request and is_captured) then
     return add_failure(message, tree, { text = "A batch has the wrong length", alias = "bad_bytes_length" })
   end

@@ -24,7 +24,8 @@ local PREFERENCES = {
   { "max_linked_batches", Pref.uint("Batches linked between Produce and Fetch", 1000000,
     "Each takes up to 2 kB. Later batches have no links or assigned offsets. 0 turns both off") },
   { "show_lengths", Pref.bool("Show counts and lengths", false, "A malformed message always shows them") },
-  { "show_secrets", Pref.bool("Show secrets", false, "Show SASL tokens, HMACs and sensitive config values") },
+  { "show_secrets", Pref.bool("Show secrets", false,
+    "Show SASL tokens, HMACs, and credentials in configs, records and error messages") },
 }
 
 function settings.register(proto)

@@ -86,14 +86,13 @@ local function write_record(total, record)
   local batch = record.batch
   local title = "    " .. without_controls(record.place) .. "@" .. (record.offset and tostring(record.offset) or "?")
   local key = records.content(batch.data, record.key_at, record.key_size)
-  local value = records.content(batch.data, record.value_at, record.value_size)
   if batch.control then return write(total, title .. " " .. batches.control_type(batch, key)) end
   write(total, title .. (batch.aborted and " [aborted]" or "") .. (batch.cut and " [unverified]" or ""))
   write_part(total, "key", key)
-  for name, data in records.headers(record, batch.data) do
+  for name, data in secrets.shown_headers(batch, record) do
     write_part(total, "header " .. without_controls(name), typed_headers.read(batch, record, name, data) or data)
   end
-  write_part(total, "value", secrets.is_secret_value(batch, value) and "(redacted)" or value)
+  write_part(total, "value", secrets.shown_value(batch, record))
 end
 
 function transcript.add(total, tally, pinfo, argument)

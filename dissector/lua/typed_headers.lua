@@ -5,6 +5,7 @@ local amqp = require("amqp")
 local bytes = require("bytes")
 local header_values = require("header_values")
 local records = require("records")
+local secrets = require("secrets")
 local settings = require("settings")
 local wildcard_test = require("wildcards")
 local typed_headers = {}
@@ -71,7 +72,7 @@ end
 local function share_of_amqp(batch, record)
   if batch.amqp_record == record.start then return batch.amqp_share end
   local is_proven, is_mixed = false, false
-  for name, value in records.headers(record, batch.data) do
+  for name, value in secrets.shown_headers(batch, record) do
     local text, integer, is_time = amqp.read(value or "")
     if text then
       is_proven = is_proven or not bytes.is_printable(value) and proves_amqp(name, value, integer, is_time)

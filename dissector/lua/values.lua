@@ -3,12 +3,14 @@
 -- layouts.lua), and the `scope`, which is what is known of the enclosing struct.
 local batches = require("batches")
 local bytes = require("bytes")
+local credentials = require("credentials")
 local cursor = require("cursor")
 local errors = require("errors")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
 local linked_batches = require("linked_batches")
+local message_secrets = require("message_secrets")
 local record_set = require("record_set")
 local schema = require("schema")
 local secrets = require("secrets")
@@ -103,8 +105,9 @@ function values.string(message, tree, row, scope)
   if not (role or is_wanted) then return end
   local text = size > 0 and message.data:sub(at + 1, at + size) or ""
   if role == "configName" then scope.config = text end
-  if role == "configValue" and secrets.is_secret_config(scope.config or "", text) then
+  if role == "configValue" and message.redacts and credentials.is_secret_config(scope.config or "", text) then
     message.sensitive[scope.at] = true
+    if message.words then message_secrets.add_config_value(message.words, text) end
   end
   if role == "topic" and text == secrets.METADATA_TOPIC then message.metadata_log = true end
   if not tree then return end
@@ -116,6 +119,8 @@ function values.string(message, tree, row, scope)
   if role == "configValue" and scope.sensitive and size > 0 then
     return add(tree, row.field, tvb, at, 0, "(redacted)")
   end
+  local shown = row.free_text and size > 0 and message.redacts and message_secrets.without(text, message.request_words)
+  if shown and shown ~= text then text, size, message.covers_secret = shown, 0, true end
   text = bytes.clean(text)
   if is_wanted then add_aliases(tree, row, tvb, at, size, text) end
   local item = is_wanted and add(tree, row.field, tvb, at, size, text)
@@ -132,17 +137,23 @@ function values.string(message, tree, row, scope)
   if not row.array and (role == "group" or role == "configName") then scope.label = scope.label or text end
 end
 
--- An Envelope has another request or response as bytes.
+-- An Envelope has another request or response as bytes. The response may repeat a secret of the request.
 local function is_secret_envelope(message, row, at, size)
   if message.api ~= schema.apis[ENVELOPE] or not row.name:find("Data$") then return false end
   if message.is_request then message.inner = size >= 2 and schema.apis[bytes.int16(message.data, at)] end
-  return not message.inner or message.inner[message.is_request and "request" or "response"].secrets
+  local inner = message.inner
+  if not inner or inner.request.secrets or (inner.response.secrets and not message.is_request) then return true end
+  return secrets.may_be_in(message.data, at, at + size)
 end
 
 -- If they are shown, returns their item or nil, and their size.
 function values.bytes(message, tree, row)
   local size, tvb = length(message, tree, row, 4), message.tvb
   local at = take(message, math.max(size, 0), row.label)
+  if row.secret and message.words and size > 0 then
+    local add_words = row.mark == "authBytes" and message_secrets.add_token or table.insert
+    add_words(message.words, message.data:sub(at + 1, at + size))
+  end
   if size >= 0 and (is_secret_envelope(message, row, at, size) or row.secret) and size > 0 and message.redacts then
     return items.absent(tree, row.field, tvb, at, row.label, "(redacted)")
   end
@@ -169,6 +180,10 @@ function values.records(message, tree, row, scope)
       local item = add(tree, row.field, message.tvb, at, has_secrets and 0 or stop - at, size)
       if item then set_text(item, row.label, ": ", size, " bytes") end
       if set then record_set.read(message, item or tree, set) end
+      if set and set.has_credential then
+        message.covers_secret = true
+        if item then item:set_len(0) end
+      end
       message.has_record_bytes = message.has_record_bytes or size > 0
     end
   end

@@ -119,6 +119,7 @@ struct PartList final : FramingVisitor {
 proto_item* add_part_field(const ItemWriter& out, std::size_t index, const FramingPart& part, int at) {
   const int id = part_ids[index], size = static_cast<int>(part.size);
   if (!out.wants(id)) return nullptr;
+  if (out.hides && part.kind == PartKind::data) return out.redacted(id, at);  // Compression leaves short text as it is.
   switch (part_fields[index].type) {
     case FT_BYTES:
       return proto_tree_add_item(out.tree, id, out.tvb, at, size, ENC_NA);
@@ -182,16 +183,12 @@ bool compression_fields_asked_for() {
 
 void add_compression(const ItemWriter& out, Codec codec, Bytes payload, int at) {
   const Framing framing = framing_of(codec, payload);
-  if (out.hides) {  // Compression leaves short text as it is.
-    generated(out.text(framing_id, at, 0, name_of(framing)));
-    return out.undecoded(at, static_cast<int>(payload.size()));
-  }
   static PartList& list = *new PartList;
   list.parts.clear();
   list.complete = true;
   if (read_framing(codec, payload, list, std::uint64_t{preferences.max_uncompressed} << 20)) note_no_memory();
 
-  proto_item* const item = out.text(framing_id, at, static_cast<int>(payload.size()), name_of(framing));
+  proto_item* const item = out.text(framing_id, at, out.hides ? 0 : static_cast<int>(payload.size()), name_of(framing));
   if (item && out.all) proto_item_append_text(item, "%s", explanation_of(framing, payload));
   const ItemWriter inside = out.below(item, subtrees.compression);
   std::size_t end = 0;

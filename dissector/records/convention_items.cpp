@@ -7,10 +7,13 @@
 #include <string>
 #include <vector>
 
+#include "base/support/ascii.h"
 #include "fields.h"
+#include "hidden_credentials.h"
 #include "kparse/carriers.h"
 #include "kparse/convert.h"
 #include "no_memory.h"
+#include "protocol/schema/credentials.h"
 
 namespace kparse::dissector {
 namespace {
@@ -105,6 +108,8 @@ class AttributeList final : public CarrierFields {
       Attribute attribute;
       attribute.name = name;
       fill(attribute);
+      if (is_redacted(shown_header({name, bytes_of(attribute.value)})))
+        attribute = {std::string(name), std::string(redacted_text)};
       all.push_back(std::move(attribute));
     } catch (const std::exception&) {
       note_no_memory();

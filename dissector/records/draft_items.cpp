@@ -8,6 +8,7 @@
 #include "experts.h"
 #include "fields.h"
 #include "header_fields.h"
+#include "hidden_credentials.h"
 #include "kparse/header_register.h"
 #include "kparse/wrappers.h"
 #include "preferences.h"
@@ -46,11 +47,13 @@ void add_int_header(const ItemWriter& out, const IntHeader& h, DraftForm form, i
   const char* const shown = name.empty() ? wmem_strdup_printf(out.pinfo->pool, "%d", h.key)
                                          : wmem_strdup_printf(out.pinfo->pool, "%d (%.*s)", h.key,
                                                               static_cast<int>(name.size()), name.data());
-  const int size = value_at + static_cast<int>(h.value.size()) - key_at, key_size = length_at - key_at;
-  const RecordHeader header{wmem_strdup_printf(out.pinfo->pool, "%d", h.key), h.value};
+  const RecordHeader header{wmem_strdup_printf(out.pinfo->pool, "%d", h.key), shown_header({name, h.value}).value};
+  const int value_size = is_redacted(header) ? 0 : static_cast<int>(h.value.size());
+  const int size = value_at + value_size - key_at, key_size = length_at - key_at;
+  if (is_redacted(header)) uncover(out.tree);
   const TypedHeader typed = type_of_lone_header(header);
   const Bytes readable = readable_value(header, typed);
-  const ItemWriter one = out.below(add_header_row(out, {shown, h.value}, readable, key_at, size), subtrees.record_headers);
+  const ItemWriter one = out.below(add_header_row(out, {shown, header.value}, readable, key_at, size), subtrees.record_headers);
   (void)one.number(f.header_key, key_at, key_size, h.key);
   if (!name.empty()) generated(one.text(f.header_registered, key_at, key_size, name));
   generated(one.text(f.header_range, key_at, key_size, range_of(h.key, scheme_of(h.key, form))));
@@ -58,7 +61,7 @@ void add_int_header(const ItemWriter& out, const IntHeader& h, DraftForm form, i
                    h.value.data() ? static_cast<std::int64_t>(h.value.size()) : -1);
   show_header_value_as_text(one, add_header_value(one, header, value_at));
   if (listed) list_header(out, {header.name, readable}, shown, key_at, size);
-  add_header_field(one, name, h.value, value_at, static_cast<int>(h.value.size()));
+  add_header_field(one, name, header.value, value_at, value_size);
 }
 
 void add_int_headers(const ItemWriter& out, const DraftMessage& m, Bytes message, int at, bool listed) {
@@ -92,16 +95,18 @@ void add_map(const ItemWriter& out, Bytes map, Bytes message, int at, bool liste
     value.clear();
     unescape(e.name, entries.form(), name);
     unescape(e.value, entries.form(), value);
-    const Bytes shown = e.null ? Bytes{} : value.view();
-    const int begin = place(e.name), end = e.null ? begin + static_cast<int>(e.name.size())
-                                                  : place(e.value) + static_cast<int>(e.value.size());
-    const RecordHeader header{text(name.view()), shown};
+    const RecordHeader header = shown_header({text(name.view()), e.null ? Bytes{} : value.view()});
+    const Bytes shown = header.value;
+    const int begin = place(e.name), end = e.null || is_redacted(header) ? begin + static_cast<int>(e.name.size())
+                                                                         : place(e.value) + static_cast<int>(e.value.size());
     const TypedHeader typed = type_of_lone_header(header);
     const Bytes readable = readable_value(header, typed);
     const ItemWriter one = out.below(add_header_row(out, header, readable, begin, end - begin), subtrees.record_headers);
     (void)one.text(f.header_name, begin, static_cast<int>(e.name.size()), text(name.view()));
     const Bytes escaped{reinterpret_cast<const std::uint8_t*>(e.value.data()), e.value.size()};
-    proto_item* const bytes = e.null ? nullptr : one.bytes(f.header_value, place(e.value), escaped);
+    proto_item* const bytes = e.null                ? nullptr
+                              : is_redacted(header) ? one.redacted(f.header_value, end)
+                                                    : one.bytes(f.header_value, place(e.value), escaped);
     if (e.null) generated(one.text(f.header_null, end, 0, text(name.view())));
     else if (is_text(shown)) one.twin_text(f.header_value_text, begin, end - begin, text(shown));
     show_header_value_as_text(one, bytes);
@@ -147,7 +152,8 @@ void add_draft_headers(const ItemWriter& out, const DraftMessage& m, Bytes messa
     (void)out.number(fields.record.header_count, place(m.count_field), size(m.count_field), m.header_count);
     add_int_headers(out, m, message, at, listed);
   } else if (!m.headers.empty()) {
-    proto_item* const map = out.bytes(fields.record.header_map, place(m.headers), m.headers);
+    proto_item* const map = may_hold_credential(m.headers) ? out.redacted(fields.record.header_map, place(m.headers))
+                                                           : out.bytes(fields.record.header_map, place(m.headers), m.headers);
     add_map(out.below(map, subtrees.record_headers), m.headers, message, at, listed);
     if (has_unreadable_map(m))
       suggest_draft_profile(message, out.pinfo, map ? map : out.tree, "The headers are no map of strings. To read them");

@@ -8,6 +8,7 @@
 #include "decoded_values.h"
 #include "fields.h"
 #include "header_fields.h"
+#include "hidden_credentials.h"
 #include "item_writer.h"
 #include "protocol/dump/payload.h"
 #include "base/wire/text.h"
@@ -88,7 +89,8 @@ void add_headers(const RecordItems& items, RecordCursor<RecordFields&>& cursor, 
     (void)cursor.read_header();
     const RecordFields::Number name_length = in[header_key_length];
     const int name_at = in[header_key].at, name_size = in[header_key].size;
-    const int value_at = in[header_value].at, end = value_at + in[header_value].size;
+    const Bytes covered = is_redacted(h) ? Bytes{} : h.value;
+    const int value_at = in[header_value].at, end = value_at + static_cast<int>(covered.size());
     const TypedHeader read = typed.read(h);
     const Bytes readable = readable_value(h, read);
     const ItemWriter one = out.below(add_header_row(out, h, readable, name_length.at, end - name_length.at), subtrees.record_headers);
@@ -97,12 +99,12 @@ void add_headers(const RecordItems& items, RecordCursor<RecordFields&>& cursor, 
     (void)one.text(f.header_name, name_at, name_size, h.name);
     add_layout(items.wants, one, f.header_value_length, in[header_value_length]);
     proto_item* const value = add_header_value(one, h, value_at);
-    add_typed_header_items(one, h, read, value_at);
+    if (!is_redacted(h)) add_typed_header_items(one, h, read, value_at);
     if (items.wants.list) list_header(out, {h.name, readable}, h.name, name_length.at, end - name_length.at);
-    if (items.wants.subdissect) dissect_header_value(one, value, h, value_at);
+    if (items.wants.subdissect && !is_redacted(h)) dissect_header_value(one, value, h, value_at);
     show_header_value_as_text(one, value);
     one.twin_text(old.header_key, name_at, name_size, h.name);
-    one.twin_bytes(old.header_value, value_at, static_cast<int>(h.value.size()), h.value);
+    one.twin_bytes(old.header_value, value_at, end - value_at, covered);
   }
 }
 
@@ -110,8 +112,8 @@ void add_headers(const RecordItems& items, RecordCursor<RecordFields&>& cursor, 
 
 proto_item* add_header_value(const ItemWriter& out, const RecordHeader& h, int at) {
   const Fields::Record& f = fields.record;
-  const int size = static_cast<int>(h.value.size());
-  proto_item* const item = out.bytes(f.header_value, at, h.value);
+  const int size = is_redacted(h) ? 0 : static_cast<int>(h.value.size());
+  proto_item* const item = is_redacted(h) ? out.redacted(f.header_value, at) : out.bytes(f.header_value, at, h.value);
   if (!h.value.data())
     generated(out.text(f.header_null, at, 0, h.name));
   else if (out.wants_twin(f.header_value_text) && is_text(h.value))
@@ -125,19 +127,29 @@ void show_header_value_as_text(const ItemWriter& out, proto_item* bytes) {
 }
 
 ItemWriter RecordPlace::writer(proto_tree* tree, const RecordWants& wants) const {
-  return {tree, tvb, pinfo, wants.all, !preferences.show_secrets && is_internal_topic(set.name)};
+  return {tree, tvb, pinfo, wants.all, has_credential || (!preferences.show_secrets && is_internal_topic(set.name))};
 }
 
 RecordItems::RecordItems(const RecordWants& w, const Batch& b, const Record& r, const RecordPlace& p, proto_tree* tree)
-    : wants(w), batch(b), record(r), place(p), decoded(w.content ? decode_record(b, r, p.set.name, w.schemas) : Decoded{}),
-      out(p.writer(tree, w)) {}
+    : wants(w), batch(b), record(shown_record(r)), place(p),
+      decoded(w.content ? decode_record(b, record, p.set.name, w.schemas) : Decoded{}), out(p.writer(tree, w)), is_masked(&record != &r) {
+  if (record.value.data() == r.value.data()) return;
+  const std::size_t size = record.value.size();
+  const auto* const copy = static_cast<const std::uint8_t*>(wmem_memdup(p.pinfo->pool, record.value.data(), size));
+  masked_value = tvb_new_child_real_data(p.tvb, copy, static_cast<unsigned>(size), static_cast<int>(size));
+}
+
+std::pair<ItemWriter, int> RecordItems::value_writer(int at) const {
+  if (!masked_value) return {out, at};
+  return {{out.tree, masked_value, out.pinfo, out.all, out.hides}, 0};
+}
 
 void RecordItems::open_row(const RecordRow& row) {
   const Fields::Record& f = fields.record;
   const std::optional<std::int64_t> offset = log_offset(place.set, place.linked, record);
   const bool assigned = offset && place.set.produced();
   const int at = place.at + static_cast<int>(row.at);
-  const int size = decoded.key_secret || decoded.value_secret ? 0 : static_cast<int>(row.size);
+  const int size = is_masked || decoded.key_secret || decoded.value_secret ? 0 : static_cast<int>(row.size);
   if (wants.list) list_record(*this, at, size, offset);
   if (displayed(out.tree) || asked_for(f.row)) {
     TextLine line;
@@ -171,10 +183,11 @@ void RecordItems::add_key(int at) const {
 void RecordItems::add_value(int at) const {
   if (!wants.content) return;
   const Fields::Record& f = fields.record;
-  proto_item* const item = add_part(out, {f.value, f.value_text, old_record_names().message_value, record.value, at,
-                                          batch.magic < 2 ? 4 : 0, decoded.value, decoded.value_secret});
-  add_decoded_items(out, item, RecordPart::value, decoded.schema_value, at, static_cast<int>(record.value.size()));
-  if (wants.subdissect && !batch.control && !decoded.value_secret) dissect_value(out, item, record, place.set.name, at);
+  const auto [to, start] = value_writer(at);
+  proto_item* const item = add_part(to, {f.value, f.value_text, old_record_names().message_value, record.value, start,
+                                         batch.magic < 2 && !masked_value ? 4 : 0, decoded.value, decoded.value_secret});
+  add_decoded_items(to, item, RecordPart::value, decoded.schema_value, start, static_cast<int>(record.value.size()));
+  if (wants.subdissect && !batch.control && !decoded.value_secret) dissect_value(to, item, record, place.set.name, start);
   if (out.all) show_twin_instead(item, f.value_text);
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string_view>
+#include <utility>
 
 #include "batch_links.h"
 #include "item_writer.h"
@@ -38,8 +39,9 @@ struct RecordPlace {
   const RecordSet& set;
   const LinkedBatch* linked;  ///< may be null
   bool aborted = false;
+  bool has_credential = false;  ///< somewhere in the batch
 
-  /// Hides undecoded bytes of Kafka's own topics, whose records may hold secrets.
+  /// Hides the undecoded bytes of such a batch, and of Kafka's own topics, whose records may hold secrets.
   [[nodiscard]] ItemWriter writer(proto_tree*, const RecordWants&) const;
 };
 
@@ -52,16 +54,20 @@ void show_header_value_as_text(const ItemWriter&, proto_item* bytes);
 struct RecordItems {
   const RecordWants& wants;
   const Batch& batch;
-  const Record& record;
+  const Record& record;  ///< Without its credentials.
   const RecordPlace& place;
   Decoded decoded;
   ItemWriter out;
+  bool is_masked;                    ///< `record` is a copy.
+  tvbuff_t* masked_value = nullptr;  ///< If that has another value, which is in no tab of the byte view.
 
   RecordItems(const RecordWants&, const Batch&, const Record&, const RecordPlace&, proto_tree*);
   /// Adds a row for the record, with its links and its JSON. Later items go below it.
   void open_row(const RecordRow&);
   void add_key(int at) const;
   void add_value(int at) const;
+  /// The writer for the items of the value, and where they begin. `at` is its place in the batch.
+  [[nodiscard]] std::pair<ItemWriter, int> value_writer(int at) const;
   void add_conventions() const;
 };
 

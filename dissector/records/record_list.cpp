@@ -237,7 +237,8 @@ void list_key(const RecordItems& items, int at) {
 
 void list_value(const RecordItems& items, int at) {
   const Decoded& d = items.decoded;
-  list_content(items.out, list_fields.value, at, items.record.value, d.value_secret, d.schema_value, d.value);
+  const auto [out, start] = items.value_writer(at);
+  list_content(out, list_fields.value, start, items.record.value, d.value_secret, d.schema_value, d.value);
 }
 
 void list_header(const ItemWriter& out, const RecordHeader& header, std::string_view label, int at, int size) {

@@ -4,6 +4,7 @@
 #include <exception>
 #include <vector>
 
+#include "hidden_credentials.h"
 #include "kparse/record_walk.h"
 #include "no_memory.h"
 #include "preferences.h"
@@ -65,8 +66,9 @@ struct Rows : RecordSink {
   OpenedBatch result{};
   unsigned most;
   const RecordSet& set;
+  bool search;
 
-  Rows(std::vector<RecordRow>& o, unsigned m, const RecordSet& s) noexcept : out(o), most(m), set(s) {}
+  Rows(std::vector<RecordRow>& o, unsigned m, const RecordSet& s, bool searches) noexcept : out(o), most(m), set(s), search(searches) {}
 
   void record(const Batch& b, const Record& r) {
     RecordRow row{.record = r};
@@ -74,6 +76,7 @@ struct Rows : RecordSink {
     result.intact_end = record_end(b, r, row.at);
     row.size = result.intact_end - row.at;
     ++result.intact;
+    if (search && !result.has_credential) result.has_credential = &shown_record(r) != &r;
     if (!record_selected(set, b, r)) {
       ++result.filtered;
     } else if ((most > 0 && out.size() >= most) || !push(out, row)) {
@@ -141,15 +144,15 @@ BatchPlaces find_batches(Bytes set) {
   return sink.found;
 }
 
-OpenedBatch read_batch(const RecordSet& set, Bytes entry, const RecordOptions& options, unsigned max_records) {
-  Rows sink(cleared_rows(), max_records, set);
+OpenedBatch read_batch(const RecordSet& set, Bytes entry, const RecordOptions& options, unsigned max_records, bool search) {
+  Rows sink(cleared_rows(), max_records, set, search);
   read_records(entry, options, scratch(), sink);
   sink.result.records = sink.out;
   return sink.result;
 }
 
-OpenedBatch read_cut_batch(const RecordSet& set, const CutBatch& batch, const RecordOptions& options, unsigned max_records) {
-  Rows sink(cleared_rows(), max_records, set);
+OpenedBatch read_cut_batch(const RecordSet& set, const CutBatch& batch, const RecordOptions& options, unsigned max_records, bool search) {
+  Rows sink(cleared_rows(), max_records, set, search);
   batch.read(options, scratch(), sink);
   sink.result.records = sink.out;
   return sink.result;

@@ -87,12 +87,13 @@ struct OpenedBatch {
   std::span<const RecordRow> records;
   std::uint64_t left_out = 0;  ///< records past the limit, or that there was no memory for
   std::uint64_t filtered = 0;  ///< records that the preferences hide
+  bool has_credential = false;  ///< in any record that could be read, if `search` was set
   std::int32_t intact = 0;     ///< records that could be read
   std::uint32_t intact_end = 0;  ///< where they end in the opened batch
 };
 /// The same as read_batch(), for a batch that is readable.
-[[nodiscard]] OpenedBatch read_cut_batch(const RecordSet&, const CutBatch&, const RecordOptions&, unsigned max_records);
+[[nodiscard]] OpenedBatch read_cut_batch(const RecordSet&, const CutBatch&, const RecordOptions&, unsigned max_records, bool search);
 /// `entry`: the bytes of one place. `open`: its records, too, at most `max_records` of them (0: all).
-[[nodiscard]] OpenedBatch read_batch(const RecordSet&, Bytes entry, const RecordOptions&, unsigned max_records);
+[[nodiscard]] OpenedBatch read_batch(const RecordSet&, Bytes entry, const RecordOptions&, unsigned max_records, bool search = false);
 
 }  // namespace kparse::dissector

@@ -8,6 +8,7 @@
 #include "draft_items.h"
 #include "experts.h"
 #include "fields.h"
+#include "hidden_credentials.h"
 #include "item_writer.h"
 #include "protocol/dump/payload.h"
 #include "kparse/record_walk.h"
@@ -92,19 +93,31 @@ void add_opened(const SetItems& s, const OpenedBatch& o, Bytes entry, const Brok
     out.undecoded(place.at + static_cast<int>(shown_end), static_cast<int>(end - shown_end));
   }
   if (broken) {
-    add_broken_record(out, *broken, bytes, place);
+    RecordPlace of_broken = place;
+    of_broken.has_credential = may_hold_credential(bytes.subspan(broken->begin));
+    add_broken_record(of_broken.writer(tree, RecordWants::of(tree)), *broken, bytes, place);
     end = broken->end;
   }
   out.undecoded(place.at + static_cast<int>(end), static_cast<int>(bytes.size() - end));
 }
 
+/// Whether any item may have or cover a batch's raw bytes.
+bool shows_raw_bytes(const SetItems& s) { return !preferences.show_secrets && (displayed(s.tree) || compression_fields_asked_for()); }
+
+bool batch_may_hold_credential(const OpenedBatch& o, Bytes entry, bool cut) noexcept {
+  if (o.has_credential || !(o.error || cut)) return o.has_credential;
+  const bool is_decompressed = o.batch.codec != Codec::none && o.batch.opened.data() && !cut;
+  return is_decompressed ? may_hold_credential(o.batch.opened) : batches_may_hold_credential(entry);
+}
+
 OpenedBatch open_batch(const SetItems& s, Bytes entry, bool cut) {
+  const bool search = shows_raw_bytes(s);
   RecordOptions options = record_options();
-  options.open = s.wants.records || s.wants.sizes || records_are_filtered() || cut;
+  options.open = s.wants.records || s.wants.sizes || records_are_filtered() || cut || search;
   // A record adds no item unless it has a field that is asked for, so only memory limits the rows.
   const unsigned most = s.wants.records ? std::max(prefs.gui_max_tree_items, 1'000'000U) : 1;
   const unsigned rows = preferences.max_records > 0 ? std::min(preferences.max_records, most) : most;
-  return cut ? read_cut_batch(s.set, CutBatch(entry, entry.size()), options, rows) : read_batch(s.set, entry, options, rows);
+  return cut ? read_cut_batch(s.set, CutBatch(entry, entry.size()), options, rows, search) : read_batch(s.set, entry, options, rows, search);
 }
 
 void mark_unverified(const SetItems& s, const OpenedBatch& o, Bytes entry, proto_tree* tree) {
@@ -122,6 +135,8 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index, bool 
   const OpenedBatch o = open_batch(s, entry, cut);
   const Batch& b = o.batch;
   const bool faulty = o.error || has_bad_crc(b);
+  const bool has_credential = shows_raw_bytes(s) && batch_may_hold_credential(o, entry, cut);
+  if (has_credential) uncover(s.tree);
   list_batch(o);
   if (o.error) report_loss(Loss::unreadable_batch, s.pinfo->num);
   budget.omitted.filtered_records += o.filtered;
@@ -143,11 +158,11 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index, bool 
   if (displayed(tree) || asked_for(fields.batch.row)) {
     const char* label = batch_label(b, index, aborted, s.pinfo);
     if (cut) label = wmem_strdup_printf(s.pinfo->pool, "%s, cut, unverified", label);
-    tree = add_branch(tree, fields.batch.row, subtrees.batch, s.tvb, at, static_cast<int>(where.size), label);
+    tree = add_branch(tree, fields.batch.row, subtrees.batch, s.tvb, at, has_credential ? 0 : static_cast<int>(where.size), label);
   }
   if (cut) mark_unverified(s, o, entry, tree);
   const RecordWants wants = RecordWants::of(tree);
-  const RecordPlace place{s.tvb, at, s.pinfo, s.set, wants.links && !cut ? linked_batch(s.set, entry.data()) : nullptr, aborted};
+  const RecordPlace place{s.tvb, at, s.pinfo, s.set, wants.links && !cut ? linked_batch(s.set, entry.data()) : nullptr, aborted, has_credential};
   const ItemWriter out = place.writer(tree, wants);
   add_batch_header(out, b, entry, at);
   if (b.readable && b.codec != Codec::none) {
@@ -183,7 +198,9 @@ void add_partial(const SetItems& s, const BatchPlaces& p, const CutBatch& cut, b
   if (p.partial == 0) return;
   const ItemWriter out{s.tree, s.tvb, s.pinfo, s.wants.all};
   const int at = s.at + static_cast<int>(p.partial_at), size = static_cast<int>(p.partial);
-  const bool hides = hides_partial_batch(s.set);
+  const bool has_bytes = displayed(s.tree) || out.wants_twin(old_record_names().truncated_content);
+  const bool hides = hides_partial_batch(s.set) || (has_bytes && batches_may_hold_credential(s.set.bytes.subspan(p.partial_at)));
+  if (hides) uncover(s.tree);
   proto_item* const item = out.number(fields.batch.partial, at, hides ? 0 : size, size);
   if (item && p.need > 0) proto_item_append_text(item, " of %" G_GUINT64_FORMAT " bytes", static_cast<guint64>(p.need));
   ItemWriter inside = out;

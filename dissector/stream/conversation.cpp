@@ -9,6 +9,7 @@
 #include "protocol/decode/unmatched_response.h"
 #include "facts.h"
 #include "kparse/decode.h"
+#include "request_secrets.h"
 #include "stream/frame/detect.h"
 #include "no_memory.h"
 #include "notices.h"
@@ -372,6 +373,7 @@ void Conversation::on_request(const Request& r) {
   Exchange* exchange = in_file_scope<Exchange>();
   exchange->request = pdu;
   exchange->answer_expected = r.answer_expected;
+  exchange->secret_words = keep_secret_words(r);
   pdu->exchange = exchange;
   if (open_.size() >= prune_at_) prune();
   open_.push_back({r.serial, exchange});

@@ -7,6 +7,7 @@
 #include "kparse/decode.h"
 #include "open_capture.h"
 #include "protocol/schema/secrets.h"
+#include "request_secrets.h"
 
 namespace kparse::dissector {
 
@@ -47,7 +48,7 @@ bool Conversation::rest_is_without_secrets(Direction& d) const noexcept {
                header.known && !header.error && (has_request_ || !header.client_id.empty())) {
       message = header.api->request;
     }
-    if (message && !may_hold_secrets(*message, start))
+    if (message && !may_hold_secrets(*message, start) && !has_free_content(*message))
       d.without_secrets = d.done + 4 + load_be<std::uint32_t>(start.data());
   }
   return d.fed <= d.without_secrets;

@@ -4,9 +4,13 @@
 #include <cstring>
 
 #include "kparse/api_key.h"
+#include "base/support/ascii.h"
+#include "hidden_credentials.h"
 #include "kparse/record_walk.h"
 #include "listeners.h"
 #include "no_memory.h"
+#include "protocol/schema/credentials.h"
+#include "record_text.h"
 #include "value_kind.h"
 
 namespace kparse::dissector {
@@ -62,14 +66,15 @@ void Exporter::record(const Batch& batch, const Record& r) {
     return;
   }
   ++progress.objects;
-  const ValueKind kind = kind_of(r.value);
+  const Bytes value = decode_record(batch, r, topic, false).value_secret ? bytes_of(redacted_text) : shown_record(r).value;
+  const ValueKind kind = kind_of(value);
   const char* const ending = ending_of(kind);
   // The broker gives a produced record its offset; the request doesn't know it.
   char* const file = produced ? g_strdup_printf("%s-%d-packet%u-%" G_GUINT64_FORMAT "%s", topic, partition, packet,
                                                 static_cast<guint64>(place), ending)
                               : g_strdup_printf("%s-%d-%" G_GINT64_FORMAT "%s", topic, partition,
                                                 static_cast<gint64>(r.offset), ending);
-  add(file, content_type(kind), r.value);
+  add(file, content_type(kind), value);
 }
 
 /// What Kafka allows in a topic's name; everything else could mean something in a file's name.

@@ -11,6 +11,7 @@
 #include "base/wire/text.h"
 #include "broken_items.h"
 #include "experts.h"
+#include "hidden_credentials.h"
 #include "kparse/record_walk.h"
 #include "link_items.h"
 #include "listeners.h"
@@ -82,8 +83,9 @@ struct TranscriptRecords : RecordSink {
     return "    " + without_controls(topic_label(*set, pinfo)) + "-" + std::to_string(set->partition);
   }
 
-  void record(const Batch& batch, const Record& record) const {
-    if (out.full() || !record_selected(*set, batch, record)) return;
+  void record(const Batch& batch, const Record& original) const {
+    if (out.full() || !record_selected(*set, batch, original)) return;
+    const Record& record = shown_record(original);
     const auto offset = log_offset(*set, linked_batch(*set, set->bytes.data() + batch.position), record);
     const std::string title = place() + "@" + (offset ? std::to_string(*offset) : "?");
     if (batch.control) return out.line(title + " ", control_type_name(record.control_type));

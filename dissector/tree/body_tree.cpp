@@ -4,11 +4,13 @@
 #include "element_label.h"
 #include "experts.h"
 #include "fields.h"
+#include "hidden_credentials.h"
 #include "item_writer.h"
 #include "items.h"
 #include "protocol/dump/payload.h"
 #include "protocol/schema/credentials.h"
 #include "protocol/schema/secrets.h"
+#include "request_secrets.h"
 #include "schema_fields.h"
 #include "wanted.h"
 
@@ -59,8 +61,15 @@ bool holds_secret(const BodyItems& b) noexcept {
     if (f.secret && t.value_length > 0) return true;
     if (f.mark == Mark::config_sensitive && t.what == What::boolean && t.integer != 0) return true;
     if (f.mark == Mark::config_name && t.what == What::string && is_secret_config(text(b.value(t)), {})) return true;
+    if (f.mark == Mark::config_value && t.what == What::string && is_secret_config({}, text(b.value(t)))) return true;
   }
   return false;
+}
+
+bool has_secret_in_text(const BodyItems& b) {
+  return std::ranges::any_of(b.rows, [&b](const TreeNode& t) {
+    return t.what == What::string && shown_text(*b.body.pdu, field(t.node), text(b.value(t))) != text(b.value(t));
+  });
 }
 
 void add_rows(BodyItems& b, std::uint32_t from, std::uint32_t end, proto_tree* tree, bool sensitive);
@@ -124,7 +133,7 @@ void add_row(BodyItems& b, std::uint32_t row, proto_tree* tree, bool sensitive) 
 void add_rows(BodyItems& b, std::uint32_t from, std::uint32_t end, proto_tree* tree, bool sensitive) {
   bool in_tags = false;
   for (std::uint32_t i = from; i < end; i = b.rows[i].end) {
-    if (full(tree)) return;
+    if (full(tree)) return uncover(tree);  // Nothing has searched the remaining records.
     if (b.framing && b.rows[i].what == What::framing) add_framing(b, i, in_tags, tree);
     add_row(b, i, tree, sensitive);
   }
@@ -178,6 +187,7 @@ void add_body(const Body& body, tvbuff_t* tvb, int at, packet_info* pinfo, proto
               .framing = all || framing_asked_for(),
               .outline = outline};
   b.hides = b.may_hide && holds_secret(b);
+  b.covers_secret = (all || outline) && has_secret_in_text(b);
   if (body.withheld) {
     b.rest = ItemWriter{tree, tvb, pinfo, all}.redacted(fields.undecoded, at);
   } else if (body.message->kind == Kind::header) {

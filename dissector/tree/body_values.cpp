@@ -7,6 +7,7 @@
 #include "error_place.h"
 #include "experts.h"
 #include "fields.h"
+#include "hidden_credentials.h"
 #include "items.h"
 #include "item_writer.h"
 #include "kparse/lint.h"
@@ -19,6 +20,7 @@
 #include "preferences.h"
 #include "record_tree.h"
 #include "protocol/schema/secrets.h"
+#include "request_secrets.h"
 #include "schema_fields.h"
 #include "shorter_tree.h"
 #include "topics.h"
@@ -186,7 +188,7 @@ bool is_one_of_several_groups(const BodyItems& b, const TreeNode& t) noexcept {
 
 void add_text(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive) {
   const Field& f = field(t.node);
-  const Place p = place_of(b, t);
+  Place p = place_of(b, t);
   const std::string_view value = text(b.value(t));
   if (b.body.message->kind == Kind::header && b.may_hide && client_id_without_secrets(b.body.pdu->api(), value) != value) return;
   b.guide.string(f, value);
@@ -199,7 +201,9 @@ void add_text(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive)
   const bool twin = general >= 0 && wants_twin(general, tree);
   const bool old = has_legacy(t.node) && wants_old(b, t.node);
   if (!b.wants(t.node, Want::item) && !twin && !old) return;
-  const char* const shown = text_to_copy(value, b.pinfo);
+  const std::string_view safe = shown_text(*b.body.pdu, f, value);
+  if (safe != value) p.length = 0;
+  const char* const shown = text_to_copy(safe, b.pinfo);
   proto_item* item = nullptr;
   if (b.wants(t.node, Want::item)) {
     item = proto_tree_add_string(tree, schema_field(t.node), b.tvb, p.at, p.length, shown);
@@ -249,7 +253,7 @@ void add_bytes(BodyItems& b, const TreeNode& t, proto_tree* tree) {
     (void)add_plain_bytes(b, t, tree);
     return;
   }
-  const Payload payload = look(b.guide, f, value);
+  const Payload payload = look(*b.body.pdu, b.guide, f, value);
   proto_item* item = nullptr;
   if (payload.decoded.secret && !preferences.show_secrets) {
     if (b.wants(t.node, Want::item))
@@ -328,6 +332,24 @@ void add_cut_records(const BodyItems& b, const RecordSet* set, proto_tree* tree)
   add_records(b.tvb, b.at + static_cast<int>(set->bytes.data() - b.body.bytes.data()), *set, b.pinfo, inside);
 }
 
+bool rest_may_hold_credential(const BodyItems& b, const TreeNode& t, const RecordSet* set) noexcept {
+  if (!has_free_content(*b.body.message)) return false;
+  if (set) return batches_may_hold_credential(set->bytes);
+  return may_repeat_secrets(*b.body.pdu) || may_hold_credential(b.body.bytes.subspan(t.offset, t.length));
+}
+
+void add_rest(BodyItems& b, const TreeNode& t, const RecordSet* set, proto_tree* tree) {
+  const Place p = place_of(b, t);
+  const bool wanted = b.all || asked_for(fields.undecoded);
+  if (b.hides || ((wanted || b.outline) && rest_may_hold_credential(b, t, set))) {
+    b.rest = ItemWriter{tree, b.tvb, b.pinfo, b.all}.redacted(fields.undecoded, p.at);
+    uncover(tree);
+  } else if (wanted) {
+    b.rest = proto_tree_add_item(tree, fields.undecoded, b.tvb, p.at, p.length, ENC_NA);
+  }
+  add_cut_records(b, set, tree);
+}
+
 }  // namespace
 
 bool ends_with_capture(const Body& body) noexcept {
@@ -398,11 +420,7 @@ void add_value(BodyItems& b, const TreeNode& t, proto_tree* tree, bool sensitive
       add_unknown_tag(b, t, tree);
       break;
     case What::rest:
-      if (b.hides)
-        b.rest = ItemWriter{tree, b.tvb, b.pinfo, b.all}.redacted(fields.undecoded, place_of(b, t).at);
-      else if (b.all || asked_for(fields.undecoded))
-        b.rest = proto_tree_add_item(tree, fields.undecoded, b.tvb, place_of(b, t).at, place_of(b, t).length, ENC_NA);
-      add_cut_records(b, set, tree);
+      add_rest(b, t, set, tree);
       break;
     case What::framing:
     case What::structure:

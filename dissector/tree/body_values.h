@@ -27,6 +27,7 @@ struct BodyItems {
   bool may_hide;  ///< there may be secrets, and they aren't to be shown
   bool hides;     ///< there are
   bool framing;   ///< counts, tags and flags are wanted
+  bool covers_secret = false;  ///< an error message has one
   proto_item* rest = nullptr;
   bool outline = false;  ///< the tree is displayed, but with only the structure, topics, partitions, errors and records
   RecordSetFinder record_sets{};
@@ -39,7 +40,7 @@ struct BodyItems {
   }
   /// Items around secrets have no bytes of their own, which some outputs would print.
   [[nodiscard]] int length_of(const TreeNode& t) const noexcept {
-    if (hides) return 0;
+    if (hides || covers_secret) return 0;
     // The field at which decoding failed belongs to the undecoded rest, not to its struct.
     const TreeNode& last = rows.back();
     const bool failed = last.what == TreeNode::What::rest && last.parent == 0 && t.parent != TreeNode::none;

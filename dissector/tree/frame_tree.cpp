@@ -11,6 +11,7 @@
 #include "experts.h"
 #include "facts.h"
 #include "fields.h"
+#include "hidden_credentials.h"
 #include "item_writer.h"
 #include "items.h"
 #include "kept_bytes.h"
@@ -26,6 +27,7 @@
 #include "protocol.h"
 #include "record_list.h"
 #include "record_tree.h"
+#include "request_secrets.h"
 #include "shorter_tree.h"
 #include "subdissectors.h"
 #include "taps.h"
@@ -190,8 +192,9 @@ void add_what_is_wrong(const Pdu& p, packet_info* pinfo, proto_item* top) {
 }
 
 void add_undecoded(const Pdu& p, tvbuff_t* tvb, std::uint32_t at, packet_info* pinfo, proto_tree* tree) {
-  const ItemWriter out{tree, tvb, pinfo, visible(tree), hides_undecoded(p, bytes_at(tvb, 0))};
-  if (tree) out.undecoded(static_cast<int>(at), static_cast<int>(bytes_at(tvb, at).size()));
+  if (!tree) return;
+  const bool hides = hides_undecoded(p, bytes_at(tvb, 0)) || may_repeat_secrets(p) || may_hold_credential(bytes_at(tvb, at));
+  ItemWriter{tree, tvb, pinfo, visible(tree), hides}.undecoded(static_cast<int>(at), static_cast<int>(bytes_at(tvb, at).size()));
 }
 
 void add_missing(const Pdu& p, tvbuff_t* tvb, packet_info* pinfo, proto_tree* tree) {

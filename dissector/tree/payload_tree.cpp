@@ -9,6 +9,8 @@
 #include "items.h"
 #include "kparse/decode.h"
 #include "preferences.h"
+#include "protocol/dump/shared.h"
+#include "request_secrets.h"
 
 namespace kparse::dissector {
 namespace {
@@ -114,12 +116,14 @@ PayloadWriter payload_writer() {
   static std::array<JsonDump*, 2> dumps{};
   JsonDump*& dump = dumps[preferences.show_secrets ? 1 : 0];
   if (!dump) dump = new JsonDump({.show_secrets = preferences.show_secrets != 0});
+  dump->impl().request_secrets.emplace();
   writer().clear();
   return {*dump, writer()};
 }
 
-Payload look(PayloadGuide& guide, const Field& f, Bytes value) {
+Payload look(const Pdu& message, PayloadGuide& guide, const Field& f, Bytes value) {
   const PayloadWriter w = payload_writer();
+  w.dump.impl().request_secrets = secret_words_for(message);
   Payload p;
   p.kind = guide.kind_of(f);
   p.decoded = decode_payload(w.dump, w.json, guide, f, value);

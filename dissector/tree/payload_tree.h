@@ -18,7 +18,7 @@ struct Payload {
 };
 
 /// Calls nothing of Wireshark's. A kind other than none doesn't say that it could be read.
-[[nodiscard]] Payload look(PayloadGuide&, const Field&, Bytes);
+[[nodiscard]] Payload look(const Pdu&, PayloadGuide&, const Field&, Bytes);
 
 /// Adds the fields of a payload. `value`: its bytes, which stand at `at` of `tvb`.
 void add_payload(const Body& around, const Payload&, const PayloadGuide&, Bytes value, tvbuff_t*, int at, packet_info*,

@@ -2,6 +2,7 @@
 #include "lua.h"
 
 #include <algorithm>
+#include <span>
 #include <sstream>
 
 #include "src/protocol/schema/secret_names.h"
@@ -60,9 +61,12 @@ class LuaTables {
     }
     for (const ErrorCode& error : schema_.errors)
       out_ << "schema.errors[" << error.code << "] = " << lua_string(error.name) << '\n';
-    out_ << "schema.secret_words = {";
-    for (const std::string_view word : kparse::secret_config_words) out_ << " \"" << word << "\",";
-    out_ << " }\nschema.log_levels = {";
+    write_words("secret_config_words", kparse::secret_config_words);
+    write_words("credential_endings", kparse::credential_endings);
+    write_words("harmless_endings", kparse::harmless_endings);
+    write_words("signature_endings", kparse::signature_endings);
+    write_words("describing_words", kparse::describing_words);
+    out_ << "schema.log_levels = {";
     for (const std::string_view level : kparse::log_levels) out_ << ' ' << level << " = true,";
     out_ << " }\n";
     write_severities(severities);
@@ -71,6 +75,12 @@ class LuaTables {
   }
 
  private:
+  void write_words(std::string_view name, std::span<const std::string_view> words) {
+    out_ << "schema." << name << " = {";
+    for (const std::string_view word : words) out_ << " \"" << word << "\",";
+    out_ << " }\n";
+  }
+
   void write_api(const Message& message) {
     const std::string api = "schema.apis[" + std::to_string(message.api_key) + "]";
     if (message.kind == "request")
@@ -102,7 +112,7 @@ class LuaTables {
       const std::string path = parent + '.' + f.name;
       out_ << indent << "  { name = " << lua_string(f.name) << ", type = " << lua_string(f.type)
            << ", first = " << f.versions.lo << ", last = " << f.versions.hi << (f.array ? ", array = true" : "")
-           << (f.secret ? ", secret = true" : "");
+           << (f.secret ? ", secret = true" : "") << (f.field_class == "text" ? ", free_text = true" : "");
       if (f.tag >= 0) out_ << ", tag = " << f.tag << ", tagged = " << f.tagged.lo;
       if (!f.nullable.empty()) out_ << ", nullable = " << f.nullable.lo;
       if (!f.nullable.empty() && f.nullable.hi < f.versions.hi) out_ << ", last_nullable = " << f.nullable.hi;

@@ -39,7 +39,7 @@ def expected_values(kparse, capture):
 
 def shown_values(shark, capture):
     folder = shark.folder('objects')
-    shark.run('-n', '-2', '-r', shark.readable(capture), '-q', '--export-objects', f'kparse,{shark.inside(folder)}')
+    shark.run('-n', '-2', '-r', shark.readable(capture), '-o', 'kparse.show_secrets:TRUE', '-q', '--export-objects', f'kparse,{shark.inside(folder)}')
     values = collections.Counter()
     for name in os.listdir(folder):
         with open(os.path.join(folder, name), 'rb') as f:

@@ -1,0 +1,247 @@
+-- Recognises a credential by its name or its form, as credentials.cpp of libkparse does, in time proportional to the
+-- text. Positions count from 1 here, as in Lua. A search calls found(from, to) for each credential.
+local bytes = require("bytes")
+local names = require("credential_names")
+local byte, find, match, sub = string.byte, string.find, string.match, string.sub
+local credentials = { REDACTED = "(redacted)" }
+
+-- As the enum Forms: each includes the ones before it.
+local CERTAIN, LIKELY, CONNECT_CONFIG, CONNECT_SESSION = 1, 2, 3, 4
+credentials.LIKELY = LIKELY
+
+local NAME_END, URL_END, TOKEN_END = "^[A-Za-z0-9._-]*()", '^[^\0- "<>\\]*()', "^[A-Za-z0-9._~+/=-]*()"
+local SPACE, QUOTE, APOSTROPHE, COLON, BACKSLASH = byte(" \"':\\", 1, 5)
+local IS_NAME_BYTE, BASE64_VALUES = {}, {}
+for code = 0, 127 do IS_NAME_BYTE[code] = match(string.char(code), NAME_END) == 2 end
+for value, digit in pairs(bytes.BASE64_DIGITS) do BASE64_VALUES[byte(digit)] = value end
+
+-- "${file:/etc/db:password}" names the place from which a config provider takes the value.
+local function report(text, from, to, found)
+  local is_reference = sub(text, from, from + 1) == "${" and find(sub(text, from, to), "}", 1, true) == to - from + 1
+  if to >= from and not is_reference then found(from, to) end
+end
+
+-- Calls search(part, found) with the text after each `sign`, up to the next one.
+local function after_each(text, sign, search, found)
+  local _, before = find(text, sign, 1, true)
+  while before do
+    local next_sign, next_before = find(text, sign, before + 1, true)
+    search(sub(text, before + 1, (next_sign or 0) - 1), function(from, to) found(before + from, before + to) end)
+    before = next_before
+  end
+end
+
+-- People do not escape "/" or "@" in a password. So it reaches to the last "@" before the path, unless it is a port.
+local function search_url_password(url, found)
+  local start = match(url, "^[^:/?#[]*:()")
+  local at = start and find(url, "@", start, true)
+  if not at or find(url, "^[0-9]+[/?#,;]", start) then return end
+  report(url, start, match(sub(url, 1, find(url, "[/?]", at) or -1), "^.*()@") - 1, found)
+end
+
+local function search_url(rest, found)
+  local url = sub(rest, 1, match(rest, URL_END) - 1)
+  search_url_password(url, found)
+  -- JDBC also separates parameters with semicolons.
+  local at = find(url, "[?#&;]")
+  while at do
+    local equals = match(url, NAME_END, at + 1)
+    local name = sub(url, equals, equals) == "=" and sub(url, at + 1, equals - 1)
+    local is_secret = name and (names.is_credential(name) or names.is_signature(name))
+    at = find(url, is_secret and "[&;]" or "[?#&;]", equals)
+    if is_secret then report(url, equals + 1, at and at - 1 or #url, found) end
+  end
+end
+
+-- Oracle's JDBC driver takes "USER/PASSWORD@DATABASE".
+local function search_oracle_login(rest, found)
+  local url = sub(rest, 1, match(rest, URL_END) - 1)
+  local from, at = match(url, "^[^/@]*/()[^@]*()@")
+  if from then report(url, from, at - 1, found) end
+end
+
+local function search_pem_block(block, found)
+  local label, last = find(block, "PRIVATE KEY-----", 1, true)
+  if not label or find(block, "-", 1, true) < label then return end
+  report(block, last + 1, (find(block, "-----END", last + 1, true) or #block + 1) - 1, found)
+end
+
+-- The first part of a JWT is a JSON object in base64url.
+local function search_web_tokens(text, found)
+  local at = find(text, "eyJ", 1, true)
+  while at do
+    local after = match(text, NAME_END, at)
+    local starts_word = at == 1 or not find(text, "^[A-Za-z0-9]", at - 1)
+    if starts_word and find(sub(text, at, after - 1), "^[^.]*%.[^.]*%.") then found(at, after - 1) end
+    at = find(text, "eyJ", after, true)
+  end
+end
+
+local function looks_like_token(word)
+  return #word >= 20 or (#word >= 6 and find(word, "[0-9]"))
+end
+
+local function encodes_user_and_password(token)
+  local digits = match(sub(token, 1, 128), "^[^=]*")
+  if #token % 4 ~= 0 or find(digits, "[._~-]") then return false end
+  local codes, bits, count = {}, 0, 0
+  for i = 1, #digits do
+    bits, count = bits * 64 + BASE64_VALUES[byte(digits, i)], count + 6
+    if count >= 8 then
+      count = count - 8
+      codes[#codes + 1], bits = math.floor(bits / bytes.POWER[count]), bits % bytes.POWER[count]
+    end
+  end
+  local plain = string.char(table.unpack(codes))
+  return bytes.is_printable(plain) and find(plain, ":", 1, true)
+end
+
+-- Both words occur in prose, so what follows must look like a token.
+local function search_http_scheme(text, lower, scheme, is_token, found)
+  local at, space = find(lower, scheme, 1, true)
+  while at do
+    if at == 1 or not IS_NAME_BYTE[byte(text, at - 1)] then
+      local last = match(text, TOKEN_END, space + 1) - 1
+      if is_token(sub(text, space + 1, last)) then found(space + 1, last) end
+    end
+    at, space = find(lower, scheme, space + 1, true)
+  end
+end
+
+-- Returns its first and last position. A JSON value without quotation marks is a number, a boolean, null or a
+-- structure.
+local function assigned_value(text, at, needs_quotes)
+  at = match(text, "^ *()", at)
+  local first, second = byte(text, at, at + 1)
+  if first == BACKSLASH and second == QUOTE then return at + 2, (find(text, '\\"', at + 2, true) or #text + 1) - 1 end
+  if first ~= QUOTE and first ~= APOSTROPHE then
+    return at, needs_quotes and at - 1 or match(text, '^[^ \t\r\n"&;]*()', at) - 1
+  end
+  local special = first == QUOTE and '["\\]' or "['\\]"
+  local stop = find(text, special, at + 1)
+  while stop and byte(text, stop) == BACKSLASH do stop = find(text, special, stop + 2) end
+  return at + 1, stop and stop - 1 or #text
+end
+
+-- Returns the name before the sign at `at`, or nil. Inside a JSON string, each quotation mark follows a backslash.
+local function name_before(text, at, needs_quotes)
+  local last = at - 1
+  while last > 0 and byte(text, last) == SPACE do last = last - 1 end
+  local quote = last > 0 and byte(text, last)
+  if quote == QUOTE or quote == APOSTROPHE then
+    last = last - (quote == QUOTE and last > 1 and byte(text, last - 1) == BACKSLASH and 2 or 1)
+  elseif needs_quotes then
+    return nil
+  end
+  local before = last
+  while before > 0 and IS_NAME_BYTE[byte(text, before)] do before = before - 1 end
+  return sub(text, before + 1, last)
+end
+
+local function is_secret_name(name, forms)
+  if forms == CONNECT_SESSION and name == "key" then return true end
+  return names.is_credential(name) or (forms == CONNECT_CONFIG and names.is_credential_config(name))
+end
+
+-- NAME=VALUE, NAME="VALUE" and "NAME":"VALUE".
+local function search_assignments(text, forms, found)
+  local at = find(text, "[=:]")
+  while at do
+    local is_colon = byte(text, at) == COLON
+    local name = name_before(text, at, is_colon)
+    if name and is_secret_name(name, forms) then
+      local from, to = assigned_value(text, at + 1, is_colon)
+      report(text, from, to, found)
+      at = to
+    end
+    at = find(text, "[=:]", at + 1)
+  end
+end
+
+-- The credentials are not sorted, and may overlap.
+function credentials.search(text, forms, found)
+  after_each(text, "://", search_url, found)
+  after_each(text, "-----BEGIN ", search_pem_block, found)
+  if forms == CERTAIN then return end
+  after_each(text, "jdbc:oracle:thin:", search_oracle_login, found)
+  search_web_tokens(text, found)
+  if find(text, " ", 1, true) then
+    local lower = text:lower()
+    search_http_scheme(text, lower, "bearer ", looks_like_token, found)
+    search_http_scheme(text, lower, "basic ", encodes_user_and_password, found)
+  end
+  search_assignments(text, forms, found)
+end
+
+-- Returns a list of { from, to }, or nil if there is no credential.
+local function ranges_in(text, forms)
+  local ranges
+  credentials.search(text, forms, function(from, to)
+    ranges = ranges or {}
+    ranges[#ranges + 1] = { from, to }
+  end)
+  return ranges
+end
+
+-- Without "=", ":", " " or the "J" of a JWT, a text has none of the forms. That holds for most ids and numbers.
+local function holds_likely_form(text)
+  return match(text, "^[^=: J]*()") <= #text and ranges_in(text, LIKELY) ~= nil
+end
+
+-- `value` may be nil.
+function credentials.is_secret_config(name, value)
+  return names.is_secret_config(name, value) or holds_likely_form(value or "")
+end
+
+-- `value` may be nil.
+function credentials.is_secret_header(name, value)
+  return (value or "") ~= "" and (names.is_credential(name) or holds_likely_form(value))
+end
+
+-- Puts replacement(size) in place of each run of `ranges` that overlap or touch.
+function credentials.replaced(text, ranges, replacement)
+  table.sort(ranges, function(a, b) return a[1] < b[1] end)
+  local parts, done, i = {}, 0, 1
+  while ranges[i] do
+    local from, to = ranges[i][1], ranges[i][2]
+    repeat
+      to, i = math.max(to, ranges[i][2]), i + 1
+    until not ranges[i] or ranges[i][1] > to + 1
+    parts[#parts + 1], done = sub(text, done + 1, from - 1) .. replacement(to - from + 1), to
+  end
+  return table.concat(parts) .. sub(text, done + 1)
+end
+
+local function forms_in_value(key, value)
+  if not key or sub(value, 1, 1) ~= "{" then return CERTAIN end
+  local is_config = find(key, "^connector%-") or find(key, "^task%-")
+  if is_config and find(value, '"properties"', 1, true) then return CONNECT_CONFIG end
+  -- A failed connector's status has the stack trace of its exception.
+  if find(key, "^status%-") and find(value, '"trace"', 1, true) then return LIKELY end
+  return key == "session-key" and find(value, '"algorithm"', 1, true) and CONNECT_SESSION or CERTAIN
+end
+
+local function stars(count)
+  return ("*"):rep(count)
+end
+
+-- Returns a record's value with "*" for each byte of a credential, or nil if it has none. `key` may be nil. Only text
+-- counts: in a binary format, nothing shows where a URL ends and the next field begins.
+function credentials.masked_value(key, value)
+  local forms = forms_in_value(key, value)
+  if forms == CERTAIN and not (find(value, "://", 1, true) or find(value, "KEY-", 1, true)) then return nil end
+  local ranges = ranges_in(value, forms)
+  return ranges and bytes.is_text(value) and credentials.replaced(value, ranges, stars) or nil
+end
+
+-- For bytes that cannot be split into fields. Any word or form that goes with a credential counts, as in the plugin's
+-- hidden_credentials.cpp.
+function credentials.may_be_in(data)
+  local lower = data:lower()
+  for _, start in ipairs({ "bearer ", "basic ", "session-key" }) do
+    if find(lower, start, 1, true) then return true end
+  end
+  return find(data, "eyJ", 1, true) ~= nil or names.occur_in(lower) or holds_likely_form(data)
+end
+
+return credentials
