@@ -24,7 +24,7 @@ void BrokerOptions::take_command(std::vector<std::string>& arguments) {
 
 void BrokerOptions::declare(OptionTable& table) {
   add_repeated(table, {"broker", "BROKER", "The bootstrap brokers, each as HOST or HOST:PORT"}, append_to(brokers_))
-      .input([this] {
+      .settings_input([this] {
         return command && !command->empty() ? Paths{command->front()} : Paths();
       })  // The program after "--".
       .urls = Option::Urls::refused;
@@ -35,17 +35,19 @@ void BrokerOptions::declare(OptionTable& table) {
                  append_to(mappings_));
   add_text(table, {"--properties", "FILE", "Take the TLS settings from a client.properties file", group},
            properties_file_)
-      .input([this] {
+      .settings_input([this] {
         return Paths{properties_file_, server.tls.authorities.file, server.tls.certificate.file, server.tls.key.file};
       });
   proxy::TlsOptions& tls = server.tls;
   add_flag(table, "--tls", tls.enabled, "Connect with TLS, and verify certificates and host names", group);
   add_text(table, {"--ca", "FILE", "Trust these PEM certificates instead of the system's; implies --tls", group},
            tls.authorities.file)
-      .input();
+      .settings_input();
   add_text(table, {"--cert", "FILE", "Present this PEM client certificate; implies --tls", group}, tls.certificate.file)
-      .input();
-  add_text(table, {"--key", "FILE", "The PEM private key of --cert", group}, tls.key.file).input();
+      .settings_input();
+  add_text(table, {"--key", "FILE", "The PEM private key of --cert", group}, tls.key.file).settings_input();
+  add_flag(table, "--allow-other-users", server.allows_other_users,
+           "Let every user of this machine connect, and so use the client certificate", group);
 }
 
 std::string BrokerOptions::read_brokers(std::string_view list) {

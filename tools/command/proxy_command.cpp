@@ -138,9 +138,6 @@ class ProxyCommand final : public Command {
 
   int run(Context& context) override {
     if (const int wrong = lint_.load(context, "proxy")) return wrong;
-    // Only the connection on loopback is in plain text then.
-    if (server_.tls.enabled)
-      for (const char* rule : {"KP-SASL-PLAINTEXT", "KP-CRED-IN-CLEAR"}) lint_.ignore(rule);
     HeaderSetup headers;
     if (const int wrong = headers.load(context)) return wrong;
     Diagnostics& diagnostics = context.diagnostics;

@@ -12,34 +12,20 @@
 
 #include <array>
 #include <cerrno>
-#include <charconv>
-#include <cstdlib>
 #include <cstring>
 #include <optional>
 
 #include <fmt/format.h>
 
+#include "platform/process/posix/sudo.h"
+
 namespace kparse::cli {
 namespace {
 
-struct Account {
-  uid_t user;
-  gid_t group;
-};
+using platform::Account;
+using platform::invoking_user;
+
 constexpr Account nobody{65534, 65534};
-
-std::optional<unsigned> id_in_variable(const char* name) noexcept {
-  const char* const value = std::getenv(name);
-  unsigned id = 0;
-  if (value == nullptr || std::from_chars(value, value + std::strlen(value), id).ec != std::errc()) return std::nullopt;
-  return id;
-}
-
-std::optional<Account> invoking_user() noexcept {
-  const auto user = id_in_variable("SUDO_UID"), group = id_in_variable("SUDO_GID");
-  if (::getuid() != 0 || !user || !group || *user == 0) return std::nullopt;
-  return Account{*user, *group};
-}
 
 bool become(const Account& account) noexcept {
   if (::geteuid() == account.user && ::getuid() == account.user) return true;

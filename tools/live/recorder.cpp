@@ -16,6 +16,7 @@
 #include "analysis/render/human.h"
 #include "live/privileges.h"
 #include "platform/descriptors.h"
+#include "platform/process/permissions.h"
 
 namespace kparse::cli {
 namespace {
@@ -79,7 +80,10 @@ bool Recorder::open(std::string header) {
     }
     file.regular = S_ISREG(status.st_mode);
     if (file.regular && existed) {
-      ::fchmod(file.descriptor, 0600);
+      if (!platform::restrict_permissions(file.descriptor, platform::owner_only)) {
+        diagnostics_.error(file.path, fmt::format("cannot be made private: {}", std::strerror(errno)));
+        return false;
+      }
       continue;  // It keeps its content until the capture starts, because the command may yet be refused.
     }
     if (file.regular) {

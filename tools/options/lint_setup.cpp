@@ -24,16 +24,23 @@ void add_list(OptionTable& table, const char* flag, const char* type, std::vecto
 
 }  // namespace
 
+std::string search_config(Diagnostics& diagnostics) {
+  const findings::FoundConfig found = findings::find_config(".");
+  for (const std::string& file : found.foreign)
+    diagnostics.alert(file, "not used, because it belongs to another user. To use it, name it with --config; to use none, give --no-config");
+  return found.file;
+}
+
 void ConfigOptions::add(OptionTable& table) {
   add_text(table,
            {"--config", "FILE",
-            "Read FILE instead of the nearest .kparse.toml (in this or a parent directory)", rules_group},
+            "Read FILE instead of the nearest .kparse.toml (in this or a parent directory) that is yours or root's", rules_group},
            file_)
-      .input([this] { return Paths{file()}; });
+      .settings_input([this] { return Paths{file()}; });
   add_flag(table, "--no-config", none_, "Do not read .kparse.toml", rules_group);
 }
 
-std::string ConfigOptions::file() const { return none_ ? "" : file_.empty() ? findings::find_config(".") : file_; }
+std::string ConfigOptions::file() const { return none_ ? "" : file_.empty() ? findings::find_config(".").file : file_; }
 
 std::string ConfigOptions::baseline() const {
   findings::Config config;
@@ -42,9 +49,13 @@ std::string ConfigOptions::baseline() const {
 }
 
 bool ConfigOptions::load(Context& context, findings::Config& config) const {
-  const std::string file = this->file();
+  Diagnostics& diagnostics = context.diagnostics;
+  const bool searches = !none_ && file_.empty();
+  const std::string file = searches ? search_config(diagnostics) : this->file();
   if (file.empty()) return true;
-  context.diagnostics.detail(file, "using this configuration file");
+  // Inside another program, a warning means that something is wrong.
+  constexpr std::string_view used = "using this configuration file";
+  searches && !diagnostics.redirected() ? diagnostics.warning(file, used) : diagnostics.detail(file, used);
   const findings::ConfigError error = findings::read_config(file, config);
   if (error.message.empty()) return true;
   context.diagnostics.error(file, error.line > 0 ? fmt::format("line {}: {}", error.line, error.message) : error.message);

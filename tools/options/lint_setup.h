@@ -12,6 +12,9 @@
 
 namespace kparse::cli {
 
+/// Searches for .kparse.toml, and reports the files of other users that it passes over. Returns "" if there is none.
+[[nodiscard]] std::string search_config(Diagnostics&);
+
 /// --config, --no-config: the file, read.
 class ConfigOptions {
  public:

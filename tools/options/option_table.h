@@ -96,6 +96,7 @@ struct Option : OptionText {
 
   Access access = Access::none;
   Content content = Content::result;  ///< Of an output.
+  bool feeds_results = true;          ///< Of an input. See output_readers.h.
   std::function<Paths()> files = {};  ///< Of an input or output, where they are not simply the given values.
   std::string updates = {};           ///< The one input option whose file this output may replace.
 
@@ -118,6 +119,11 @@ struct Option : OptionText {
     urls = Urls::shortened;
     files = std::move(list);
     return *this;
+  }
+  /// The same for settings and certificates. Results hold nothing of them, and so may be more readable than they are.
+  Option& settings_input(std::function<Paths()> list = {}) {
+    feeds_results = false;
+    return input(std::move(list));
   }
   /// Marks an option whose files the run writes.
   Option& output(Content what = Content::result, std::function<Paths()> list = {}) {

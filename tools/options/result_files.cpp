@@ -8,6 +8,7 @@
 #include "analysis/render/human.h"
 #include "live/privileges.h"
 #include "options/command.h"
+#include "options/output_readers.h"
 #include "platform/process/interrupt.h"
 #include "process/memory_file.h"
 
@@ -20,16 +21,19 @@ ResultFiles::ResultFiles(const OptionTable& table, const CommonOptions& options,
   for (const Option& row : table.rows) {
     if (row.access != Option::Access::output) continue;
     any_named_ = any_named_ || !row.given.empty();
+    // Packets from an interface are a recording, whichever command writes them.
+    if (live && row.name() == "--output" && row.content == Content::capture) traits_.secret = true;
     for (const std::string& name : row.paths())
       if (std::optional<EarlierFile> file = look_at(name)) earlier_.push_back(std::move(*file));
   }
+  if (any_named_) of_inputs_ = readers_of_inputs(table);
 }
 
 std::optional<ResultFiles::EarlierFile> ResultFiles::look_at(const std::string& name) {
   const platform::FileStatus status = platform::status_of(name);
   if (name == "-" || status.kind != platform::FileKind::regular || status.size == 0 || platform::named_descriptor(name))
     return std::nullopt;
-  return EarlierFile{name, status, platform::is_private(name)};
+  return EarlierFile{name, status, platform::readers_of(name).scope == platform::Readers::Scope::nobody};
 }
 
 FileOutput* ResultFiles::open_main() {
@@ -45,14 +49,22 @@ FileOutput* ResultFiles::open(const std::string& path, bool in_place) {
   if (!file.open(path, in_place)) return nullptr;
   if (!live_) return &file;
   // Others may read the file while it grows, and after privileges are dropped its mode can no longer be changed.
-  const bool owner_only = is_secret() || !options_.key_logs.empty() || !options_.fallback_key_log.empty();
-  if (owner_only && file.new_file() >= 0) give_to_invoking_user(file.new_file());
-  file.set_mode(owner_only);
-  return &file;
+  const platform::Readers allowed = readers();
+  if (allowed.are_restricted() && file.new_file() >= 0) give_to_invoking_user(file.new_file());
+  file.set_readers(allowed);
+  return file.wanted() ? &file : nullptr;
 }
 
-bool ResultFiles::is_secret() const noexcept {
-  return traits_.secret || options_.show_secrets || diagnostics_.readings().had_tls_secrets;
+platform::Readers ResultFiles::readers() const {
+  if (!any_named_) return platform::owner_only;
+  // A live run must decide before it knows whether SSLKEYLOGFILE has its keys.
+  const bool may_decrypt = diagnostics_.readings().had_tls_secrets || (live_ && !options_.fallback_key_log.empty());
+  return readers_of_results(options_, of_inputs_, traits_.secret || may_decrypt);
+}
+
+bool ResultFiles::may_lack_key_log() const {
+  const bool has_private_inputs = of_inputs_.are_restricted() && options_.key_logs.empty();
+  return !has_private_inputs && std::ranges::any_of(earlier_, &EarlierFile::is_private);
 }
 
 bool ResultFiles::was_stopped() const noexcept {
@@ -78,8 +90,7 @@ ResultFiles::Objection ResultFiles::objection(int status, bool check_failed) con
   // Ctrl-C is the usual end of `tcpdump -w - | kparse`. Other signals also end `zcat big.gz | kparse` too early.
   if (was_stopped() && !platform::stopped_by_keyboard()) return {stopped, true};
   // A report on encrypted traffic has estimates. But a private one was made with a key log that is now missing.
-  const bool estimated =
-      traits_.cover_any_traffic && read.any_encrypted && std::ranges::none_of(earlier_, &EarlierFile::is_private);
+  const bool estimated = traits_.cover_any_traffic && read.any_encrypted && !may_lack_key_log();
   // A part of split work must be saved even if all Kafka traffic belongs to the other parts.
   if (read.any && !read.any_kafka && !estimated && !check_failed && !options_.split.any())
     return {"no Kafka traffic was read", traits_.cover_any_traffic, !traits_.cover_any_traffic};
@@ -106,7 +117,7 @@ int ResultFiles::finish(int status, bool check_failed) {
       result->discard();  // The command has failed before it had a result.
     } else {
       incomplete = incomplete || (objected && against.fails_if_new);
-      result->set_mode(is_secret());
+      result->set_readers(readers());
       written = result->commit() && written;
     }
   }

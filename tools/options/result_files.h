@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The rule for the files that a run writes (docs/output-formats.md): a result takes the place of an
-// earlier one only if the run read something and was not stopped, and a new file with secrets is private.
+// earlier one only if the run read something and was not stopped. output_readers.h says who may read it.
 // It covers -o, --save, --write-baseline, --streams, --junit, and an output that is named as the last argument.
 //
 // - A run that read Kafka traffic writes its result, even if some captures were unreadable or the filters selected no
@@ -13,9 +13,6 @@
 // - An incomplete result does not replace an earlier file. It is written if there is none, or an empty one, but the
 //   status is not 0. This applies to a pipe that SIGTERM or SIGHUP ended, an interrupted conform, a --batch without
 //   any JSON object, and a `xerial decode` of damaged data.
-//
-// A new file gets mode 0600, and a new directory 0700, if it is a recording, a result of decrypt or of proxy with TLS,
-// made with `--secrets show` or with TLS secrets, or an unredacted extract with a message that can hold a secret.
 #pragma once
 
 #include <cstdint>
@@ -91,7 +88,9 @@ class ResultFiles {
 
   /// Nothing unless it is a regular file with content.
   [[nodiscard]] static std::optional<EarlierFile> look_at(const std::string& name);
-  [[nodiscard]] bool is_secret() const noexcept;
+  [[nodiscard]] platform::Readers readers() const;
+  /// Whether an earlier file is private for no reason that this run shares, as one that was made with a key log is.
+  [[nodiscard]] bool may_lack_key_log() const;
   [[nodiscard]] bool was_stopped() const noexcept;
   [[nodiscard]] bool reads_only_pipes() const;
   [[nodiscard]] Objection objection(int status, bool check_failed) const;
@@ -102,6 +101,7 @@ class ResultFiles {
   Diagnostics& diagnostics_;
   ResultTraits traits_;
   bool live_;
+  platform::Readers of_inputs_;
   std::vector<EarlierFile> earlier_;
   std::vector<std::unique_ptr<PendingResult>> results_;
   FileOutput* main_ = nullptr;

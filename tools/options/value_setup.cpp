@@ -87,9 +87,10 @@ void add_registry_options(OptionTable& table, serde::RegistryOptions& registry) 
       .not_repeated()
       .takes_urls()
       .needs = "--registry";
-  add("--registry-ca", "FILE", "Trust these certificates (PEM) for the registry", registry.ca_file).input();
-  add("--registry-cert", "FILE", "Client certificate (PEM) for the registry", registry.certificate_file).input();
-  add("--registry-key", "FILE", "The key (PEM) of that certificate", registry.key_file).input();
+  add("--registry-ca", "FILE", "Trust these certificates (PEM) for the registry", registry.ca_file).settings_input();
+  add("--registry-cert", "FILE", "Client certificate (PEM) for the registry", registry.certificate_file)
+      .settings_input();
+  add("--registry-key", "FILE", "The key (PEM) of that certificate", registry.key_file).settings_input();
   add_value(table,
             {"--registry-timeout", "DURATION", "Give up a request after this time (default: 10s)", group,
              "a duration such as 500ms or 30s"},

@@ -51,6 +51,8 @@ class Diagnostics final : public DiagnosticHandler, public ReadingListener {
   void error(std::string_view file, std::string_view message) override;
   /// Something to know that changes what the output means. Not with --quiet.
   void warning(std::string_view file, std::string_view message) override;
+  /// A warning that --quiet does not hide.
+  void alert(std::string_view file, std::string_view message) { print(file, message); }
   /// An error or a warning, and under it `lines`, which must be printable. A sink does not get those.
   void illustrated(bool is_error, std::string_view file, std::string_view message, std::string_view lines);
   /// Only with -v.

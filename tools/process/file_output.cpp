@@ -56,7 +56,6 @@ bool FileOutput::open(const std::string& path, bool in_place) {
     return opened("cannot be created");
   }
   fd_ = platform::create_temporary_file(platform::parent_of(target_), temporary_);
-  can_rename_ = fd_ < 0 || is_new_ || platform::copy_permissions(target_, fd_);
   return opened("cannot be created");
 }
 
@@ -66,9 +65,18 @@ bool FileOutput::opened(const char* otherwise) {
   return fd_ >= 0;
 }
 
-void FileOutput::set_mode(bool owner_only) noexcept {
-  if (new_file() < 0 || std::exchange(has_mode_, true) || owner_only) return;
-  platform::use_default_permissions(fd_);
+void FileOutput::set_readers(platform::Readers readers) {
+  if (state_ != State::open || !is_regular_) return;
+  const std::optional<platform::Readers> before = std::exchange(readers_, readers & readers_.value_or(readers));
+  // A live capture has by then dropped the right to change the file.
+  if (before == readers_) return;
+  if (!before && (is_new_ || !temporary_.empty())) {
+    can_rename_ = platform::grant_permissions(fd_, target_, readers);
+  } else if (!platform::restrict_permissions(fd_, *readers_)) {
+    fail("cannot be made private", errno);
+  } else if (readers.are_restricted()) {
+    can_rename_ = true;  // A copy would have the permissions of the former file.
+  }
 }
 
 bool FileOutput::is_empty() {
@@ -114,7 +122,7 @@ void FileOutput::fail(const char* what, int error_number) {
 
 bool FileOutput::commit() {
   if (state_ == State::closed) return true;
-  set_mode(false);
+  if (!readers_) set_readers({});
   if (state_ == State::open) drop_former_content();
   if (state_ == State::open) flush();
   if (!temporary_.empty() && state_ == State::open) {

@@ -2,6 +2,7 @@
 // Where a command's result goes: standard output, or a file that is written whole or not at all.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -22,10 +23,9 @@ class Diagnostics;
 /// A descriptor is written at its current position. A symbolic link stays a link, and the file that it leads to is
 /// written. On Windows, that file must exist.
 ///
-/// On Linux and macOS, a file that is replaced keeps its owner and group, and also its mode unless it is a recording of
-/// packets. If the user may write another user's file but cannot give files away, the finished result is copied into
-/// it, so a full disk at that moment can leave it incomplete. Otherwise the result is a new file, and other hard links
-/// keep the old content.
+/// platform::grant_permissions() says what remains of the owner and the mode of a file that is replaced. If the user may
+/// write another user's file but cannot give files away, the finished result is copied into it, so a full disk at that
+/// moment can leave it incomplete. Otherwise the result is a new file, and other hard links keep the old content.
 class FileOutput final : public Output, public PendingResult {
  public:
   explicit FileOutput(Diagnostics&);
@@ -34,6 +34,7 @@ class FileOutput final : public Output, public PendingResult {
 
   /// "" is standard output. False: it can't be written; the error has been printed.
   /// `in_place`: a file is written under its own name from the start, so that it can be followed while it grows.
+  /// Call set_readers() before the first write then.
   [[nodiscard]] bool open(const std::string& path, bool in_place = false);
 
   /// Appends to `text`, which must outlive this object, in place of a file.
@@ -61,7 +62,7 @@ class FileOutput final : public Output, public PendingResult {
   [[nodiscard]] bool can_be_withheld() const noexcept override { return state_ == State::open && is_regular_; }
   [[nodiscard]] bool would_replace() const noexcept override { return would_replace_; }
   [[nodiscard]] bool is_empty() override;
-  void set_mode(bool owner_only) noexcept override;
+  void set_readers(platform::Readers readers) override;
   /// Flushes, and puts the file in its place. False: it could not be written (the error has been printed).
   /// A closed pipe is no error.
   [[nodiscard]] bool commit() override;
@@ -89,7 +90,8 @@ class FileOutput final : public Output, public PendingResult {
   bool stays_wanted_ = false;
   bool can_rename_ = true;  ///< False if the temporary file cannot get the owner of the one that it replaces.
   bool is_inherited_ = false;  ///< `fd_` belongs to the caller.
-  bool is_regular_ = false, is_new_ = false, would_replace_ = false, has_mode_ = false, has_text_ = false;
+  bool is_regular_ = false, is_new_ = false, would_replace_ = false, has_text_ = false;
+  std::optional<platform::Readers> readers_;  ///< Once they have been set.
   State state_ = State::closed;
 };
 

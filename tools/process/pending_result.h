@@ -2,6 +2,8 @@
 // A result that is being written, and has not yet taken the place of an earlier one.
 #pragma once
 
+#include "platform/process/permissions.h"
+
 namespace kparse::cli {
 
 /// ResultFiles decides at the end of a run whether it is committed or discarded.
@@ -15,9 +17,9 @@ class PendingResult {
   [[nodiscard]] virtual bool would_replace() const noexcept = 0;
   [[nodiscard]] virtual bool is_empty() = 0;
 
-  /// Sets the mode of a new file to 0600, or to what the umask allows. Only the first call counts, and a file that is
-  /// replaced keeps its mode.
-  virtual void set_mode(bool owner_only) noexcept = 0;
+  /// Until this call, new files are private. A further call can only take readers away. If that is impossible, the
+  /// error is printed and commit() fails.
+  virtual void set_readers(platform::Readers readers) = 0;
   /// False if it could not be written; the error has been printed. True if it was already committed or discarded.
   [[nodiscard]] virtual bool commit() = 0;
   virtual void discard() noexcept = 0;

@@ -15,6 +15,8 @@ inline constexpr std::size_t max_message_bytes = std::size_t{128} << 20;
 inline constexpr std::size_t max_unsent_bytes = std::size_t{1} << 20;
 /// A client is not read while this many of its requests wait for a response.
 inline constexpr std::size_t max_pending_requests = 1024;
+/// How much of a request's secrets is kept until its response. With more, that response loses its error messages.
+inline constexpr std::size_t max_remembered_secret_bytes = std::size_t{64} << 10;
 /// Beyond either of these two, the proxy closes further connections.
 inline constexpr std::size_t max_connections = 1024;
 inline constexpr std::size_t max_advertised_brokers = 256;

@@ -2,7 +2,7 @@
 # The proxy and conform. They start and signal processes as only POSIX does.
 
 # The relay and the verdicts need no socket or process, so that they can be fuzzed.
-set(server channel child connection dialer java_keys pkcs12_store server spawn tls_stores)
+set(server channel child connection dialer java_keys pkcs12_store server socket_owner spawn tls_stores)
 list(TRANSFORM server REPLACE ".+" "proxy/\\0.cpp")
 set(verdicts proxy/conform/judge.cpp proxy/conform/results.cpp)
 kparse_tool(relay proxy/*.cpp WITHOUT ${server} USES cli)

@@ -70,8 +70,8 @@ void RecordedConnection::emit(Side from, unsigned flags, Bytes payload, std::str
   destination.unacknowledged = 0;
 }
 
-void RecordedConnection::open() {
-  emit(Side::client, Segment::syn);
+void RecordedConnection::open(std::string_view comment) {
+  emit(Side::client, Segment::syn, {}, comment);
   emit(Side::broker, Segment::syn | Segment::ack);
   emit(Side::client, Segment::ack);
 }

@@ -32,7 +32,7 @@ class RecordedConnection {
   RecordedConnection& operator=(const RecordedConnection&) = delete;
 
   /// Records the handshake.
-  void open();
+  void open(std::string_view comment);
   /// Records a connection that the broker has refused or never answered.
   void fail(bool refused, std::string_view comment);
   /// The comment goes on the last packet, where decoders show the message. Without bytes it goes on an empty packet.

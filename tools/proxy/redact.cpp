@@ -68,6 +68,13 @@ void redact_oauth(MutableBytes token, const std::string& user) {
   });
 }
 
+void redact_error_message(MutableBytes message, const std::optional<SecretWords>& of_request) {
+  if (!of_request) return redact_all(message);
+  const std::vector<bool> secret = secret_bytes_of(text(message), *of_request);
+  for (std::size_t i = 0; i < secret.size(); ++i)
+    if (secret[i]) redact_all(message.subspan(i, 1));
+}
+
 /// A synonym has no flag of its own, and is as sensitive as the config around it.
 bool is_sensitive_config(const Body& body, Body::Row value) {
   for (Body::Row row = body[value].parent; row != 0; row = body[row].parent) {
@@ -104,7 +111,8 @@ void redact_token(std::string_view mechanism, MutableBytes token, bool from_clie
   redact_all(token.subspan(mechanism == "GSSAPI" && !token.empty() ? 1 : 0));
 }
 
-bool redact_body(const Message& message, int version, std::string_view mechanism, MutableBytes bytes, Body& scratch) {
+bool redact_body(const Message& message, int version, std::string_view mechanism,
+                 const std::optional<SecretWords>& of_request, MutableBytes bytes, Body& scratch) {
   if (!scratch.decode_strictly(message, version, bytes)) {
     redact_all(bytes);
     return true;
@@ -123,6 +131,8 @@ bool redact_body(const Message& message, int version, std::string_view mechanism
       redact_token(mechanism, value, message.kind == Kind::request);
     } else if (f.secret || is_inner_message || (f.mark == Mark::config_value && is_sensitive_config(scratch, row))) {
       redact_all(value);
+    } else if (is_free_text(f)) {
+      redact_error_message(value, of_request);
     }
   }
   return false;

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "checks/diagnose/diagnoser.h"
+#include "protocol/decode/message_secrets.h"
 #include "proxy/buffer.h"
 #include "proxy/fields.h"
 
@@ -22,7 +23,9 @@ void redact_all(MutableBytes bytes) noexcept;
 /// Keeps the user's name and the token's structure, where the mechanism is known.
 void redact_token(std::string_view mechanism, MutableBytes token, bool from_client);
 /// A malformed body is overwritten as a whole. `scratch` is used for decoding.
-/// Returns whether that was so.
-bool redact_body(const Message& message, int version, std::string_view mechanism, MutableBytes bytes, Body& scratch);
+/// Returns whether that was so. An error message loses what it repeats `of_request`, and all of its text if that is
+/// unknown.
+bool redact_body(const Message& message, int version, std::string_view mechanism,
+                 const std::optional<SecretWords>& of_request, MutableBytes bytes, Body& scratch);
 
 }  // namespace kparse::proxy

@@ -29,7 +29,7 @@ void RelayContext::note_once(const std::string& message) {
 
 Relay::Relay(RelayContext& context, const capture::Endpoint& client, const capture::Endpoint& broker)
     : context_(context), recorded_(context.recording, client, broker) {
-  recorded_.open();
+  recorded_.open(context.uses_tls ? model::proxy_comment::tls_broker : std::string_view());
 }
 
 Relay::~Relay() {
@@ -131,6 +131,10 @@ void Relay::pass_foreign_protocol(Side from) {
   if (!seen_request_) requests_.passing = responses_.passing = forever;
   // Nothing tells any more which requests have had their response.
   if (from == Side::broker) abandon_pending();
+}
+
+void Relay::mark_encryption(std::string& comment) const {
+  if (context_.uses_tls) comment.append(comment.empty() ? "" : "\n").append(model::proxy_comment::tls_broker);
 }
 
 std::string Relay::name_of(const Pending& pending) {

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "protocol/decode/message_secrets.h"
 #include "proxy/bounds.h"
 #include "proxy/buffer.h"
 #include "proxy/fault_plan.h"
@@ -30,9 +31,11 @@ struct RelayContext {
   FaultPlan plan;
   const bool show_secrets;
   bool reads_drafts = false;  ///< See ServerOptions.
+  bool uses_tls = false;      ///< To the brokers.
   const Router router;
   AddressRewriter rewriter;
   ProgramSet request_programs;  ///< For the few fields that decide what follows a request.
+  ProgramSet secret_programs{Interest::everything()};
   Body body;
   std::set<std::string> noted;
 };
@@ -91,6 +94,11 @@ class Relay {
     bool is_local = false;                   ///< No response will come from the broker.
     std::vector<std::uint8_t> refusal = {};
     std::optional<Clock::time_point> due = {};  ///< Set when its delay begins.
+    /// What its response may repeat. Nothing if the request may hold secrets that could not be found.
+    std::optional<SecretWords> secrets = SecretWords();
+
+    /// Whether a response that starts with these bytes has secrets of its own, or may repeat those of the request.
+    [[nodiscard]] bool response_may_hold_secrets(Bytes start) const noexcept;
   };
 
   // relay_requests.cpp
@@ -118,6 +126,8 @@ class Relay {
   /// Records the bytes that are passing, at the start of the buffer, once they have been forwarded.
   void record_passing(Side from, MutableBytes bytes);
   void pass_foreign_protocol(Side from);
+  /// For the comment of a message that may hold a secret.
+  void mark_encryption(std::string& comment) const;
   /// Adds a line to a packet's comment, and tells the user.
   void mark_fault(const Pending& pending, const FaultRule& rule, std::string_view effect, std::string& comment);
   /// Forgets all pending requests, and marks their faults as unfinished.

@@ -24,6 +24,16 @@ bool is_part_of_login(int key) noexcept {
   return key == api_key::sasl_handshake || key == api_key::sasl_authenticate || key == api_key::api_versions;
 }
 
+std::optional<SecretWords> secrets_to_remember(ProgramSet& programs, const RequestHeader& header, Bytes body) {
+  if (!header.known) return std::nullopt;
+  std::optional<SecretWords> words = secret_words_of(programs, *header.api->request, header.version, body);
+  if (!words) return std::nullopt;
+  std::size_t size = 0;
+  for (const std::string& word : *words) size += word.size();
+  if (size > max_remembered_secret_bytes) words.reset();
+  return words;
+}
+
 }  // namespace
 
 void Relay::forward_request_bytes(std::size_t count) {
@@ -129,13 +139,14 @@ void Relay::handle_request(MutableBytes frame, bool whole) {
       redact_all(body);
       mark_overwritten(comment);
     } else if (requests_.redact_passing &&
-               redact_body(*header.api->request, header.version, mechanism_, body, context_.body)) {
+               redact_body(*header.api->request, header.version, mechanism_, SecretWords(), body, context_.body)) {
       // With a wrong length, the client id or a tagged field takes in a part of the body.
       const std::size_t usual_header = 10 + header.client_id.size() + 1;
       if (header.size > usual_header) redact_all(content.subspan(usual_header));
       mark_overwritten(comment);
     }
   }
+  if (is_token || requests_.redact_passing) mark_encryption(comment);
   record(Side::client, frame, comment);
 }
 
@@ -162,6 +173,8 @@ bool Relay::track_request(const RequestHeader& header, Bytes body, bool whole, s
   if (drops_requests_) return false;
 
   Pending pending{.correlation_id = header.correlation_id, .api = header.api, .version = header.version};
+  if (!context_.show_secrets && header.api != nullptr && may_hold_secrets(*header.api->request))
+    pending.secrets = whole ? secrets_to_remember(context_.secret_programs, header, body) : std::nullopt;
   if (whole) pending.faults = context_.plan.match(header, body_version, body, forwarded_ > 0);
   std::erase_if(pending.faults, [&](const FaultRule* rule) {
     if (rule->action == FaultRule::Action::cut || rule->action == FaultRule::Action::blackhole) {

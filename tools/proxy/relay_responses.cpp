@@ -47,6 +47,12 @@ std::string patch_response(const FaultRule& rule, const ResponsePatch& patch, co
 
 }  // namespace
 
+bool Relay::Pending::response_may_hold_secrets(Bytes start) const noexcept {
+  if (api == nullptr) return false;
+  if (may_hold_secrets(*api->response, start)) return true;
+  return may_hold_secrets(*api->request) && any_field_below(api->response->root, is_free_text);
+}
+
 void Relay::read_responses(Clock::time_point now) {
   while (state_ == State::forwarding && take_response(now)) {
   }
@@ -135,8 +141,7 @@ bool Relay::take_response(Clock::time_point now) {
   if (message != nullptr && message->api_key == api_key::fetch && !responses_.ended &&
       bytes.size() < std::min<std::size_t>(size, bytes_that_show_secrets))
     return false;
-  const bool has_secrets =
-      message != nullptr && may_hold_secrets(*message, bytes.first(std::min<std::size_t>(size, bytes.size())));
+  const bool has_secrets = pending.response_may_hold_secrets(bytes.first(std::min<std::size_t>(size, bytes.size())));
   if (message != nullptr && message->api_key != api_key::sasl_handshake && message->api_key != api_key::api_versions)
     broker_authenticates_ = false;
   const bool examined = !pending.faults.empty() || has_secrets ||
@@ -249,9 +254,12 @@ void Relay::deliver(const Pending& pending, MutableBytes frame, std::size_t body
   }
   // The client has its copy, so the secrets can be overwritten where they stand.
   std::string marked(comment);
-  if (message != nullptr && !context_.show_secrets && may_hold_secrets(*message, frame) &&
-      redact_body(*message, pending.version, mechanism_, body, context_.body))
-    mark_overwritten(marked);
+  if (message != nullptr && pending.response_may_hold_secrets(frame)) {
+    if (!context_.show_secrets &&
+        redact_body(*message, pending.version, mechanism_, pending.secrets, body, context_.body))
+      mark_overwritten(marked);
+    mark_encryption(marked);
+  }
   record(Side::broker, frame, marked);
 }
 

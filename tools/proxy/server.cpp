@@ -2,6 +2,7 @@
 #include "proxy/server.h"
 
 #include <sys/resource.h>
+#include <unistd.h>
 
 #include <list>
 #include <map>
@@ -12,6 +13,7 @@
 #include "capture/net/segment_writer.h"
 #include "proxy/connection.h"
 #include "proxy/dialer.h"
+#include "proxy/socket_owner.h"
 
 namespace kparse::proxy {
 namespace {
@@ -79,6 +81,7 @@ class AsioServer final : public Server {
     context_.emplace(sink, options_.faults, options_.seed, options_.show_secrets,
                      [this](const Address& broker) { return route(broker); });
     context_->reads_drafts = options_.reads_drafts;
+    context_->uses_tls = options_.tls.enabled;
     for (const std::string& error : start_errors_) context_->note_once(error);
     io_->restart();
     accept(listeners_.front());
@@ -140,6 +143,18 @@ class AsioServer final : public Server {
     if (context_) context_->note_once(message);
   }
 
+  /// A broker takes every client for the owner of the proxy's certificate. With SASL, each client logs in itself.
+  bool admits(const Peer& client, const Listener& listener) {
+    if (options_.allows_other_users || !options_.tls.enabled || options_.tls.certificate.empty()) return true;
+    const auto user = owner_of_socket(recorded_address(client.address), recorded_address(listener.address));
+    if (user == ::geteuid()) return true;
+    note_once(
+        fmt::format("refused a connection {}: the proxy holds a TLS client certificate, and so serves only its own "
+                    "user. To serve everyone on this machine, add --allow-other-users",
+                    user ? fmt::format("from the user with id {}", *user) : "whose user is unknown"));
+    return false;
+  }
+
   void accept(Listener& listener) {
     auto client = std::make_shared<WaitingClient>(WaitingClient{{Tcp::socket(*io_), Channel(), {}}, nullptr});
     Peer& peer = client->peer;
@@ -157,6 +172,7 @@ class AsioServer final : public Server {
       if (connections() >= max_connections)
         return note_once(
             fmt::format("new connections are closed while {} are open, which is the limit", max_connections));
+      if (!admits(client->peer, listener)) return;
       client->slot = slot_;
       client->first_choice = listener.first_choice;
       configure(client->peer);

@@ -21,6 +21,7 @@ struct ServerOptions {
   AddressMap map;
   Address listen{"127.0.0.1", 19092};
   TlsOptions tls;
+  bool allows_other_users = false;  ///< Also if they would be using its client certificate.
   std::vector<FaultRule> faults;
   std::uint64_t seed = 0;
   bool show_secrets = false;

@@ -51,11 +51,12 @@ int close_other_descriptors(posix_spawn_file_actions_t& actions) noexcept {
 /// Returns an errno value.
 int redirect_streams(posix_spawn_file_actions_t& actions, const SpawnOptions& options) noexcept {
   constexpr int flags = O_WRONLY | O_CREAT | O_TRUNC;
+  constexpr mode_t mode = 0600;  // A client may log its credentials.
   int error = posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
   if (error == 0)
-    error = posix_spawn_file_actions_addopen(&actions, STDOUT_FILENO, options.output.c_str(), flags, 0666);
+    error = posix_spawn_file_actions_addopen(&actions, STDOUT_FILENO, options.output.c_str(), flags, mode);
   return error != 0 ? error
-                    : posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, options.errors.c_str(), flags, 0666);
+                    : posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, options.errors.c_str(), flags, mode);
 }
 
 }  // namespace

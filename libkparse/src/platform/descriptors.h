@@ -75,12 +75,6 @@ bool write(int descriptor, std::string_view bytes) noexcept;
 /// Whether the process was started with this descriptor open for writing.
 [[nodiscard]] bool is_inherited_for_writing(int descriptor) noexcept;
 
-/// Gives a private file the permissions of any other new file in its folder.
-void use_default_permissions(int descriptor) noexcept;
-/// On Unix, that includes the owner and the group. False if this user cannot give them away; the file then stays
-/// private.
-bool copy_permissions(const std::string& from, int descriptor);
-
 /// Gives an existing file the content of another. Unlike rename_file(), it keeps the owner, but is not one step.
 [[nodiscard]] inline bool overwrite_file(const std::string& from, const std::string& to) {
   const File source(open_for_reading(from));

@@ -72,8 +72,6 @@ struct FolderListing {
 /// A file, or an empty folder.
 void remove_path(const std::string& path) noexcept;
 
-/// Whether only its owner can read it.
-[[nodiscard]] bool is_private(const std::string& path);
 /// A file that nobody may write is protected from an administrator too.
 [[nodiscard]] bool is_write_protected(const std::string& path);
 

@@ -146,6 +146,21 @@ class Distributed(PythonCase):
             merged = kparse.distributed.report(".", self.client)
         self.assertEqual({finding["rule"] for finding in merged["findings"]}, {"KP-SLOW"})
 
+    @unittest.skipIf(os.geteuid() != 0, "only root can give a file to another user")
+    def test_configuration_of_another_user_is_not_used(self):
+        self.file(".kparse.toml", 'select = ["KP-SLOW"]\n')
+        os.chown(self.folder / ".kparse.toml", 1234, 1234)
+        with contextlib.chdir(self.captures), self.assertWarnsRegex(kparse.CaptureWarning, "another user"):
+            merged = kparse.distributed.report(".", self.client)
+        self.assertNotEqual({finding["rule"] for finding in merged["findings"]}, {"KP-SLOW"})
+
+    def test_one_private_capture_makes_the_export_private(self):
+        for mode, others in (0o644, self.files[1].stat().st_mode & 0o044), (0o600, 0):
+            self.files[0].chmod(mode)
+            out = self.folder / f"{mode:o}"
+            files = kparse.distributed.export(self.captures, out, "frames", client=self.client)
+            self.assertEqual({os.stat(name).st_mode & 0o044 for name in (out, *files)}, {others})
+
     def test_report_survives_a_killed_worker(self):
         merged = kparse.distributed.report(self.captures, self.client, shards=4, progress=self.killer("analysing"))
         self.assertTrue(self.killed)

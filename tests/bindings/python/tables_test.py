@@ -164,6 +164,21 @@ class Tables(PythonCase):
             kparse.save(JAVA, link)
             self.assertEqual((target.stat().st_uid, target.stat().st_gid), (1234, 2345))
 
+    def test_files_are_no_more_readable_than_inputs_and_content(self):
+        self.addCleanup(os.umask, os.umask(0o022))
+        days, file = self.folder / "days", self.folder / "out"
+        days.mkdir()
+        (days / "a.pcap").write_bytes(JAVA.read_bytes())
+        embedded = SAMPLES / "../tls/tls12-embedded-secrets.pcapng"
+        for write in kparse.save, lambda path, file: kparse.frames(path).to_parquet(file):
+            for source, mode, expected in (days, 0o644, 0o644), (days, 0o600, 0o600), (embedded, 0o644, 0o600):
+                (days / "a.pcap").chmod(mode)
+                file.unlink(missing_ok=True)
+                for _ in "new", "replaced":
+                    write(source, file)
+                    self.assertEqual(file.stat().st_mode & 0o777, expected)
+                    file.chmod(0o644)
+
     def test_files_follow_the_rule_of_the_command(self):
         tls, keys = SAMPLES / "../tls/tls13.pcap", SAMPLES / "../tls/tls13.keylog.txt"
         writers = {"saved": kparse.save, "rows": lambda path, file, **how: kparse.frames(path, **how).to_parquet(file)}

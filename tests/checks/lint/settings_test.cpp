@@ -130,9 +130,9 @@ TEST_F(ConfigFile, TheNearestCounts) {
   const fs::path inner = folder_ / "a" / "b";
   fs::create_directories(inner);
   (void)read("");
-  EXPECT_EQ(fs::path(find_config(inner.string())), folder_ / ".kparse.toml");
+  EXPECT_EQ(fs::path(find_config(inner.string()).file), folder_ / ".kparse.toml");
   std::ofstream(folder_ / "a" / ".kparse.toml") << "";
-  EXPECT_EQ(fs::path(find_config(inner.string())), folder_ / "a" / ".kparse.toml");
+  EXPECT_EQ(fs::path(find_config(inner.string()).file), folder_ / "a" / ".kparse.toml");
 }
 
 TEST(Settings, AddSetting) {

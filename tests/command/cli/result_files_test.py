@@ -198,7 +198,7 @@ class Results(KparseCase):
         tested = {(writer.call.split()[0], writer.option) for writer in FROM_FILES + PROXY + CONFORM + live}
         self.assertEqual(named, tested)
 
-    def test_a_good_run_replaces_the_file_and_keeps_its_mode(self):
+    def test_a_good_run_replaces_the_file_and_keeps_its_mode_unless_it_has_secrets(self):
         for writer in FROM_FILES:
             with self.subTest(writer.call):
                 self.clear()
@@ -207,12 +207,21 @@ class Results(KparseCase):
                 new = (self.folder / writer.file).read_bytes()
                 self.assertNotEqual(new, b"")
                 file = self.put_earlier(writer)
-                mode = 0o604 if writer.reads == "tls" else 0o640
-                file.chmod(mode)
+                file.chmod(0o644 if writer.reads == "tls" else 0o640)
                 self.expect(0, writer.words(self.inputs[writer.reads]))
                 self.assertEqual(file.read_bytes(), new)
-                self.assert_mode(writer.file, mode)
+                self.assert_mode(writer.file, 0o600 if writer.reads == "tls" else 0o640)
                 self.assertNotIn("was kept", self.said)
+
+    def test_a_private_input_makes_every_result_private(self):
+        for writer in FROM_FILES:
+            if not writer.reads:
+                continue
+            with self.subTest(writer.call):
+                self.file("private", self.inputs[writer.reads].read_bytes()).chmod(0o600)
+                self.put_earlier(writer).chmod(0o644)
+                self.expect(0, writer.words("private"))
+                self.assert_mode(writer.file, 0o600)
 
     def assert_written(self, writer, path):
         self.expect(0, writer.words(self.inputs[writer.reads]))
@@ -252,14 +261,19 @@ class Results(KparseCase):
                 file = self.put_earlier(writer)
                 os.chown(file, OWNER, GROUP)
                 self.assert_written(writer, file)
-                self.assertEqual((file.stat().st_uid, file.stat().st_gid), (OWNER, GROUP))
+                self.assertEqual(
+                    (file.stat().st_uid, file.stat().st_gid), (0 if writer.reads == "tls" else OWNER, GROUP)
+                )
 
     @needs_root
-    def test_a_colleague_does_not_take_a_file_over(self):
+    def test_a_colleague_takes_a_file_over_only_for_secrets(self):
         self.folder.chmod(0o777)
         shutil.copy(KPARSE, self.folder / "kparse")
-        shutil.copy(EMBEDDED, self.folder / "in")
-        for writer in Writer("report IN -o OUT"), Writer("decrypt IN --streams OUT", file="out/0-client.bin"):
+        for writer, source, owner, mode in (
+            (Writer("report IN -o OUT"), CAPTURE, OWNER, 0o660),
+            (Writer("decrypt IN --streams OUT", file="out/0-client.bin"), EMBEDDED, OWNER + 1, 0o600),
+        ):
+            self.file("in", source.read_bytes())
             with self.subTest(writer.call):
                 self.clear()
                 self.expect(0, writer.words("in"))
@@ -270,8 +284,8 @@ class Results(KparseCase):
                 os.chown(file, OWNER, GROUP)
                 file.chmod(0o660)
                 self.expect(0, writer.words("in"), executable="./kparse", user=OWNER + 1, group=GROUP)
-                self.assertEqual((file.stat().st_uid, file.read_bytes()), (OWNER, new))
-                self.assert_mode(writer.file, 0o660)
+                self.assertEqual((file.stat().st_uid, file.read_bytes()), (owner, new))
+                self.assert_mode(writer.file, mode)
 
     def test_a_refreshed_baseline_keeps_its_findings(self):
         denied = {"request": "Heartbeat", "version": 3, "body": {"groupId": "g"}, "answer": {"errorCode": 30}}

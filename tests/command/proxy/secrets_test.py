@@ -157,6 +157,31 @@ class Secrets(ProxyTest):
         record()
         self.assertEqual(self.recording.read_bytes().count(b"marker"), 1)
 
+    def test_what_an_error_message_repeats(self):
+        self.start("--show", "dump", "-o", self.folder / "printed")
+        self.connect()
+        resource = numbers("b", 4) + string("1")
+        body = array([resource + array([string("ssl.key.password") + string("hunter2")])]) + b"\0"
+        failure = numbers("i", 0) + array([numbers("h", 40) + string("Cannot use hunter2 here") + resource])
+        self.passes(wire.request(wire.ALTER_CONFIGS, 0, 1, body), wire.response(1, failure))
+        self.check(b"hunter2")
+        self.assertRegex((self.folder / "printed").read_text(), "Cannot use (?!hunter2).* here")
+
+    def test_the_error_message_for_a_malformed_request(self):
+        self.start()
+        self.connect()
+        failure = numbers("i", 0) + array([numbers("h", 42) + string("Bad hunter2") + numbers("b", 4) + string("1")])
+        self.passes(wire.request(wire.ALTER_CONFIGS, 0, 1, b"hunter2"), wire.response(1, failure))
+        self.assertNotIn(b"hunter2", b"".join(self.recorded()))
+
+    def test_files_are_private_while_they_grow(self):
+        printed = self.folder / "printed"
+        for file in self.recording, printed:
+            file.touch()
+            file.chmod(0o644)
+        self.log_in("PLAIN", PLAIN, options=("--secrets", "show", "-o", printed))
+        self.assertEqual([file.stat().st_mode & 0o777 for file in (self.recording, printed)], [0o600] * 2)
+
     def test_tokens_without_a_handshake(self):
         self.start()
         for token in (b"\0alice\0hunter2", b"n,,\1auth=Bearer hunter2\1\1"):

@@ -3,6 +3,7 @@
 
 import contextlib
 import os
+import signal
 import socket
 import ssl
 import subprocess
@@ -12,7 +13,8 @@ import unittest
 from pathlib import Path
 
 from kit import wire
-from kit.proxy_harness import TIMEOUT, ProxyTest, need, receive, wait_until
+from kit.encoding import sized, string
+from kit.proxy_harness import KPARSE, TIMEOUT, ProxyTest, need, receive, wait_until
 
 need("openssl")
 PASSWORD = "pa=sé#7"
@@ -69,6 +71,73 @@ class Tls(ProxyTest):
         self.start("--ca", BY_IP[0], "--cert", CLIENT[0], "--key", CLIENT[1])
         self.assertEqual(self.connect()[1].getpeercert()["subject"], ((("commonName", "client"),),))
         self.assertEqual(self.server_names, [None] * 2)
+
+    def start_with_certificate(self, *options):
+        self.serve(BY_IP, "127.0.0.1")
+        self.start("--ca", BY_IP[0], "--cert", CLIENT[0], "--key", CLIENT[1], *options)
+
+    def socket_of_another_user(self):
+        if os.geteuid() != 0:
+            self.skipTest("only root can act as another user")
+        os.seteuid(65534)
+        try:
+            other = self.enterContext(socket.socket())
+        finally:
+            os.seteuid(0)
+        other.settimeout(TIMEOUT)
+        return other
+
+    def test_a_client_certificate_is_only_for_its_user(self):
+        other, hasty = self.socket_of_another_user(), self.socket_of_another_user()
+        self.start_with_certificate()
+        other.connect(self.address)
+        self.assertEqual(other.recv(1), b"")
+        wait_until(lambda: "user with id 65534" in self.notes())
+        self.assertRegex(self.notes(), "client certificate.*--allow-other-users")
+        # Linux lists a closed socket as root's.
+        self.proxy.send_signal(signal.SIGSTOP)
+        os.waitpid(self.proxy.pid, os.WUNTRACED)
+        hasty.connect(self.address)
+        hasty.sendall(wire.heartbeat(1))
+        hasty.close()
+        self.proxy.send_signal(signal.SIGCONT)
+        wait_until(lambda: "whose user is unknown" in self.notes())
+        self.connect()
+        self.send(wire.heartbeat(2))
+
+    def test_other_users_can_be_allowed(self):
+        self.client = self.socket_of_another_user()
+        self.start_with_certificate("--allow-other-users")
+        self.client.connect(self.address)
+        self.broker = self.accept()
+        self.send(wire.heartbeat(1))
+
+    def test_its_user_is_recognised_over_ipv6(self):
+        try:
+            socket.create_server(("::1", 0), family=socket.AF_INET6).close()
+        except OSError:
+            self.skipTest("this machine has no IPv6")
+        # Java connects to an IPv4 address from an IPv6 socket.
+        for listen, host in ("[::1]:0", "::1"), ("127.0.0.1:0", "::ffff:127.0.0.1"):
+            self.start_with_certificate("--listen", listen)
+            self.client, self.broker = self.dial((host, self.address[1])), self.accept()
+            self.send(wire.heartbeat(1))
+            self.stop()
+
+    def test_the_recording_says_that_the_login_was_encrypted(self):
+        self.start_with_certificate()
+        self.connect()
+        accepted = wire.response(1, wire.numbers("h", 0) + wire.array([string("PLAIN")]))
+        self.exchange(wire.request(wire.SASL_HANDSHAKE, 1, 1, string("PLAIN")), accepted)
+        done = wire.response(2, wire.numbers("h", 0) + string(None) + sized(b""))
+        self.exchange(wire.request(wire.SASL_AUTHENTICATE, 0, 2, sized(b"\0alice\0hunter2")), done)
+        self.stop()
+        redacted, unmarked = self.folder / "redacted.pcapng", self.folder / "unmarked.pcapng"
+        subprocess.run([KPARSE, "extract", "--redact", self.recording, redacted], check=True, capture_output=True)
+        unmarked.write_bytes(self.recording.read_bytes().replace(b"uses TLS", b"uses ???"))
+        for capture, is_reported in (self.recording, False), (redacted, False), (unmarked, True):
+            findings = subprocess.run([KPARSE, "lint", "--no-config", capture], capture_output=True, check=True).stdout
+            self.assertEqual(b"KP-SASL-PLAINTEXT" in findings, is_reported, capture)
 
     def test_missing_client_certificate_is_reported(self):
         self.serve(BY_IP, "127.0.0.1")

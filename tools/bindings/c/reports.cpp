@@ -167,6 +167,14 @@ kparse_result* kparse_summary_rename(kparse_summary* summary, const char* from, 
 
 void kparse_summary_free(kparse_summary* summary) { delete summary; }
 
+kparse_result* kparse_find_config() {
+  return entry([]() -> Result {
+    Invocation call(cli::Takes::nothing);
+    call.context().out.write(cli::search_config(call.context().diagnostics));
+    return call.take_result(cli::status_done);
+  });
+}
+
 kparse_result* kparse_find_hosts(const char* const* paths) {
   return entry([&] {
     Invocation call(cli::Takes::nothing);

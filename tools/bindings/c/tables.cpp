@@ -8,9 +8,12 @@
 #include <optional>
 #include <thread>
 
+#include "analysis/pipeline/log_segment_files.h"
 #include "bindings/c/arrow_builder.h"
 #include "bindings/c/invocation.h"
+#include "kparse/analysis/inputs.h"
 #include "options/output_guard.h"
+#include "options/output_readers.h"
 
 using namespace kparse;
 using namespace kparse::c;
@@ -146,6 +149,23 @@ class TableStream {
 
 TableStream& stream_of(ArrowArrayStream* stream) noexcept { return *static_cast<TableStream*>(stream->private_data); }
 
+/// Calls `work` with an invocation that has these arguments, and has read nothing.
+kparse_result* with_output(const char* output, const char* table, const char* const* paths, const char* const* options,
+                           const auto& work) {
+  return entry([&]() -> Result {
+    if (output == nullptr) return null_argument();
+    // The timeline has the options of a report.
+    const auto* const found = std::ranges::find(table_names, table != nullptr ? table : "timeline", &TableName::name);
+    if (found == std::end(table_names)) return {KPARSE_BAD_ARGUMENT, unknown_table};
+    TableStream unread(*found, Callbacks(nullptr));
+    Invocation& call = unread.call();
+    if (const int wrong = call.parse(words_of(options))) return call.take_result(wrong);
+    call.options().captures = words_of(paths);
+    call.options().output_file = std::string_view(output) == "-" ? "./-" : output;
+    return work(call);
+  });
+}
+
 }  // namespace
 
 kparse_result* kparse_table(const char* table, const char* const* paths, const char* const* options,
@@ -176,20 +196,25 @@ kparse_result* kparse_table(const char* table, const char* const* paths, const c
 
 kparse_result* kparse_check_output(const char* output, const char* table, const char* const* paths,
                                    const char* const* options) {
-  return entry([&]() -> Result {
-    if (output == nullptr) return null_argument();
-    // The timeline has the options of a report.
-    const auto* const found = std::ranges::find(table_names, table != nullptr ? table : "timeline", &TableName::name);
-    if (found == std::end(table_names)) return {KPARSE_BAD_ARGUMENT, unknown_table};
-    TableStream unread(*found, Callbacks(nullptr));
-    Invocation& call = unread.call();
-    if (const int wrong = call.parse(words_of(options))) return call.take_result(wrong);
-    call.options().captures = words_of(paths);
-    call.options().output_file = std::string_view(output) == "-" ? "./-" : output;
+  return with_output(output, table, paths, options, [table](Invocation& call) -> Result {
     // Without a table, the result may be that of kparse_save.
     for (cli::Option& row : call.table().rows)
       if (table == nullptr && row.name() == "--output") row.content = cli::Content::summary;
-    const std::string why = cli::check_outputs(call.table());
-    return {why.empty() ? KPARSE_OK : KPARSE_BAD_ARGUMENT, why};
+    if (const std::string why = cli::check_outputs(call.table()); !why.empty()) return {KPARSE_BAD_ARGUMENT, why};
+    return {.data = cli::readers_of_inputs(call.table()).are_restricted() ? "private" : ""};
+  });
+}
+
+kparse_result* kparse_permit_output(int descriptor, const char* output, const char* table, const char* const* paths,
+                                    const char* const* options) {
+  return with_output(output, table, paths, options, [descriptor](Invocation& call) -> Result {
+    cli::CommonOptions& chosen = call.options();
+    const platform::Readers of_inputs = cli::readers_of_inputs(call.table());
+    (void)(names_log_segments(chosen.captures) ? expand_log_segments(chosen.captures, chosen)
+                                               : expand_inputs(chosen.captures, chosen));
+    const bool has_secrets =
+        !chosen.fallback_key_log.empty() || std::ranges::any_of(chosen.captures, cli::may_have_tls_secrets);
+    const platform::Readers readers = cli::readers_of_results(chosen, of_inputs, has_secrets);
+    return {.data = platform::grant_permissions(descriptor, chosen.output_file, readers) ? "" : "copy"};
   });
 }

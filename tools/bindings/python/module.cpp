@@ -193,6 +193,15 @@ void define_functions(nb::module_& m) {
             return kparse_check_output(name, table.empty() ? nullptr : table.c_str(), c_paths.data(), c_options.data());
           });
         });
+  m.def("permit_output", [](int descriptor, const nb::bytes& output, const std::string& table, const Words& paths,
+                            const Words& options) {
+    const auto c_paths = c_list(paths), c_options = c_list(options);
+    return run([&, name = output.c_str()] {
+      return kparse_permit_output(descriptor, name, table.empty() ? nullptr : table.c_str(), c_paths.data(),
+                                  c_options.data());
+    });
+  });
+  m.def("find_config", [] { return run([] { return kparse_find_config(); }); });
   m.def("shown_argument", [](const nb::bytes& argument) {
     const std::string shown = url::shown_argument({argument.c_str(), argument.size()});
     return nb::bytes(shown.data(), shown.size());

@@ -23,8 +23,6 @@ class LintRun {
   void add_options(OptionTable& table);
   /// Checks the options, and reads the configuration and the baseline.
   [[nodiscard]] int load(Context& context, std::string_view command);
-  /// After load().
-  void ignore(std::string rule) { options_.ignore.push_back(std::move(rule)); }
   /// Prints the findings, those of live traffic also as they occur, and applies --fail-on.
   [[nodiscard]] int run(Context& context, const RecordOptions& records, const Analyze& analyze);
 

@@ -27,6 +27,7 @@
 #include "protocol/schema/releases.h"
 #include "options/lint/settings.h"
 #include "platform/files.h"
+#include "platform/process/permissions.h"
 #include "process/whole_file.h"
 #include "base/support/url.h"
 
@@ -156,11 +157,13 @@ class Reader {
 
 }  // namespace
 
-std::string find_config(const std::string& folder) {
+FoundConfig find_config(const std::string& folder) {
+  FoundConfig found;
   for (std::string at = platform::absolute_path(folder);; at = platform::parent_of(at)) {
     // A folder of that name isn't passed over: reading it says what is wrong.
-    if (std::string file = platform::join(at, file_name); platform::is_file(file) || platform::is_folder(file)) return file;
-    if (at == platform::root_of(at)) return {};
+    if (std::string file = platform::join(at, file_name); platform::is_file(file) || platform::is_folder(file))
+      (platform::has_trusted_owner(file) ? found.file : found.foreign.emplace_back()) = file;
+    if (!found.file.empty() || at == platform::root_of(at)) return found;
   }
 }
 

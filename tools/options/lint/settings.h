@@ -41,8 +41,12 @@ struct Config {
   std::string audit_fail_on;       ///< "refused", "unknown", "never"; "" not given
 };
 
-/// The nearest .kparse.toml: in `folder` or one above it. "" none.
-[[nodiscard]] std::string find_config(const std::string& folder);
+struct FoundConfig {
+  std::string file;                  ///< Empty if there is none.
+  std::vector<std::string> foreign;  ///< Nearer ones that belong to other users.
+};
+/// The nearest .kparse.toml in `folder` or above it that is this user's or root's. Anyone can put one into /tmp.
+[[nodiscard]] FoundConfig find_config(const std::string& folder);
 /// Unknown names, rules and options are errors.
 [[nodiscard]] ConfigError read_config(const std::string& file, Config&);
 

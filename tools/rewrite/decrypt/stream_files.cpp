@@ -18,6 +18,17 @@ std::string stream_name(const std::string& folder, std::uint64_t key) {
   return fmt::format("{}/{}-{}.bin", folder, key / 2, key % 2 == 0 ? "client" : "server");
 }
 
+/// Returns -1, and sets errno, if that fails. A file that cannot be made private keeps its content.
+int open_private_and_empty(const std::string& path) {
+  const int fd = platform::open_for_writing(path, platform::Writing::create);
+  if (fd < 0 || platform::status_of(fd).kind != platform::FileKind::regular) return fd;
+  if (platform::restrict_permissions(fd, platform::owner_only) && platform::make_empty(fd)) return fd;
+  const int error = errno;
+  platform::close(fd);
+  errno = error;
+  return -1;
+}
+
 }  // namespace
 
 StreamFiles::~StreamFiles() { discard(); }
@@ -53,7 +64,8 @@ bool StreamFiles::commit() {
   if (close_error_ != 0) fail(folder_, close_error_);
   for (std::size_t i = 0; i < staged_.size() && !failed_; ++i) {
     const std::string from = stream_name(staging_, staged_[i]), to = stream_name(folder_, staged_[i]);
-    const bool can_rename = platform::copy_permissions(to, platform::File(platform::open_for_reading(from)).get());
+    const bool can_rename =
+        platform::grant_permissions(platform::File(platform::open_for_reading(from)).get(), to, platform::owner_only);
     if (!(can_rename ? platform::rename_file(from, to) : platform::overwrite_file(from, to))) fail(to, errno);
   }
   if (!failed_) made_folder_ = false;
@@ -86,7 +98,7 @@ void StreamFiles::write(std::uint64_t key, File& f) {
     open_.splice(open_.begin(), open_, f.place);
   } else {
     if (open_.size() >= most_open) close_file(files_[open_.back()]);
-    f.fd = platform::open_for_writing(f.path, begins ? platform::Writing::truncate : platform::Writing::append);
+    f.fd = begins ? open_private_and_empty(f.path) : platform::open_for_writing(f.path, platform::Writing::append);
     if (f.fd < 0) {
       fail(name, errno);
     } else {

@@ -16,7 +16,7 @@ namespace kparse::cli {
 class Diagnostics;
 
 /// Bytes that are missing are left out. Few files are open at a time. They are written in a hidden folder, and
-/// commit() moves them into place. Only the owner can read new files and a new folder.
+/// commit() moves them into place. Only the owner can read the files, and a new folder.
 class StreamFiles final : public InnerWriter, public PendingResult {
  public:
   StreamFiles(std::string folder, Diagnostics& diagnostics) : folder_(std::move(folder)), diagnostics_(diagnostics) {}
@@ -29,7 +29,7 @@ class StreamFiles final : public InnerWriter, public PendingResult {
   [[nodiscard]] bool can_be_withheld() const noexcept override { return !staging_.empty() && !failed_; }
   [[nodiscard]] bool would_replace() const noexcept override { return would_replace_; }
   [[nodiscard]] bool is_empty() override { return staged_.empty(); }
-  void set_mode(bool /*owner_only*/) noexcept override {}
+  void set_readers(platform::Readers /*readers*/) override {}
   [[nodiscard]] bool commit() override;
   void discard() noexcept override;
 

@@ -119,7 +119,8 @@ Bytes complete_ip(std::span<std::uint8_t> ip, const capture::Segment& s, Pseudon
 
 std::string redact_comment_line(std::string_view line, Pseudonyms* names) {
   namespace comment = model::proxy_comment;
-  if (line == comment::tls_client || line == comment::overwritten) return std::string(line);
+  if (line == comment::tls_client || line == comment::tls_broker || line == comment::overwritten)
+    return std::string(line);
   if (line.starts_with(comment::tls_failed)) return std::string(comment::tls_failed) + "redacted";
   if (!line.starts_with(comment::fault) && !line.starts_with(comment::unreachable)) return {};
   if (names == nullptr) return std::string(line);

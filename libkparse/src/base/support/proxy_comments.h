@@ -13,6 +13,8 @@ inline constexpr std::string_view unreachable = "kparse proxy: unreachable broke
 /// Followed by the reason.
 inline constexpr std::string_view tls_failed = "kparse proxy: lost the TLS connection to the broker: ";
 inline constexpr std::string_view tls_client = "kparse proxy: the client connected with TLS";
+/// On a connection's first packet, and again on each message that may hold a secret, since a part may be read alone.
+inline constexpr std::string_view tls_broker = "kparse proxy: the connection to the broker uses TLS";
 inline constexpr std::string_view overwritten = "kparse proxy: overwritten, because it may hold a secret";
 
 }  // namespace kparse::model::proxy_comment

@@ -76,6 +76,8 @@ void ProxyNotes::on_comment(const ConversationInfo& /*c*/, const CommentSeen& co
       emit(BrokerTlsFailed{origin, line});
     } else if (begins(proxy_comment::tls_client)) {
       mark_connection(ProxyEffects::tls_client);
+    } else if (begins(proxy_comment::tls_broker)) {
+      mark_connection(ProxyEffects::tls_broker);
     } else if (begins(proxy_comment::overwritten)) {
       edit(comment.at).kinds |= ProxyEffects::overwritten;
     }

@@ -18,7 +18,7 @@ class ProxyNotes;
 
 /// What the proxy did to a request and its response, or to a connection.
 struct ProxyEffects {
-  enum Kind : std::uint8_t {
+  enum Kind : std::uint16_t {
     error = 1,  ///< The response has an injected error code.
     throttle = 2,
     versions = 4,  ///< It offers fewer versions than the broker did.
@@ -27,6 +27,7 @@ struct ProxyEffects {
     silence = 32,      ///< The proxy withheld responses until the connection ended.
     overwritten = 64,  ///< The recorded bytes are a filler.
     tls_client = 128,  ///< The client spoke TLS to the proxy.
+    tls_broker = 256,  ///< The proxy spoke TLS to the broker.
   };
   unsigned kinds = 0;
   std::vector<std::int16_t> errors = {};
@@ -63,8 +64,12 @@ class ProxyNotes final : public Part, public Channels<FaultInjected, BrokerUnrea
   [[nodiscard]] bool any() const noexcept { return any_; }
   /// For the first packet of a request or a response, and for the packet with the comment.
   [[nodiscard]] const ProxyEffects& of_packet(const Stamp& at) const noexcept;
-  /// Its `cut`, `silence` and `tls_client`, also after it has closed.
+  /// Its `cut`, `silence`, `tls_client` and `tls_broker`, also after it has closed.
   [[nodiscard]] unsigned of_connection(std::uint64_t number) const noexcept;
+  /// Whether its bytes crossed the network without TLS. A recording has plaintext even if they did not.
+  [[nodiscard]] bool was_unencrypted(const Connection& c) const noexcept {
+    return c.in_clear() && (!any_ || (of_connection(c.number) & ProxyEffects::tls_broker) == 0);
+  }
 
   void on_comment(const ConversationInfo& c, const CommentSeen& comment) override;
   void begin_response(const ConversationInfo& c, const Response& response) override;

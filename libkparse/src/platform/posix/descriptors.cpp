@@ -5,7 +5,6 @@
 #include <poll.h>
 #include <sys/mman.h>
 #include <sys/select.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -133,22 +132,6 @@ bool is_inherited_for_writing(int descriptor) noexcept {
   const bool usable = ::fcntl(descriptor, F_GETFD) == 0 && (::fcntl(descriptor, F_GETFL) & O_ACCMODE) != O_RDONLY;
   if (!usable) errno = EBADF;
   return usable;
-}
-
-void use_default_permissions(int descriptor) noexcept {
-  const mode_t mask = ::umask(0);
-  ::umask(mask);
-  ::fchmod(descriptor, 0666 & ~mask);
-}
-
-bool copy_permissions(const std::string& from, int descriptor) {
-  struct stat former {};
-  struct stat own {};
-  if (::stat(from.c_str(), &former) != 0 || ::fstat(descriptor, &own) != 0) return true;
-  const bool same_owner = former.st_uid == own.st_uid && former.st_gid == own.st_gid;
-  if (!same_owner && ::fchown(descriptor, former.st_uid, former.st_gid) != 0) return false;
-  ::fchmod(descriptor, former.st_mode & 07777);
-  return true;
 }
 
 InputStream open_stream(const std::string& path) {

@@ -135,8 +135,6 @@ bool rename_file(const std::string& from, const std::string& to) { return std::r
 
 void remove_path(const std::string& path) noexcept { (void)std::remove(path.c_str()); }
 
-bool is_private(const std::string& path) { return lacks_permissions(path, S_IRGRP | S_IROTH); }
-
 bool is_write_protected(const std::string& path) {
   return lacks_permissions(path, S_IWUSR | S_IWGRP | S_IWOTH) ||
          (::faccessat(AT_FDCWD, path.c_str(), W_OK, AT_EACCESS) != 0 && errno == EACCES);

@@ -55,5 +55,11 @@ inline constexpr DWORD share_all = FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHA
 
 /// Permissions for this user alone. Null if they cannot be made: nothing must be created then.
 [[nodiscard]] SECURITY_ATTRIBUTES* owner_only(bool for_folder = false) noexcept;
+/// The access control list of those attributes, for a file.
+[[nodiscard]] ACL* owner_only_list() noexcept;
+/// Null if it is unknown.
+[[nodiscard]] PSID current_user() noexcept;
+/// OWNER RIGHTS stands for whoever owns the file. A file server may know the user by another SID.
+[[nodiscard]] PSID owner_rights() noexcept;
 
 }  // namespace kparse::platform::win32

@@ -116,7 +116,8 @@ def save(paths: Paths, file: Path, **options: Unpack[ReportOptions]) -> None:
         # A part of split work must be saved even if all Kafka traffic belongs to the other parts.
         if has_earlier_result(file) and not {b"--shard", b"--captured-on"} & set(words):
             summary = _native.Summary()
-            if summary.merge([(b"summary", saved)], [])[0] == Status.OK and is_no_result(Report(summary), file):
+            is_readable = summary.merge([(b"summary", saved)], [])[0] == Status.OK
+            if is_readable and is_no_result(Report(summary), file, captures, words):
                 raise kept_error(file)
         output.write(saved)
 

@@ -101,7 +101,7 @@ class _LintOptions(TypedDict, total=False):
     compacted: str | Iterable[str] | None
     """Treat this topic as compacted."""
     config: _Path | Literal[False] | None
-    """Read FILE instead of the nearest .kparse.toml (in this or a parent directory)."""
+    """Read FILE instead of the nearest .kparse.toml (in this or a parent directory) that is yours or root's."""
     no_config: bool | None
     """Do not read .kparse.toml."""
     decode_values: bool | None

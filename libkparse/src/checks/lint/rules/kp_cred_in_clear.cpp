@@ -7,6 +7,7 @@
 #include "kparse/api_key.h"
 #include "kparse/node.h"
 #include "checks/lint/text/telling.h"
+#include "model/network/proxy_notes.h"
 #include "protocol/schema/credentials.h"
 
 namespace kparse::lint::kp_cred_in_clear {
@@ -92,7 +93,7 @@ class CredInClear final : public Rule {
   Hooks skips(Routine) const noexcept override { return all_hooks; }
 
   void begin_request(const Conn& c, const Request& r) override {
-    if (!r.known || !r.header_whole || !c.in_clear()) return;
+    if (!r.known || !r.header_whole || !notes_.was_unencrypted(c)) return;
     if (r.api_key != api_key::envelope) return look(*r.api->request, r.version, r.body, *r.api, "");
     const Bytes data = inside(*r.api->request, r.version, r.body);
     const RequestHeader inner = decode_request_header(data);
@@ -101,7 +102,7 @@ class CredInClear final : public Rule {
     if (carriers_[inner.api->response->root]) pending_[*exchange()] = {inner.api, inner.version};
   }
   void begin_response(const Conn& c, const Response& r) override {
-    if (!r.matched || !r.known || !r.header_whole || !c.in_clear()) return;
+    if (!r.matched || !r.known || !r.header_whole || !notes_.was_unencrypted(c)) return;
     if (r.api_key != api_key::envelope) return look(*r.api->response, r.version, r.body, *r.api, "");
     const Inner* const found = exchange() ? pending_.find(*exchange()) : nullptr;
     if (!found) return;
@@ -117,6 +118,7 @@ class CredInClear final : public Rule {
     std::int16_t version = 0;
   };
   static constexpr std::string_view forwarded = " inside an Envelope";
+  const model::ProxyNotes& notes_ = model().part<model::ProxyNotes>();
 
   Bytes inside(const Message& envelope, int version, Bytes body) {
     return read_field(envelopes_.require(envelope, version), body).bytes;

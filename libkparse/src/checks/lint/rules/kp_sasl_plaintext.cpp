@@ -3,6 +3,7 @@
 #include "kparse/api_key.h"
 #include "protocol/dump/payload.h"
 #include "checks/lint/text/telling.h"
+#include "model/network/proxy_notes.h"
 
 namespace kparse::lint::kp_sasl_plaintext {
 namespace {
@@ -28,7 +29,7 @@ class SaslPlaintext final : public Rule {
 
  private:
   void say(const Conn& c, std::string_view mechanism, std::string_view user, const Stamp& at) {
-    if (!c.in_clear()) return;
+    if (!notes_.was_unencrypted(c)) return;
     const std::string cause = std::string(mechanism) + ' ' + std::string(user);
     hit({.cause = cause, .conn = &c, .at = &at}, [&](Text& t) {
       if (user.empty()) {
@@ -39,6 +40,8 @@ class SaslPlaintext final : public Rule {
       t << " authenticates with " << mechanism << " without TLS: anyone on the network path can read the secret.";
     });
   }
+
+  const model::ProxyNotes& notes_ = model().part<model::ProxyNotes>();
 };
 
 }  // namespace

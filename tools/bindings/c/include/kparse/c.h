@@ -125,9 +125,21 @@ KPARSE_C_API kparse_result* kparse_save(const char* const* paths, const char* co
 /* No function here writes a file. Before you write a result to `output`, this applies the command's guard: it gives
  * KPARSE_BAD_ARGUMENT if that would replace a capture, a key, a key store, a key log, a log segment, or a file that the
  * call with these `paths` and `options` reads. `table` is as for kparse_table, or NULL for kparse_analyze and
- * kparse_save. Only NULL lets a saved summary be replaced, so pass "timeline" to protect one from a rendered report. */
+ * kparse_save. Only NULL lets a saved summary be replaced, so pass "timeline" to protect one from a rendered report.
+ * The data is "private" if not everyone can read the files that the call reads, and otherwise empty. */
 KPARSE_C_API kparse_result* kparse_check_output(const char* output, const char* table, const char* const* paths,
                                                 const char* const* options);
+
+/* Write a result to a new file of mode 0600, and call this before you rename it to `output`. It gives that open file
+ * the mode, owner and group that the command would give `output`, so that it is no more readable than its inputs and
+ * its content allow. It reads pcapng files once more, to find TLS secrets. The other arguments are as above. The data
+ * is "copy" if `output` can keep its owner only if you copy the result into it, and otherwise empty. */
+KPARSE_C_API kparse_result* kparse_permit_output(int descriptor, const char* output, const char* table,
+                                                 const char* const* paths, const char* const* options);
+
+/* The data is the path of the .kparse.toml that a call would use now, or empty. The warnings name the files that are
+ * passed over because they belong to other users. */
+KPARSE_C_API kparse_result* kparse_find_config(void);
 
 typedef struct kparse_saved {
   const char* name; /* For error messages. */

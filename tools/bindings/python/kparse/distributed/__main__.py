@@ -16,6 +16,7 @@ from .._reports import Report
 from .._results import Error, InputError, UsageError
 from .._urls import redacted, shown_argument
 from ._jobs import Inputs, export, report
+from ._remote import is_url
 
 # The options of the kparse command that make sense here.
 _VALUES = (
@@ -109,9 +110,11 @@ def _report(parsed: argparse.Namespace, options: dict[str, Any]) -> None:
     failure = None
     captures = [os.fsencode(name) for name in [*parsed.captures, *(name for _, name in parsed.captured_on or ())]]
     words = option_words({name: value for name, value in options.items() if name not in _CLUSTER_OPTIONS})
+    is_remote = any(is_url(os.fsdecode(name)) for name in captures)
     # The file is opened first, so that a wrong name shows before the work.
     with (
-        replaced(parsed.output, captures, words, "timeline")  # That table has the options of a report.
+        # That table has the options of a report.
+        replaced(parsed.output, captures, words, "timeline", private=is_remote)
         if parsed.output
         else open(sys.stdout.fileno(), "wb", closefd=False) as output
     ):
@@ -121,7 +124,7 @@ def _report(parsed: argparse.Namespace, options: dict[str, Any]) -> None:
             if error.result is None:
                 raise
             result, failure = error.result, error
-        if parsed.output and has_earlier_result(parsed.output) and is_no_result(result, parsed.output):
+        if parsed.output and has_earlier_result(parsed.output) and is_no_result(result, parsed.output, captures, words):
             raise failure or kept_error(parsed.output)
         output.write(_render(result, parsed.format))
     if failure:

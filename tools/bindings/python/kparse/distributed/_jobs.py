@@ -3,7 +3,6 @@
 
 import ipaddress
 import os
-import pathlib
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -12,7 +11,7 @@ from datetime import datetime
 from typing import Any, Literal, TypeAlias
 
 from .. import _native
-from .._files import check_output, kept_error, may_hold_secrets, warns_of_no_kafka
+from .._files import check_output, kept_error, warns_of_no_kafka
 from .._options import Path, Paths, local, option_words, path_list, path_text
 from .._reports import Report
 from .._results import Status, UsageError, checked, exception, warn
@@ -21,7 +20,7 @@ from .._urls import public_name, redacted, redacting_errors
 from . import _worker
 from ._cluster import Progress, Runner, connected
 from ._plan import Capture, Task, group_by_host, make_tasks, with_distinct_names
-from ._remote import file_system, is_url
+from ._remote import file_system, is_local, is_url
 from ._worker import Outcome
 
 Inputs: TypeAlias = Paths | Mapping[str, Paths]
@@ -67,9 +66,7 @@ def _with_config(options: dict[str, object]) -> dict[str, object]:
     """Finds .kparse.toml as the command does, since each worker has a directory of its own."""
     if "config" in options or options.get("no_config"):
         return options
-    here = pathlib.Path.cwd()
-    files = (folder / ".kparse.toml" for folder in (here, *here.parents))
-    return {**options, "config": next((file for file in files if file.is_file()), False)}
+    return {**options, "config": os.fsdecode(checked(_native.find_config())) or False}
 
 
 class _Job:
@@ -257,14 +254,15 @@ def export(
         job = _Job(Runner(cluster, progress), storage_options)
         job.plan(paths, shards)
         options, counts = job.with_topic_names(options)
-        private = not is_url(given) and may_hold_secrets(option_words(options))
+        inputs = list({capture.location for task in job.tasks for capture in task.captures})
+        is_new_folder = is_local(system) and not os.path.exists(folder)
         with redacting_errors(url):
-            if private:
-                os.makedirs(folder, 0o700, exist_ok=True)
             system.makedirs(folder, exist_ok=True)
         files = [f"part-{index:05}.parquet" for index in range(len(job.tasks))]
         try:
-            outcomes = job.note(job.run("writing", _worker.write_table, lambda _: (table, url, options)))
+            outcomes = job.note(
+                job.run("writing", _worker.write_table, lambda i: (table, url, files[i], inputs, options))
+            )
             has_rows = any(outcome.rows for outcome in outcomes)
             if earlier or not has_rows:
                 job.raise_unreadable(None)
@@ -274,9 +272,9 @@ def export(
                 for name in sorted(earlier):
                     system.rm_file(name)
                 for outcome, name in zip(outcomes, files, strict=True):
-                    if private:
-                        os.chmod(outcome.file, 0o600)
                     system.mv(outcome.file, posixpath.join(folder, name))
+                if is_new_folder and all(os.stat(os.path.join(folder, name)).st_mode & 0o044 == 0 for name in files):
+                    os.chmod(folder, 0o700)
         finally:
             with redacting_errors(url):
                 for name in _files_in(system, folder, re.escape(_worker.TEMPORARY_PREFIX) + "[0-9a-f]{32}"):

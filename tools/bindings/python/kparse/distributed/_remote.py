@@ -37,6 +37,12 @@ def file_system(url: str, storage_options: Mapping[str, Any]) -> tuple[Any, str]
     return system, path
 
 
+def is_local(system: Any) -> bool:
+    from fsspec.implementations.local import LocalFileSystem
+
+    return isinstance(system, LocalFileSystem)
+
+
 class _Stream:
     """An open file of a system that can seek."""
 

@@ -12,12 +12,13 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from .. import _native
+from .._files import create_private, permit
 from .._options import option_words, path_words
 from .._results import Status, exception, warnings_of
 from .._tables import Batches, Table, write_parquet
 from .._urls import public_name, redacting_errors
 from ._plan import Capture, Task
-from ._remote import RemoteFiles, file_system
+from ._remote import RemoteFiles, file_system, is_local, is_url
 
 TEMPORARY_PREFIX = ".kparse-"
 # Enough of a remote capture to find its host.
@@ -163,16 +164,31 @@ def _for_export(batch: Any, task: Task, outcome: Outcome) -> Any:
 
 
 def write_table(
-    task: Task, table: str, url: str, options: Mapping[str, object], storage_options: Mapping[str, Any]
+    task: Task,
+    table: str,
+    url: str,
+    name: str,
+    inputs: Sequence[str],
+    options: Mapping[str, object],
+    storage_options: Mapping[str, Any],
 ) -> Outcome:
-    """Writes to a new temporary name in the directory. The caller renames the file of the run that counts."""
+    """Writes to a new temporary name in the directory. The caller renames the file of the run that counts to `name`.
+
+    `inputs` are the locations of all tasks' captures. A local file stays private if one of them is a URL, whose readers
+    are unknown.
+    """
     system, folder = file_system(url, storage_options)
     with _opened(task.captures, storage_options) as outcome:
         outcome.file = posixpath.join(folder, TEMPORARY_PREFIX + uuid.uuid4().hex)
         rows = Table(table, outcome.names, {"threads": 1, **options, **task.options}, announce=False)
         batches = Batches(rows)
-        with redacting_errors(url), system.open(outcome.file, "wb") as file:
+        local = is_local(system)
+        with redacting_errors(url), create_private(outcome.file) if local else system.open(outcome.file, "wb") as file:
             outcome.rows = write_parquet(file, batches.schema, (_for_export(b, task, outcome) for b in batches), {})
+            if local and not any(map(is_url, inputs)):
+                # The other tasks' captures have supplied only the names of topic ids.
+                words = option_words(options) + option_words({"topic_ids": list(inputs)})
+                permit(file, posixpath.join(folder, name), path_words(outcome.names), words, table)
     outcome.warnings = [outcome.named(message) for message in rows.warnings]
     if batches.unreadable:
         outcome.unreadable = outcome.named(str(batches.unreadable)).split("\n")
