@@ -39,7 +39,8 @@ class AuditCommand final : public Command {
              target_);
     add_text(table,
              {"--fail-on", "VERDICT",
-              "Exit with status 1 on this verdict or a worse one: refused, unknown or never", "Upgrade"},
+              "Exit with status 1 on this verdict or a worse one: refused, unknown or never. Otherwise exit with 3 if "
+              "too little was seen", "Upgrade"},
              fail_on_);
     config_.add(table);
   }
@@ -68,12 +69,13 @@ class AuditCommand final : public Command {
         exit_status(Pipeline(context.options, {.report = false, .audit = true}).run(context.options.captures, summary));
     if (status == status_usage || read_nothing(summary.run)) return status;
     note_ending(context, summary.run);
-    context.show(summary, {.view = View::audit, .audit_target = release});
+    const RenderOptions view{.view = View::audit, .audit_target = release, .audit_target_name = target};
+    context.show(summary, view);
     if (!on_refused) return status;
-    const CheckResult check = check_of_audit(summary, release);
+    const CheckResult check = check_of_audit(summary, view);
     const bool fails = check.result == name_of(audit::Verdict::refused) ||
                        (on_unknown && check.result == name_of(audit::Verdict::unknown));
-    return check_status(context, {.failure = fails ? "a client with that verdict" : "", .doubt = check.doubt}, status);
+    return check_status(context, {.failed = fails, .doubt = check.doubt}, status);
   }
 
  private:

@@ -47,7 +47,7 @@ struct CommandSpec {
 [[nodiscard]] CommandSpec spec_of_kparse();
 
 inline constexpr std::string_view exit_status_help =
-    "0 success, 1 a problem or difference was found, 2 wrong usage, 3 an input could not be read, the output could "
-    "not be written, or a check was inconclusive.";
+    "1 a failure or difference was found; otherwise 3 if part of an input could not be read, the output could not be "
+    "written, or a check saw too little; otherwise 0. Wrong usage gives 2.";
 
 }  // namespace kparse::cli

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "options/check_status.h"
 #include "options/command.h"
 #include "options/inputs.h"
 #include "options/option_kinds.h"
@@ -20,7 +21,8 @@ class DiffCommand final : public Command {
             .examples =
                 "  kparse diff before.pcap after.pcap\n"
                 "  kparse diff java-client.pcap my-client.pcap --significance medium\n"
-                "  kparse diff monday.json tuesday.json --format json | jq '.diff[] | select(.what == \"error\")'\n",
+                "  kparse diff monday.json tuesday.json --format json | jq '.diff[] | select(.what == \"error\")'\n"
+                "The exit status is 1 if they differ, and otherwise 3 if too little was seen.\n",
             .formats = {Format::text, Format::json},
             .takes = Takes::captures | Takes::limits,
             .arguments = "OLD NEW",
@@ -51,11 +53,15 @@ class DiffCommand final : public Command {
 
     const CommonOptions before = for_one_capture(context.options, names[0]);
     const CommonOptions after = for_one_capture(context.options, names[1]);
-    const diff::Options how{least, before.format, context.color(), before.record_options(), context.width(), &after};
+    Check check{.option = "diff"};
+    const diff::Options how{least,  before.format, context.color(), before.record_options(), context.width(),
+                            &after, &check.doubt};
     std::size_t differences = 0;
-    if (const int status = exit_status(diff::compare_files(names[0], names[1], before, how, context.out, differences)))
-      return status;
-    return differences == 0 ? status_done : status_findings;
+    const Status status = diff::compare_files(names[0], names[1], before, how, context.out, differences);
+    if (!status.ok() && before.stop != nullptr && *before.stop) context.diagnostics.error("", status.message());
+    if (!status.ok()) return exit_status(status);
+    check.failed = differences > 0;
+    return check_status(context, check, status_done);
   }
 
  private:

@@ -11,6 +11,7 @@
 #include "capture/file/pcapng_writer.h"
 #include "capture/net/segment_writer.h"
 #include "process/memory_file.h"
+#include "options/check_status.h"
 #include "options/command.h"
 #include "options/option_kinds.h"
 #include "options/packet_option.h"
@@ -90,11 +91,8 @@ class ExtractCommand final : public Command {
   /// One of several readings: what there is to say of the captures is said by another.
   static RunStats run_quietly(Context& context, CommonOptions options, Cluster& cluster, Observer& observer, FileOutput* out = nullptr) {
     options.output = out;
-    context.diagnostics.set_quiet(true);
-    const RunStats s =
-        read_events(options, options.captures, cluster, observer, {.reads_drafts = !context.options.draft_headers.empty()});
-    context.diagnostics.set_quiet(context.options.quiet);
-    return s;
+    options.diagnostics = nullptr;
+    return read_events(options, options.captures, cluster, observer, {.reads_drafts = !context.options.draft_headers.empty()});
   }
 
   int extract(Context& context, const CommonOptions& options, const std::vector<PacketRange>& ranges) {
@@ -117,7 +115,7 @@ class ExtractCommand final : public Command {
     if (summary.stopped) return status_input;
     if (selection.asked() == 0) {
       context.diagnostics.error("", nothing_there(selection));
-      return status_findings;
+      return status_of_nothing(context);
     }
     return copy_messages(context, &selection, summary);
   }
@@ -146,6 +144,7 @@ class ExtractCommand final : public Command {
     Copier copier(selection, how() == Redact::nothing ? nullptr : &redactor, blocks);
     Cluster again;
     const RunStats second = run_quietly(context, everything(context.options), again, copier, &context.out);
+    if (second.unreadable) context.diagnostics.error("", "a capture could not be read a second time");
     if (second.stopped || second.unreadable) return status_input;
     copier.finish();
     if (copier.copied_secrets()) context.files->mark_secret();
@@ -189,7 +188,7 @@ class ExtractCommand final : public Command {
       context.diagnostics.warning("", "the copy has only the traffic that --port and --filter admit, and does not say so");
     if (plan.connections == 0) {
       context.diagnostics.error("", "there is no Kafka connection to copy");
-      return status_findings;
+      return status_of_nothing(context);
     }
     report_filler(context, redactor);
     return write_whole(context, job, plan, input, streams.messages());
@@ -221,6 +220,11 @@ class ExtractCommand final : public Command {
   static bool failed(Context& context, const std::string& error) {
     if (!error.empty()) context.diagnostics.error("", error);
     return !error.empty();
+  }
+
+  /// What was asked for may be in the part that could not be read.
+  static int status_of_nothing(const Context& context) {
+    return status_of_readings(context.diagnostics) == status_done ? status_findings : status_input;
   }
 
   static std::string nothing_there(const Selection& selection) {

@@ -16,7 +16,7 @@ int check_required_headers(Context& context, const report::Report& traffic, cons
   const std::vector<report::RequiredHeader> required = report::check_required(traffic, view.required_headers);
   Check check{.option = "--require", .doubt = report::check_of(traffic, required).doubt};
   for (const report::RequiredHeader& result : required) {
-    if (!result.lacks.empty()) check.failure = "a record without a required header";
+    if (!result.lacks.empty()) check.failed = true;
     if (context.options.format != Format::csv || result.lacks.empty()) continue;
     for (const report::RequiredHeader::Lack& lack : result.lacks)
       context.diagnostics.warning("--require", sentence_of(result, lack));

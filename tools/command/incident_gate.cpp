@@ -14,7 +14,7 @@ namespace kparse::cli {
 void IncidentGate::declare(OptionTable& table) {
   Option& gate = add_choice(table,
                             {"--fail-on-incident", "",
-                             "Exit with status 1 if there is an incident, or 3 if the capture is inconclusive. With "
+                             "Exit with status 1 if there is an incident, and otherwise 3 if too little was seen. With "
                              "--fail-on-incident=high, only incidents of high confidence count",
                              option_group::output},
                             {"low", "high"}, [this](std::size_t index) { least_ = index == 0 ? "low" : "high"; });
@@ -54,7 +54,7 @@ int IncidentGate::status_for(Context& context, const Summary& summary, int statu
       return least_ == "low" || incident.high_confidence();
     };
     const incidents::Verdict found = incidents::judge(summary);
-    if (std::ranges::any_of(found.list, counts)) check.failure = "an incident";
+    check.failed = std::ranges::any_of(found.list, counts);
     check.doubt = incidents::check_of(summary, &found).doubt;
   }
   return check_status(context, check, status);

@@ -14,6 +14,7 @@
 #include <fmt/ranges.h>
 
 #include "capture/file/archive_index.h"
+#include "capture/file/fixed_sizes.h"
 #include "options/habits.h"
 #include "options/check_status.h"
 #include "options/command.h"
@@ -177,13 +178,15 @@ int run_command(const CommandRow& row, std::vector<std::string> args) {
   if (is_for_reading(info) && options.format == Format::text && !options.no_pager && !streams) out.allow_pager();
   if (live) options.output = &out;
   const int captured = interface && command->reads_twice() ? input.capture_to_memory(options, diagnostics) : status_done;
+  // A capture may still be growing, and each reading must find the same packets.
+  std::optional<capture::KeepFileSizes> keep_sizes;
+  if (command->reads_twice()) keep_sizes.emplace();
   Context context{options, out, diagnostics, input.feed(), &files};
   int status = command->run(context);
   if (status != status_usage && out.wanted()) values.finish(diagnostics);
-  if (status != status_usage) status = std::max({status, inputs.status, captured, input.finish()});
-  status = files.finish(status, !context.failed_check.empty());
-  mention_hidden_failure(context, status);
-  return status;
+  if (status != status_usage)
+    status = overall_status({status, inputs.status, status_of_readings(diagnostics), captured, input.finish()});
+  return overall_status({status, files.finish(status, context.failed_check)});
 }
 
 /// A file that is missing counts too, so that the error is about the file.

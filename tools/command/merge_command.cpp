@@ -63,7 +63,8 @@ class MergeCommand final : public Command {
   int run(Context& context) override {
     std::vector<Part> parts;
     gate_.explain_missing_files(context, files_);
-    if (!read_parts(context, parts)) return status_input;
+    const bool read_all_parts = read_parts(context, parts);
+    if (parts.empty()) return status_input;
     for (Part& part : parts)
       if (const std::string wrong = trim(part); !wrong.empty()) return usage_error(context, "merge", wrong);
     if (table_->was_given("--memory-budget"))
@@ -80,6 +81,7 @@ class MergeCommand final : public Command {
       return status_input;
     }
     (void)exit_status(status);
+    summary.run.unreadable = summary.run.unreadable || !read_all_parts;
     note_ending(context, summary.run);
     context.diagnostics.on_read(summary.run, has_decrypted_traffic(summary));
     if (summary.observations && max_lag_ns_ > 0) summary.observations->max_lag_ns = max_lag_ns_;
@@ -87,7 +89,7 @@ class MergeCommand final : public Command {
     for (const NotSeen& entry : summary.run.merged.missing)
       if (context.options.format != Format::csv) context.diagnostics.warning("", "not seen: " + entry.message);
     csv_.show(context, summary, how);
-    return gate_.status_for(context, summary, status_done);
+    return gate_.status_for(context, summary, read_all_parts ? status_done : status_input);
   }
 
  private:
@@ -110,8 +112,8 @@ class MergeCommand final : public Command {
     return std::string(status.message());
   }
 
-  /// Replaces each directory by the files in it that are not hidden. False if one has none.
-  bool expand_directories(Context& context) {
+  /// Replaces each directory by the files in it that are not hidden.
+  void expand_directories(Context& context) {
     std::vector<std::string> files;
     for (const std::string& name : files_) {
       if (!platform::is_folder(name)) {
@@ -122,18 +124,20 @@ class MergeCommand final : public Command {
       files.insert(files.end(), listing.paths.begin(), listing.paths.end());
       if (listing.error.empty() && !listing.paths.empty()) continue;
       context.diagnostics.error(name, listing.error.empty() ? "the directory has no files" : listing.error);
-      return false;
     }
     files_ = std::move(files);
-    return true;
   }
 
+  /// False if any file had to be left out.
   bool read_parts(Context& context, std::vector<Part>& parts) {
-    if (!expand_directories(context)) return false;
+    expand_directories(context);
     for (const std::string& name : files_) {
       Part& part = parts.emplace_back();
       part.name = name == "-" ? "standard input" : name;
-      if (const std::string why = read_part(name, part); !why.empty()) context.diagnostics.error(part.name, why);
+      const std::string why = read_part(name, part);
+      if (why.empty()) continue;
+      context.diagnostics.error(part.name, why);
+      parts.pop_back();
     }
     return context.diagnostics.errors() == 0;
   }

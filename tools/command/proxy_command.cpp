@@ -12,6 +12,7 @@
 #include "command/proxy_output.h"
 #include "command/shared/lint_run.h"
 #include "command/shared/message_name.h"
+#include "options/check_status.h"
 #include "options/command.h"
 #include "options/header_setup.h"
 #include "options/option_kinds.h"
@@ -170,7 +171,7 @@ class ProxyCommand final : public Command {
     const bool recorded = feed.finish();
     if (watch.gave_up()) diagnostics.warning("", "the rest of the output was dropped, because nothing read it");
     // Finished here, because main() would take the command's status for that of kparse.
-    const int final_status = context.files->finish(status, !context.failed_check.empty());
+    const int final_status = overall_status({status, context.files->finish(status, context.failed_check)});
     if (child.was_ended() && deadline_ns_) {
       diagnostics.error("", "the command had not finished at its --deadline, and was ended");
       return status_findings;
@@ -183,7 +184,7 @@ class ProxyCommand final : public Command {
       diagnostics.error("", "--require-faults: a fault never applied");
       return status_findings;
     }
-    return recorded ? final_status : status_input;
+    return overall_status({final_status, recorded ? status_done : status_input});
   }
 
  private:

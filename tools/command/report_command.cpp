@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 // kparse report: what happened in these captures.
 
-#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "options/check_status.h"
 #include "options/command.h"
 #include "command/has_result.h"
 #include "command/incident_gate.h"
@@ -124,7 +124,7 @@ class ReportCommand final : public Command {
       const int of_input = analyses.take_next(summary);
       const int of_capture = judge(context, summary, of_input);
       if (of_capture == status_usage) return status_usage;
-      status = std::max(status, of_capture);
+      status = overall_status({status, of_capture});
       if (as_json) {
         json.begin({}, Nesting::object);
         (void)exit_status(describe(summary, view(), json));

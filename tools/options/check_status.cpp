@@ -19,6 +19,8 @@ void note_ending(const Context& context, RunStats& run) {
     run.stopped = true;
     run.stop_was_expected = false;
   } else {
+    // A directory or archive that could not be listed is not among the inputs, but the verdict must know of it.
+    run.unreadable = run.unreadable || (!options.separate && !options.refused_inputs.empty());
     // Ctrl-C is the usual end of `tcpdump -w - | kparse lint -`.
     run.stop_was_expected = run.stopped && platform::stopped_by_keyboard() && !options.captures.empty() &&
                             std::ranges::all_of(options.captures, is_pipe);
@@ -28,20 +30,26 @@ void note_ending(const Context& context, RunStats& run) {
   explain(run);
 }
 
-int check_status(Context& context, const Check& check, int status) {
-  if (!check.failure.empty())
-    context.failed_check =
-        fmt::format("{}: there is {}{}{}", check.option, check.failure, check.file.empty() ? "" : " in ", check.file);
-  if (status != status_done) return status;
-  if (!check.failure.empty()) return status_findings;
-  if (check.doubt.empty()) return status_done;
-  context.diagnostics.error(check.file, fmt::format("{}: the result is inconclusive: {}", check.option, check.doubt));
-  return status_input;
+int overall_status(std::initializer_list<int> statuses) noexcept {
+  const auto weight = [](int status) {
+    if (status == status_done) return 0;
+    if (status == status_input) return 1;
+    return status == status_findings ? 2 : 3;
+  };
+  return std::ranges::max(statuses, {}, weight);
 }
 
-void mention_hidden_failure(const Context& context, int status) {
-  if (status == status_input && !context.failed_check.empty())
-    context.diagnostics.error("", context.failed_check + ", but the error above makes the exit status 3 instead of 1");
+int check_status(Context& context, const Check& check, int status) {
+  context.failed_check = context.failed_check || check.failed;
+  const int overall = overall_status(
+      {status, check.failed ? status_findings : status_done, check.doubt.empty() ? status_done : status_input});
+  if (overall == status_input && status == status_done)
+    context.diagnostics.error(check.file, fmt::format("{}: the result is inconclusive: {}", check.option, check.doubt));
+  return overall;
+}
+
+int status_of_readings(const Diagnostics& diagnostics) noexcept {
+  return diagnostics.readings().any_unfinished ? status_input : status_done;
 }
 
 }  // namespace kparse::cli

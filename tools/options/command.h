@@ -48,7 +48,7 @@ struct Context {
   // For a command that runs inside another program.
   std::optional<std::string_view> input = {};  ///< What decode and encode read, in place of their arguments.
   FieldVisitor* rows = nullptr;                ///< Gets the rows of records, frames and lint, in place of `out`.
-  std::string failed_check = {};               ///< What made check_status() fail, or "".
+  bool failed_check = false;                   ///< check_status() sets it.
 
   [[nodiscard]] bool color() const noexcept { return wants_color(options.color, out.is_terminal()); }
   /// Columns of the terminal that the output goes to, or 0 if it goes elsewhere.
@@ -82,7 +82,7 @@ class Command {
   [[nodiscard]] virtual std::size_t captures_beside_interface() const noexcept { return 0; }
   /// Called after check_arguments().
   [[nodiscard]] virtual ResultTraits result_traits() const noexcept { return {}; }
-  /// Returns a ExitStatus. Write problems are no concern of it: they make the status 3 by themselves. Long jobs should
+  /// Returns a ExitStatus. Write problems are no concern of it: they count as status_input. Long jobs should
   /// end early when `out.wanted()` is false (closed pipe, full disk).
   virtual int run(Context&) = 0;
 };

@@ -108,8 +108,6 @@ int ReportSetup::analyze(Context& context, Part& part) const {
                 [](const Option& row) { return row.group == std::string_view(option_group::split); });
   part.lint_words = options_to_repeat(of_all_parts, *make_lint_command());
   part.frames_words = options_to_repeat(of_all_parts, *make_frames_command());
-  // A directory or archive that could not be listed is not among the inputs, but a merge must know of it.
-  if (context.diagnostics.errors() > 0) part.summary.run.unreadable = true;
   if (status != status_usage && !part.events_complete) {
     context.diagnostics.warning(
         "", fmt::format("the events take more than {} and are not all saved, so a merge will be less exact (raise "

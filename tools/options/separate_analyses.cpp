@@ -11,6 +11,7 @@
 #include "analysis/html/overview.h"
 #include "analysis/pipeline/reading.h"
 #include "analysis/render/human.h"
+#include "options/check_status.h"
 #include "options/inputs.h"
 #include "platform/files.h"
 #include "platform/process/resources.h"
@@ -185,7 +186,7 @@ int write_overview(Context& context, const ReportSetup& setup, const std::functi
     const int of_input = analyses.take_next(summary);
     const int of_capture = judge(summary, of_input);
     if (of_capture == status_usage) return status_usage;
-    status = std::max({status, of_capture, exit_status(page.add(summary))});
+    status = overall_status({status, of_capture, exit_status(page.add(summary))});
     stopped = summary.run.stopped;
   }
   std::vector<std::string> not_read = context.options.skipped_inputs;

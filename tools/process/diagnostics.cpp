@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "process/diagnostics.h"
 
+#include <algorithm>
 #include <string>
 
 #include "platform/process/terminal.h"
 #include "analysis/render/reflow.h"
 #include "analysis/render/text.h"
 #include "base/support/url.h"
+#include "capture/file/damage.h"
 
 namespace kparse::cli {
 
@@ -37,6 +39,8 @@ void Diagnostics::on_read(const RunStats& run, bool had_tls_secrets) noexcept {
   readings_.any = true;
   readings_.stopped = readings_.stopped || run.stopped;
   readings_.had_tls_secrets = readings_.had_tls_secrets || had_tls_secrets;
+  // The runs that saved the parts of a merge have reported their own files.
+  if (run.merged.parts == 0 && std::ranges::any_of(run.inputs, capture::is_unfinished)) readings_.any_unfinished = true;
   if (read_nothing(run)) return;
   readings_.any_readable = true;
   readings_.any_encrypted = readings_.any_encrypted || !run.connections.encrypted.empty();

@@ -24,6 +24,7 @@ namespace kparse::cli {
 struct Readings {
   bool any = false;
   bool any_readable = false;
+  bool any_unfinished = false;  ///< A file was unreadable, or damaged before its end.
   bool any_kafka = false;
   bool any_encrypted = false;
   bool stopped = false;

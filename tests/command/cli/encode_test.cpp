@@ -164,7 +164,7 @@ TEST(EncodeCommand, BatchPassesTheRestThrough) {
       "\n"
       R"({"message":"ListGroupsRequest","version":4,"json":{"statesFilter":[],"typesFilter":[],"other":1}})"
       "\n");
-  EXPECT_EQ(r.status, 0);
+  EXPECT_EQ(r.status, 1);
   EXPECT_EQ(
       r.out,
       R"({"id":[1,2.5,"é"],"message":"ListGroupsRequest","version":4,"hex":"0207537461626c6500"})"

@@ -19,19 +19,22 @@ OTHER_PACKETS = (FIRST[24:32] + struct.pack("<II", 1000, 1000) + bytes(1000)) * 
 class Unfinished(KparseCase):
     def expect(self, status, content, *options):
         file = self.file("capture", content)
-        self.run_kparse("report", file, "--save", "saved", *options)
+        self.run_kparse("report", file, "--save", "saved", *options, status=status)
         for words in *([*check, file, *options] for check in CHECKS), ["merge", "saved", "--fail-on-incident"]:
             self.run_kparse(*words, "--quiet", status=status)
-            self.assertEqual("was not read to its end" in self.said, status == 3, self.said)
+            reason = "was not read to its end" if words[0] == "merge" else "what came before it is analysed"
+            self.assertEqual(reason in self.said, status == 3, self.said)
 
     def test_a_cut_last_packet_is_normal(self):
         for content in FIRST, FIRST[:-5], FIRST + OTHER_PACKETS[:7], gzip.compress(FIRST[:-5]):
             self.expect(0, content)
+        self.expect(0, gzip.compress(FIRST + OTHER_PACKETS)[:-100])
 
     def test_damage(self):
         self.expect(3, FIRST + b"\xff" * 100)
         self.expect(3, FIRST + struct.pack("<4I", 0, 0, 200_000, 60) + FIRST[24:])
-        self.expect(3, gzip.compress(FIRST + OTHER_PACKETS)[:-100])
+        packed = gzip.compress(FIRST + OTHER_PACKETS)
+        self.expect(3, packed[:-8] + bytes(8))  # A wrong checksum.
 
     def test_the_end_of_a_pcapng_file(self):
         self.run_kparse("extract", "--redact", self.file("a.pcap", FIRST), "copy")
@@ -85,13 +88,12 @@ class Unfinished(KparseCase):
                 self.assertEqual(run.wait(), 3)
 
     @needs_linux("/dev/full")
-    def test_status_3_does_not_hide_a_failure(self):
+    def test_a_failure_outweighs_other_trouble(self):
         (self.folder / "empty").mkdir()
         for trouble in ["missing.pcap"], ["empty"], ["-o", "/dev/full"]:
-            self.run_kparse(*CHECKS[0], "-q", SAMPLES / "plaintext-to-tls-port.pcap", *trouble, status=3)
-            self.assertIn("--fail-on: there is a finding", self.said)
-            self.run_kparse(*CHECKS[2], "-q", SAMPLES / "../incidents/broker-stall.pcap.zst", *trouble, status=3)
-            self.assertIn("--fail-on-incident: there is an incident", self.said)
+            self.run_kparse(*CHECKS[0], "-q", SAMPLES / "plaintext-to-tls-port.pcap", *trouble, status=1)
+            self.assertIn(trouble[-1], self.said)
+            self.run_kparse(*CHECKS[2], "-q", SAMPLES / "../incidents/broker-stall.pcap.zst", *trouble, status=1)
 
     def test_the_option_of_lint_given_to_report(self):
         self.run_kparse("report", "--fail-on", "error", self.file("a.pcap", FIRST), status=3)

@@ -11,6 +11,7 @@
 
 #include "analysis/pipeline/connection_split.h"
 #include "base/support/url.h"
+#include "options/check_status.h"
 #include "options/command_line.h"
 #include "options/inputs.h"
 #include "options/topic_id_files.h"
@@ -90,7 +91,7 @@ int Invocation::run(const std::function<int(cli::Context&)>& work) {
   const int status = work(context_);
   if (status == status_usage) return status;
   if (!stop_) values_.finish(diagnostics_);
-  return std::max(status, input_status_);
+  return cli::overall_status({status, input_status_, cli::status_of_readings(diagnostics_)});
 }
 
 Words Invocation::take_warnings() {

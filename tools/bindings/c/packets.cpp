@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 // kparse_capture and kparse_pipeline.
+#include <algorithm>
 #include <optional>
 
 #include "bindings/c/invocation.h"
 #include "bindings/c/summary.h"
+#include "capture/file/damage.h"
 
 using namespace kparse;
 using namespace kparse::c;
@@ -54,9 +56,13 @@ kparse_result* kparse_capture_close(kparse_capture* capture) {
     cli::Diagnostics& diagnostics = owned->call.context().diagnostics;
     for (const capture::FileInfo& file : owned->files->inputs()) {
       if (!file.error.empty()) diagnostics.error(file.name, file.error);
-      if (file.damage) diagnostics.warning(file.name, capture::text_of(*file.damage));
+      if (!file.damage) continue;
+      const std::string text = capture::text_of(*file.damage);
+      capture::is_unfinished(file) ? diagnostics.error(file.name, text) : diagnostics.warning(file.name, text);
     }
-    return owned->call.take_result(cli::exit_status(owned->files->status()));
+    const bool unfinished = std::ranges::any_of(owned->files->inputs(), capture::is_unfinished);
+    const int status = cli::exit_status(owned->files->status());
+    return owned->call.take_result(unfinished ? cli::status_input : status);
   });
 }
 

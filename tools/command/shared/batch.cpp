@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "command/shared/batch.h"
 
+#include "analysis/render/human.h"
 #include "command/shared/byte_input.h"
 #include "command/shared/json_brackets.h"
 #include "platform/process/interrupt.h"
@@ -113,45 +114,53 @@ std::string take_text(const Json& line, const char* name, std::string& to) {
   return "";
 }
 
-void say_error(JsonWriter& out, std::string_view error) {
+bool say_error(JsonWriter& out, std::string_view error) {
   out.key("error");
   (void)out.string(error);
+  return false;
 }
 
-bool for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
-                   const std::function<void(const Json&, JsonWriter&)>& answer) {
+BatchCounts for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
+                          const std::function<bool(const Json&, JsonWriter&)>& answer) {
   JsonWriter out;
   LineReader lines(in);
   const bool streams = platform::status_of(fileno(in)).kind != platform::FileKind::regular;
-  bool any_line = false, any_object = false;
+  BatchCounts counts;
   for (std::string_view text; to.wanted() && !platform::stop_flag() && lines.next(text);) {
     while (!text.empty() && (text.back() == '\n' || text.back() == '\r')) text.remove_suffix(1);
     if (text.find_first_not_of(" \t") == std::string_view::npos) continue;
-    any_line = true;
+    ++counts.lines;
     out.clear();
     out.begin_object();
     rapidjson::Document d;
+    bool succeeded = false;
     if (const std::string wrong = parse_json(text, d); !wrong.empty()) {
       say_error(out, wrong);
     } else if (!d.IsObject()) {
       say_error(out, "not a JSON object");
     } else {
-      any_object = true;
+      ++counts.objects;
       pass_through(d, input, out);
-      answer(d, out);
+      succeeded = answer(d, out);
     }
+    if (!succeeded) ++counts.failed;
     out.end_object();
     out.newline();
     to.write(out.view());
     if (streams) to.flush();
   }
-  return any_object || !any_line;
+  return counts;
 }
 
-void end_batch(Context& context, const std::string& input, bool understood) {
-  if (context.files == nullptr) return;
-  if (platform::stopped_by_keyboard() && is_pipe(input)) context.files->accept_stop();
-  if (!understood) context.files->mark_incomplete("no line of the input is a JSON object");
+int end_batch(Context& context, const std::string& input, const BatchCounts& counts) {
+  if (context.files != nullptr) {
+    if (platform::stopped_by_keyboard() && is_pipe(input)) context.files->accept_stop();
+    if (counts.lines > 0 && counts.objects == 0) context.files->mark_incomplete("no line of the input is a JSON object");
+  }
+  if (counts.failed == 0) return status_done;
+  context.diagnostics.error(
+      "", fmt::format("{} of {} {} an error", counts.failed, plural(counts.lines, "line"), counts.failed == 1 ? "has" : "have"));
+  return status_findings;
 }
 
 }  // namespace kparse::cli

@@ -2,6 +2,7 @@
 // --batch: ndjson in, ndjson out, line by line in order; what a line has besides the task is passed through.
 #pragma once
 
+#include <cstdint>
 #include <cstdio>
 #include <functional>
 #include <string>
@@ -26,16 +27,22 @@ using Json = rapidjson::Value;
 [[nodiscard]] std::string take_number(const Json& line, const char* name, int& to);
 [[nodiscard]] std::string take_text(const Json& line, const char* name, std::string& to);
 
-/// "error": text.
-void say_error(JsonWriter& out, std::string_view error);
+/// Writes the member "error". It returns false, the result of a line that failed.
+bool say_error(JsonWriter& out, std::string_view error);
+
+struct BatchCounts {
+  std::uint64_t lines = 0;
+  std::uint64_t objects = 0;  ///< The lines that were JSON objects.
+  std::uint64_t failed = 0;   ///< The lines whose output has an error.
+};
 
 /// For each line: its members but `input` to the answer, then what `answer` adds, which is called with the line only
-/// if that is an object. Blank lines are skipped. Ends early after a signal, or when nobody reads any more.
-/// False if there were lines, but none was a JSON object.
-bool for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
-                   const std::function<void(const Json& line, JsonWriter& out)>& answer);
+/// if that is an object, and returns false after an error. Blank lines are skipped. Ends early after a signal, or when
+/// nobody reads any more.
+BatchCounts for_each_line(std::FILE* in, std::string_view input, FileOutput& to,
+                          const std::function<bool(const Json& line, JsonWriter& out)>& answer);
 
-/// Says how the input ended, for the rule on output files. `understood` is the result of for_each_line().
-void end_batch(Context& context, const std::string& input, bool understood);
+/// Says how the input ended, for the rule on output files, and returns the exit status of its lines.
+[[nodiscard]] int end_batch(Context& context, const std::string& input, const BatchCounts& counts);
 
 }  // namespace kparse::cli

@@ -23,7 +23,7 @@ void write_result(const JobDecoder& decoder, JsonWriter& out) {
 // line needs only `hex`, and with `--payload` it has `kind`, `version`, `hex` and, for a coordinator value, `apiKey`.
 // The output line has `json` in place of `hex`, and may add `.error`, `notes` or `.findings`. `encode --batch` does the
 // reverse.
-void decode_line(const Json& line, DecodeJob job, JobDecoder& decoder, DecodeFindings& findings, JsonWriter& out) {
+bool decode_line(const Json& line, DecodeJob job, JobDecoder& decoder, DecodeFindings& findings, JsonWriter& out) {
   std::string hex;
   std::string wrong = take_text(line, "hex", hex);
   if (wrong.empty() && !line.HasMember("hex")) wrong = "'hex' is missing";
@@ -50,13 +50,14 @@ void decode_line(const Json& line, DecodeJob job, JobDecoder& decoder, DecodeFin
   if (!wrong.empty()) return say_error(out, wrong);
   write_result(decoder, out);
   findings.write_member(out);
+  return !decoder.failed();
 }
 
 }  // namespace
 
-bool decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder& decoder, DecodeFindings& findings, FileOutput& to) {
+BatchCounts decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder& decoder, DecodeFindings& findings, FileOutput& to) {
   return for_each_line(in, "hex", to,
-                       [&](const Json& line, JsonWriter& out) { decode_line(line, base, decoder, findings, out); });
+                       [&](const Json& line, JsonWriter& out) { return decode_line(line, base, decoder, findings, out); });
 }
 
 }  // namespace kparse::cli

@@ -75,11 +75,12 @@ class Decode final : public Command {
     add_flag(table, "--batch", batch_, "Read and write ndjson, one line for each message").command_line_only();
     add_flag(table, "--unknown-tags", unknown_tags_, "Show tagged fields that the schema lacks, as \"$tags\"");
     add_flag(table, "--raw-records", raw_records_, "Show record batches in base64, as kparse encode needs them");
-    add_value(table, {"--fail-on", "SEVERITY", "Also exit with status 1 on a finding of this severity or worse, such as a broken batch: error, warning or never",
+    add_value(table, {"--fail-on", "SEVERITY", "Exit with status 1 on a mistake in the bytes of this severity or worse, such as a wrong CRC: error (the default), warning or never",
                       option_group::own, "error, warning or never"},
               [this](const std::string& text) {
                 const auto parsed = findings::parse_fail_on(text);
                 if (parsed) fail_on_ = parsed->at_least;
+                is_check_ = fail_on_.has_value();
                 return parsed && (!fail_on_ || *fail_on_ >= Severity::warning);
               });
     add_repeated(table, {"input", "BYTES|FILE", "Hex, a hex dump, base64 or a byte array from any language; a file with these or with the bytes; or - for standard input (the default)"},
@@ -125,8 +126,8 @@ class Decode final : public Command {
     }
     DecodeFindings findings(json.record_limits, fail_on_);
     const int status = batch_ ? many(context, decoder, findings) : one(context, decoder, findings, json.record_limits);
-    if (!fail_on_) return status;
-    Check check{.failure = findings.failed() ? "a finding" : ""};
+    Check check{.failed = findings.failed()};
+    if (!is_check_) return check_status(context, check, status);
     if (batch_ && (!context.out.wanted() || (o.stop != nullptr && *o.stop))) check.doubt = "reading was stopped";
     if (!batch_ && decoder.found_no_batch()) check.doubt = "there is no whole batch to check";
     return check_status(context, check, status);
@@ -136,10 +137,10 @@ class Decode final : public Command {
   int many(Context& context, JobDecoder& decoder, DecodeFindings& findings) {
     const std::string name = inputs_.empty() ? "-" : inputs_[0];
     const InputFile in = open_input(name);
-    if (in) end_batch(context, name, decode_batch(in.get(), job_, decoder, findings, context.out));
-    if (in && std::ferror(in.get()) == 0) return status_done;
-    context.diagnostics.error(name == "-" ? "standard input" : name, platform::error_text());
-    return status_input;
+    const BatchCounts counts = in ? decode_batch(in.get(), job_, decoder, findings, context.out) : BatchCounts();
+    const bool unreadable = !in || std::ferror(in.get()) != 0;
+    if (unreadable) context.diagnostics.error(name == "-" ? "standard input" : name, platform::error_text());
+    return overall_status({unreadable ? status_input : status_done, end_batch(context, name, counts)});
   }
 
   int one(Context& context, JobDecoder& decoder, DecodeFindings& findings, const RecordOptions& records) {
@@ -174,7 +175,8 @@ class Decode final : public Command {
 
   DecodeJob job_;
   std::optional<std::string> payload_;  ///< Its kind, which may be empty with --batch.
-  std::optional<Severity> fail_on_;
+  std::optional<Severity> fail_on_ = Severity::error;
+  bool is_check_ = false;  ///< --fail-on was given.
   std::vector<std::string> inputs_;
   bool records_ = false, batch_ = false, unknown_tags_ = false, raw_records_ = false;
   bool annotate_ = false, frame_ = false, binary_ = false;

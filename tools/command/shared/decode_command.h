@@ -11,6 +11,7 @@
 #include "kparse/decode.h"
 #include "kparse/json.h"
 #include "process/file_output.h"
+#include "command/shared/batch.h"
 #include "command/shared/decode_findings.h"
 #include "protocol/dump/shared.h"
 
@@ -64,6 +65,6 @@ class JobDecoder {
 };
 
 /// ndjson in, ndjson out, line by line in order. `base` fills what a line leaves unsaid. Returns what for_each_line() does.
-bool decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder&, DecodeFindings&, FileOutput&);
+BatchCounts decode_batch(std::FILE* in, const DecodeJob& base, JobDecoder&, DecodeFindings&, FileOutput&);
 
 }  // namespace kparse::cli

@@ -35,7 +35,7 @@ void write_notes(JsonWriter& out, const std::vector<JobEncoder::Note>& notes) {
   out.end_array();
 }
 
-void encode_line(const Json& line, EncodeJob job, JobEncoder& encoder, Writer& bytes, JsonWriter& out) {
+bool encode_line(const Json& line, EncodeJob job, JobEncoder& encoder, Writer& bytes, JsonWriter& out) {
   std::string wrong = take_text(line, "message", job.name);
   if (wrong.empty()) wrong = take_number(line, "version", job.version);
   const auto json = line.FindMember("json");
@@ -51,14 +51,15 @@ void encode_line(const Json& line, EncodeJob job, JobEncoder& encoder, Writer& b
     out.hex(bytes.view());
   }
   write_notes(out, encoder.notes());
+  return !encoder.error();
 }
 
 }  // namespace
 
-bool encode_batch(std::FILE* in, const EncodeJob& base, JobEncoder& encoder, FileOutput& to) {
+BatchCounts encode_batch(std::FILE* in, const EncodeJob& base, JobEncoder& encoder, FileOutput& to) {
   Writer bytes;
   return for_each_line(in, "json", to,
-                       [&](const Json& line, JsonWriter& out) { encode_line(line, base, encoder, bytes, out); });
+                       [&](const Json& line, JsonWriter& out) { return encode_line(line, base, encoder, bytes, out); });
 }
 
 }  // namespace kparse::cli

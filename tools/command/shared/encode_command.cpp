@@ -7,6 +7,7 @@
 #include "command/shared/batch.h"
 #include "command/shared/byte_input.h"
 #include "command/shared/json_brackets.h"
+#include "options/check_status.h"
 #include "options/command.h"
 #include "options/option_kinds.h"
 #include "kparse/convert.h"
@@ -73,8 +74,9 @@ class Encode final : public Command {
     if (input_.empty()) input_ = "-";
     const InputFile in = open_input(input_);
     if (!in) return unreadable(context);
-    end_batch(context, input_, encode_batch(in.get(), job_, encoder, context.out));
-    return std::ferror(in.get()) == 0 ? status_done : unreadable(context);
+    const BatchCounts counts = encode_batch(in.get(), job_, encoder, context.out);
+    const int of_input = std::ferror(in.get()) == 0 ? status_done : unreadable(context);
+    return overall_status({of_input, end_batch(context, input_, counts)});
   }
 
   int one(Context& context, JobEncoder& encoder) {

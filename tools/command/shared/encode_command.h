@@ -9,6 +9,7 @@
 
 #include <rapidjson/document.h>
 
+#include "command/shared/batch.h"
 #include "command/shared/json_source.h"
 #include "kparse/encode.h"
 #include "kparse/json.h"
@@ -57,6 +58,6 @@ class JobEncoder {
 };
 
 /// ndjson in, ndjson out, line by line in order. `base` fills what a line leaves unsaid. Returns what for_each_line() does.
-bool encode_batch(std::FILE* in, const EncodeJob& base, JobEncoder&, FileOutput&);
+BatchCounts encode_batch(std::FILE* in, const EncodeJob& base, JobEncoder&, FileOutput&);
 
 }  // namespace kparse::cli

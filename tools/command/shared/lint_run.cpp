@@ -33,7 +33,9 @@ void LintRun::add_options(OptionTable& table) {
   add_text(
       table,
       {"--fail-on", "SEVERITY",
-       "Exit with status 1 on a finding of this severity or worse: error, warning, notice, info or never", "Findings"},
+       "Exit with status 1 on a finding of this severity or worse: error, warning, notice, info or never. Otherwise "
+       "exit with 3 if too little was seen",
+       "Findings"},
       fail_on_text_)
       .command_line_only();
   add_flag(table, "--allow-injected", allow_injected_,
@@ -143,7 +145,7 @@ int LintRun::run(Context& context, const RecordOptions& records, const Analyze& 
   // A finding that was printed counts even if it has expired since.
   const bool failed = fails(found) || (found.left_out > 0 && stream.worst(!allow_injected_) >= fail_on_.at_least);
   if (!fail_on_.at_least) return status;
-  const Check check{.failure = failed ? "a finding" : "",
+  const Check check{.failed = failed,
                     .doubt = ended_by_output ? "the output was closed before the end of the input"
                                              : check_of_findings(summary).doubt};
   return check_status(context, check, status);

@@ -60,6 +60,8 @@ struct RenderOptions {
   /// "keys.txt". If both are empty, `selection` is used.
   std::vector<std::string> lint_words = {}, frames_words = {};
   std::vector<std::string> capture_words = {};  ///< The captures of those commands. Default: the files that were read.
+  /// The name by which `audit_target` was asked for, such as "4.0.0". A patch release can differ from its line.
+  std::string audit_target_name = {};
 };
 
 // All of these return bad_argument if the summary lacks the view's results, or the view lacks the format. A full or

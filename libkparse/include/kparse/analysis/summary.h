@@ -46,9 +46,19 @@ struct Shard {
 /// The number of keys is not limited, so limit it yourself if they come from untrusted traffic.
 using Metric = std::map<std::string, Histogram>;
 
+/// What a check needs to tell whether it saw enough. The members mean the same as in report::Seen.
+struct MessageCounts {
+  std::uint64_t requests = 0, responses = 0, matched = 0, no_answer_due = 0, undecoded = 0, resyncs = 0;
+  std::uint64_t lost_bytes = 0, cut_bytes = 0;
+  std::uint64_t message_bytes = 0;    ///< A message counts with its whole size, even if it was cut.
+  std::uint64_t encrypted_bytes = 0;  ///< Of TLS connections that were not decrypted.
+  /// The size of the messages that carry records, and of those among them that lack bytes.
+  std::uint64_t record_message_bytes = 0, incomplete_record_message_bytes = 0;
+};
+
 struct Summary {
   /// The version that serialize() writes. deserialize() reads this version and every earlier one.
-  static constexpr int format_version = 13;
+  static constexpr int format_version = 14;
 
   RunStats run;
   TopicNames topic_names;
@@ -67,6 +77,8 @@ struct Summary {
   /// without it. find_incidents() and Shard::findings give those of its results that concern the selection.
   std::vector<Summary> unselected = {};
   ClientRelations relations = {};  ///< Only in a member of `unselected`.
+  /// From AnalyzerOptions::lint or audit, unless there is `traffic`.
+  std::optional<MessageCounts> message_counts = {};
 
   /// Adds the summary of other connections. If no connection is in both, the counts and percentiles are those of one
   /// run over all packets. Its inputs and connections are numbered after these, and its shards are appended.

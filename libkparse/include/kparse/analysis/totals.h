@@ -37,6 +37,7 @@ struct Seen {
   std::uint64_t compressed_bytes = 0, uncompressed_bytes = 0;  ///< of batches with a codec
   std::uint64_t resyncs_at_start = 0;  ///< The `resyncs` of streams that the capture joins in the middle of a message.
   std::uint64_t batches_redacted = 0;  ///< Their compressed data is filler, so their records count by their header.
+  std::uint64_t batches_over_limit = 0;  ///< The `batches_unread` that exceed RecordOptions::max_batch or max_ratio.
 
   void merge(const Seen&);
   /// Requests that should have had an answer and have none.

@@ -2,46 +2,52 @@
 #include "analysis/audit/audit.h"
 
 #include <algorithm>
+#include <map>
 
 #include <fmt/format.h>
 
 #include "analysis/audit/clients.h"
+#include "analysis/common/blind_spot.h"
 #include "protocol/schema/releases.h"
 #include "analysis/render/human.h"
 #include "analysis/render/sort_rows.h"
+#include "analysis/render/text.h"
 
 namespace kparse::analysis::audit {
 namespace {
 
 constexpr std::int64_t a_month = std::int64_t{31} * 24 * 3600 * 1'000'000'000;
 
-JudgedClient judge_one(const Client& client, std::size_t target) {
+JudgedClient judge_one(const Client& client, const Target& target) {
   JudgedClient j;
   j.client = &client;
   j.library = library_of(client.who.software, client.who.software_version, client.who.client_id);
   for (const auto& [key, call] : client.calls) {
-    j.calls.emplace_back(&call, judge(call, client, target));
+    j.calls.emplace_back(&call, client.who.inter_broker ? Judged() : judge(call, client, target));
     j.verdict = std::max(j.verdict, j.calls.back().second.verdict);
   }
+  if (client.who.inter_broker) return j;
   for (const std::size_t release : judged_releases()) j.releases.push_back(verdict_of(client, release));
   const bool old = std::any_of(j.calls.begin(), j.calls.end(), [](const auto& c) { return c.second.reason == Reason::too_old; });
-  if (old && !client.who.inter_broker) j.fix = fix_for(j.library);
+  if (old) j.fix = fix_for(j.library);
   const bool too_new = std::ranges::any_of(j.calls, [](const auto& c) { return c.second.reason == Reason::too_new; });
-  if (too_new && !old && !client.who.inter_broker) j.fix = "make the client use lower versions, or use a newer broker";
+  if (too_new && !old) j.fix = "make the client use lower versions, or use a newer broker";
+  const bool restored = std::ranges::any_of(j.calls, [](const auto& c) { return c.second.reason == Reason::restored_later; });
+  if (restored && j.fix.empty()) j.fix = "use Kafka 4.0.1 or later";
   return j;
 }
 
-std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_t span_ns) {
+std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_t covered_ns) {
   std::vector<Blind> blind;
   const auto add = [&](std::string_view what, std::uint64_t count, std::string message) {
     blind.push_back({what, count, std::move(message)});
   };
   const Unseen& u = seen.unseen;
-  if (span_ns < a_month)
+  if (covered_ns < a_month)
     add("span", 0,
-        span_ns < 0 ? std::string("Nothing was captured.")
-                    : fmt::format("The capture spans {}: clients that connect less often (monthly jobs, admin tools) may be missing.",
-                                  human_interval(span_ns)));
+        covered_ns < 0 ? std::string("Nothing was captured.")
+                    : fmt::format("The captured traffic covers {}: clients that connect less often (monthly jobs, admin tools) may be missing.",
+                                  human_interval(covered_ns)));
   if (u.tls)
     add("tls", u.tls, fmt::format("{} and could not be audited (pass --keylog FILE to decrypt).",
                                   plural(u.tls, "connection is encrypted", "connections are encrypted")));
@@ -67,7 +73,7 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
       limit = limit || judged.reason == Reason::brokers_limit;
       const Api* api = find_api(call->api_key);
       later = later || (api && api->key != kparse::api_key::api_versions && judged.verdict == Verdict::ok &&
-                        call->version > support(*api, audit.target).stable.hi);
+                        call->version > support(*api, audit.target.release).stable.hi);
     }
     limited += limit;
     too_new += later;
@@ -84,16 +90,15 @@ std::vector<Blind> blind_spots(const Audit& audit, const Seen& seen, std::int64_
     add("ignoresVersions", ignoring,
         fmt::format("{} newer versions than the server in this capture offers (see KP-VER-RANGE in kparse lint). "
                     "Use lower versions, or upgrade that server. The verdicts are about Kafka {} only.",
-                    plural(ignoring, "client sends", "clients send"), line_of(audit.target)));
+                    plural(ignoring, "client sends", "clients send"), printable(audit.target.name)));
   if (too_new)
     add("negotiated", too_new,
         fmt::format("{} newer versions than Kafka {} supports, but negotiated them and should fall back to older ones. "
                     "Features that need the newer versions will not work.",
-                    plural(too_new, "client sends", "clients send"), line_of(audit.target)));
-  if (line_of(audit.target) == "4.0")
+                    plural(too_new, "client sends", "clients send"), printable(audit.target.name)));
+  if (audit.target.name == "4.0")
     for (const JudgedClient& j : audit.clients)
-      if (std::any_of(j.calls.begin(), j.calls.end(),
-                      [](const auto& c) { return c.first->api_key == kparse::api_key::join_group && c.first->version < 2; })) {
+      if (std::ranges::any_of(j.calls, [](const auto& c) { return is_refused_by_4_0_0_only(*c.first); })) {
         add("joinGroup", 0, "Kafka 4.0.0 refuses JoinGroup v0 and v1. This audit assumes 4.0.1 or later, which support them.");
         break;
       }
@@ -113,14 +118,20 @@ void put_in_order(std::vector<JudgedClient>& clients) {
   });
 }
 
-std::int64_t span_of(const RunStats& summary) {
-  std::int64_t first = 0, last = -1;
-  for (const capture::FileInfo& file : summary.inputs) {
-    if (!file.first_time || !file.last_time) continue;
-    if (last < 0 || *file.first_time < first) first = *file.first_time;
-    if (last < 0 || *file.last_time > last) last = *file.last_time;
+/// The time between files does not count, nor does that outside --from and --to. It is -1 if there are no packets.
+std::int64_t covered_time(const RunStats& run) {
+  std::multimap<std::int64_t, std::int64_t> periods;
+  for (const capture::FileInfo& file : run.inputs)
+    if (file.first_time && file.last_time)
+      periods.emplace(*file.first_time, std::min(*file.last_time, run.selected.to_ns.value_or(INT64_MAX)));
+  std::int64_t covered = 0, counted_until = run.selected.from_ns.value_or(INT64_MIN);
+  for (const auto& [first, last] : periods) {
+    const std::int64_t start = std::max(first, counted_until);
+    if (last <= start) continue;
+    covered += last - start;
+    counted_until = last;
   }
-  return last < 0 ? -1 : last - first;
+  return periods.empty() ? -1 : covered;
 }
 
 /// Adds the shared summary, except where the audit has an entry of the same name that says what it means for clients.
@@ -137,17 +148,17 @@ void add_not_seen(const RunStats& summary, std::vector<Blind>& blind) {
 
 }  // namespace
 
-Audit judge_all(const Seen& seen, std::size_t target, std::int64_t span_ns) {
+Audit judge_all(const Seen& seen, const Target& target, std::int64_t covered_ns) {
   Audit audit;
   audit.target = target;
   for (const Client& client : seen.clients) audit.clients.push_back(judge_one(client, target));
   put_in_order(audit.clients);
-  audit.blind = blind_spots(audit, seen, span_ns);
+  audit.blind = blind_spots(audit, seen, covered_ns);
   return audit;
 }
 
-Audit judge_all(const Seen& seen, std::size_t target, const RunStats& run) {
-  Audit audit = judge_all(seen, target, span_of(run));
+Audit judge_all(const Seen& seen, const Target& target, const RunStats& run) {
+  Audit audit = judge_all(seen, target, covered_time(run));
   add_not_seen(run, audit.blind);
   return audit;
 }
@@ -181,14 +192,15 @@ void add_unselected(Audit& audit, const Audit& all, const RunStats& run) {
   audit.may_lack_clients = !run.skipped_records.empty() && worst(all) > worst(audit);
 }
 
-CheckResult check_of(const Audit& audit, const RunStats& run) {
+CheckResult check_of(const Audit& audit, const Summary& summary) {
+  const RunStats& run = summary.run;
   std::uint64_t requests = 0;
   for (const JudgedClient& j : audit.clients)
     for (const auto& [call, judged] : j.calls) requests += j.client->who.inter_broker ? 0 : call->count;
   const Verdict verdict = worst(audit);
   CheckResult check = check_result(run, {.found = verdict != Verdict::ok ? name_of(verdict) : "",
                                          .nothing = name_of(Verdict::ok),
-                                         .doubt = requests == 0 && !run.analysed_nothing() ? "there is no client's Kafka request to check" : "",
+                                         .doubt = requests == 0 && !run.analysed_nothing() ? "there is no client's Kafka request to check" : blind_spot(summary),
                                          .selection_doubt = audit.may_lack_clients ? "a client with a worse verdict may use the topic by its id" : ""});
   check.requests = requests;
   return check;

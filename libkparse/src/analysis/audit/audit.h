@@ -10,13 +10,14 @@
 #include "analysis/audit/libraries.h"
 #include "kparse/analysis/audit.h"
 #include "analysis/audit/verdict.h"
-#include "kparse/analysis/run_stats.h"
+#include "kparse/analysis/summary.h"
 #include "analysis/common/check_result.h"
 #include "analysis/common/describe.h"
 #include "analysis/render/page.h"
 
 namespace kparse::analysis::audit {
 
+/// A broker is not judged: its verdicts keep their defaults, and no format shows them.
 struct JudgedClient {
   const Client* client = nullptr;
   Known library;
@@ -34,16 +35,16 @@ struct Blind {
 };
 
 struct Audit {
-  std::size_t target = 0;              ///< index into releases()
+  Target target;
   std::vector<JudgedClient> clients;   ///< the refused first, then the unknown; brokers last
   std::vector<Blind> blind;
   bool may_lack_clients = false;       ///< A client with a worse verdict may use the selected topic by its id.
 };
 
-/// `span_ns`: of the capture, -1 unknown. What it returns refers to `seen`.
-[[nodiscard]] Audit judge_all(const Seen& seen, std::size_t target, std::int64_t span_ns);
+/// `covered_ns` is the time that the captures cover, or -1 without packets. What it returns refers to `seen`.
+[[nodiscard]] Audit judge_all(const Seen& seen, const Target& target, std::int64_t covered_ns);
 /// The same, with what the run could not see. It refers to `run` too.
-[[nodiscard]] Audit judge_all(const Seen& seen, std::size_t target, const RunStats& run);
+[[nodiscard]] Audit judge_all(const Seen& seen, const Target& target, const RunStats& run);
 
 /// The worst verdict of clients; brokers among themselves don't count. At least unknown where some can't be seen.
 [[nodiscard]] Verdict worst(const Audit&) noexcept;
@@ -51,7 +52,7 @@ struct Audit {
 /// Replaces the clients whose verdict is worse in `all`, the audit of the same traffic without a selection by name.
 /// Afterwards it also refers to what `all` does.
 void add_unselected(Audit& audit, const Audit& all, const RunStats& run);
-[[nodiscard]] CheckResult check_of(const Audit& audit, const RunStats& run);
+[[nodiscard]] CheckResult check_of(const Audit& audit, const Summary& summary);
 
 /// The members "target", "clients" and "blind".
 void describe(Fields&, const Audit&);

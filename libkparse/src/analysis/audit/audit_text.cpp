@@ -58,7 +58,7 @@ void print_heading(Page& page, const JudgedClient& j) {
   page.heading(fmt::format("{}  {}  from {}{}{}", paint_verdict(j.verdict), styled(Style::bold, client_name(who)), from, software, user));
 }
 
-void print_trouble(Page& page, const JudgedClient& j, std::size_t target) {
+void print_trouble(Page& page, const JudgedClient& j, const Target& target) {
   print_heading(page, j);
   Table table({{""}, {""}, {"", Align::right}, text_column(""), text_column("")});
   std::uint64_t fine = 0;
@@ -71,10 +71,10 @@ void print_trouble(Page& page, const JudgedClient& j, std::size_t target) {
                fmt::format("×{}", human_count(call->count)),
                call->count > 1 ? fmt::format("{} – {}", human_time(call->first.time_ns), human_time(call->last.time_ns).substr(11))
                                : human_time(call->first.time_ns),
-               reason_text(*call, judged, target)});
+               reason_text(*call, judged, target.release)});
   }
   page.table(table, 2);
-  if (fine > 0) page.line(2, Style::dim, fmt::format("and {} {} that {} supports", human_count(fine), fine == 1 ? "other request" : "other requests", line_of(target)));
+  if (fine > 0) page.line(2, Style::dim, fmt::format("and {} {} that {} supports", human_count(fine), fine == 1 ? "other request" : "other requests", printable(target.name)));
   page.line(2, "works with Kafka versions: {}", served_by(j));
   if (!j.fix.empty()) page.line(2, "{} {}", styled(Style::green, "▸"), printable(j.fix));
 }
@@ -117,12 +117,12 @@ void compose(Page& page, const Audit& audit) {
   }
   const std::size_t unknown = trouble.size() - refused;
   page.section("audit");
-  page.line(0, "Kafka {} refuses {} of {} {}{}.", line_of(audit.target), refused, trouble.size() + fine.size(),
+  page.line(0, "Kafka {} refuses {} of {} {}{}.", printable(audit.target.name), refused, trouble.size() + fine.size(),
             trouble.size() + fine.size() == 1 ? "client" : "clients",
             unknown ? fmt::format("; the verdict is unknown for {} more", unknown) : "");
   for (const JudgedClient* j : trouble) print_trouble(page, *j, audit.target);
   if (!fine.empty()) {
-    page.title(fmt::format("Compatible with Kafka {}", line_of(audit.target)));
+    page.title(fmt::format("Compatible with Kafka {}", printable(audit.target.name)));
     print_fine(page, fine);
   }
   if (!brokers.empty()) {

@@ -52,7 +52,7 @@ std::string_view name_of(Verdict v) noexcept {
 
 std::string_view line_of(std::size_t release) noexcept {
   const std::string_view name = releases()[release];
-  if (name.starts_with("0.")) return name;
+  if (name.starts_with("0.")) return name.substr(0, name.find('.', name.find('.', 2) + 1));
   return name.substr(0, name.find_first_of(".-", name.find('.') + 1));
 }
 
@@ -108,6 +108,21 @@ Judged judge(const Call& call, const Client& client, std::size_t release) noexce
   return j;
 }
 
+bool is_refused_by_4_0_0_only(const Call& call) noexcept {
+  return call.api_key == api_key::join_group && call.version < 2;
+}
+
+Judged judge(const Call& call, const Client& client, const Target& target) noexcept {
+  const bool first_of_4 = target.name == "4.0.0" || target.name.starts_with("4.0.0-");
+  if (!first_of_4 || !is_refused_by_4_0_0_only(call)) return judge(call, client, target.release);
+  if (client.negotiates && call.brokers_limit)
+    return {.verdict = Verdict::unknown, .reason = Reason::brokers_limit, .since = target.release};
+  return {.verdict = Verdict::refused, .reason = Reason::restored_later, .since = target.release};
+}
+
+Target::Target(std::size_t index, std::string_view named)
+    : release(index), name(named.empty() ? line_of(index) : named.substr(named.starts_with('v') ? 1 : 0)) {}
+
 Verdict verdict_of(const Client& client, std::size_t release) noexcept {
   Verdict v = Verdict::ok;
   for (const auto& [key, call] : client.calls) v = std::max(v, judge(call, client, release).verdict);
@@ -135,6 +150,7 @@ std::string reason_text(const Call& call, const Judged& judged, std::size_t rele
                          line_of(release), support(*api, release).stable.hi);
     case Reason::clients_floor:
       return fmt::format("this client requires Kafka {} or later", since);
+    case Reason::restored_later: return "4.0.0 requires v2 or later; 4.0.1 supports this version again";
     case Reason::not_known: return "this version is unknown to kparse";
   }
   return {};

@@ -39,6 +39,7 @@ enum class Reason : std::uint8_t {
   brokers_limit,  ///< the version is what the broker in the capture took at most
   start_unseen,   ///< as too_new, but it may have asked before the capture
   clients_floor,  ///< the client no longer speaks what so old a broker does
+  restored_later, ///< only the first release of the line refuses it
   not_known,      ///< not in the tables
 };
 
@@ -54,6 +55,18 @@ struct Judged {
 
 /// The same, with what is known of the client's software.
 [[nodiscard]] Judged judge(const Call&, const Client&, std::size_t release) noexcept;
+/// The release that clients are checked against.
+struct Target {
+  /// `named` is the user's name for the release. Without it, the name is that of its line.
+  Target(std::size_t index = 0, std::string_view named = {});  // NOLINT(google-explicit-constructor)
+
+  std::size_t release;  ///< An index into releases(), which has one patch release of each line.
+  std::string name;
+};
+/// The same, with what the named patch release does differently.
+[[nodiscard]] Judged judge(const Call&, const Client&, const Target&) noexcept;
+[[nodiscard]] bool is_refused_by_4_0_0_only(const Call&) noexcept;
+
 /// The worst of its calls.
 [[nodiscard]] Verdict verdict_of(const Client&, std::size_t release) noexcept;
 

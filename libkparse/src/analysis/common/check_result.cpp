@@ -72,7 +72,7 @@ std::optional<std::pair<std::int64_t, std::int64_t>> judged_period(const RunStat
 
 std::string unfinished_file(const RunStats& run) {
   for (const capture::FileInfo& file : run.inputs)
-    if (!file.error.empty() || (file.damage && !capture::is_cut_last_packet(*file.damage)))
+    if (capture::is_unfinished(file))
       return (file.name == "-" ? "standard input" : printable(file.name)) + " was not read to its end";
   return run.unreadable ? "an input was not read to its end" : "";
 }

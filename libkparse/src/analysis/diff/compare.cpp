@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/diff/compare.h"
 
+#include <algorithm>
 #include <cmath>
+#include <cstdlib>
 #include <tuple>
 
 #include <fmt/format.h>
@@ -23,7 +25,45 @@ void list_undecided(Comparer& c) {
     c.skip("rare", fmt::format("These differ, but are too rare or too bursty to rule out chance: {}.", names));
 }
 
+/// The reason of a report's verdict, unless it concerns only the selection of incidents.
+std::string doubt_of(const JsonValue& report) {
+  const JsonValue* const verdict = member_of(report, "verdict");
+  if (verdict == nullptr) return "";
+  const std::string_view coverage = string_of(member_of(*verdict, "coverage"));
+  return std::string(coverage == "selected" || coverage == "partial" ? "" : string_of(member_of(*verdict, "doubt")));
+}
+
+/// Whether the unread rest of a damaged capture, whose value is `partial`, could undo the difference.
+bool may_be_in_unread_part(const Value& partial, const Value& other) {
+  if (partial.number && other.number) {
+    const auto number = [](const Value& value) { return std::strtod(value.items.front().c_str(), nullptr); };
+    return number(partial) < number(other);
+  }
+  return std::ranges::all_of(partial.items,
+                             [&](const std::string& item) { return std::ranges::count(other.items, item) > 0; });
+}
+
+void weigh_coverage(Comparer& c, const Side& before, const Side& after) {
+  std::erase_if(c.out.differences, [&](const Difference& d) {
+    return (before.unfinished && may_be_in_unread_part(d.before, d.after)) ||
+           (after.unfinished && may_be_in_unread_part(d.after, d.before));
+  });
+  if (const std::string why = doubt_of(before.report); !why.empty()) {
+    c.out.doubt = "on the old side, " + why;
+  } else if (const std::string why_new = doubt_of(after.report); !why_new.empty()) {
+    c.out.doubt = "on the new side, " + why_new;
+  } else if (!c.scope.messages) {
+    c.out.doubt = "a side has no Kafka request that could be read";
+  }
+}
+
 }  // namespace
+
+std::size_t Comparison::failures() const {
+  if (doubt.empty()) return differences.size();
+  const auto concerns_traffic = [](const Difference& d) { return d.what != "loss" || d.path == "crcBad"; };
+  return static_cast<std::size_t>(std::ranges::count_if(differences, concerns_traffic));
+}
 
 std::string_view name_of(Significance s) noexcept {
   switch (s) {
@@ -67,6 +107,7 @@ Comparison compare(const Side& before, const Side& after, const std::vector<std:
     compare_health(c);
   }
   list_undecided(c);
+  weigh_coverage(c, before, after);
   // Incidents lead, so that their consequences cannot push them down.
   const auto order = [](const Difference& d) { return std::tuple(d.significance, d.what == "incident", d.size); };
   sort_rows(c.out.differences, [&](const Difference& a, const Difference& b) { return order(a) > order(b); });

@@ -49,6 +49,10 @@ struct Comparison {
   std::vector<Difference> differences;  ///< The most significant first, and then the largest.
   std::vector<NotCompared> not_compared;
   double before_seconds = 0, after_seconds = 0;  ///< 0 if it is not known.
+  std::string doubt;  ///< Why too little was seen to call the two sides equal, or "".
+
+  /// The differences that fail the comparison. That one side shows too little is no difference in the traffic.
+  [[nodiscard]] std::size_t failures() const;
 };
 
 /// In seconds since 1970.
@@ -62,6 +66,7 @@ struct Side {
   std::optional<Profile> profile;
   /// Set for a capture of which only some messages were read. They may span less than this selected time.
   std::optional<Period> period;
+  bool unfinished = false;  ///< It is a capture that could not be read to its end.
 };
 
 /// With `topics`, as --topic gives them, only what the reports say about those is compared.

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <rapidjson/error/en.h>
 
+#include "analysis/common/check_result.h"
 #include "analysis/diff/diff_out.h"
 #include "analysis/diff/figures.h"
 #include "analysis/diff/member_types.h"
@@ -42,12 +43,20 @@ std::string json_of(const std::string& name) {
   return text_file_to_utf8(std::move(text));
 }
 
+/// A part of a capture would differ from the whole of the same capture.
+Status unless_stopped(const Summary& summary, Status status) {
+  if (!status.ok() || !summary.run.stopped) return status;
+  return {Failure::unreadable_input, "nothing was compared, because reading was stopped before the end"};
+}
+
 /// Gives the report of a capture, and its profile. `nothing_analysed` is set if it has no Kafka traffic.
 Status analyze_capture(const std::string& name, PipelineOptions pipeline, const Options& options, Side& side,
                        std::string_view& nothing_analysed) {
   Summary summary;
   const AnalyzerOptions analyzers{.incidents = true, .timeline = true, .records = options.records};
-  if (Status status = Pipeline(pipeline, analyzers).run({name}, summary); !status.ok()) return status;
+  if (Status status = Pipeline(pipeline, analyzers).run({name}, summary); !status.ok() || summary.run.stopped)
+    return unless_stopped(summary, std::move(status));
+  side.unfinished = !unfinished_file(summary.run).empty();
   if (summary.run.analysed_nothing()) nothing_analysed = nothing_analysed_line(summary.run);
   StringOutput report;
   if (Status status = render(summary, {.format = Format::json}, report); !status.ok()) return status;
@@ -63,7 +72,7 @@ Status analyze_capture(const std::string& name, PipelineOptions pipeline, const 
   ProfileObserver profile;
   Status status = Pipeline(pipeline, {.report = false, .observers = {&profile}}).run({name}, summary);
   side.profile = profile.finish();
-  return status;
+  return unless_stopped(summary, std::move(status));
 }
 
 /// Leaves `report` null if the file is a capture.
@@ -134,6 +143,7 @@ Status compare_inputs(DiffInput before, DiffInput after, const Options& options,
     diagnostics_of(before.pipeline).warning("", "neither input has a topic that matches --topic");
   }
   comparison = compare(before.side, after.side, topics);
+  if (comparison.doubt.empty() && !nothing_analysed.empty()) comparison.doubt = "nothing was compared";
   if (selections_differ(before.side.report, after.side.report))
     comparison.not_compared.push_back(
         {"selection", "The two reports were made with different filters, which may explain the differences."});
@@ -158,7 +168,8 @@ Status compare_files(const std::string& before, const std::string& after, const 
     if (!status.ok()) return status;
     std::vector<Difference>& all = comparison.differences;
     std::erase_if(all, [&](const Difference& d) { return d.significance < options.least; });
-    differences = all.size();
+    differences = comparison.failures();
+    if (options.doubt != nullptr) *options.doubt = comparison.doubt;
 
     TextRenderer text(out, options.color, options.width);
     Page page(text);

@@ -8,6 +8,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/common/check_result.h"
+
 namespace kparse::analysis::diff {
 namespace {
 
@@ -100,7 +102,8 @@ void compose_not_compared(Page& page, const std::vector<NotCompared>& all) {
 }  // namespace
 
 // JSON (diff): The list `diff` has the largest change first. Counts are divided by each capture's duration
-// (`oldDurationMs`, `newDurationMs`) to give rates.
+// (`oldDurationMs`, `newDurationMs`) to give rates. The `result` of the `verdict` is `"different"`, `"same"` or
+// `"inconclusive"`, and its `doubt` says why too little was seen, or is null.
 void describe(Fields& f, const Comparison& comparison) {
   f.rows("diff", comparison.differences, [&](const Difference& d) {
     f.text("what", d.what);
@@ -120,10 +123,17 @@ void describe(Fields& f, const Comparison& comparison) {
   };
   duration("oldDurationMs", comparison.before_seconds);
   duration("newDurationMs", comparison.after_seconds);
+  f.object("verdict", [&] {
+    const std::string_view otherwise = comparison.doubt.empty() ? "same" : CheckResult::inconclusive;
+    f.text("result", comparison.failures() > 0 ? "different" : otherwise);
+    f.text_or_null("doubt", comparison.doubt);
+  });
 }
 
 void compose(Page& page, const Comparison& comparison) {
   page.section("diff");
+  if (!comparison.doubt.empty() && comparison.failures() == 0)
+    page.paragraph(fmt::format("The result is inconclusive: {}.", printable(comparison.doubt)), 0);
   if (comparison.differences.empty()) {
     page.line(0, "No significant differences{}.", comparison.not_compared.empty() ? "" : " in what was compared");
   } else {

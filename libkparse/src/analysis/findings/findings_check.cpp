@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/common/blind_spot.h"
 #include "analysis/findings/findings_out.h"
 #include "analysis/render/human.h"
 
@@ -23,6 +24,8 @@ CheckResult check_of_findings(const Summary& summary) {
     if (outcome.doubt.empty()) outcome.doubt = skipped_batches(found);
     outcome.limited = outcome.limited || found.left_out > 0 || !found.limits.empty();
   }
+  if (outcome.doubt.empty()) outcome.doubt = blind_spot(summary);
+  if (outcome.doubt.empty()) outcome.doubt = blind_spot_in_batches(summary);
   if (worst) outcome.found = kparse::name_of(*worst);
   if (undecided > 0) {
     outcome.selection_doubt = fmt::format("the capture does not show whether {} the selection",

@@ -50,18 +50,12 @@ std::uint64_t coverage_count(const Summary& summary, const std::string& name) {
              : 0;
 }
 
+std::uint64_t undelivered_bytes(const Summary& summary) {
+  return coverage_count(summary, "bytes lost by the network") + coverage_count(summary, "bytes not yet acknowledged");
+}
+
 Losses losses_of(const Summary& summary) {
-  if (!summary.traffic) return {};
-  const auto cut = static_cast<double>(summary.traffic->seen.cut_bytes);
-  const auto undelivered = static_cast<double>(coverage_count(summary, "bytes lost by the network")) +
-                           static_cast<double>(coverage_count(summary, "bytes not yet acknowledged"));
-  // The count of lost bytes has all three kinds.
-  const double lost = std::max(static_cast<double>(summary.traffic->seen.lost_bytes) - cut - undelivered, 0.0);
-  const report::EncryptedShare seen = report::encrypted_share(*summary.traffic);
-  // A message counts with its whole size, even if it was cut.
-  const double all =
-      std::max({static_cast<double>(seen.bytes) + static_cast<double>(seen.read_bytes), cut, 1.0}) + lost;
-  return {lost / all, cut / all};
+  return summary.traffic ? analysis::losses_of(counts_of(*summary.traffic), undelivered_bytes(summary)) : Losses();
 }
 
 Facts::Facts(const Summary& summary, std::int64_t max_lag_ns)

@@ -4,6 +4,7 @@
 
 #include <any>
 
+#include "analysis/common/blind_spot.h"
 #include "analysis/common/concern.h"
 #include "analysis/incidents/clusters.h"
 #include "analysis/incidents/fault.h"
@@ -46,10 +47,8 @@ struct ReaderState {
   std::string cluster_id;
 };
 
-/// Of the bytes of the Kafka connections, the shares that the capture dropped and that its snapshot length cut off.
-struct Losses {
-  double dropped = 0, cut = 0;
-};
+/// The lost bytes that their receiver did not get either.
+[[nodiscard]] std::uint64_t undelivered_bytes(const Summary& summary);
 [[nodiscard]] Losses losses_of(const Summary& summary);
 
 class Facts {

@@ -21,12 +21,8 @@ namespace {
 
 constexpr std::size_t shown_at_all = 20, shown_operations = 5, shown_clients = 6, shown_symptoms = 3;
 
-/// With this share of the bytes missing, so are the errors and offsets of many partitions.
-constexpr double most_missing = 1.0 / 3;
 /// Slow responses and a slow network must last for nearly this long to be an incident.
 constexpr double least_length_for_delays_s = 10;
-
-std::string share_text(double share) { return fmt::format("about {:.0f} %", std::max(100 * share, 1.0)); }
 
 double length_of(const Summary& summary) {
   const Facts facts(summary);
@@ -161,41 +157,23 @@ std::vector<Evidence> evidence_by_packet(const Incident& incident) {
   return joined;
 }
 
-static bool lacks_most_responses(const Summary& summary) {
-  if (!summary.traffic) return false;
-  const report::Seen& seen = summary.traffic->seen;
-  return seen.matched < seen.requests / 2 - std::min(seen.requests / 2, seen.no_answer_due);
-}
-
-std::string blind_spot(const Summary& summary) {
+static std::string doubt_of(const Summary& summary) {
   const Summary& judged = judged_summary(summary);
   const RunStats& run = summary.run;
   if (run.connections.kafka == 0 && !run.connections.encrypted.empty())
     return "encrypted traffic hides errors, lag and rebalances, and its response times are estimates";
   if (run.analysed_nothing() || run.connections.with_requests == 0) return "no Kafka request was read";
-  if (extract_mark::of_inputs(run).selected) return "a selection by kparse extract lacks messages and the network";
   if (judged.observations && judged.observations->filtered && !run.merged.missing.empty())
     return "only the selected messages were analysed";
   if (judged.observations && coverage_count(judged, "summaries") < std::max<std::uint64_t>(run.merged.parts, 1))
     return "summaries saved by 0.2.0 show only the causes that it knew";
-  if (clocks_differ_much(run.tcp)) return "the capture's two directions are out of order";
-  if (!judged.traffic) return {};
-  if (const report::EncryptedShare share = report::encrypted_share(*judged.traffic); share.bytes > share.read_bytes)
-    return "most of the traffic stayed encrypted";
-  const Losses losses = losses_of(judged);
-  if (losses.dropped + losses.cut >= most_missing)
-    return fmt::format("the capture lacks {} of the bytes", share_text(losses.dropped + losses.cut));
-  if (lacks_most_responses(judged) || lacks_most_responses(summary)) return "the capture lacks most responses";
-  const report::Seen& seen = judged.traffic->seen;
-  const bool damaged =
-      seen.undecoded + seen.resyncs > (seen.requests + seen.responses) / 4 || seen.matched < seen.responses / 2;
-  return damaged ? "much of the traffic could not be decoded" : "";
+  return blind_spot(summary, undelivered_bytes(judged));
 }
 
 CheckResult check_of(const Summary& summary, const Verdict* found, bool limited) {
   CheckOutcome outcome{.found = found != nullptr && !found->list.empty() ? "incident" : "",
                        .nothing = found != nullptr ? "noIncident" : CheckResult::inconclusive,
-                       .doubt = blind_spot(summary),
+                       .doubt = doubt_of(summary),
                        .limited = limited};
   if (const auto& judged = judged_summary(summary).observations; judged && judged->filtered) {
     outcome.selection_doubt = "only the selected messages were analysed";

@@ -27,8 +27,6 @@ void compose_operations(Page& page, const std::vector<Operation>& operations, co
 
 /// "08:02:17.2–08:02:23.3", in UTC. It has dates if the capture spans more than a day.
 [[nodiscard]] std::string period_text(const Incident& incident, const RunStats& run);
-/// Why an empty list proves little, beside the reasons of every check. Empty if enough was seen.
-[[nodiscard]] std::string blind_spot(const Summary& summary);
 /// The report's verdict. `found` is null if incidents were not looked for. See CheckOutcome for `limited`.
 [[nodiscard]] CheckResult check_of(const Summary& summary, const Verdict* found, bool limited = false);
 /// Says how many incidents the selection has left out, or returns "".

@@ -218,6 +218,10 @@ bool hides_data(TlsSealed reason) noexcept {
          reason != TlsSealed::refused;
 }
 
+std::string batch_limit_advice(std::uint64_t over_limit) {
+  return over_limit > 0 ? fmt::format(" (raise --max-batch or --max-ratio for {})", human_count(over_limit)) : "";
+}
+
 bool clocks_differ_much(const capture::TcpStats& tcp) noexcept {
   constexpr std::int64_t least_judged_delay_ns = 75'000'000;
   return clock_difference_ns(tcp) >= least_judged_delay_ns;

@@ -31,6 +31,9 @@ inline constexpr std::string_view unpaired_topics = "unpairedTopics";
 /// What a command prints in place of "Nothing found" and the like when RunStats::analysed_nothing().
 [[nodiscard]] std::string_view nothing_analysed_line(const RunStats& summary) noexcept;
 
+/// Ends a sentence on unread batches, of which so many exceeded a limit. Empty if none did.
+[[nodiscard]] std::string batch_limit_advice(std::uint64_t over_limit);
+
 /// Whether a TLS connection that stayed encrypted for this reason may have carried data. A failed handshake has none.
 [[nodiscard]] bool hides_data(TlsSealed reason) noexcept;
 

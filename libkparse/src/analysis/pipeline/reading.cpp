@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "capture/turns.h"
+#include "capture/file/damage.h"
 #include "capture/file/virtual_file.h"
 #include "kparse/analysis/output.h"
 #include "analysis/pipeline/selection_check.h"
@@ -18,7 +19,8 @@ void tell(const capture::FileInfo& f, DiagnosticHandler& diagnostics) {
   if (!f.error.empty()) {
     diagnostics.error(f.name, f.error);
   } else if (f.damage) {
-    diagnostics.warning(f.name, capture::text_of(*f.damage) + "; what came before it is analysed");
+    const std::string text = capture::text_of(*f.damage) + "; what came before it is analysed";
+    capture::is_unfinished(f) ? diagnostics.error(f.name, text) : diagnostics.warning(f.name, text);
   }
   if (f.format.starts_with("tcpdump-text"))
     diagnostics.warning(f.name,

@@ -91,6 +91,7 @@ struct RecordCounter::Sink : RecordSink {
     const bool produced = via == Via::produce, filler = error.code == Code::redacted;
     if (error) [[unlikely]] {
       ++(filler ? seen.batches_redacted : seen.batches_unread);
+      if (error.code == Code::tooLarge || error.code == Code::tooDense) ++seen.batches_over_limit;
       if (filler) records = static_cast<std::uint64_t>(batch.count);
     }
     ++seen.batches;

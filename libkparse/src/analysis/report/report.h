@@ -15,6 +15,7 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/common/blind_spot.h"
 #include "analysis/common/describe.h"
 #include "analysis/report/headers/header_use.h"
 #include "analysis/report/nodes.h"
@@ -62,12 +63,6 @@ using model::is_loopback;
 struct ConsumerRack {
   std::string_view client_id, host, rack;
 };
-
-struct EncryptedShare {
-  std::uint64_t connections = 0, bytes = 0;  ///< What stayed encrypted.
-  std::uint64_t read_bytes = 0;              ///< Of Kafka messages.
-};
-[[nodiscard]] EncryptedShare encrypted_share(const Traffic&);
 
 /// A summary that has traffic, with topics by their names. The summary must outlive it.
 struct Report {

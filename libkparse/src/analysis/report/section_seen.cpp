@@ -65,18 +65,6 @@ std::string without_kafka(const Report& r) {
 
 }  // namespace
 
-EncryptedShare encrypted_share(const Traffic& traffic) {
-  EncryptedShare share;
-  for (const auto& [key, row] : traffic.tls.by_key) {
-    std::uint64_t hidden = 0;
-    for (const auto& [why, n] : row.sealed) hidden += hides_data(why) ? n : 0;
-    share.connections += hidden;
-    share.bytes += hidden > 0 ? row.sealed_bytes : 0;
-  }
-  for (const auto& [key, row] : traffic.servers.by_key) share.read_bytes += row.request_bytes + row.response_bytes;
-  return share;
-}
-
 void describe_inputs(Fields& f, const Report& r) {
   f.rows("inputs", r.summary.inputs, [&](const capture::FileInfo& file) {
     f.text("file", file.name);

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "analysis/common/phrases.h"
+#include "analysis/pipeline/not_seen.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
 #include "analysis/render/human.h"
@@ -36,14 +37,16 @@ std::vector<std::string> of_the_streams(const Report& r) {
   if (s.batches_redacted > 0)
     out.push_back(fmt::format("the records and headers of {}, which count by their batch header",
                               plural(s.batches_redacted, "redacted batch", "redacted batches")));
-  if (s.batches_unread > 0) out.push_back(fmt::format("{} not fully readable", plural(s.batches_unread, "batch", "batches")));
+  if (s.batches_unread > 0)
+    out.push_back(plural(s.batches_unread, "batch", "batches") + " not fully readable" + batch_limit_advice(s.batches_over_limit));
   if (s.unread_snapshot_bytes > 0) out.push_back(fmt::format("{} of metadata snapshots whose beginning is missing", human_bytes(s.unread_snapshot_bytes)));
   std::uint64_t nameless = 0;
   for (const NamedTopic& t : r.topics) nameless += t.label.name.empty() && !t.label.id.empty();
   if (nameless > 0) out.push_back(fmt::format("{} known only by id (--topic-ids FILE gives names)", plural(nameless, "topic")));
   if (s.roles_guessed > 0) out.push_back(fmt::format("client and broker roles guessed for {}", plural(s.roles_guessed, "connection")));
   for (const TableLimit& t : r.full)
-    if (!follows_budget(t)) out.push_back(not_seen(t));
+    // Lint skips the same batches, and its entry has only one of the two limits.
+    if (!follows_budget(t) && !(s.batches_over_limit > 0 && t.name.ends_with("bytes of a batch"))) out.push_back(not_seen(t));
   return out;
 }
 

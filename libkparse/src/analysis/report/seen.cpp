@@ -12,7 +12,7 @@ void Seen::merge(const Seen& o) {
       &Seen::resyncs, &Seen::unread_snapshot_bytes, &Seen::throttled, &Seen::batches, &Seen::batches_unread, &Seen::crc_bad,
       &Seen::records, &Seen::records_produced, &Seen::records_fetched, &Seen::control_records, &Seen::records_snapshot, &Seen::headers,
       &Seen::key_bytes, &Seen::value_bytes, &Seen::header_bytes, &Seen::compressed_bytes, &Seen::uncompressed_bytes,
-      &Seen::resyncs_at_start, &Seen::batches_redacted,
+      &Seen::resyncs_at_start, &Seen::batches_redacted, &Seen::batches_over_limit,
   };
   for (const auto sum : sums) this->*sum += o.*sum;
 }

@@ -23,6 +23,7 @@
 #include "analysis/report/report_observer.h"
 #include "analysis/report/schema_analyzer.h"
 #include "analysis/report/tls_estimates.h"
+#include "analysis/run/message_counter.h"
 #include "analysis/run/relation_tracker.h"
 #include "analysis/run/row_choice.h"
 #include "analysis/run/selected_findings.h"
@@ -176,6 +177,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (stuck_fetches_) add<details::DetailObserver>(model_, &*stuck_fetches_);
   if (options.details || options.timeline) add<details::NetworkObserver>(model_);
   if (options.audit) add<audit::AuditObserver>(model_);
+  if ((options.lint || options.audit) && !options.report) add<MessageCounter>();
   if (options.incidents)
     incidents_ = &add<incidents::IncidentAnalyzer>(
         model_, selects_messages(reading_.filter) || reading_.split.shards > 1, options.max_lag_ns, reading_.from_ns);

@@ -211,7 +211,7 @@ void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& op
     diagnostics.warning(
         file_of(at), fmt::format("{} batch{} could not be read to the end, the first in the message at packet {}: {}",
                                  human_count(unread.batches), unread.batches == 1 ? "" : "es", at.packet,
-                                 name_of(unread.error.code)));
+                                 explain_error(unread.error)));
   }
   if (unread.cut_batches > 0) diagnostics.warning(file_of(unread.cut_at), cut_batches_text(unread, options.unverified));
   if (unread.undecoded > 0) {

@@ -36,7 +36,8 @@ namespace {
 struct JudgedSummary {
   JudgedSummary(const Summary& summary, const RenderOptions& options)
       : rows(audit::consolidate(summary.audit.value())),
-        audit(audit::judge_all(rows, options.audit_target.value_or(current_release()), summary.run)) {
+        audit(audit::judge_all(rows, {options.audit_target.value_or(current_release()), options.audit_target_name},
+                               summary.run)) {
     if (summary.unselected.empty()) return;
     if (const auto& all = summary.unselected.front().audit) {
       unselected_rows = audit::consolidate(*all);
@@ -139,7 +140,7 @@ void describe_view(const Summary& summary, const RenderOptions& options, FieldVi
   if (options.view == View::audit) {
     const JudgedSummary judged(summary, options);
     describe(f, judged.audit);
-    return describe(f, check_of(judged.audit, summary.run), summary.run);
+    return describe(f, check_of(judged.audit, summary), summary.run);
   }
   if (options.view == View::headers)
     return report::describe_header_view(f, report::Report(summary), options.required_headers);
@@ -241,7 +242,7 @@ void compose_metrics(Page& page, const std::map<std::string, Metric>& metrics) {
 
 void compose_audit(Page& page, const Summary& summary, const audit::Audit& audit) {
   if (!summary.run.analysed_nothing() || !audit.clients.empty()) {
-    const CheckResult check = check_of(audit, summary.run);
+    const CheckResult check = check_of(audit, summary);
     if (!check.doubt.empty()) {
       page.section("audit");
       page.paragraph(fmt::format("The result is {}: {}.",
@@ -452,8 +453,8 @@ Status render_text(const Document& document, bool color, std::size_t width, Outp
   });
 }
 
-CheckResult check_of_audit(const Summary& summary, std::size_t target) {
-  return check_of(JudgedSummary(summary, {.audit_target = target}).audit, summary.run);
+CheckResult check_of_audit(const Summary& summary, const RenderOptions& options) {
+  return check_of(JudgedSummary(summary, options).audit, summary);
 }
 
 }  // namespace kparse::analysis

@@ -11,8 +11,10 @@
 #include "analysis/pipeline/reading.h"
 #include "analysis/pipeline/selection_values.h"
 #include "analysis/render/human.h"
+#include "capture/file/damage.h"
 #include "capture/file/log_segment.h"
 #include "kparse/record_walk.h"
+#include "protocol/decode/error_text.h"
 #include "protocol/dump/internal_log.h"
 #include "protocol/dump/payload.h"
 
@@ -83,7 +85,7 @@ class SegmentRecords : public RecordSink {
     if (!error && !wrong_crc) return;
     const std::string problem = !error ? "has a wrong CRC: its records may be damaged"
                                        : fmt::format("{}could not be read to the end: {}",
-                                                     wrong_crc ? "has a wrong CRC and " : "", name_of(error.code));
+                                                     wrong_crc ? "has a wrong CRC and " : "", explain_error(error));
     warn(fmt::format("the batch at byte {} (offset {}) {}", file_.position, batch.base_offset, problem));
   }
 
@@ -170,6 +172,8 @@ class SegmentRecords : public RecordSink {
     } else if (damaged && !any_batch) {
       fail("has no readable record batch");
     }
+    const bool unfinished = source.damage() && !capture::is_cut_last_packet(*source.damage());
+    if ((damaged || unfinished) && status_.ok()) status_ = {Failure::unreadable_input, file_.name + ": it is damaged"};
   }
 
   const PipelineOptions& pipeline_;

@@ -157,6 +157,8 @@ void merge_results(Summary& to, Summary& from) {
   if (to.network && from.network) to.network->merge(*from.network);
   if (to.timeline && from.timeline) to.timeline->merge(std::move(*from.timeline), to.run.memory_budget);
   if (to.observations && from.observations) to.observations->merge(std::move(*from.observations), to.run.memory_budget);
+  if (!from.message_counts) to.message_counts.reset();
+  if (to.message_counts && from.message_counts) add_up(*to.message_counts, *from.message_counts);
   to.tls_estimates.merge(from.tls_estimates);
   if (to.audit && from.audit) to.audit->merge(*from.audit);
   for (const auto& [name, metric] : from.metrics)

@@ -27,7 +27,9 @@ namespace kparse::analysis {
   }
 
 KPARSE_STORED(Summary, run, topic_names, traffic, network, audit, metrics, shards, timeline, observations,
-              tls_estimates, inferred_names, unselected, relations);
+              tls_estimates, inferred_names, unselected, relations, message_counts);
+KPARSE_STORED(MessageCounts, requests, responses, matched, no_answer_due, undecoded, resyncs, lost_bytes, cut_bytes,
+              message_bytes, encrypted_bytes, record_message_bytes, incomplete_record_message_bytes);
 KPARSE_STORED(ClientRelations, clients, incomplete);
 KPARSE_STORED(ClientRelations::Row, servers, topics, groups, apis, fetches);
 KPARSE_STORED(Shard, captures, groups, transactions, trace, delays, details, findings, header_copies);
@@ -82,7 +84,7 @@ KPARSE_STORED(report::Seen, conversations, kafka_conversations, one_way, roles_g
               lost_bytes, cut_bytes, lossy_conversations, resyncs, unread_snapshot_bytes, throttled, batches,
               batches_unread, crc_bad, records, records_produced, records_fetched, control_records, headers,
               records_snapshot, key_bytes, value_bytes, header_bytes, compressed_bytes, uncompressed_bytes,
-              resyncs_at_start, batches_redacted);
+              resyncs_at_start, batches_redacted, batches_over_limit);
 KPARSE_STORED(report::ApiRow, key, requests, responses, no_answer_due, failed, request_bytes, response_bytes, versions,
               errors, own_latency, first_byte, other_latency, long_polls, queued_behind, queue_measured);
 KPARSE_STORED(report::TopicFlow, records, control_records, batches, bytes, clients);

@@ -3,7 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "analysis/incidents/incidents_out.h"
+#include "analysis/common/blind_spot.h"
+#include "analysis/common/check_result.h"
 #include "analysis/sheets/columns.h"
 #include "analysis/sheets/rows.h"
 
@@ -58,7 +59,7 @@ Coverage coverage_of(const Summary& summary, const FieldTree& json, bool limited
   run.selected = {};
   run.skipped_records.clear();
   const CheckResult check =
-      check_result(run, {.found = "", .nothing = "", .doubt = incidents::blind_spot(summary), .limited = limited});
+      check_result(run, {.found = "", .nothing = "", .doubt = blind_spot(summary), .limited = limited});
   return {std::string(check.coverage), !check.doubt.empty()};
 }
 

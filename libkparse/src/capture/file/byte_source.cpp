@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "capture/file/byte_source.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 
+#include "capture/file/fixed_sizes.h"
 #include "capture/file/virtual_file.h"
 #include "platform/descriptors.h"
 
@@ -42,10 +44,12 @@ std::string RawSource::open() {
     name_.resize(slash);
   }
   if (fd_ < 0) return platform::error_text();
-  const platform::FileKind kind = platform::status_of(fd_).kind;
+  const platform::FileStatus status = platform::status_of(fd_);
+  const platform::FileKind kind = status.kind;
   if (kind == platform::FileKind::none) return platform::error_text();
   if (kind == platform::FileKind::folder) return "Is a directory";
   regular_ = kind == platform::FileKind::regular && fd_ != 0;
+  if (regular_) end_ = end_of_reading(name_, status.size);
   return {};
 }
 
@@ -73,6 +77,7 @@ std::size_t RawSource::read(std::uint8_t* to, std::size_t room) {
     damage_ = Damage{std::move(why), offset_, false};
     return 0;
   }
+  room = static_cast<std::size_t>(std::min<std::uint64_t>(room, end_ - std::min(end_, offset())));
   std::int64_t n = 0;
   do {
     if (!wait_for_data()) return 0;

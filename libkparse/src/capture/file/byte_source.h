@@ -78,6 +78,7 @@ class RawSource : public ByteSource {
   bool regular_ = false;
   bool close_between_reads_ = false;
   std::atomic<std::uint64_t> offset_ = 0;
+  std::uint64_t end_ = UINT64_MAX;  ///< See KeepFileSizes.
   std::vector<std::uint8_t> again_;
   std::size_t again_at_ = 0;
 };

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "capture/file/filter.h"
 
+#include <algorithm>
+#include <span>
+
 #include "capture/net/decoder.h"
 #ifdef KPARSE_HAS_LIBPCAP
 #include "capture/file/libpcap.h"
@@ -24,6 +27,18 @@ struct Filter::Program {
     valid = pcap->compile(p, &code, expression.c_str(), 1, PCAP_NETMASK_UNKNOWN) == 0;
     if (!valid) error = pcap->geterr(p);
     pcap->close(p);
+    if (!valid || std::ranges::none_of(std::span(code.bf_insns, code.bf_len), loads_ancillary_data)) return;
+    pcap->freecode(&code);
+    valid = false;
+    error = "inbound, outbound and ifindex are not supported, because these packets do not record their direction or "
+            "interface. Capture with the filter, or with tcpdump -i any";
+  }
+  /// libpcap assumes a live capture on Linux, whose kernel has such data at negative offsets. In a file, the load
+  /// fails and rejects the packet.
+  static bool loads_ancillary_data(const bpf_insn& instruction) {
+    constexpr unsigned class_and_mode = 0xe7, absolute_load = 0x20;
+    constexpr std::uint32_t first_ancillary_offset = 0xfffff000;
+    return (instruction.code & class_and_mode) == absolute_load && instruction.k >= first_ancillary_offset;
   }
   ~Program() {
     if (valid) pcap->freecode(&code);
@@ -55,7 +70,7 @@ std::string Filter::set(std::string expression) {
   if (expression_.empty()) return {};
   std::string why;
   // "inbound" and the like mean nothing to Ethernet, but to cooked captures; "type data" only to 802.11.
-  for (const std::uint16_t type : std::initializer_list<std::uint16_t>{1, 113, 127}) {
+  for (const std::uint16_t type : std::initializer_list<std::uint16_t>{1, 113, 276, 127}) {
     programs_.push_back(std::make_unique<Program>(type, expression_));
     if (programs_.back()->valid) return {};
     if (why.empty()) why = programs_.back()->error;

@@ -207,8 +207,10 @@ std::optional<ContainerMistake> other_format(Bytes payload) {
 
 std::string clause_of_failure(Bytes payload, const Error& error) {
   if (payload.empty()) return "the payload is empty";
-  if (error.code == Code::tooLarge) return "the decompressed payload would exceed the limit on its size";
-  if (error.code == Code::tooDense) return "the payload would exceed the limit on the compression ratio";
+  if (error.code == Code::tooLarge)
+    return "the decompressed payload would exceed the limit on its size (raise --max-batch)";
+  if (error.code == Code::tooDense)
+    return "the payload would exceed the limit on the compression ratio (raise --max-ratio)";
   if (error.code == Code::noMemory) return "there is not enough memory to decompress the payload";
   if (framing_of(Codec::snappy, payload) != Framing::xerial)
     return "the payload has no whole xerial header, and is not a valid raw snappy block";

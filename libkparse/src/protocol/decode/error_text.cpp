@@ -57,9 +57,9 @@ std::string explain_error(const Error& error) {
     case Code::unknownMagic:
       return "the record format is unknown (magic " + have + ")";
     case Code::tooLarge:
-      return "the content exceeds the limit of " + counted_bytes(error.need);
+      return "the content exceeds the limit of " + counted_bytes(error.need) + " (raise --max-batch)";
     case Code::tooDense:
-      return "the compression ratio exceeds the limit of " + std::to_string(error.need);
+      return "the compression ratio exceeds the limit of " + std::to_string(error.need) + " (raise --max-ratio)";
     case Code::noMemory:
       return "there is not enough memory";
     case Code::redacted:

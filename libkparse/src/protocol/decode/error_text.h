@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "kparse/error.h"
 
@@ -10,5 +11,11 @@ namespace kparse {
 
 /// Such as "topics.name is truncated: it needs 6 bytes, and 2 are left". It does not give the offset.
 [[nodiscard]] std::string explain_error(const Error& error);
+
+/// The option that raises the limit which `code` reports, or "".
+[[nodiscard]] constexpr std::string_view option_of_limit(Code code) noexcept {
+  if (code == Code::tooLarge) return "--max-batch";
+  return code == Code::tooDense ? "--max-ratio" : "";
+}
 
 }  // namespace kparse

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "base/wire/utf8.h"
 #include "kparse/json.h"
+#include "protocol/decode/error_text.h"
 
 namespace kparse {
 namespace {
@@ -52,7 +53,8 @@ std::string_view message_of(Note::Rule r) noexcept {
 }
 
 // JSON (Common members): The `.error` of a message that does not decode has a `code`, the `field` and its `offset`, the
-// bytes that the field would `need` and does `have`, and the `limit` that was exceeded.
+// bytes that the field would `need` and does `have`, and the `limit` that was exceeded. If an option raises that
+// limit, `option` names it.
 void write_error(JsonWriter& out, const Error& e) noexcept {
   out.begin_object();
   out.key("code");
@@ -65,6 +67,10 @@ void write_error(JsonWriter& out, const Error& e) noexcept {
   if (e.limit != Limit::none) {
     out.key("limit");
     (void)out.string(name_of(e.limit));
+  }
+  if (const std::string_view option = option_of_limit(e.code); !option.empty()) {
+    out.key("option");
+    (void)out.string(option);
   }
   out.end_object();
 }

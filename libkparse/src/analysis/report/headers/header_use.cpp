@@ -124,7 +124,9 @@ std::string why_records_were_missed(const Report& report) {
         (missed.what == "snaplen" && seen.cut_bytes > 0))
       return "not seen: " + missed.message;
   if (report.summary.connections.server_only > 0) return "some responses lack their requests, and could not be read";
-  if (seen.batches_unread > 0) return plural(seen.batches_unread, "batch", "batches") + " could not be read";
+  if (seen.batches_unread > 0)
+    return plural(seen.batches_unread, "batch", "batches") + " could not be read" +
+           batch_limit_advice(seen.batches_over_limit);
   if (seen.batches_redacted > 0) return "the records of compressed batches are redacted";
   bool undecoded = seen.undecoded > seen.incomplete + seen.unknown_frames;
   for (const std::int16_t key : {api_key::produce, api_key::fetch, api_key::share_fetch})
@@ -290,6 +292,7 @@ RequiredHeader check_required(const Report& report, const std::string& form) {
   });
   required.doubt = unknown ? "a limit left out clients or header names" : why_records_were_missed(report);
   if (required.doubt.empty() && required.checked == 0) required.doubt = "there is no application's record to check";
+  if (required.doubt.empty()) required.doubt = blind_spot(report.summary, counts_of(report.data));
   required.doubt = check_result(report.summary, {.found = "", .nothing = "", .doubt = required.doubt}).doubt;
   return required;
 }

@@ -38,7 +38,7 @@ KPARSE_C_API const char* kparse_version(void);
 typedef enum kparse_status {
   KPARSE_OK = 0,
   KPARSE_BAD_ARGUMENT = 1,     /* An option or the order of calls is wrong. */
-  KPARSE_UNREADABLE_INPUT = 2, /* A file could not be read. If others could, there is a result for them. */
+  KPARSE_UNREADABLE_INPUT = 2, /* A file is unreadable or damaged. If anything was read, it has a result. */
   KPARSE_BAD_DATA = 3,         /* A message, its JSON or a saved summary is invalid. */
   KPARSE_OUT_OF_MEMORY = 4,
   KPARSE_STOPPED = 5, /* kparse_callbacks.should_stop asked for it. */
