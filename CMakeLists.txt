@@ -1,10 +1,17 @@
 # SPDX-License-Identifier: MIT
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(kparse VERSION 0.7.0 LANGUAGES CXX DESCRIPTION "Kafka's wire protocol: library, Wireshark plugin, batch analyzer")
 
-set(CMAKE_CXX_STANDARD 20)
+# Debian's cross compilers, for Windows and arm64, are GCC 12.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)
+  message(FATAL_ERROR "kparse needs GCC 16 or later, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
+                      "Name a newer one in CXX, and configure again with --fresh.")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)  # The public headers also compile as C++20.
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # There are none, and a scanned source is left out of unity builds.
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)  # the plugin is a shared object that holds the library
 set(CMAKE_CXX_VISIBILITY_PRESET hidden)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)

@@ -69,7 +69,7 @@ endfunction()
 
 # kparse_script_test(NAME SCRIPT ARGUMENT...): a Python script of the caller's folder with the command as its first argument.
 # Status 77: it skips itself. ${shared} is the optional full collection of captures, or else the repository's selection.
-find_package(Python3 COMPONENTS Interpreter QUIET)
+find_package(Python3 3.15 COMPONENTS Interpreter QUIET)
 set(shared $ENV{KPARSE_SHARED})
 if(NOT shared)
   set(shared ${PROJECT_SOURCE_DIR}/../shared)

@@ -135,14 +135,10 @@ if wants extended || wants slow || wants analyzer || wants sanitizers || wants t
   packages+=" $test_packages $static_packages $style_packages $fuzz_packages"
 fi
 if wants extended; then packages+=" $windows_packages"; fi
-if wants slow; then
-  packages+=" $browser_packages"
-  { command -v javac && command -v mvn; } >/dev/null || packages+=" $interop_packages"
-  command -v npm >/dev/null || packages+=" $node_packages"
-  command -v go >/dev/null || packages+=" $go_packages"
-fi
+if wants slow; then packages+=" $browser_packages"; fi
 # shellcheck disable=SC2086  # a list of words
 require "installing packages" install_packages $packages
+require "installing the toolchain" install_toolchain
 KPARSE_JOBS=$(cmake -P tools/cmake/jobs.cmake) || exit 2
 export KPARSE_JOBS CTEST_PARALLEL_LEVEL=$KPARSE_JOBS
 

@@ -3,7 +3,7 @@
 """Runs the tests that CTest selects, but GoogleTest's cases in shards instead of one process for each.
 
 It prints failures and skips, and writes every result to RESULTS. The last line is "N checked, N wrong, N skipped".
-CTEST_PARALLEL_LEVEL sets the number of jobs. This script must work with Apple's Python 3.9.
+CTEST_PARALLEL_LEVEL sets the number of jobs.
 
 A shard has up to 100 cases. That took 99 s of processor time for 3,161 quick cases, against 139 s with a process each.
 To find cases that depend on earlier cases, shuffle them:
@@ -124,7 +124,7 @@ def run_shard(program, shard):
     output, ending = run_process(program, shard)
     results = {}
     pieces = re.split(r"\[ RUN      \] (\S+)\n", output)
-    for case, text in dict(zip(pieces[1::2], pieces[2::2])).items():  # noqa: B905 - Python 3.9 lacks `strict`
+    for case, text in dict(zip(pieces[1::2], pieces[2::2], strict=True)).items():
         if case not in shard:  # only text that a case printed
             continue
         if end := re.search(rf"\[ +(OK|FAILED|SKIPPED) +\] {re.escape(case)}(?:, where .*)? \((\d+) ms\)\n", text):

@@ -25,6 +25,7 @@ fi
 
 # With ccache and -Werror, the compiler's commands are those of tests/run.sh, which then reuses this build.
 install_packages $build_packages ccache
+install_toolchain
 [ "$(cmake -P tools/cmake/jobs.cmake)" != 1 ] || echo "Only one compiler runs at a time here, so a first build takes twice as long."
 tests=OFF
 if grep -qs '^KPARSE_TESTS:BOOL=ON' build/release/CMakeCache.txt && [ -d build/release/tests ]; then tests=ON; fi

@@ -6,9 +6,9 @@ channels:
   - conda-forge
   - nodefaults
 dependencies:
-  - gxx
+  - gxx>=16
   - binutils
-  - cmake>=3.25
+  - cmake>=4.4
   - ninja
   - pkg-config
   - asio
@@ -25,7 +25,7 @@ dependencies:
   - libutf8proc
   - lz4-c
   - openssl>=3
-  - rapidjson>1.1.0  # Release 1.1.0 does not compile with gcc 16 or clang 19.
+  - rapidjson>1.1.0  # Release 1.1.0 does not compile with clang 19.
   - snappy
   - tomlplusplus
   - utfcpp

@@ -92,6 +92,7 @@ case ${1:-} in
 esac
 
 if command -v dpkg-query >/dev/null; then install_packages $packages wireshark-dev; fi
+install_toolchain
 configured=build/$preset/CMakeCache.txt
 if [ -e "$configured" ]; then cmake --preset $preset >/dev/null; else cmake --preset $preset -DKPARSE_TESTS=OFF >/dev/null; fi
 config=$(sed -n 's/^Wireshark_DIR:PATH=//p' "$configured")/WiresharkConfig.cmake

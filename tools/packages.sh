@@ -2,6 +2,9 @@
 # Sourced by tools/demo.sh and tests/run.sh: the packages of Debian 12 or 13, Ubuntu or Homebrew that each needs.
 # These scripts must work with the bash 3.2 and the BSD tools of macOS.
 
+# shellcheck source=tools/toolchain.sh
+. "$(dirname "${BASH_SOURCE[0]}")/toolchain.sh"
+
 case $(cat /etc/debian_version 2>/dev/null) in
   1[3-9].* | forky/*) http_package=libllhttp-dev tidy_package='' ;;
   12.*) http_package=libhttp-parser-dev tidy_package=clang-tidy-22 ;;  # It has no llhttp, and a slow clang-tidy.
@@ -9,23 +12,20 @@ case $(cat /etc/debian_version 2>/dev/null) in
 esac
 
 # What the plugin needs without the command.
-library_packages="g++ cmake ninja-build pkg-config libisal-dev libsnappy-dev liblz4-dev libzstd-dev rapidjson-dev
+library_packages="g++ ninja-build pkg-config libisal-dev libsnappy-dev liblz4-dev libzstd-dev rapidjson-dev
   libfast-float-dev libutfcpp-dev libxxhash-dev libprotobuf-dev libprotoc-dev $http_package libcurl4-openssl-dev"
 build_packages="$library_packages libarchive-dev libasio-dev libpcap-dev zlib1g-dev libssl-dev libabsl-dev libfmt-dev
   libcli11-dev libyaml-cpp-dev libtomlplusplus-dev libhowardhinnant-date-dev libutf8proc-dev
   dpkg-dev file"  # the last two for cpack
 plugin_packages="wireshark-dev"  # and Wireshark itself, where the plugin is to be used
 tshark_package=tshark
-quick_packages="libgtest-dev ccache mold tshark python3 jq zstd"  # the default run of tests/run.sh
-test_packages="libbenchmark-dev time valgrind librdkafka-dev kcat openssl tcpdump iproute2 python3-venv python3-dev"
+quick_packages="libgtest-dev ccache mold tshark jq zstd"  # the default run of tests/run.sh
+test_packages="libbenchmark-dev time valgrind librdkafka-dev kcat openssl tcpdump iproute2"
 windows_packages="g++-mingw-w64-x86-64-posix"
 browser_packages="chromium"
 static_packages="clang-tidy"
 # ruff and mypy: tests/project/style/requirements.txt
-style_packages="clang clang-format $tidy_package shellcheck lua-check python3-venv"
-interop_packages="default-jdk-headless maven"
-node_packages="nodejs npm"
-go_packages="golang-go"
+style_packages="clang clang-format $tidy_package shellcheck lua-check"
 fuzz_packages="clang libclang-rt-dev llvm"  # llvm: names in stack traces
 
 is_macos() { [ "$(uname -s)" = Darwin ]; }
@@ -39,14 +39,14 @@ if is_macos; then
     howard-hinnant-date utf8proc"
   plugin_packages=''
   tshark_package=wireshark
-  homebrew_python=3.13  # Apple's Python is too old for the tests.
+  homebrew_python=$required_python  # Apple's Python is too old for the tests.
   quick_packages="googletest ccache python@$homebrew_python jq"
   command -v tshark >/dev/null || quick_packages+=" $tshark_package"  # The formula conflicts with Wireshark.app's cask.
 fi
 
 # Prints the value for KPARSE_WERROR. Other compilers may have other warnings, and these must not stop a build.
 warnings_are_errors() {
-  if [[ $(uname -m) == x86_64 && $(${CXX:-c++} --version) == *'(Debian 12.2.'* ]]; then echo ON; else echo OFF; fi
+  if [[ $(uname -m) == x86_64 && $(${CXX:-c++} --version) == *') 16.'* ]]; then echo ON; else echo OFF; fi
 }
 
 # configure_preset PRESET [CMAKE OPTION...]: the demo and the tests pass the same options, so that they share a build.

@@ -21,6 +21,7 @@ grep -qxF "## $version" CHANGELOG.md || die "CHANGELOG.md has no section for $ve
 
 # shellcheck disable=SC2086  # a list of words
 install_packages $build_packages $plugin_packages mold
+install_toolchain
 out=$PWD/build/artifacts
 rm -rf "$out" build/packages build/static-{x86_64,arm64} build/windows{,-libraries} build/wheel  # no earlier options or libraries
 mkdir -p "$out"

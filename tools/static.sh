@@ -19,6 +19,7 @@ esac
 work=$PWD/build/static-$name
 read -r -d '' -a packages <<<"$build_packages libdbus-1-dev" || true
 install_packages "${packages[@]}"
+install_toolchain
 
 unpack_libraries() {
   local root=$1 package link libraries=()

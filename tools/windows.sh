@@ -15,6 +15,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 [[ $# -eq 0 || $* == --libraries ]] || { echo "usage: tools/windows.sh [--libraries]" >&2; exit 2; }
 install_packages "${cross_packages[@]}" g++-mingw-w64-x86-64-posix
+install_toolchain
 
 work=$PWD/build/windows prefix=$PWD/build/windows-libraries mingw=x86_64-w64-mingw32
 cc=$mingw-gcc-posix cxx=$mingw-g++-posix ar=$mingw-ar ranlib=$mingw-ranlib optimisation=-O2

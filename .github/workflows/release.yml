@@ -32,6 +32,7 @@ jobs:
           persist-credentials: false
       - name: Check that the tag names the version in CMakeLists.txt
         run: grep -Fw "project(kparse VERSION ${GITHUB_REF_NAME#v}" CMakeLists.txt
+      - uses: mamba-org/setup-micromamba@v2 # The scripts install GCC, CMake and Python with it.
       - run: tools/release.sh
       - name: Take the release notes from the changelog
         run: |

@@ -7,5 +7,5 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 compiler=x86_64-w64-mingw32-g++-posix
 command -v $compiler >/dev/null || { echo "skipped: $compiler is not installed"; exit 77; }
 printf '#include "%s"\n' libkparse/src/platform/{,process/}{,windows/}*.cpp libkparse/src/platform/*.h tests/platform/windows/helper.cpp |
-  $compiler -std=c++20 -Wall -Wextra -Wconversion -Wno-sign-conversion -Wshadow -Werror -DWIN32_LEAN_AND_MEAN -DKPARSE_NO_MEMMEM \
+  $compiler -std=c++23 -Wall -Wextra -Wconversion -Wno-sign-conversion -Wshadow -Werror -DWIN32_LEAN_AND_MEAN -DKPARSE_NO_MEMMEM \
     -Ilibkparse/src -Ilibkparse/include -x c++ - -static -lws2_32 -o "$1"

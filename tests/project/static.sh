@@ -8,7 +8,7 @@ set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
 . tools/packages.sh
 
-install_packages $build_packages $plugin_packages $static_packages || exit 2
+install_packages $build_packages $plugin_packages $static_packages && install_toolchain || exit 2
 work=build/static
 cmake --preset release -B $work -DKPARSE_TESTS=OFF -DKPARSE_UNITY=OFF >/dev/null || exit 2  # each file has to stand alone
 cmake --build $work --target libkparse/generated/schema_tables.cpp >$work/log || { cat $work/log; exit 2; }

@@ -3,7 +3,7 @@
 # Builds kparse from nothing on another system, as docs/installing.md says, and compares its output on the samples
 # with that of this system's build.
 # usage: tests/project/systems.sh debian13|conda [--resume]
-#   debian13  runs tools/demo.sh, tests/run.sh and tools/install-plugin.sh in a new chroot. Needs root
+#   debian13  runs tools/demo.sh, tests/run.sh and tools/install-plugin.sh in a new chroot. Needs root and micromamba
 #   conda     builds and installs in a new environment from tools/environment.yml, links a program to the installed
 #             library, and runs the tests of record values. Needs micromamba
 #   --resume  keeps the chroot or environment of the last run, and its build
@@ -25,6 +25,7 @@ system=${1:-} resume=${2:-}
   die "usage: tests/project/systems.sh debian13|conda [--resume]"
 kparse=$(realpath -m "${KPARSE_COMMAND:-build/release/bin/kparse}")
 [ -x "$kparse" ] || die "$kparse is not built: run tools/demo.sh first"
+command -v micromamba >/dev/null || die "micromamba is not installed"
 root=$(realpath -m "${KPARSE_OTHER:-${XDG_CACHE_HOME:-$HOME/.cache}/kparse}/system-$system")
 [ -n "$resume" ] || rm -rf --one-file-system "$root"
 mkdir -p "$(dirname "$root")"
@@ -53,6 +54,8 @@ debian13() {
     mmdebstrap --quiet --variant=minbase --include=ca-certificates --aptopt='Acquire::Languages "none"' trixie "$root"
   fi
   copy_source
+  install -D "$(command -v micromamba)" "$root/usr/bin/micromamba"
+  cp /etc/resolv.conf "$root/etc"
   # The mounts end with their namespace.
   # shellcheck disable=SC2016  # The inner shell expands them.
   inside() {
@@ -68,7 +71,6 @@ debian13() {
 }
 
 conda() {
-  command -v micromamba >/dev/null || die "micromamba is not installed"
   # GoogleTest is all that the tests add.
   [ -x "$root/environment/bin/c++" ] ||
     micromamba create --quiet --yes --prefix "$root/environment" --file tools/environment.yml gtest

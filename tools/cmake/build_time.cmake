@@ -54,7 +54,7 @@ function(kparse_precompile owner folder pattern)
       target_precompile_headers(${target} REUSE_FROM ${owner})
     endif()
     target_compile_options(${target} PRIVATE -Wno-error=invalid-pch)
-    # From gcc 13, -O2 implies these, and a precompiled header is refused under other settings.
+    # From GCC 13, -O2 implies these, and a precompiled header is refused under other settings.
     if(CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13 AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
       target_compile_options(${target} PRIVATE -munroll-only-small-loops -mvzeroupper)
     endif()

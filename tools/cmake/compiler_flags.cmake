@@ -4,6 +4,10 @@ set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1 -DNDEBUG")
 set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")  # -O0 makes the sanitizer runs of the whole test data too slow
 add_compile_options(-Wall -Wextra -Wconversion -Wno-sign-conversion -Wshadow -Wnon-virtual-dtor)
 include(${CMAKE_CURRENT_LIST_DIR}/platform.cmake)
+# Debian 12's RapidJSON has an error in a template that nothing calls, and its Abseil includes the removed <ciso646>.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
+  add_compile_options(-Wno-template-body -Wno-cpp)
+endif()
 # -fno-plt takes a GOT entry for each function that is called, and arm64's libc.a can address only 4,096 entries.
 if(CMAKE_EXECUTABLE_FORMAT STREQUAL "ELF" AND NOT (KPARSE_STATIC AND CMAKE_SYSTEM_PROCESSOR STREQUAL "aarch64"))
   add_compile_options(-fno-plt)
@@ -16,7 +20,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR MATCHES "x86_
   add_compile_options(-fno-tree-slp-vectorize -fno-devirtualize-speculatively)
 endif()
 if(KPARSE_WERROR)
-  add_compile_options(-Werror $<$<CXX_COMPILER_ID:GNU>:-Wno-error=array-bounds>)  # gcc 12 sees them in std::string (PR105651)
+  add_compile_options(-Werror)
 endif()
 if(KPARSE_SANITIZE_THREADS)
   set(KPARSE_SANITIZE ON)  # what is left out under one sanitizer is left out under this one too

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 # Sets kparse_jobs, the number of compilers or tests that may run at once: one for each processor, if the memory allows.
 # The environment variable KPARSE_JOBS overrides it. `cmake -P tools/cmake/jobs.cmake` prints the number.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 block(PROPAGATE kparse_jobs)
   set(mib_for_each_job 2048)  # The largest unit takes a little more, and the others less.

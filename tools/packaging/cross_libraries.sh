@@ -8,7 +8,7 @@
 #   openssl_libraries    an array: libcrypto.a, and libssl.a for the proxy
 # shellcheck shell=bash disable=SC2034,SC2154
 
-cross_packages=(g++ cmake ninja-build pkg-config make perl dpkg-dev)
+cross_packages=(g++ ninja-build pkg-config make perl dpkg-dev)
 protocol_sources=(zlib snappy lz4 libzstd fast-float utfcpp xxhash)
 command_sources=("${protocol_sources[@]}" abseil yaml-cpp http-parser fmtlib rapidjson cli11 tomlplusplus openssl
   howardhinnant-date utf8proc)

@@ -12,7 +12,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 . tools/packages.sh
 
 # shellcheck disable=SC2086  # a list of words
-install_packages $build_packages python3-venv python3-dev
+install_packages $build_packages
+install_toolchain
 python3 -m venv build/wheel-venv
 export PATH=$PWD/build/wheel-venv/bin:$PATH PIP_DISABLE_PIP_VERSION_CHECK=1
 pip install --quiet auditwheel==6.8.2 patchelf==0.19.3.0 wheel==0.48.0 "$(grep -o 'nanobind[<>=][^"]*' pyproject.toml)"

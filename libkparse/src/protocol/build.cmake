@@ -58,7 +58,7 @@ elseif(CMAKE_CROSSCOMPILING AND NOT CMAKE_CROSSCOMPILING_EMULATOR)
   file(GLOB kschema_headers ${gen}/*.h src/protocol/schema/secret_names.h)
   add_custom_command(
     OUTPUT ${kschema}
-    COMMAND ${KPARSE_HOST_CXX} -std=c++20 -I${CMAKE_CURRENT_SOURCE_DIR} ${kschema}.cpp -o ${kschema}
+    COMMAND ${KPARSE_HOST_CXX} -std=c++23 -I${CMAKE_CURRENT_SOURCE_DIR} ${kschema}.cpp -o ${kschema}
     DEPENDS ${kschema}.cpp ${kschema_sources} ${kschema_headers}
     COMMENT "Building kschema for the build machine"
     VERBATIM)

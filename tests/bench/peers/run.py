@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Times kparse::protocol, kafka-clients and franz-go on the same frames, and prints a Markdown table.
 
-It needs a configured build with the kparse command, zstd, Java 17, Maven and Go 1.26. pom.xml and franz/go.mod pin
+It needs a configured build with the kparse command, zstd, Java 25, Maven and Go 1.27. pom.xml and franz/go.mod pin
 the peers, which are fetched on the first run. Exit status: 0, or 1 if a step failed or the readers disagree.
 
 Each reader decodes a frame's header and body, checks each batch's CRC, decompresses it, and visits every record and

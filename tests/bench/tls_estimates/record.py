@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Records heavy, pipelined TLS traffic of a real Kafka broker on loopback, as NAME.pcap and NAME.keylog.txt.
 
-Needs Java 17, Maven, Node, Go, OpenSSL, and tcpdump with the right to capture. Downloads are kept in OUT_DIR/work.
+Needs Java 25, Maven, Node, Go, OpenSSL, and tcpdump with the right to capture. Downloads are kept in OUT_DIR/work.
 
 Each program in clients/ takes SERVER TOPIC LOAD [SETTING=VALUE]... and runs until it is killed. LOAD is "consume", or
 BURST,PAUSE,SMALLEST,LARGEST: send BURST records with sizes spread log-uniformly, wait PAUSE milliseconds, and repeat.

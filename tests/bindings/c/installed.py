@@ -10,7 +10,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 SAMPLE = ROOT / "samples/code/c_interface.c"
-PROJECT = f"""cmake_minimum_required(VERSION 3.25)
+PROJECT = f"""cmake_minimum_required(VERSION 4.4)
 project(user LANGUAGES C)
 find_package(kparse REQUIRED COMPONENTS c)
 add_executable(user {SAMPLE})

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: MIT
-# kparse and Kafka's own classes read each other's bytes: record sets, messages, snappy. Needs Java 17 and Maven, which
+# kparse and Kafka's own classes read each other's bytes: record sets, messages, snappy. Needs Java 25 and Maven, which
 # fetches kafka-clients into the build folder; where they are missing it says so and ends with 77 (skipped).
 # usage: run.sh INTEROP_PROGRAM FOLDER
 set -uo pipefail

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # A project that knows nothing of kparse but its installed package.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(user LANGUAGES CXX)
 find_package(kparse 0.1 REQUIRED COMPONENTS protocol tls)
 add_executable(user user.cpp)

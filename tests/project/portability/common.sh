@@ -17,10 +17,10 @@ fail() {
 
 # Asks for a package that surely exists, so that a wrong requirement fails the check instead of skipping it.
 need_pypi() {
-  install_packages python3-venv
   [ -x build/pypi/bin/pip ] || python3 -m venv build/pypi
   build/pypi/bin/pip download --quiet --disable-pip-version-check --retries 1 --no-deps --dest build/pypi wheel ||
     skip "PyPI cannot be reached"
 }
 
 [[ $(uname -m) == x86_64 && $(cat /etc/debian_version 2>/dev/null) == 12.* ]] || skip "this needs Debian 12 on x86-64"
+install_toolchain

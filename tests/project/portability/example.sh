@@ -15,7 +15,7 @@ mkdir -p "$work/frames"
 # shellcheck disable=SC2016  # Markdown's backquotes
 awk '/^```$/ && inside { exit } inside; /^```cpp$/ { inside = 1 }' docs/library/README.md >"$work/example.cpp"
 cat >"$work/CMakeLists.txt" <<END
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(example CXX)
 include(FetchContent)
 FetchContent_Declare(kparse GIT_REPOSITORY "$PWD" GIT_TAG $(git rev-parse HEAD)

@@ -14,12 +14,14 @@ if [ -n "${KPARSE_WHEEL:-}" ]; then cp "$KPARSE_WHEEL" "$work"; else tools/packa
 
 root=$work/root
 mmdebstrap --quiet --variant=minbase --include=python3-venv bookworm "$root"
+# Debian's Python is too old, but brings the libraries that a Python needs.
+cp -aL "$(python3 -c 'import sys; print(sys.base_prefix)')" "$root/python"
 cp "$work"/*.whl "$root"
 cp samples/incidents/broker-stall.pcap.zst samples/captures/otel-traceparent.pcap "$root"
 xz "$root/otel-traceparent.pcap"
 cat >"$root/check.sh" <<'END'
 [ -z "$(ldconfig -p | grep -E 'lib(snappy|absl|protobuf|isal|pcap|archive)')" ]
-python3 -m venv /venv
+/python/bin/python3 -m venv /venv
 . /venv/bin/activate
 pip install --quiet --no-index /*.whl
 grep -q '^======== libsnappy' /venv/lib/*/site-packages/kparse-*.dist-info/licenses/third-party.txt

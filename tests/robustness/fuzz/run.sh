@@ -22,7 +22,7 @@ build=${KPARSE_FUZZ_BUILD-}
 if [ -z "$build" ]; then
   build=build/fuzz
   . tools/packages.sh
-  install_packages $build_packages $fuzz_packages libgtest-dev || exit 2
+  install_packages $build_packages $fuzz_packages libgtest-dev && install_toolchain || exit 2
   cmake --preset fuzz >/dev/null && cmake --build --preset fuzz -j "$jobs" --target fuzz || exit 2
 fi
 work=$build/corpora findings=$build/findings

@@ -101,8 +101,7 @@ class EveryClient:
         for api in ("PRODUCE", "FETCH"):
             self.assertEqual({entry["server"] for entry in served if api_of(entry) == api}, brokers)
         self.assertEqual({entry["principal"] for entry in served}, {f"User:{USER}" if login else "User:ANONYMOUS"})
-        if self.follows_endpoints:
-            self.assertTrue([e for e in served if api_of(e) == "PRODUCE" and e["response"].get("nodeEndpoints")])
+        self.assertTrue([e for e in served if api_of(e) == "PRODUCE" and e["response"].get("nodeEndpoints")])
         self.assertEqual(self.bypassed(proxy), Counter())
         self.assertEqual(CLUSTER.failed_handshakes(), failed_handshakes)
 
@@ -205,15 +204,15 @@ class EveryClient:
 
 
 class Java(EveryClient, Case):
-    language, follows_endpoints = "java", True
+    language = "java"
 
 
 class Librdkafka(EveryClient, Case):
-    language, follows_endpoints = "librdkafka", True
+    language = "librdkafka"
 
 
 class Go(EveryClient, Case):
-    language, follows_endpoints = "go", False
+    language = "go"
 
 
 class Addresses(Case):

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # A project that gets kparse from the git repository URL, or from the folder in FETCHCONTENT_SOURCE_DIR_KPARSE.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(fetching_user LANGUAGES CXX)
 
 include(FetchContent)

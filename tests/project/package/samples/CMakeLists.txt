@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # Builds the programs beside this file, which are copies of samples/code, against the installed package.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(samples LANGUAGES CXX)
 find_package(kparse 0.1 REQUIRED COMPONENTS analysis serde)
 file(GLOB sources *.cpp)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # The tests of records and codecs in a project of their own, since KPARSE_TESTS would require OpenSSL for arm64 too.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(kparse_arm_tests CXX)
 add_subdirectory(../../../.. kparse)
 find_package(GTest REQUIRED)

@@ -2,7 +2,7 @@
 """Header sets and xerial snappy, to bytes and back."""
 
 from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 from . import _native
 from ._messages import _as_bytes
@@ -11,14 +11,14 @@ from ._results import DataError, UsageError
 if TYPE_CHECKING:
     from ._native import Mistake
 
-Buffer: TypeAlias = bytes | bytearray | memoryview
-Content: TypeAlias = str | Buffer
+type Buffer = bytes | bytearray | memoryview
+type Content = str | Buffer
 
 
 def _content(value: Content, what: str) -> bytes:
     if isinstance(value, str):
         return value.encode(errors="surrogateescape")
-    if not isinstance(value, Buffer):
+    if not isinstance(value, bytes | bytearray | memoryview):
         raise TypeError(f"{what} must be str or bytes, not {type(value).__name__}")
     return bytes(value)
 
@@ -30,7 +30,7 @@ def _encoded(result: tuple[bytes, str]) -> bytes:
     return data
 
 
-def _invalid(reason: str, mistakes: "list[Mistake]", decoded: object) -> DataError:
+def _invalid(reason: str, mistakes: list[Mistake], decoded: object) -> DataError:
     """`reason` is the decoder's own, which is needed only if no mistake explains the bytes."""
     lines = [text.rstrip() for _, _, _, text in mistakes]
     if not mistakes or mistakes[0][0] == "unexplained":
@@ -54,7 +54,7 @@ def encode_header_set(
     pairs = []
     for header in headers.items() if isinstance(headers, Mapping) else headers:
         # A text of two characters would unpack as a name and a value.
-        if isinstance(header, Content):
+        if isinstance(header, str | bytes | bytearray | memoryview):
             raise TypeError("a header must be a pair of a name and a value")
         name, value = header
         pairs.append((_content(name, "a name"), None if value is None else _content(value, "a value")))

@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: MIT
 from collections.abc import Callable
-from typing import Any, TypeAlias
+from typing import Any
 
 # The status, the error, the warnings and the data of a kparse_result.
-Result: TypeAlias = tuple[int, bytes, bytes, bytes]
+type Result = tuple[int, bytes, bytes, bytes]
 # The kind, the field, the offset and the printed form.
-Mistake: TypeAlias = tuple[str, str, int, str]
+type Mistake = tuple[str, str, int, str]
 
 def version() -> str: ...
 def check(data: bytes, options: list[bytes], /) -> Result: ...

@@ -4,13 +4,12 @@
 import os
 from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime, timedelta
-from typing import TypeAlias
 
 from ._results import UsageError
 from ._urls import shown_argument
 
-Path: TypeAlias = str | os.PathLike[str]
-Paths: TypeAlias = Path | Iterable[Path]
+type Path = str | os.PathLike[str]
+type Paths = Path | Iterable[Path]
 
 # These are on unless their opposite is given.
 _NEGATED = {"lint": "--no-lint", "config": "--no-config"}

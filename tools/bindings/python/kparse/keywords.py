@@ -5,13 +5,13 @@
 from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 from os import PathLike
-from typing import Literal, TypeAlias, TypedDict
+from typing import Literal, TypedDict
 
-_Path: TypeAlias = str | PathLike[str]
-_Number: TypeAlias = int | str
-_Time: TypeAlias = datetime | timedelta | float | str
-_Binary: TypeAlias = str | bytes | bytearray | memoryview
-_Pairs: TypeAlias = str | Iterable[str] | Mapping[str, object]
+type _Path = str | PathLike[str]
+type _Number = int | str
+type _Time = datetime | timedelta | float | str
+type _Binary = str | bytes | bytearray | memoryview
+type _Pairs = str | Iterable[str] | Mapping[str, object]
 
 
 class _CaptureOptions(TypedDict, total=False):

@@ -7,12 +7,12 @@ import sys
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from typing import Any, TypeAlias
+from typing import Any
 
 from .._results import Error
 from ._worker import Outcome
 
-Progress: TypeAlias = bool | Callable[[str, int, int], object] | None
+type Progress = bool | Callable[[str, int, int], object] | None
 
 
 def _import_dask() -> Any:

@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime
-from typing import Any, Literal, TypeAlias
+from typing import Any, Literal
 
 from .. import _native
 from .._files import check_output, kept_error, warns_of_no_kafka
@@ -23,7 +23,7 @@ from ._plan import Capture, Task, group_by_host, make_tasks, with_distinct_names
 from ._remote import file_system, is_local, is_url
 from ._worker import Outcome
 
-Inputs: TypeAlias = Paths | Mapping[str, Paths]
+type Inputs = Paths | Mapping[str, Paths]
 
 _FILE_OPTIONS = ("keylog", "schemas", "config", "header_register", "topic_ids")
 # What a pass needs that only looks for the names of topic ids.
