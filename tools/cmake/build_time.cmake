@@ -12,6 +12,9 @@ function(kparse_optimise level)
 endfunction()
 kparse_optimise(-Og kschema_core kparse_main kparse_tool_commands kparse_tool_shared kparse_tool_lint
   kparse_analysis_once kparse_tool_conform kparse_tool_verdicts)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")  # At -Og, it loses track of whether an optional has a value.
+  kparse_optimise(-Wno-maybe-uninitialized kparse_tool_commands)
+endif()
 kparse_optimise("-O1;-foptimize-sibling-calls" kparse_lint_rare kparse_platform kparse_platform_process kparse_diagnose kparse_analysis_audit kparse_analysis_details kparse_analysis_diff kparse_analysis_groups
   kparse_analysis_incidents kparse_analysis_detectors kparse_analysis_saved
   kparse_analysis_trace kparse_analysis_transactions
