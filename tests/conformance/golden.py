@@ -16,7 +16,8 @@ from kit.encoding import crc32c, varint
 
 def batch(args, rows, *argv):
     """Feeds rows as ndjson to one kparse, gives as many rows back."""
-    text = conformance.run(args, *argv, stdin="".join(json.dumps(row, ensure_ascii=False) + "\n" for row in rows))
+    lines = "".join(json.dumps(row, ensure_ascii=False) + "\n" for row in rows)
+    text = conformance.run(args, *argv, stdin=lines, statuses=(0, 1))  # The callers check each line's error.
     out = conformance.ndjson(text, " ".join(argv))
     if len(out) != len(rows):
         raise ValueError(f"{' '.join(argv)}: {len(rows)} lines in, {len(out)} out")

@@ -30,6 +30,8 @@ Summary merge_all(const std::vector<std::string>& shards) {
 void expect_same_totals(Summary merged, const Summary& whole) {
   const std::set<std::string_view> ignored = {"inputs", "capture", "responseCapture", "firstCapture", "conversation"};
   merged.shards = whole.shards;
+  // The audit says what time its inputs cover, and there are pauses between the shards.
+  merged.run.inputs = whole.run.inputs;
   // These follow groups and partitions across connections.
   merged.observations = whole.observations;
   timeline::Timeline& timeline = merged.timeline.value();

@@ -183,6 +183,13 @@ TEST(Storage, Version13HasTheFilteredPackets) {
   EXPECT_EQ(summary.run.tcp.filtered, (kparse::FilteredPackets{.acks = true, .syns = true, .fins = true}));
 }
 
+// The file is the summary of `kparse report --save FILE captures/errors-unknown-topic.pcap`.
+TEST(Storage, Version14IsMarkedAsFreeOfRecordBytes) {
+  const std::string text = read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v14.json");
+  EXPECT_NE(text.find(R"("withoutRecordBytes":true)"), std::string::npos);
+  EXPECT_GT(restored(text).run.connections.kafka, 0U);
+}
+
 TEST(Storage, UnselectedSummariesDoNotNest) {
   Summary summary;
   EXPECT_TRUE(summary.deserialize(R"({"kparseSummary":12,"summary":{"unselected":[{}]}})").ok());

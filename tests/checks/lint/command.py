@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """command.py KPARSE SAMPLES: the options and exit statuses of lint, rules and audit, on captures of SAMPLES. Exit 1 if one is wrong."""
-import json, os, subprocess, sys, tempfile
+import json, os, re, subprocess, sys, tempfile
 
 from kit.tally import conclude
 
@@ -138,6 +138,8 @@ run('craft', path('runs.yaml', json.dumps({'steps': [{'request': 'Produce', 'ver
 for other in 'otel-traceparent.pcap', 'java-4.3-headers-lz4.pcap', path('runs.pcapng'):
     both = os.path.join(samples, other)
     alone = json.loads(run('lint', '--format', 'json', both)[1])['findings']
+    for finding in alone:  # A report quotes no header value.
+        finding['message'] = re.sub(r': "00-[^"]*"', '', finding['message'])
     for threads in '1', '2':  # one thread opens records once for both
         found = json.loads(run('report', '--lint', '--threads', threads, '--format', 'json', both)[1])
         check(f'report --lint, {threads} threads', alone and found['findings'] == alone, other)

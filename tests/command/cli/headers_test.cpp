@@ -88,7 +88,7 @@ TEST(DraftHeaders, InProduceAndFetchOfVersion3) {
                        bytes_of(vector("batch"))});
   const Result off = run({"records", "--format", "ndjson", file});
   EXPECT_EQ(lines_of(off.out).size(), 4u);  // the shipped batch alone
-  EXPECT_NE(off.err.find("unknownMagic"), std::string::npos) << off.err;
+  EXPECT_NE(off.err.find("the record format is unknown"), std::string::npos) << off.err;
 
   const Result on = run({"records", "--format", "ndjson", "--draft-headers", "kip82-varint", file});
   EXPECT_EQ(on.status, 0);
@@ -146,7 +146,7 @@ TEST(DraftHeaders, SamplesOfEachProfile) {
     }
     const Result off = run({"records", "--format", "ndjson", file});
     EXPECT_EQ(off.out, "");
-    EXPECT_NE(off.err.find("unknownMagic"), std::string::npos) << off.err;
+    EXPECT_NE(off.err.find("the record format is unknown"), std::string::npos) << off.err;
   }
 }
 

@@ -147,7 +147,7 @@ TEST(Inputs, RecordThatClaimsTwoGigabytes) {
   file += pcap.records[50].substr(0, 8) + std::string("\xff\xff\xff\x7f\xff\xff\xff\x7f", 8) + std::string(5000, 'x');
   write_file(folder / "huge", file);
   const Result r = run({"report", "--format", "json", folder / "huge"});
-  EXPECT_EQ(r.status, 0) << r.err;
+  EXPECT_EQ(r.status, 3) << r.err;
   EXPECT_EQ(seen(r, "packets"), 50u);
   const auto document = json(r.out);
   const std::string damaged =

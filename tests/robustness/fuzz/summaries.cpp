@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <iostream>
 
+#include "analysis/findings/report_form.h"
 #include "paper.h"
 
 namespace kparse::fuzz {
@@ -90,6 +91,15 @@ Summary stored_and_loaded(const Summary& summary) {
   return loaded;
 }
 
+/// Older summaries may have bytes of records, which are not stored again.
+static void remove_record_bytes(Summary& summary) {
+  analysis::remove_content(summary);
+  for (analysis::Shard& shard : summary.shards) {
+    for (std::size_t i = 0; shard.trace && i < shard.trace->marks.size(); ++i)
+      shard.trace->marks[i] = '#' + std::to_string(i + 1);
+  }
+}
+
 void summary(Bytes input) {
   Summary loaded;
   if (const analysis::Status status = loaded.deserialize(text(input)); !status.ok()) {
@@ -97,6 +107,8 @@ void summary(Bytes input) {
     return;
   }
   const bool with_trace = trace_is_short(loaded);
+  (void)render_all(loaded, with_trace);
+  remove_record_bytes(loaded);
   KPARSE_HOLDS(render_all(stored_and_loaded(loaded), with_trace) == render_all(loaded, with_trace));
   KPARSE_HOLDS(loaded.merge(Summary(loaded)).ok());
   (void)render_all(stored_and_loaded(loaded), with_trace);
