@@ -59,8 +59,9 @@ class ConfinedTshark(unittest.TestCase):
 
     @unittest.skipUnless(sys.platform == "linux", "the plugin is built only on Linux")
     def test_the_installer(self):
-        for name in "tools/install-plugin.sh", "tools/packages.sh", "tools/toolchain.sh", "tools/apparmor.sh":
+        for name in "tools/install-plugin.sh", "tools/packages.sh", "tools/apparmor.sh":
             self.write(name, (ROOT / name).read_text("utf-8"))
+        self.write("tools/toolchain.sh", "install_toolchain() { :; }\n")
         shutil.copytree(ROOT / "dissector/profile", self.home / "dissector/profile")
         self.write("build/plugin/CMakeCache.txt", f"Wireshark_DIR:PATH={self.home}\n")
         self.write("WiresharkConfig.cmake", 'set(Wireshark_VERSION "4.6.0")\n')

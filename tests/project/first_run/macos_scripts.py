@@ -14,7 +14,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[3]
 SCRIPTS = [
     "tests/run.sh",
-    *(f"tools/{name}.sh" for name in ("apparmor", "demo", "demo-records", "demo-report", "packages")),
+    *(f"tools/{name}.sh" for name in ("apparmor", "demo", "demo-records", "demo-report", "packages", "toolchain")),
 ]
 # The scripts find only these programs, which macOS has too, and the stand-ins.
 TOOLS = "awk cat chmod dirname env find grep head install mkdir mktemp perl rm sed sort tail tee"
@@ -107,6 +107,7 @@ class MacScripts(unittest.TestCase):
 
     def test_linux_runs_the_platforms(self):
         self.write("bin/uname", "#!/bin/sh\necho Linux\n")
+        self.write("tools/toolchain.sh", "install_toolchain() { :; }\n")
         self.assertIn("4 passed, 1 failed, 1 skipped", self.run_script("tests/run.sh", "platforms", status=1)[0])
 
     def test_nothing_needs_bash_4_or_gnu(self):
