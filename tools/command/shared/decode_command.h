@@ -4,6 +4,8 @@
 
 #include <cstdint>
 #include <cstdio>
+#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -41,8 +43,8 @@ class JobDecoder {
   /// then. error(): where decoding stopped. What Kafka's own readers refuse or read otherwise is an error here,
   /// although it doesn't stop decoding: null where none is allowed, a tag of the wrong size.
   std::string run(const DecodeJob&, Bytes, JsonWriter&);
-  /// Sets the secrets of the request, which the error messages of later jobs may repeat.
-  void expect_secrets(std::optional<SecretWords> words) { dump_.impl().request_secrets = std::move(words); }
+  /// The secrets of earlier requests, which the error messages of the last job may repeat.
+  [[nodiscard]] const std::optional<SecretWords>& expected_secrets() noexcept { return dump_.impl().request_secrets; }
   [[nodiscard]] const Error& error() const noexcept { return error_; }
   /// There was an error, also one that stands in the JSON already (of a record batch).
   [[nodiscard]] bool failed() const noexcept { return failed_ || error_; }
@@ -54,11 +56,13 @@ class JobDecoder {
 
  private:
   std::string message(const DecodeJob&, Bytes, JsonWriter&);
+  void follow_secrets(const Message&, const DecodeJob&, Bytes);
   void body(const Message&, int version, Bytes, JsonWriter&);
   std::string with_header(const Message&, int version, Bytes, JsonWriter&);
 
   JsonDump dump_;
   ProgramSet checks_{Interest::everything()};
+  std::map<int, std::optional<SecretWords>> request_secrets_;  ///< Of the requests so far, by API key.
   Error error_;
   bool failed_ = false, withheld_ = false, found_no_batch_ = false, cut_ = false;
   std::vector<Note> notes_;

@@ -49,9 +49,23 @@ std::string JobDecoder::run(const DecodeJob& job, Bytes bytes, JsonWriter& out) 
   return "";
 }
 
+/// Keeps the secrets of a request out of the error messages of later responses.
+void JobDecoder::follow_secrets(const Message& message, const DecodeJob& job, Bytes bytes) {
+  std::optional<SecretWords>& words = request_secrets_.try_emplace(message.api_key, SecretWords()).first->second;
+  dump_.impl().request_secrets = message.kind == Kind::response ? words : SecretWords();
+  if (message.kind != Kind::request || !words) return;
+  const std::size_t header = job.header ? decode_request_header(bytes).size : 0;
+  const auto more = secret_words_of(checks_, message, job.version, bytes.subspan(header));
+  if (more && words->size() < max_secret_words)
+    words->insert(words->end(), more->begin(), more->end());
+  else
+    words.reset();
+}
+
 std::string JobDecoder::message(const DecodeJob& job, Bytes bytes, JsonWriter& out) {
   const Message* m = nullptr;
   if (std::string wrong = resolve_message(job.name, job.version, m); !wrong.empty()) return wrong;
+  if (!dump_.options().show_secrets) follow_secrets(*m, job, bytes);
   withheld_ = job.damaged && !dump_.options().show_secrets && may_hold_secrets(*m, bytes);
   if (job.header) return with_header(*m, job.version, bytes, out);
   body(*m, job.version, bytes, out);

@@ -128,28 +128,12 @@ int DecodePrinter::print(const Interpretation& reading, const MessageHints& hint
   return status;
 }
 
-void DecodePrinter::follow_secrets(const FoundMessage& found) {
-  const Message& message = *found.message;
-  std::optional<SecretWords>& words = request_secrets_.try_emplace(message.api_key, SecretWords()).first->second;
-  const std::optional<SecretWords> expected = message.kind == Kind::response ? words : SecretWords();
-  decoder_.expect_secrets(expected);
-  view_.expect_secrets(expected);
-  if (message.kind != Kind::request || !words) return;
-  const std::size_t header = found.header ? decode_request_header(found.bytes).size : 0;
-  const auto more = secret_words_of(programs_, message, found.version, found.bytes.subspan(header));
-  if (more && words->size() < max_secret_words)
-    words->insert(words->end(), more->begin(), more->end());
-  else
-    words.reset();
-}
-
 int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::string& label) {
   const bool redacts = !context_.options.show_secrets;
   if (found.message == nullptr) {
     if (annotate_) view_.message(found, redacts);  // It may be a SASL token.
     return status_findings;
   }
-  if (redacts) follow_secrets(found);
   JsonWriter json;
   const DecodeJob job{.name = std::string(found.message->name),
                       .version = found.version,
@@ -159,6 +143,7 @@ int DecodePrinter::print(const FoundMessage& found, bool with_name, const std::s
   if (const std::string wrong = decoder_.run(job, found.bytes, json); !wrong.empty())
     return usage_error(context_, "decode", wrong);
   if (!json.ok()) throw_no_memory();
+  view_.expect_secrets(decoder_.expected_secrets());
   const bool has_secrets = redacts && may_hold_secrets(*found.message, found.bytes);
   if (annotate_ && decoder_.withheld()) {
     view_.withheld(found.bytes, label);

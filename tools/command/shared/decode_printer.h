@@ -2,8 +2,6 @@
 // Prints what kparse decode finds, and says what it assumed and where it failed.
 #pragma once
 
-#include <map>
-#include <optional>
 #include <vector>
 
 #include "command/shared/decode_command.h"
@@ -25,8 +23,6 @@ class DecodePrinter {
   [[nodiscard]] int data(const DecodeJob& job, const std::vector<Paste>& pastes);
 
  private:
-  /// Keeps the secrets of a request out of the error messages of later responses.
-  void follow_secrets(const FoundMessage& found);
   int print(const Interpretation& reading, const MessageHints& hints);
   int print(const FoundMessage& found, bool with_name, const std::string& label);
   void report_problems(const std::string& label, std::size_t offset, bool failed);
@@ -36,8 +32,6 @@ class DecodePrinter {
   JobDecoder& decoder_;
   DecodeFindings& findings_;
   HexView view_;
-  ProgramSet programs_{Interest::everything()};
-  std::map<int, std::optional<SecretWords>> request_secrets_;  ///< Of the requests so far, by API key.
   bool annotate_;
 };
 
