@@ -47,11 +47,15 @@ class SecretMask {
     // A short word is part of other words by chance.
     constexpr std::size_t distinctive_size = 6;
     const std::string_view start = message_.substr(0, hidden_.size() + word.size());
+    std::size_t hidden_to = 0;
     for (std::size_t at = start.find(word); at < hidden_.size(); at = start.find(word, at + 1)) {
+      if (++occurrences_ > most_occurrences) return;
       const std::size_t end = at + word.size();
       const bool inside_word = (at > 0 && is_word_character(message_[at - 1])) ||
                                (end < message_.size() && is_word_character(message_[end]));
-      if (word.size() >= distinctive_size || !inside_word) hide(at, end);
+      if (word.size() < distinctive_size && inside_word) continue;
+      hide(std::max(at, hidden_to), end);
+      hidden_to = end;
     }
   }
 
@@ -62,10 +66,11 @@ class SecretMask {
     const std::size_t value = message_.find(before);
     if (value == not_in_message) return;
     constexpr std::size_t max_name = 250;
+    std::size_t end = 0;
     for (std::size_t at = message_.find(after, value); at != not_in_message; at = message_.find(after, at + 1)) {
-      if (is_secret_config(config_name_at(message_.substr(at + after.size(), max_name), 0), {}))
-        hide(value + before.size(), at);
+      if (is_secret_config(config_name_at(message_.substr(at + after.size(), max_name), 0), {})) end = at;
     }
+    hide(value + before.size(), end);
   }
 
   /// Nothing reliably marks the end of an assigned value, so the rest of the message is hidden too.
@@ -83,9 +88,15 @@ class SecretMask {
     find_credentials(message_, Forms::likely, [this](std::size_t at, std::size_t size) { hide(at, at + size); });
   }
 
-  [[nodiscard]] std::vector<bool> hidden() && { return std::move(hidden_); }
+  [[nodiscard]] std::vector<bool> hidden() && {
+    if (occurrences_ > most_occurrences) hide(0, hidden_.size());
+    return std::move(hidden_);
+  }
 
  private:
+  /// A message with more is withheld, so that many words cannot make the search slow.
+  static constexpr std::size_t most_occurrences = 100'000;
+
   /// In "Invalid value v for configuration a.b: why", Kafka's colon precedes the reason and not the value.
   [[nodiscard]] bool is_config_in_list(std::string_view name, std::size_t end) const {
     return name.find('.') != not_in_message && !message_.substr(0, end - name.size()).ends_with("configuration ");
@@ -110,6 +121,7 @@ class SecretMask {
 
   std::string_view message_;
   std::vector<bool> hidden_;
+  std::size_t occurrences_ = 0;
 };
 
 void add_secret_words(std::string_view value, std::vector<std::string>& words) {
