@@ -1,3 +1,4 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
 -- The names that go with a credential, as credential_names.cpp of libkparse has them. The words are generated from that
 -- library's secret_names.h.
 local bytes = require("bytes")
@@ -13,7 +14,8 @@ end
 
 local SECRET_WORDS, ENDINGS = patterns_of(schema.secret_config_words, ""), patterns_of(schema.credential_endings, "")
 local AT_END = { credential = patterns_of(schema.credential_endings, "$"),
-  harmless = patterns_of(schema.harmless_endings, "$"), signature = patterns_of(schema.signature_endings, "$") }
+  harmless = patterns_of(schema.harmless_endings, "$"), signature = patterns_of(schema.signature_endings, "$"),
+  http = patterns_of(schema.http_endings, "$"), harmless_config = patterns_of(schema.harmless_configs, "$") }
 local LONGEST_ENDING = 64
 
 local function matches_any(lower, patterns)
@@ -39,7 +41,11 @@ end)
 
 credential_names.is_signature = cached_test(function(name) return ends_in_any(name, AT_END.signature) end)
 
-local has_secret_word = cached_test(function(name) return matches_any(name:lower(), SECRET_WORDS) end)
+credential_names.is_http_credential = cached_test(function(name) return ends_in_any(name, AT_END.http) end)
+
+local has_secret_word = cached_test(function(name)
+  return matches_any(name:lower(), SECRET_WORDS) and not ends_in_any(name, AT_END.harmless_config)
+end)
 
 -- Loggers are named after classes. Elsewhere, "DEBUG" may be a poor password.
 local function has_secret_word_in_one_case(name)
@@ -53,16 +59,16 @@ local function has_secret_word_in_one_case(name)
   return false
 end
 
--- `value` may be nil. Its form does not count here.
-function credential_names.is_secret_config(name, value)
-  if schema.log_levels[value] then return has_secret_word_in_one_case(name) end
-  return has_secret_word(name) or credential_names.is_credential(name)
-end
-
 local function has_last_word(name, word)
   if #name <= #word or name:sub(-#word):lower() ~= word then return false end
   local border = name:sub(-#word - 1, -#word)
   return border:find("^[._-]") or border:find("^[^A-Z][A-Z]")
+end
+
+-- `value` may be nil. Its form does not count here.
+function credential_names.is_secret_config(name, value)
+  if schema.log_levels[value] then return has_secret_word(name) and has_secret_word_in_one_case(name) end
+  return has_secret_word(name) or credential_names.is_credential(name) or has_last_word(name, "pass")
 end
 
 local function only_describes_secret(name)

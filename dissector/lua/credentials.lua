@@ -1,3 +1,4 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
 -- Recognises a credential by its name or its form, as credentials.cpp of libkparse does, in time proportional to the
 -- text. Positions count from 1 here, as in Lua. A search calls found(from, to) for each credential.
 local bytes = require("bytes")
@@ -7,9 +8,10 @@ local credentials = { REDACTED = "(redacted)" }
 
 -- As the enum Forms: each includes the ones before it.
 local CERTAIN, LIKELY, CONNECT_CONFIG, CONNECT_SESSION = 1, 2, 3, 4
-credentials.LIKELY = LIKELY
+credentials.CERTAIN, credentials.LIKELY = CERTAIN, LIKELY
 
 local NAME_END, URL_END, TOKEN_END = "^[A-Za-z0-9._-]*()", '^[^\0- "<>\\]*()', "^[A-Za-z0-9._~+/=-]*()"
+local LONGEST_PORT = 5
 local SPACE, QUOTE, APOSTROPHE, COLON, BACKSLASH = byte(" \"':\\", 1, 5)
 local IS_NAME_BYTE, BASE64_VALUES = {}, {}
 for code = 0, 127 do IS_NAME_BYTE[code] = match(string.char(code), NAME_END) == 2 end
@@ -31,39 +33,79 @@ local function after_each(text, sign, search, found)
   end
 end
 
+-- JSON encoders may write "/" as "\/", and any character as "\uXXXX".
+local function leading_url(text)
+  local stop = match(text, URL_END)
+  while find(text, "^\\[/u]", stop) and not find(text, "^\\u0022", stop) do stop = match(text, URL_END, stop + 1) end
+  return sub(text, 1, stop - 1)
+end
+
+-- Returns the position of the next of `separators` or of an escaped "&", and the one after it. Without either, it
+-- returns only a position after the end.
+local function next_separator(url, from, separators)
+  local pattern = "[\\" .. separators .. "]"
+  local at = find(url, pattern, from)
+  while at do
+    if byte(url, at) ~= BACKSLASH then return at, at + 1 end
+    if find(url, "^\\u0026", at) then return at, at + 6 end
+    at = find(url, pattern, at + 1)
+  end
+  return math.max(from, #url + 1)
+end
+
+-- JDBC and ODBC put a value with separators in braces, and write "}" as "}}". Returns `at` for any other value.
+local function closing_brace(text, at)
+  if sub(text, at, at) ~= "{" then return at end
+  local stop = find(text, '[}"\\\r\n]', at)
+  while stop and find(text, "^}}", stop) do stop = find(text, '[}"\\\r\n]', stop + 2) end
+  return stop or #text + 1
+end
+
+local function is_port(url, at)
+  local after = match(url, "^[0-9]+()", at)
+  return after and after - at <= LONGEST_PORT and (find(url, "^[]/?,;|')]", after) or find(url, "^[\\#]/", after))
+end
+
 -- People do not escape "/" or "@" in a password. So it reaches to the last "@" before the path, unless it is a port.
+-- In a list of fields, the "@" may belong to a later one, so a user's name has no separator of such a list.
 local function search_url_password(url, found)
-  local start = match(url, "^[^:/?#[]*:()")
+  local start = match(url, "^[^]:/?#[,;|')]*:()")
   local at = start and find(url, "@", start, true)
-  if not at or find(url, "^[0-9]+[/?#,;]", start) then return end
+  if not at or is_port(url, start) then return end
   report(url, start, match(sub(url, 1, find(url, "[/?]", at) or -1), "^.*()@") - 1, found)
 end
 
 local function search_url(rest, found)
-  local url = sub(rest, 1, match(rest, URL_END) - 1)
+  local url = leading_url(rest)
   search_url_password(url, found)
-  -- JDBC also separates parameters with semicolons.
-  local at = find(url, "[?#&;]")
+  -- JDBC also separates parameters with semicolons, and Db2 puts a colon before the first.
+  local _, at = next_separator(url, 1, "?#&;:")
   while at do
-    local equals = match(url, NAME_END, at + 1)
-    local name = sub(url, equals, equals) == "=" and sub(url, at + 1, equals - 1)
-    local is_secret = name and (names.is_credential(name) or names.is_signature(name))
-    at = find(url, is_secret and "[&;]" or "[?#&;]", equals)
-    if is_secret then report(url, equals + 1, at and at - 1 or #url, found) end
+    local equals = match(url, NAME_END, at)
+    local start = match(url, "^=()", equals) or match(url, "^\\u003[dD]()", equals)
+    local name = start and sub(url, at, equals - 1)
+    if name and (names.is_credential(name) or names.is_signature(name)) then
+      at = next_separator(url, closing_brace(rest, start), "&;")
+      report(rest, start, at - 1, found)
+    end
+    _, at = next_separator(url, at, "?#&;:")
   end
 end
 
--- Oracle's JDBC driver takes "USER/PASSWORD@DATABASE".
+-- Oracle's JDBC drivers take "USER/PASSWORD@DATABASE".
 local function search_oracle_login(rest, found)
-  local url = sub(rest, 1, match(rest, URL_END) - 1)
+  local url = leading_url(rest)
   local from, at = match(url, "^[^/@]*/()[^@]*()@")
   if from then report(url, from, at - 1, found) end
 end
 
+-- A key that lacks its last line ends with the JSON string around it.
 local function search_pem_block(block, found)
   local label, last = find(block, "PRIVATE KEY-----", 1, true)
   if not label or find(block, "-", 1, true) < label then return end
-  report(block, last + 1, (find(block, "-----END", last + 1, true) or #block + 1) - 1, found)
+  local to = math.min(find(block, "-----END", last + 1, true) or #block + 1, match(block, '^[^"]*()', last + 1)) - 1
+  while byte(block, to) == BACKSLASH do to = to - 1 end
+  report(block, last + 1, to, found)
 end
 
 -- The first part of a JWT is a JSON object in base64url.
@@ -108,34 +150,36 @@ local function search_http_scheme(text, lower, scheme, is_token, found)
   end
 end
 
--- Returns its first and last position. A JSON value without quotation marks is a number, a boolean, null or a
--- structure.
+local function is_quote(text, at)
+  return find(text, "^[\"']", at) or find(text, '^\\"', at)
+end
+
+-- Returns its first and last position. Unless it is a list of strings, a JSON value without quotation marks is a
+-- number, a boolean, null or a structure.
 local function assigned_value(text, at, needs_quotes)
-  at = match(text, "^ *()", at)
-  local first, second = byte(text, at, at + 1)
-  if first == BACKSLASH and second == QUOTE then return at + 2, (find(text, '\\"', at + 2, true) or #text + 1) - 1 end
-  if first ~= QUOTE and first ~= APOSTROPHE then
-    return at, needs_quotes and at - 1 or match(text, '^[^ \t\r\n"&;]*()', at) - 1
+  if sub(text, at, at) == "[" and is_quote(text, at + 1) then return at + 1, match(text, "^[^]]*()", at) - 1 end
+  if not is_quote(text, at) then
+    return at, needs_quotes and at - 1 or match(text, '^[^ \t\r\n"&;]*()', closing_brace(text, at)) - 1
   end
+  local first = byte(text, at)
+  if first == BACKSLASH then return at + 2, (find(text, '\\"', at + 2, true) or #text + 1) - 1 end
   local special = first == QUOTE and '["\\]' or "['\\]"
   local stop = find(text, special, at + 1)
   while stop and byte(text, stop) == BACKSLASH do stop = find(text, special, stop + 2) end
   return at + 1, stop and stop - 1 or #text
 end
 
--- Returns the name before the sign at `at`, or nil. Inside a JSON string, each quotation mark follows a backslash.
-local function name_before(text, at, needs_quotes)
+-- Returns the name before the sign at `at`, whether it is quoted, and whether it follows a slash. Inside a JSON string,
+-- each quotation mark follows a backslash.
+local function name_before(text, at)
   local last = at - 1
   while last > 0 and byte(text, last) == SPACE do last = last - 1 end
   local quote = last > 0 and byte(text, last)
-  if quote == QUOTE or quote == APOSTROPHE then
-    last = last - (quote == QUOTE and last > 1 and byte(text, last - 1) == BACKSLASH and 2 or 1)
-  elseif needs_quotes then
-    return nil
-  end
+  local is_quoted = quote == QUOTE or quote == APOSTROPHE
+  if is_quoted then last = last - (quote == QUOTE and last > 1 and byte(text, last - 1) == BACKSLASH and 2 or 1) end
   local before = last
   while before > 0 and IS_NAME_BYTE[byte(text, before)] do before = before - 1 end
-  return sub(text, before + 1, last)
+  return sub(text, before + 1, last), is_quoted, sub(text, before, before) == "/"
 end
 
 local function is_secret_name(name, forms)
@@ -143,14 +187,22 @@ local function is_secret_name(name, forms)
   return names.is_credential(name) or (forms == CONNECT_CONFIG and names.is_credential_config(name))
 end
 
--- NAME=VALUE, NAME="VALUE" and "NAME":"VALUE".
+-- NAME=VALUE, NAME="VALUE", "NAME":"VALUE", and HTTP's NAME: VALUE. After a slash, the last names a host or a file.
 local function search_assignments(text, forms, found)
   local at = find(text, "[=:]")
   while at do
     local is_colon = byte(text, at) == COLON
-    local name = name_before(text, at, is_colon)
-    if name and is_secret_name(name, forms) then
-      local from, to = assigned_value(text, at + 1, is_colon)
+    local name, is_quoted, follows_slash = name_before(text, at)
+    local is_header = is_colon and not is_quoted
+    local is_secret_header = is_header and not follows_slash and names.is_http_credential(name)
+    if is_secret_header or (not is_header and is_secret_name(name, forms)) then
+      local from = match(text, "^ *()", at + 1)
+      local to
+      if is_header and not is_quote(text, from) then
+        to = match(text, '^[^"\\\r\n]*()', from) - 1
+      else
+        from, to = assigned_value(text, from, is_colon)
+      end
       report(text, from, to, found)
       at = to
     end
@@ -161,9 +213,10 @@ end
 -- The credentials are not sorted, and may overlap.
 function credentials.search(text, forms, found)
   after_each(text, "://", search_url, found)
+  after_each(text, ":\\/\\/", search_url, found)
+  after_each(text, "jdbc:oracle:", search_oracle_login, found)
   after_each(text, "-----BEGIN ", search_pem_block, found)
   if forms == CERTAIN then return end
-  after_each(text, "jdbc:oracle:thin:", search_oracle_login, found)
   search_web_tokens(text, found)
   if find(text, " ", 1, true) then
     local lower = text:lower()
@@ -195,7 +248,10 @@ end
 
 -- `value` may be nil.
 function credentials.is_secret_header(name, value)
-  return (value or "") ~= "" and (names.is_credential(name) or holds_likely_form(value))
+  if (value or "") == "" then return false end
+  -- Spring maps the name of each other header to a Java class, which looks like an assignment.
+  if name == "spring_json_header_types" then return ranges_in(value, CERTAIN) ~= nil end
+  return names.is_credential(name) or holds_likely_form(value)
 end
 
 -- Puts replacement(size) in place of each run of `ranges` that overlap or touch.
@@ -212,7 +268,7 @@ function credentials.replaced(text, ranges, replacement)
   return table.concat(parts) .. sub(text, done + 1)
 end
 
-local function forms_in_value(key, value)
+function credentials.forms_in_value(key, value)
   if not key or sub(value, 1, 1) ~= "{" then return CERTAIN end
   local is_config = find(key, "^connector%-") or find(key, "^task%-")
   if is_config and find(value, '"properties"', 1, true) then return CONNECT_CONFIG end
@@ -221,21 +277,8 @@ local function forms_in_value(key, value)
   return key == "session-key" and find(value, '"algorithm"', 1, true) and CONNECT_SESSION or CERTAIN
 end
 
-local function stars(count)
-  return ("*"):rep(count)
-end
-
--- Returns a record's value with "*" for each byte of a credential, or nil if it has none. `key` may be nil. Only text
--- counts: in a binary format, nothing shows where a URL ends and the next field begins.
-function credentials.masked_value(key, value)
-  local forms = forms_in_value(key, value)
-  if forms == CERTAIN and not (find(value, "://", 1, true) or find(value, "KEY-", 1, true)) then return nil end
-  local ranges = ranges_in(value, forms)
-  return ranges and bytes.is_text(value) and credentials.replaced(value, ranges, stars) or nil
-end
-
--- For bytes that cannot be split into fields. Any word or form that goes with a credential counts, as in the plugin's
--- hidden_credentials.cpp.
+-- For bytes that cannot be split into fields. Any word or form that goes with a credential counts, as in libkparse's
+-- unread_bytes.cpp.
 function credentials.may_be_in(data)
   local lower = data:lower()
   for _, start in ipairs({ "bearer ", "basic ", "session-key" }) do

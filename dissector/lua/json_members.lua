@@ -37,7 +37,10 @@ local function skip(text, at, levels, members)
     end
     local last = skip(text, at, levels - 1)
     if not last then return nil end
-    if name then members[#members + 1] = { name = name, value = text:sub(next_token(text, at), last) } end
+    if name then
+      first = next_token(text, at)
+      members[#members + 1] = { name = name, value = text:sub(first, last), at = first }
+    end
     at, token = next_token(text, last)
   until token ~= ","
   return token == closing and at
@@ -54,6 +57,13 @@ json_members.is_json = is_json
 function json_members.of(text)
   local members = {}
   return is_json(text, members) and members or {}
+end
+
+-- The same for the object after the index `at`, as far as it is valid. A member also has the index `at` of its value.
+function json_members.after(text, at)
+  local members = {}
+  skip(text, at, MOST_LEVELS, members)
+  return members
 end
 
 return json_members

@@ -1,3 +1,4 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
 -- Keeps secrets out of an error message, which may repeat a value of the request, as message_secrets.cpp of libkparse
 -- does. The `words` of a request are a list of its secrets and of their parts. Positions count from 1 here.
 local credential_names = require("credential_names")

@@ -1,6 +1,8 @@
+-- SPDX-License-Identifier: GPL-2.0-or-later
 -- Applies the rules of credentials.lua to records. With the preference show_secrets, nothing here finds or hides any.
 local bytes = require("bytes")
 local credentials = require("credentials")
+local masked_value = require("value_credentials")
 local records = require("records")
 local schema = require("schema")
 local settings = require("settings")
@@ -34,7 +36,7 @@ end
 -- Returns the record's `value` with "*" in place of its credentials, or nil if it has none.
 function secrets.masked_value(batch, record, value)
   if not value or batch.is_clean or settings.show_secrets then return nil end
-  return credentials.masked_value(records.content(batch.data, record.key_at, record.key_size), value)
+  return masked_value(records.content(batch.data, record.key_at, record.key_size), value)
 end
 
 -- Returns the record's value as it may be shown, or nil for null.

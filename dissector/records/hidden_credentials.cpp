@@ -1,48 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "hidden_credentials.h"
 
-#include <algorithm>
-#include <array>
-
 #include "base/support/ascii.h"
-#include "base/wire/batch_header.h"
 #include "preferences.h"
 #include "protocol/records/record_mask.h"
-#include "protocol/schema/credential_names.h"
+#include "protocol/records/unread_bytes.h"
 #include "protocol/schema/credentials.h"
 
 namespace kparse::dissector {
-namespace {
-
-/// These forms are recognised only at the start of a value, or by the record's key.
-bool has_start_of_form(std::string_view data) noexcept {
-  constexpr std::array<std::string_view, 3> starts{"bearer ", "basic ", "session-key"};
-  const auto same = [](char a, char b) { return to_lower(a) == b; };
-  return contains(data, "eyJ") || std::ranges::any_of(starts, [&](std::string_view start) {
-           return std::search(data.begin(), data.end(), start.begin(), start.end(), same) != data.end();
-         });
-}
-
-bool has_credential_name(std::string_view data) noexcept {
-  for (; !data.empty(); data.remove_suffix(1))
-    if (is_credential_name(data)) return true;
-  return false;
-}
-
-bool has_compressed_batch(Bytes bytes) noexcept {
-  while (bytes.size() >= batch_format::attributes.end) {
-    const bool is_batch = batch_format::magic.read(bytes) == 2;
-    const std::size_t attributes_end = is_batch ? batch_format::attributes.end : message_format::attributes.end;
-    if ((bytes[attributes_end - 1] & batch_format::compression_bits) != 0) return true;
-    const std::int64_t length = batch_format::batch_length.read(bytes);
-    if (length < 0) return false;
-    bytes = bytes.subspan(std::min<std::size_t>(bytes.size(), log_overhead + static_cast<std::size_t>(length)));
-  }
-  return false;
-}
-
-}  // namespace
-
 const Record& shown_record(const Record& record) {
   static RecordMask& mask = *new RecordMask;
   return preferences.show_secrets ? record : mask.apply(record);
@@ -58,13 +23,11 @@ bool is_redacted(const RecordHeader& header) noexcept {
 }
 
 bool may_hold_credential(Bytes bytes) noexcept {
-  const std::string_view data = text(bytes);
-  return !preferences.show_secrets &&
-         (is_secret_config(data, data) || has_credential_name(data) || has_start_of_form(data));
+  return !preferences.show_secrets && unread_bytes_may_be_secret(bytes);
 }
 
 bool batches_may_hold_credential(Bytes bytes) noexcept {
-  return !preferences.show_secrets && (has_compressed_batch(bytes) || may_hold_credential(bytes));
+  return !preferences.show_secrets && unread_batches_may_be_secret(bytes);
 }
 
 void uncover(proto_tree* tree) noexcept {

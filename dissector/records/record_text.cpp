@@ -9,6 +9,7 @@
 #include "kparse/carriers.h"
 #include "payload_tree.h"
 #include "preferences.h"
+#include "protocol/dump/masked_decoder.h"
 #include "protocol/dump/payload.h"
 #include "typed_header_items.h"
 #include "value_kind.h"
@@ -109,7 +110,8 @@ Decoded decode_record(const Batch& b, const Record& r, std::string_view topic, b
   Decoded d;
   if (schemas) {
     d.schema_key = decode_part(value_decoder(), topic, b, r, RecordPart::key);
-    d.schema_value = decode_part(value_decoder(), topic, b, r, RecordPart::value);
+    static MaskedDecoder& masked = *new MaskedDecoder;
+    d.schema_value = decode_part(masked.around(value_decoder(), preferences.show_secrets != 0), topic, b, r, RecordPart::value);
   }
   if (!b.control && !is_internal_topic(topic)) return d;
   const PayloadWriter w = payload_writer();

@@ -62,6 +62,8 @@ class LuaTables {
     for (const ErrorCode& error : schema_.errors)
       out_ << "schema.errors[" << error.code << "] = " << lua_string(error.name) << '\n';
     write_words("secret_config_words", kparse::secret_config_words);
+    write_words("harmless_configs", kparse::harmless_configs);
+    write_words("http_endings", kparse::http_endings);
     write_words("credential_endings", kparse::credential_endings);
     write_words("harmless_endings", kparse::harmless_endings);
     write_words("signature_endings", kparse::signature_endings);

@@ -87,11 +87,15 @@ class Planted(DissectorCase):
             ["Cookie", "id=" + secret("Cookie")],
             ["source", f"https://ann:{secret('URL in a header')}@web.example/"],
         ]
+        cookie = json.dumps(secret("Spring's embedded header")).encode()
         connector = {"properties": {"table": "orders-table", "database.password": secret("Connect config")}}
         return [
             {"key": "a", "value": "plain-value", "headers": headers},
             {"key": "b", "value": json.dumps({"url": f"postgres://ann:{secret('URL in a value')}@db.example/x"})},
             {"key": "connector-orders", "value": json.dumps(connector)},
+            {"key": "c", "value": json.dumps({"specversion": "1.0", "authorization": secret("CloudEvent")})},
+            {"key": "d", "value": {"hex": (b"\xff\1\6Cookie" + struct.pack(">i", len(cookie)) + cookie).hex()}},
+            {"key": "e", "value": f'\0\0\0\0\1["amqp://ann:{secret("JSON behind a schema id")}@mq.example"]'},
         ]
 
     def outputs(self, name, capture, *options):
@@ -179,6 +183,7 @@ class Planted(DissectorCase):
 NAMES = (
     *("authorization", "Cookie", "password", "PWD", "token", "Token", "secret", "api", "key", "Key", "page", "next"),
     *("x", "auth", "jaas", "config", "encoder", "file", "Url", "sig", "private", "user", "info", "id", "trace"),
+    *("pass", "Pass", "delegation.token.expiry.time.ms", "spring_json_header_types"),
 )
 PIECES = (
     *("://", "https://ann:", "db://h:5432", "@", "@host", "/", "?", "#", "&", ";", ",", "[", "=", "=", ":", ": ", "->"),
@@ -186,8 +191,11 @@ PIECES = (
     *("Bearer ", "basic ", "Basic YW5uOnB3", "YWJj", "eyJhbGci", "eyJh.eyJz.c2ln", ".", "jdbc:oracle:thin:ann/"),
     *("-----BEGIN ", "RSA ", "PRIVATE KEY-----", "-----BEGIN PRIVATE KEY-----", "-----END"),
     *("Invalid value ", " for configuration ", "DEBUG"),
+    *(":\\/\\/", "db:\\/\\/ann:", "\\/", "\\u0026", "\\u003d", "\\u0022", "|", ")", "]", "{", "}}", '["', "123456"),
+    *("://h;pwd={", "://h/?token", "Cookie:"),
 )
 KEYS = {"k": "", "connector-a": '{"properties":', "status-a": '{"trace":', "session-key": '{"algorithm":1,"key":'}
+KEYS |= {"event": '{"specversion":"1.0","a":"', "wrapper": '{"headers":{"token":"', "schema": '\0\0\0\0\1{"a":"'}
 
 
 class AsTheCommand(DissectorCase):
@@ -225,8 +233,9 @@ class AsTheCommand(DissectorCase):
             return plain(record["value"]), [plain(value) for _, value in record["headers"]]
 
         records = [
-            {"key": key, "value": KEYS[key] + self.some_text(), "headers": [[self.some_name(), self.some_text()]]}
-            for key in self.random.choices(list(KEYS), k=4000)
+            {"key": key, "value": KEYS[key] + self.some_text() + end, "headers": [[self.some_name(), self.some_text()]]}
+            for key in self.random.choices(list(KEYS), k=2000)
+            for end in ("", '"}')
         ]
         self.crafted(*(traffic.produce([{"records": records[at : at + 100]}]) for at in range(0, len(records), 100)))
         self.assert_same(

@@ -17,6 +17,7 @@
 #include "protocol/decode/cut_records.h"
 #include "protocol/decode/error_text.h"
 #include "protocol/records/record_mask.h"
+#include "protocol/records/unread_bytes.h"
 #include "protocol/schema/enums.h"
 
 namespace kparse::cli {
@@ -164,7 +165,8 @@ void HexView::fields(const Message& message, int version, Bytes bytes, bool hide
       batches(cut.bytes, inner + 1, cut.size - cut.bytes.size());
     } else if (node.what == TreeNode::What::rest) {
       if (node.offset + node.length == bytes.size()) show_failure();
-      if (!own.empty()) row(own, depth, error || tree.left_out() > 0 ? "not decoded" : "surplus bytes", hide_secrets);
+      const bool hidden = hide_secrets || (!show_credentials_ && unread_bytes_may_be_secret(own));
+      if (!own.empty()) row(own, depth, error || tree.left_out() > 0 ? "not decoded" : "surplus bytes", hidden);
     } else if (node.what == TreeNode::What::framing) {
       const bool tags = parent == nullptr || parent->what != TreeNode::What::array;
       row(own, depth,
@@ -227,21 +229,25 @@ void HexView::record_batches(Bytes bytes, bool hide_secrets) {
 }
 
 void HexView::batches(Bytes set, std::size_t depth, std::uint64_t missing, bool hide_cut_record) {
+  const auto incomplete = [&] {
+    row(set, depth, "incomplete batch", !show_credentials_ && unread_batches_may_be_secret(set));
+  };
   while (!set.empty()) {
     const std::int64_t length = set.size() >= log_overhead ? batch_format::batch_length.read(set) : -1;
-    if (length < 6) return row(set, depth, "incomplete batch");
+    if (length < 6) return incomplete();
     const std::size_t size = log_overhead + static_cast<std::size_t>(length);
     if (size <= set.size()) {
       batch(take_bytes(set, size), depth);
       continue;
     }
     const EntryStart start(set, missing);
-    return start.is_cut ? cut_batch(set, start, depth, hide_cut_record) : row(set, depth, "incomplete batch");
+    return start.is_cut ? cut_batch(set, start, depth, hide_cut_record) : incomplete();
   }
 }
 
 void HexView::cut_batch(Bytes bytes, const EntryStart& start, std::size_t depth, bool hide_cut_record) {
   const bool old = start.magic == 0 || start.magic == 1;
+  const bool may_be_secret = !show_credentials_ && unread_batches_may_be_secret(bytes);
   Batch b;
   if (!old && bytes.size() >= batch_format::header_size) b = detail::sound_batch(bytes, 0, {.verify_crc = false});
   b.magic = static_cast<std::int8_t>(start.magic);
@@ -259,7 +265,7 @@ void HexView::cut_batch(Bytes bytes, const EntryStart& start, std::size_t depth,
                 hide_cut_record && !whole))
       break;
   }
-  if (!bytes.empty()) row(bytes, depth, "not decoded", hide_cut_record && has_records);
+  if (!bytes.empty()) row(bytes, depth, "not decoded", may_be_secret || (hide_cut_record && has_records));
 }
 
 bool HexView::header(Bytes& rest, const Batch& b, std::size_t depth) {
@@ -282,6 +288,9 @@ void HexView::batch(Bytes bytes, std::size_t depth) {
   read_records(bytes, records_, scratch, check);
   throw_if_no_memory(check.error);
   const Batch& b = check.batch;
+  // Compression leaves much of the text as it is.
+  const bool hidden =
+      !show_credentials_ && (check.mask.changed() > 0 || (check.error && unread_batches_may_be_secret(bytes)));
   const bool current = b.magic == 2 && !b.draft;
   row({}, depth, paint_(Style::cyan, current ? "batch" : "message"));
   header(bytes, b, depth + 1);
@@ -290,8 +299,6 @@ void HexView::batch(Bytes bytes, std::size_t depth) {
     ++index;
   if (!current && !b.draft && !check.error) key_and_value(bytes, depth + 1);
   if (check.error) failure("the batch is broken: " + explain_error(check.error));
-  // Compression leaves much of the text as it is.
-  const bool hidden = !show_credentials_ && check.mask.changed() > 0;
   const std::string_view rest = plain ? "not decoded" : current ? "compressed records" : "key and value";
   if (!bytes.empty()) row(bytes, depth + 1, rest, hidden);
 }

@@ -4,10 +4,12 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 
 #include "base/support/ascii.h"
 #include "protocol/decode/message_secrets.h"
+#include "protocol/dump/masked_decoder.h"
 #include "protocol/records/record_mask.h"
 
 namespace kparse::test {
@@ -60,6 +62,82 @@ TEST(Credentials, ValuesLoseOnlyTheCredential) {
   EXPECT_EQ(masked_value("k", R"({"token":"ETH"})"), R"({"token":"ETH"})") << "an application's own field";
   const std::string_view avro = "\x10http://h:someone.else@example.company";  // Two strings of 8 and 29 bytes.
   EXPECT_EQ(masked_value("k", avro), avro);
+}
+
+TEST(Credentials, ListsWithAUrlAndAnAddressStay) {
+  for (const char* value :
+       {"https://example.com,2024-01-01T10:00:00,alice@example.com", "http://shop:8080|42|bob@example.com",
+        "{'site':'https://a.com','mail':'bob@a.com'}", "['http://a:80','bob@a.com']", "http://a:80#/bob@a.com",
+        R"({"u":"http:\/\/a:80\/bob@a.com"})"})
+    EXPECT_EQ(masked_value("k", value), value);
+}
+
+/// Each "X" in the value belongs to a credential.
+void expect_masked(std::string_view key, std::string_view value) {
+  std::string expected(value);
+  std::ranges::replace(expected, 'X', '*');
+  EXPECT_EQ(masked_value(key, value), expected);
+}
+
+TEST(Credentials, UrlsOfDriversAndJsonEncoders) {
+  for (const char* value :
+       {R"({"u":"postgres:\/\/app:XX@db\/x"})", R"({"u":"https://h/?a=1\u0026access_token=XX\u0026b=2"})",
+        R"({"u":"https://h/?password\u003dXX"})", R"({"u":"\u0022https://h/?token\u003DXX\u0022"})",
+        "jdbc:db2://h:50000/db:password=XX;", "jdbc:oracle:thin:scott/XX@db", "jdbc:oracle:oci:scott/XX@db"})
+    expect_masked("k", value);
+  EXPECT_EQ(masked_value("k", "postgres://app:2024#pw@db"), "postgres://app:*******@db");
+  EXPECT_EQ(masked_value("k", "jdbc:sqlserver://h;password={a;b}} c};user=a"),
+            "jdbc:sqlserver://h;password=*********;user=a");
+}
+
+TEST(Credentials, JsonBehindASchemaPrefix) {
+  const std::string json = R"({"u":"pg://a:XX@db"})";
+  for (const auto& [first, size] : {std::pair('\0', 5), std::pair('\0', 9), std::pair('\1', 17), std::pair('\3', 18)})
+    expect_masked("k", first + std::string(size - 2, '\0') + '\7' + json);
+}
+
+TEST(Credentials, HeadersInsideAValue) {
+  using namespace std::string_view_literals;
+  expect_masked("k", "\xff\2\6Cookie\0\0\0\4\"XX\"\1a\0\0\0\3\"b\"pg://a:XX@db"sv);
+  expect_masked("k", R"({"specversion":"1.0","id":"1","authorization":"XX","data":{"token":"ETH"}})");
+  expect_masked("k", R"({"headers":{"tenant":"a","x-api-key":"XX"},"payload":{"token":"ETH"}})");
+}
+
+TEST(Credentials, HttpHeadersInText) {
+  for (const char* value : {"Cookie: id=pw", R"({"Authorization":["Token pw"]})", "Host: a\r\nX-Api-Key: pw"})
+    EXPECT_TRUE(is_secret_header("x", value)) << value;
+  for (const char* value : {"http://cookie:80/", "${file:/etc/api-key:value}", R"({"token":[1,2]})"})
+    EXPECT_FALSE(is_secret_header("x", value)) << value;
+  EXPECT_FALSE(is_secret_header("spring_json_header_types", R"({"Authorization":"java.lang.String"})"));
+  expect_masked("task-a-0", R"({"properties":{"http.headers":"Authorization:XX","database.pass":"XX","bypass":"no"}})");
+}
+
+TEST(Credentials, KafkasHarmlessConfigsStay) {
+  for (const char* name : {"delegation.token.max.lifetime.ms", "password.encoder.iterations",
+                           "listener.name.a.oauthbearer.sasl.oauthbearer.token.endpoint.url"})
+    EXPECT_FALSE(is_secret_config(name, "1000")) << name;
+  for (const char* name : {"delegation.token.secret.key", "password.encoder.old.secret", "webhook.secret.url"})
+    EXPECT_TRUE(is_secret_config(name, "1000")) << name;
+  EXPECT_TRUE(is_secret_config("sasl.oauthbearer.token.endpoint.url", "https://a:pw@idp"));
+}
+
+TEST(Credentials, DecodedValuesStayJson) {
+  struct Decoder : ValueDecoder {
+    DecodedValue decode(std::string_view /*topic*/, const Record& /*record*/, RecordPart /*part*/) override {
+      return {.json = R"(["pg://a:pw@db","-----BEGIN PRIVATE KEY-----\nab\"",1])", .readable = R"("pg://a:pw@db")"};
+    }
+  } decoder;
+  MaskedDecoder masked;
+  const DecodedValue value = masked.around(&decoder, false)->decode("t", {}, RecordPart::value);
+  EXPECT_EQ(value.json, R"(["pg://a:**@db","-----BEGIN PRIVATE KEY-----****\"",1])");
+  EXPECT_EQ(value.readable, R"("pg://a:**@db")");
+  EXPECT_EQ(masked.around(&decoder, true), &decoder);
+}
+
+TEST(Credentials, AMessageWithTooManyOccurrencesIsWithheld) {
+  const std::string message = std::string(1000, 'a') + " is wrong";
+  EXPECT_EQ(without_secrets(message, SecretWords(10, "aaaaaa")), "(redacted) is wrong");
+  EXPECT_EQ(without_secrets(message, SecretWords(200, "aaaaaa")), "(redacted)");
 }
 
 TEST(Credentials, RecordsOfConnect) {

@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "base/wire/json_scan.h"
 #include "input.h"
 #include "protocol/decode/message_secrets.h"
 #include "protocol/records/record_mask.h"
@@ -27,6 +28,8 @@ void credentials(Bytes input) {
   (void)without_secrets(all, SecretWords{std::string(name)});
   std::string copy;
   KPARSE_HOLDS(!mask_value({}, input, copy) || copy.size() == all.size());
+  // Printers write the masked form of a decoded value as it is.
+  if (is_json(input) && mask_value({}, input, copy)) KPARSE_HOLDS(is_json(bytes_of(copy)));
   KPARSE_HOLDS(holds_credential(std::string(all) + " https://user:password@host", Forms::certain));
 }
 

@@ -122,12 +122,41 @@ def records_with_credentials():
     records = [{"key": "k", "value": pem, "headers": headers}, {"key": "connector-db", "value": json.dumps(config)},
                {"key": "session-key", "value": json.dumps({"key": secret("Connect's session key"), "algorithm": "HmacSHA256"})},
                {"key": "k", "value": json.dumps({"url": f"jdbc:mysql://db/a?user=u&password={secret('URL in a value')}"})}]
+    cookie = json.dumps(secret("Spring's embedded header")).encode()
+    event = {"specversion": "1.0", "id": "1", "source": "/s", "type": "t", "authorization": secret("CloudEvent")}
+    attributes = [["ce_specversion", "1.0"], ["ce_id", "1"], ["ce_source", "/s"], ["ce_type", "t"], ["ce_authtoken", secret("attribute")]]
+    records += [{"value": {"hex": (b"\xff\1\6Cookie" + struct.pack(">i", len(cookie)) + cookie + b"payload").hex()}},
+                {"value": json.dumps(event), "headers": attributes},
+                {"value": f'\0\0\0\0\1["amqp://app:{secret("JSON behind a schema id")}@mq"]'}]
     for codec in ("none", "snappy"):
         batches = [{"codec": codec, "records": records}]
         yield [{"request": "Produce", "version": 9, "body": {"acks": -1, "topicData": [{"name": "t", "partitionData": [{"records": batches}]}]},
                 "answer": {"responses": [{"name": "t", "partitionResponses": [{"index": 0, "baseOffset": 0}]}]}},
                {"request": "Fetch", "version": 4, "body": {"topics": [{"topic": "t", "partitions": [{"partition": 0, "fetchOffset": 0}]}]},
                 "answer": {"responses": [{"topic": "t", "partitions": [{"partitionIndex": 0, "highWatermark": 9, "records": batches}]}]}}]
+
+
+def unread_records():
+    """Batches that decode cannot read to the end: a cut one, and one whose record has a wrong length."""
+    def fetch(records):
+        return [{"request": "Fetch", "version": 4, "body": {"topics": [{"topic": "t", "partitions": [{"partition": 0}]}]},
+                 "answer": {"responses": [{"topic": "t", "partitions": [{"partitionIndex": 0, "records": {"hex": records.hex()}}]}]}}]
+
+    def batch(name, length_error):
+        record = b"\0\0\0\1\1\2\x0cCookie\x30" + secret(name).encode()
+        body = struct.pack(">ibIhiqqqhii", 0, 2, 0, 0, 0, 0, 0, -1, -1, -1, 1) + bytes([2 * (len(record) + length_error)]) + record
+        return struct.pack(">qi", 0, len(body)) + body
+
+    return [fetch(batch("cut batch", 0)[:-2]), fetch(batch("broken record", -34))]
+
+
+def batch_lines(kparse):
+    """What decode --batch prints of a request and of the response that repeats its secret."""
+    step = next(repeated_in_errors())[0]
+    lines = "".join(json.dumps({"message": step["request"] + kind, "version": 1, "json": step[part]}) + "\n"
+                    for kind, part in (("Request", "body"), ("Response", "answer")))
+    encoded = subprocess.run([kparse, "encode", "--batch"], input=lines.encode(), capture_output=True, check=True).stdout
+    return subprocess.run([kparse, "decode", "--batch"], input=encoded, capture_output=True, check=True).stdout
 
 
 def repeated_in_errors():
@@ -213,7 +242,7 @@ def main():
             if not found(shown, name):
                 wrong += 1
                 print(f"{name}: isn't in the capture, or --secrets show doesn't show it")
-        for steps in all_steps:
+        for steps in all_steps + unread_records():
             for ran, out in pasted(kparse, steps, work):
                 checked += 1
                 # The hex view puts a space after each byte, and an offset and a label around eight of them.
@@ -249,6 +278,11 @@ def main():
                 if os.listdir(empty):
                     wrong += 1
                     print(f"{what}: files were left: {os.listdir(empty)}")
+    lines = batch_lines(kparse)
+    checked += 1
+    if b"Value not specified" not in lines or any(found(lines, name) for name in planted):
+        wrong += 1
+        print(f"decode --batch: {lines}")
     sys.exit(conclude(checked, wrong))
 
 

@@ -8,15 +8,36 @@
 #include <fmt/format.h>
 
 #include "analysis/render/short_escapes.h"
+#include "protocol/schema/credentials.h"
 
 namespace kparse::analysis {
 namespace {
 
+/// Passes fields on, with "(redacted)" for those that would be secret as a header.
+class RedactedFields final : public CarrierFields {
+ public:
+  explicit RedactedFields(CarrierFields& next) noexcept : next_(next) {}
+
+  void text(std::string_view name, std::string_view v) noexcept override {
+    next_.text(name, is_secret_header(name, v) ? redacted_text : v);
+  }
+  void integer(std::string_view name, std::int64_t v) noexcept override { next_.integer(name, v); }
+  void bytes(std::string_view name, Bytes v) noexcept override {
+    if (is_secret_header(name, kparse::text(v))) return next_.text(name, redacted_text);
+    next_.bytes(name, v);
+  }
+  void no_memory() noexcept override { next_.no_memory(); }
+
+ private:
+  CarrierFields& next_;
+};
+
 /// The functions of CarrierFields cannot throw, so running out of memory is reported after them.
 class AllocatingFields : public CarrierFields {
  public:
-  void collect(const CarrierSeen& found, const Record& r) {
-    describe(found, r, *this);
+  void collect(const CarrierSeen& found, const Record& r, bool show_secrets) {
+    RedactedFields redacted(*this);
+    describe(found, r, show_secrets ? static_cast<CarrierFields&>(*this) : redacted);
     if (out_of_memory_) throw_no_memory();
   }
   void no_memory() noexcept override { out_of_memory_ = true; }
@@ -154,9 +175,9 @@ void write_carrier(JsonWriter& w, std::string_view kind, bool in_value, Confiden
 
 }  // namespace
 
-void write_carriers(JsonWriter& w, const Record& r, BytesAs bytes, const HeaderTypes* types) {
+void write_carriers(JsonWriter& w, const Record& r, BytesAs bytes, const RecordExtras& extras) {
   JsonFields amqp(bytes), by_user(bytes);
-  TypedHeaders typed(r, types);
+  TypedHeaders typed(r, extras.header_types);
   HeaderReader headers(r);
   for (RecordHeader h; headers.next(h);) {
     const TypedHeader header = typed.read(h);
@@ -171,7 +192,7 @@ void write_carriers(JsonWriter& w, const Record& r, BytesAs bytes, const HeaderT
   w.begin_array();
   for (const CarrierSeen& f : found) {
     JsonFields fields(bytes);
-    fields.collect(f, r);
+    fields.collect(f, r, extras.show_secrets);
     write_carrier(w, name_of(f.carrier), info_of(f.carrier).in_value && f.header.empty(), f.confidence, fields);
   }
   if (!amqp.empty()) write_carrier(w, "amqp", false, Confidence::likely, amqp);
@@ -179,12 +200,12 @@ void write_carriers(JsonWriter& w, const Record& r, BytesAs bytes, const HeaderT
   w.end_array();
 }
 
-std::string carriers_text(const Record& r, std::size_t width) {
+std::string carriers_text(const Record& r, std::size_t width, const RecordExtras& extras) {
   std::string out;
   for (const CarrierSeen& f : recognise(r)) {
     out += (out.empty() ? "" : ", ") + std::string(name_of(f.carrier));
     TextFields fields(width);
-    fields.collect(f, r);
+    fields.collect(f, r, extras.show_secrets);
     fields.append_to(out);
   }
   return out;

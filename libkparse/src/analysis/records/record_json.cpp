@@ -255,7 +255,7 @@ void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int6
     if (b.control || internal_.internal()) {
       w.null();
     } else {
-      write_carriers(w, r, bytes_, extras_.header_types);
+      write_carriers(w, r, bytes_, extras_);
     }
   }
   if (const std::string_view members = internal_.members(); !members.empty()) w.raw(members);

@@ -34,6 +34,7 @@
 #include "kparse/analysis/rows.h"
 #include "kparse/api_key.h"
 #include "protocol/decode/error_text.h"
+#include "protocol/dump/masked_decoder.h"
 
 namespace kparse::analysis {
 namespace {
@@ -254,16 +255,19 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
   CsvRenderer csv(out);
   const HeaderTypes header_types(setup.header_types);
   const bool is_data = setup.format != Format::text || setup.rows != nullptr;
+  MaskedDecoder masked_decoder;
+  ValueDecoder* const values = masked_decoder.around(setup.records.values, setup.show_secrets);
   const RecordExtras extras{.recognise = setup.recognise || (is_data && !header_types.empty()),
                             .draft = setup.records.draft,
-                            .values = setup.bytes == BytesAs::nothing ? nullptr : setup.records.values,
+                            .values = setup.bytes == BytesAs::nothing ? nullptr : values,
                             .header_types = &header_types,
                             .full = setup.full,
                             .unverified = setup.unverified,
-                            .unmatched = setup.unmatched};
+                            .unmatched = setup.unmatched,
+                            .show_secrets = setup.show_secrets};
   const auto formatter = input.records != nullptr ? nullptr : make_record_out(setup, extras, out, csv, segments);
   std::optional<MaskedRecords> masked;
-  if (formatter && !setup.show_secrets && setup.bytes != BytesAs::nothing) masked.emplace(*formatter);
+  if (formatter && !setup.show_secrets) masked.emplace(*formatter);
   RecordOut* const lines = masked ? &*masked : formatter ? formatter.get() : input.records;
   RecordSelection selection(setup.record_filter, !setup.record_template, limit, *lines, setup.records.values,
                             &header_types);

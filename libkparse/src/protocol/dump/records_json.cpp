@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "protocol/dump/easy_run.h"
+#include "protocol/dump/masked_decoder.h"
 #include "protocol/dump/payloads.h"
 #include "kparse/framing.h"
 #include "protocol/dump/payload.h"
@@ -12,6 +13,7 @@
 #include "protocol/records/cut_batch.h"
 #include "protocol/records/entry_fields.h"
 #include "base/support/extract_comments.h"
+#include "protocol/records/unread_bytes.h"
 
 namespace kparse {
 namespace {
@@ -177,9 +179,11 @@ class RecordsSink : public RecordSink {
       return;
     }
     ValueDecoder* const values = shared_.options.record_limits.values;
-    if (values != nullptr && shared_.options.bytes != BytesAs::nothing)
+    if (values != nullptr && shared_.options.bytes != BytesAs::nothing) {
+      MaskedDecoder masked;
       for (const RecordPart part : {RecordPart::key, RecordPart::value})
-        write_decoded_members(out_, part, decode_part(values, topic_, b, r, part));
+        write_decoded_members(out_, part, decode_part(masked.around(values, shared_.options.show_secrets), topic_, b, r, part));
+    }
     if (!internal_) return;
     const bool value_secret = member("valueDecoded", [&] { return internal_value(to, topic_, r.key, r.value); });
     const bool key_secret = member("keyDecoded", [&] { return internal_key(to, topic_, r.key); });
@@ -352,12 +356,20 @@ bool records_hold_secret(JsonDump::Impl& shared, Bytes records, std::string_view
   struct Search : RecordSink {
     JsonDump::Impl& shared;
     std::string_view topic;
+    Bytes all;
     bool found = false;
+    void end_batch(const Batch& b, const Error& error) noexcept {
+      const Bytes rest = all.subspan(b.position);
+      const std::size_t size = b.batch_length < 0 ? rest.size() : log_overhead + static_cast<std::size_t>(b.batch_length);
+      if (error && error.code != Code::redacted) check_unread(rest.first(std::min(size, rest.size())));
+    }
+    void partial(std::uint64_t bytes, std::uint64_t /*need*/) noexcept { check_unread(all.last(bytes)); }
+    void check_unread(Bytes batch) noexcept { found = found || unread_batches_may_be_secret(batch); }
     void record(const Batch& /*batch*/, const Record& r) {
       JsonWriter unseen;
       found = found || &shared.mask.apply(r) != &r || internal_value({shared, unseen, true, 1}, topic, r.key, r.value).secret;
     }
-  } search{{}, shared, topic};
+  } search{{}, shared, topic, records};
   read_records(records, shared.options.record_limits, shared.records_scratch, search);
   return search.found;
 }

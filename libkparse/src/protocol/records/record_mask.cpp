@@ -3,6 +3,7 @@
 
 #include "base/support/ascii.h"
 #include "protocol/schema/credentials.h"
+#include "protocol/schema/value_credentials.h"
 
 namespace kparse {
 namespace {
@@ -18,10 +19,9 @@ bool has_secret_header(const Record& record) noexcept {
 
 bool mask_value(Bytes key, Bytes value, std::string& copy) {
   if (!value_holds_credential(text(key), text(value))) return false;
-  const Forms forms = forms_in_value(text(key), text(value));
   copy.assign(text(value));
-  find_credentials(text(value), forms,
-                   [&copy](std::size_t at, std::size_t size) { copy.replace(at, size, size, '*'); });
+  find_value_credentials(text(key), text(value),
+                         [&copy](std::size_t at, std::size_t size) { copy.replace(at, size, size, '*'); });
   return true;
 }
 

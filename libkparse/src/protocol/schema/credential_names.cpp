@@ -88,12 +88,22 @@ bool is_credential_name(std::string_view name) noexcept {
 
 bool is_signature_name(std::string_view name) noexcept { return ends_in_any(name, signature_endings); }
 
+bool is_http_credential_name(std::string_view name) noexcept { return ends_in_any(name, http_endings); }
+
+bool has_credential_word(std::string_view text) noexcept {
+  if (has_secret_word(text, {})) return true;
+  for (; !text.empty(); text.remove_suffix(1))
+    if (is_credential_name(text)) return true;
+  return false;
+}
+
 bool is_credential_config(std::string_view name) noexcept {
   return is_secret_config(name, {}) && !only_describes_secret(name, {});
 }
 
 bool is_secret_config(std::string_view name, std::string_view value) noexcept {
-  return has_secret_word(name, value) || (is_credential_name(name) && !is_log_level(value)) ||
+  const bool ends_in_secret = (is_credential_name(name) || has_last_word(name, "pass")) && !is_log_level(value);
+  return ends_in_secret || (has_secret_word(name, value) && !ends_in_any(name, harmless_configs)) ||
          holds_credential(value, Forms::likely);
 }
 
@@ -105,7 +115,9 @@ bool only_describes_secret(std::string_view name, std::string_view value) noexce
 }
 
 bool is_secret_header(std::string_view name, std::string_view value) noexcept {
-  return !value.empty() && (is_credential_name(name) || holds_credential(value, Forms::likely));
+  // Spring maps the name of each other header to a Java class, which looks like an assignment.
+  const Forms forms = name == "spring_json_header_types" ? Forms::certain : Forms::likely;
+  return !value.empty() && (is_credential_name(name) || holds_credential(value, forms));
 }
 
 }  // namespace kparse

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The forms of credentials. Sources: RFC 3986 (URLs), 7468 (PEM), 7519 (JWT), 6750 (Bearer) and 7617 (Basic), and
-// Connect's KafkaConfigBackingStore and KafkaStatusBackingStore.
+// The forms of credentials. Sources: RFC 3986 (URLs), 7468 (PEM), 7519 (JWT), 6750 (Bearer) and 7617 (Basic).
 #include "protocol/schema/credentials.h"
 
 #include <algorithm>
@@ -21,7 +20,6 @@ constexpr std::size_t nowhere = std::string_view::npos;
 bool is_alphanumeric(char c) noexcept { return is_digit(c) || (to_lower(c) >= 'a' && to_lower(c) <= 'z'); }
 bool is_name_character(char c) noexcept { return is_alphanumeric(c) || c == '.' || c == '_' || c == '-'; }
 bool is_token_character(char c) noexcept { return is_name_character(c) || contains("~+/=", {&c, 1}); }
-bool is_url_character(char c) noexcept { return static_cast<unsigned char>(c) > ' ' && !contains("\"<>\\", {&c, 1}); }
 
 template <class Test>
 std::string_view leading(std::string_view text, Test test) noexcept {
@@ -31,6 +29,50 @@ std::string_view leading(std::string_view text, Test test) noexcept {
 std::string_view last_name(std::string_view text) noexcept {
   const auto size = std::find_if_not(text.rbegin(), text.rend(), is_name_character) - text.rbegin();
   return text.substr(text.size() - static_cast<std::size_t>(size));
+}
+
+/// The URL at the start of `text`. JSON encoders may write "/" as "\/", and any character as "\uXXXX".
+std::string_view leading_url(std::string_view text) noexcept {
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const std::string_view rest = text.substr(at);
+    const bool is_escape = rest.starts_with("\\/") || (rest.starts_with("\\u") && !rest.starts_with("\\u0022"));
+    const bool is_end = static_cast<unsigned char>(rest[0]) <= ' ' || contains("\"<>\\", rest.substr(0, 1));
+    if (is_end && !is_escape) return text.substr(0, at);
+  }
+  return text;
+}
+
+struct Separator {
+  std::size_t at, after;
+};
+
+/// The next of `separators`, or an escaped "&". If there is none, `at` is not before the end, and `after` is nowhere.
+Separator next_separator(std::string_view url, std::size_t at, std::string_view separators) noexcept {
+  constexpr std::string_view ampersand = "\\u0026";
+  for (; at < url.size(); ++at) {
+    if (contains(separators, url.substr(at, 1))) return {at, at + 1};
+    if (url.substr(at).starts_with(ampersand)) return {at, at + ampersand.size()};
+  }
+  return {at, nowhere};
+}
+
+std::size_t size_of_equals_sign(std::string_view text) noexcept {
+  constexpr std::string_view escaped = "\\u003d";
+  if (text.starts_with('=')) return 1;
+  return equal_ignoring_case(text.substr(0, escaped.size()), escaped) ? escaped.size() : 0;
+}
+
+/// JDBC and ODBC put a value with separators in braces, and write "}" as "}}". Returns 0 for any other value.
+std::size_t size_in_braces(std::string_view value) noexcept {
+  if (!value.starts_with('{')) return 0;
+  std::size_t end = value.find_first_of("}\"\\\r\n");
+  while (end != nowhere && value.substr(end).starts_with("}}")) end = value.find_first_of("}\"\\\r\n", end + 2);
+  return std::min(end, value.size());
+}
+
+/// The pairs are in "://" with or without escapes, in "KEY-" and in "jdbc:".
+bool has_sign_of_certain_form(Bytes text) noexcept {
+  return has_pair<2>(text, ':', '/') || has_pair<3>(text, 'K', '-') || has_pair<4>(text, 'j', ':');
 }
 
 /// Without "=", ":", " " or the "J" of a JWT, a text has none of the forms. That holds for most ids and numbers.
@@ -57,9 +99,9 @@ class CredentialSearch {
 
   void run() const {
     urls();
+    oracle_logins();
     private_keys();
     if (forms_ == Forms::certain) return;
-    oracle_logins();
     web_tokens();
     http_schemes();
     assignments();
@@ -83,54 +125,65 @@ class CredentialSearch {
   }
 
   void urls() const {
-    after_each("://", [this](std::string_view rest) {
-      const std::string_view url = leading(rest, is_url_character);
-      url_password(url);
-      url_parameters(url);
-    });
+    for (const std::string_view sign : {"://", ":\\/\\/"}) {
+      after_each(sign, [this](std::string_view rest) {
+        const std::string_view url = leading_url(rest);
+        url_password(url);
+        url_parameters(url, rest);
+      });
+    }
   }
 
-  /// Oracle's JDBC driver takes "USER/PASSWORD@DATABASE".
+  /// Oracle's JDBC drivers take "USER/PASSWORD@DATABASE".
   void oracle_logins() const {
-    after_each("jdbc:oracle:thin:", [this](std::string_view rest) {
-      const std::string_view url = leading(rest, is_url_character);
+    after_each("jdbc:oracle:", [this](std::string_view rest) {
+      const std::string_view url = leading_url(rest);
       const std::size_t slash = url.find('/'), at = url.find('@');
       if (slash < at && at != nowhere) report(url.substr(slash + 1, at - slash - 1));
     });
   }
 
   /// People do not escape "/" or "@" in a password. So it reaches to the last "@" before the path, unless it is a port.
+  /// In a list of fields, the "@" may belong to a later one, so a user's name has no separator of such a list.
   void url_password(std::string_view url) const {
-    const std::size_t colon = url.find_first_of(":/?#[");
+    const std::size_t colon = url.find_first_of(":/?#[],;|')");
     if (colon == nowhere || url[colon] != ':') return;
     const std::string_view rest = url.substr(colon + 1);
-    const std::size_t digits = leading(rest, is_digit).size();
     const std::size_t at = rest.find('@');
-    if (at == nowhere || (digits > 0 && contains("/?#,;", rest.substr(digits, 1)))) return;
-    report(rest.substr(0, rest.rfind('@', rest.find_first_of("/?", at))));
+    if (at != nowhere && !starts_with_port(rest)) report(rest.substr(0, rest.rfind('@', rest.find_first_of("/?", at))));
   }
 
-  /// JDBC also separates parameters with semicolons.
-  void url_parameters(std::string_view url) const {
-    for (std::size_t at = url.find_first_of("?#&;"); at != nowhere;) {
-      const std::size_t start = at + 1;
-      at = url.find_first_of("?#&;", start);
-      const std::string_view name = leading(url.substr(start), is_name_character);
-      const std::size_t equals = start + name.size();
-      if (url.substr(equals).starts_with('=') && (is_credential_name(name) || is_signature_name(name))) {
-        at = url.find_first_of("&;", equals);
-        report(url.substr(equals + 1, at - equals - 1));
-      }
+  /// `text` has an "@".
+  static bool starts_with_port(std::string_view text) noexcept {
+    constexpr std::size_t longest_port = 5;
+    const std::size_t digits = leading(text, is_digit).size();
+    const std::string_view after = text.substr(digits);
+    const bool ends_host =
+        contains("/?],;|')", after.substr(0, 1)) || after.starts_with("\\/") || after.starts_with("#/");
+    return digits > 0 && digits <= longest_port && ends_host;
+  }
+
+  /// JDBC also separates parameters with semicolons, and Db2 puts a colon before the first. `rest` begins with `url`.
+  void url_parameters(std::string_view url, std::string_view rest) const {
+    for (std::size_t at = 0; (at = next_separator(url, at, "?#&;:").after) != nowhere;) {
+      const std::string_view name = leading(url.substr(at), is_name_character);
+      const std::size_t equals = size_of_equals_sign(url.substr(at + name.size()));
+      if (equals == 0 || !(is_credential_name(name) || is_signature_name(name))) continue;
+      const std::size_t start = at + name.size() + equals;
+      at = next_separator(url, start + size_in_braces(rest.substr(start)), "&;").at;
+      report(rest.substr(start, at - start));
     }
   }
 
+  /// A key that lacks its last line ends with the JSON string around it.
   void private_keys() const {
     constexpr std::string_view label = "PRIVATE KEY-----";
     after_each("-----BEGIN ", [&](std::string_view block) {
       const std::size_t at = block.find(label);
       if (at == nowhere || block.find('-') < at) return;
-      const std::string_view body = block.substr(at + label.size());
-      report(body.substr(0, body.find("-----END")));
+      std::string_view body = block.substr(at + label.size());
+      body = body.substr(0, std::min(body.find("-----END"), body.find('"')));
+      report(body.substr(0, body.find_last_not_of('\\') + 1));
     });
   }
 
@@ -171,7 +224,8 @@ class CredentialSearch {
     return is_credential_name(name) || (forms_ == Forms::connect_config && is_credential_config(name));
   }
 
-  /// NAME=VALUE, NAME="VALUE" and "NAME":"VALUE". Inside a JSON string, each quotation mark follows a backslash.
+  /// NAME=VALUE, NAME="VALUE", "NAME":"VALUE", and HTTP's NAME: VALUE.
+  /// Inside a JSON string, each quotation mark follows a backslash.
   void assignments() const {
     for (std::size_t at = text_.find_first_of("=:"); at != nowhere; at = text_.find_first_of("=:", at)) {
       const bool is_colon = text_[at] == ':';
@@ -179,19 +233,32 @@ class CredentialSearch {
       before = before.substr(0, before.find_last_not_of(' ') + 1);
       const bool has_quoted_name = before.ends_with('"') || before.ends_with('\'');
       if (has_quoted_name) before.remove_suffix(before.ends_with("\\\"") ? 2 : 1);
-      if ((is_colon && !has_quoted_name) || !is_secret_name(last_name(before))) continue;
-      const std::string_view value = assigned_value(text_.substr(at), is_colon);
+      const bool is_header = is_colon && !has_quoted_name;
+      if (is_header ? !ends_in_http_header(before) : !is_secret_name(last_name(before))) continue;
+      std::string_view value = text_.substr(std::min(text_.find_first_not_of(' ', at), text_.size()));
+      value = is_header && !starts_with_quote(value) ? value.substr(0, value.find_first_of("\"\\\r\n"))
+                                                     : assigned_value(value, is_colon);
       report(value);
       at = static_cast<std::size_t>(value.data() + value.size() - text_.data());
     }
   }
 
-  /// A JSON value without quotation marks is a number, a boolean, null or a structure.
+  /// After a slash, the name is that of a host or a file.
+  static bool ends_in_http_header(std::string_view text) noexcept {
+    const std::string_view name = last_name(text);
+    return is_http_credential_name(name) && !text.substr(0, text.size() - name.size()).ends_with('/');
+  }
+
+  static bool starts_with_quote(std::string_view text) noexcept {
+    return text.starts_with('"') || text.starts_with('\'') || text.starts_with("\\\"");
+  }
+
+  /// Unless it is a list of strings, a JSON value without quotation marks is a number, a boolean, null or a structure.
   static std::string_view assigned_value(std::string_view rest, bool needs_quotes) noexcept {
-    rest.remove_prefix(std::min(rest.find_first_not_of(' '), rest.size()));
+    if (rest.starts_with('[') && starts_with_quote(rest.substr(1))) return rest.substr(1, rest.find(']') - 1);
     if (rest.starts_with("\\\"")) return rest.substr(2, rest.find("\\\"", 2) - 2);
-    if (!rest.starts_with('"') && !rest.starts_with('\''))
-      return rest.substr(0, needs_quotes ? 0 : rest.find_first_of(" \t\r\n\"&;"));
+    if (!starts_with_quote(rest))
+      return rest.substr(0, needs_quotes ? 0 : rest.find_first_of(" \t\r\n\"&;", size_in_braces(rest)));
     std::size_t end = 1;
     while (end < rest.size() && rest[end] != rest[0]) end += rest[end] == '\\' ? 2 : 1;
     return rest.substr(1, end - 1);
@@ -204,27 +271,12 @@ class CredentialSearch {
 
 }  // namespace
 
-Forms forms_in_value(std::string_view key, std::string_view value) noexcept {
-  if (!value.starts_with('{')) return Forms::certain;
-  if ((key.starts_with("connector-") || key.starts_with("task-")) && contains(value, "\"properties\""))
-    return Forms::connect_config;
-  // A failed connector's status has the stack trace of its exception.
-  if (key.starts_with("status-") && contains(value, "\"trace\"")) return Forms::likely;
-  return key == "session-key" && contains(value, "\"algorithm\"") ? Forms::connect_session : Forms::certain;
-}
-
-bool value_holds_credential(std::string_view key, std::string_view value) noexcept {
-  return holds_credential(value, forms_in_value(key, value)) && printable_lines(value);
-}
-
 void find_credentials(std::string_view text, Forms forms, const CredentialFound& found) {
   CredentialSearch(text, forms, found).run();
 }
 
 bool holds_credential(std::string_view text, Forms forms) noexcept {
-  const Bytes bytes = bytes_of(text);
-  const bool may_hold = forms == Forms::certain ? has_pair<1>(bytes, ':', '/') || has_pair<3>(bytes, 'K', '-')
-                                                : has_sign_of_any_form(text);
+  const bool may_hold = forms == Forms::certain ? has_sign_of_certain_form(bytes_of(text)) : has_sign_of_any_form(text);
   bool holds = false;
   if (may_hold) find_credentials(text, forms, [&holds](std::size_t, std::size_t) { holds = true; });
   return holds;
