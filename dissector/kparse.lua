@@ -1369,7 +1369,8 @@ end
 
 local SECRET_WORDS, ENDINGS = patterns_of(schema.secret_config_words, ""), patterns_of(schema.credential_endings, "")
 local AT_END = { credential = patterns_of(schema.credential_endings, "$"),
-  harmless = patterns_of(schema.harmless_endings, "$"), signature = patterns_of(schema.signature_endings, "$") }
+  harmless = patterns_of(schema.harmless_endings, "$"), signature = patterns_of(schema.signature_endings, "$"),
+  http = patterns_of(schema.http_endings, "$"), harmless_config = patterns_of(schema.harmless_configs, "$") }
 local LONGEST_ENDING = 64
 
 local function matches_any(lower, patterns)
@@ -1395,7 +1396,11 @@ end)
 
 credential_names.is_signature = cached_test(function(name) return ends_in_any(name, AT_END.signature) end)
 
-local has_secret_word = cached_test(function(name) return matches_any(name:lower(), SECRET_WORDS) end)
+credential_names.is_http_credential = cached_test(function(name) return ends_in_any(name, AT_END.http) end)
+
+local has_secret_word = cached_test(function(name)
+  return matches_any(name:lower(), SECRET_WORDS) and not ends_in_any(name, AT_END.harmless_config)
+end)
 
 -- Loggers are named after classes. Elsewhere, "DEBUG" may be a poor password.
 local function has_secret_word_in_one_case(name)
@@ -1409,16 +1414,16 @@ local function has_secret_word_in_one_case(name)
   return false
 end
 
--- `value` may be nil. Its form does not count here.
-function credential_names.is_secret_config(name, value)
-  if schema.log_levels[value] then return has_secret_word_in_one_case(name) end
-  return has_secret_word(name) or credential_names.is_credential(name)
-end
-
 local function has_last_word(name, word)
   if #name <= #word or name:sub(-#word):lower() ~= word then return false end
   local border = name:sub(-#word - 1, -#word)
   return border:find("^[._-]") or border:find("^[^A-Z][A-Z]")
+end
+
+-- `value` may be nil. Its form does not count here.
+function credential_names.is_secret_config(name, value)
+  if schema.log_levels[value] then return has_secret_word(name) and has_secret_word_in_one_case(name) end
+  return has_secret_word(name) or credential_names.is_credential(name) or has_last_word(name, "pass")
 end
 
 local function only_describes_secret(name)
@@ -1451,9 +1456,10 @@ local credentials = { REDACTED = "(redacted)" }
 
 -- As the enum Forms: each includes the ones before it.
 local CERTAIN, LIKELY, CONNECT_CONFIG, CONNECT_SESSION = 1, 2, 3, 4
-credentials.LIKELY = LIKELY
+credentials.CERTAIN, credentials.LIKELY = CERTAIN, LIKELY
 
 local NAME_END, URL_END, TOKEN_END = "^[A-Za-z0-9._-]*()", '^[^\0- "<>\\]*()', "^[A-Za-z0-9._~+/=-]*()"
+local LONGEST_PORT = 5
 local SPACE, QUOTE, APOSTROPHE, COLON, BACKSLASH = byte(" \"':\\", 1, 5)
 local IS_NAME_BYTE, BASE64_VALUES = {}, {}
 for code = 0, 127 do IS_NAME_BYTE[code] = match(string.char(code), NAME_END) == 2 end
@@ -1475,39 +1481,79 @@ local function after_each(text, sign, search, found)
   end
 end
 
+-- JSON encoders may write "/" as "\/", and any character as "\uXXXX".
+local function leading_url(text)
+  local stop = match(text, URL_END)
+  while find(text, "^\\[/u]", stop) and not find(text, "^\\u0022", stop) do stop = match(text, URL_END, stop + 1) end
+  return sub(text, 1, stop - 1)
+end
+
+-- Returns the position of the next of `separators` or of an escaped "&", and the one after it. Without either, it
+-- returns only a position after the end.
+local function next_separator(url, from, separators)
+  local pattern = "[\\" .. separators .. "]"
+  local at = find(url, pattern, from)
+  while at do
+    if byte(url, at) ~= BACKSLASH then return at, at + 1 end
+    if find(url, "^\\u0026", at) then return at, at + 6 end
+    at = find(url, pattern, at + 1)
+  end
+  return math.max(from, #url + 1)
+end
+
+-- JDBC and ODBC put a value with separators in braces, and write "}" as "}}". Returns `at` for any other value.
+local function closing_brace(text, at)
+  if sub(text, at, at) ~= "{" then return at end
+  local stop = find(text, '[}"\\\r\n]', at)
+  while stop and find(text, "^}}", stop) do stop = find(text, '[}"\\\r\n]', stop + 2) end
+  return stop or #text + 1
+end
+
+local function is_port(url, at)
+  local after = match(url, "^[0-9]+()", at)
+  return after and after - at <= LONGEST_PORT and (find(url, "^[]/?,;|')]", after) or find(url, "^[\\#]/", after))
+end
+
 -- People do not escape "/" or "@" in a password. So it reaches to the last "@" before the path, unless it is a port.
+-- In a list of fields, the "@" may belong to a later one, so a user's name has no separator of such a list.
 local function search_url_password(url, found)
-  local start = match(url, "^[^:/?#[]*:()")
+  local start = match(url, "^[^]:/?#[,;|')]*:()")
   local at = start and find(url, "@", start, true)
-  if not at or find(url, "^[0-9]+[/?#,;]", start) then return end
+  if not at or is_port(url, start) then return end
   report(url, start, match(sub(url, 1, find(url, "[/?]", at) or -1), "^.*()@") - 1, found)
 end
 
 local function search_url(rest, found)
-  local url = sub(rest, 1, match(rest, URL_END) - 1)
+  local url = leading_url(rest)
   search_url_password(url, found)
-  -- JDBC also separates parameters with semicolons.
-  local at = find(url, "[?#&;]")
+  -- JDBC also separates parameters with semicolons, and Db2 puts a colon before the first.
+  local _, at = next_separator(url, 1, "?#&;:")
   while at do
-    local equals = match(url, NAME_END, at + 1)
-    local name = sub(url, equals, equals) == "=" and sub(url, at + 1, equals - 1)
-    local is_secret = name and (names.is_credential(name) or names.is_signature(name))
-    at = find(url, is_secret and "[&;]" or "[?#&;]", equals)
-    if is_secret then report(url, equals + 1, at and at - 1 or #url, found) end
+    local equals = match(url, NAME_END, at)
+    local start = match(url, "^=()", equals) or match(url, "^\\u003[dD]()", equals)
+    local name = start and sub(url, at, equals - 1)
+    if name and (names.is_credential(name) or names.is_signature(name)) then
+      at = next_separator(url, closing_brace(rest, start), "&;")
+      report(rest, start, at - 1, found)
+    end
+    _, at = next_separator(url, at, "?#&;:")
   end
 end
 
--- Oracle's JDBC driver takes "USER/PASSWORD@DATABASE".
+-- Oracle's JDBC drivers take "USER/PASSWORD@DATABASE".
 local function search_oracle_login(rest, found)
-  local url = sub(rest, 1, match(rest, URL_END) - 1)
+  local url = leading_url(rest)
   local from, at = match(url, "^[^/@]*/()[^@]*()@")
   if from then report(url, from, at - 1, found) end
 end
 
+-- A key that lacks its last line ends with the JSON string around it.
 local function search_pem_block(block, found)
   local label, last = find(block, "PRIVATE KEY-----", 1, true)
   if not label or find(block, "-", 1, true) < label then return end
-  report(block, last + 1, (find(block, "-----END", last + 1, true) or #block + 1) - 1, found)
+  local to = math.min(find(block, "-----END", last + 1, true) or #block + 1, match(block, '^[^"]*()', last + 1)) - 1
+  while byte(block, to) == BACKSLASH do to = to - 1 end
+  report(block, last + 1, to, found)
 end
 
 -- The first part of a JWT is a JSON object in base64url.
@@ -1552,34 +1598,36 @@ local function search_http_scheme(text, lower, scheme, is_token, found)
   end
 end
 
--- Returns its first and last position. A JSON value without quotation marks is a number, a boolean, null or a
--- structure.
+local function is_quote(text, at)
+  return find(text, "^[\"']", at) or find(text, '^\\"', at)
+end
+
+-- Returns its first and last position. Unless it is a list of strings, a JSON value without quotation marks is a
+-- number, a boolean, null or a structure.
 local function assigned_value(text, at, needs_quotes)
-  at = match(text, "^ *()", at)
-  local first, second = byte(text, at, at + 1)
-  if first == BACKSLASH and second == QUOTE then return at + 2, (find(text, '\\"', at + 2, true) or #text + 1) - 1 end
-  if first ~= QUOTE and first ~= APOSTROPHE then
-    return at, needs_quotes and at - 1 or match(text, '^[^ \t\r\n"&;]*()', at) - 1
+  if sub(text, at, at) == "[" and is_quote(text, at + 1) then return at + 1, match(text, "^[^]]*()", at) - 1 end
+  if not is_quote(text, at) then
+    return at, needs_quotes and at - 1 or match(text, '^[^ \t\r\n"&;]*()', closing_brace(text, at)) - 1
   end
+  local first = byte(text, at)
+  if first == BACKSLASH then return at + 2, (find(text, '\\"', at + 2, true) or #text + 1) - 1 end
   local special = first == QUOTE and '["\\]' or "['\\]"
   local stop = find(text, special, at + 1)
   while stop and byte(text, stop) == BACKSLASH do stop = find(text, special, stop + 2) end
   return at + 1, stop and stop - 1 or #text
 end
 
--- Returns the name before the sign at `at`, or nil. Inside a JSON string, each quotation mark follows a backslash.
-local function name_before(text, at, needs_quotes)
+-- Returns the name before the sign at `at`, whether it is quoted, and whether it follows a slash. Inside a JSON string,
+-- each quotation mark follows a backslash.
+local function name_before(text, at)
   local last = at - 1
   while last > 0 and byte(text, last) == SPACE do last = last - 1 end
   local quote = last > 0 and byte(text, last)
-  if quote == QUOTE or quote == APOSTROPHE then
-    last = last - (quote == QUOTE and last > 1 and byte(text, last - 1) == BACKSLASH and 2 or 1)
-  elseif needs_quotes then
-    return nil
-  end
+  local is_quoted = quote == QUOTE or quote == APOSTROPHE
+  if is_quoted then last = last - (quote == QUOTE and last > 1 and byte(text, last - 1) == BACKSLASH and 2 or 1) end
   local before = last
   while before > 0 and IS_NAME_BYTE[byte(text, before)] do before = before - 1 end
-  return sub(text, before + 1, last)
+  return sub(text, before + 1, last), is_quoted, sub(text, before, before) == "/"
 end
 
 local function is_secret_name(name, forms)
@@ -1587,14 +1635,22 @@ local function is_secret_name(name, forms)
   return names.is_credential(name) or (forms == CONNECT_CONFIG and names.is_credential_config(name))
 end
 
--- NAME=VALUE, NAME="VALUE" and "NAME":"VALUE".
+-- NAME=VALUE, NAME="VALUE", "NAME":"VALUE", and HTTP's NAME: VALUE. After a slash, the last names a host or a file.
 local function search_assignments(text, forms, found)
   local at = find(text, "[=:]")
   while at do
     local is_colon = byte(text, at) == COLON
-    local name = name_before(text, at, is_colon)
-    if name and is_secret_name(name, forms) then
-      local from, to = assigned_value(text, at + 1, is_colon)
+    local name, is_quoted, follows_slash = name_before(text, at)
+    local is_header = is_colon and not is_quoted
+    local is_secret_header = is_header and not follows_slash and names.is_http_credential(name)
+    if is_secret_header or (not is_header and is_secret_name(name, forms)) then
+      local from = match(text, "^ *()", at + 1)
+      local to
+      if is_header and not is_quote(text, from) then
+        to = match(text, '^[^"\\\r\n]*()', from) - 1
+      else
+        from, to = assigned_value(text, from, is_colon)
+      end
       report(text, from, to, found)
       at = to
     end
@@ -1605,9 +1661,10 @@ end
 -- The credentials are not sorted, and may overlap.
 function credentials.search(text, forms, found)
   after_each(text, "://", search_url, found)
+  after_each(text, ":\\/\\/", search_url, found)
+  after_each(text, "jdbc:oracle:", search_oracle_login, found)
   after_each(text, "-----BEGIN ", search_pem_block, found)
   if forms == CERTAIN then return end
-  after_each(text, "jdbc:oracle:thin:", search_oracle_login, found)
   search_web_tokens(text, found)
   if find(text, " ", 1, true) then
     local lower = text:lower()
@@ -1639,7 +1696,10 @@ end
 
 -- `value` may be nil.
 function credentials.is_secret_header(name, value)
-  return (value or "") ~= "" and (names.is_credential(name) or holds_likely_form(value))
+  if (value or "") == "" then return false end
+  -- Spring maps the name of each other header to a Java class, which looks like an assignment.
+  if name == "spring_json_header_types" then return ranges_in(value, CERTAIN) ~= nil end
+  return names.is_credential(name) or holds_likely_form(value)
 end
 
 -- Puts replacement(size) in place of each run of `ranges` that overlap or touch.
@@ -1656,7 +1716,7 @@ function credentials.replaced(text, ranges, replacement)
   return table.concat(parts) .. sub(text, done + 1)
 end
 
-local function forms_in_value(key, value)
+function credentials.forms_in_value(key, value)
   if not key or sub(value, 1, 1) ~= "{" then return CERTAIN end
   local is_config = find(key, "^connector%-") or find(key, "^task%-")
   if is_config and find(value, '"properties"', 1, true) then return CONNECT_CONFIG end
@@ -1665,21 +1725,8 @@ local function forms_in_value(key, value)
   return key == "session-key" and find(value, '"algorithm"', 1, true) and CONNECT_SESSION or CERTAIN
 end
 
-local function stars(count)
-  return ("*"):rep(count)
-end
-
--- Returns a record's value with "*" for each byte of a credential, or nil if it has none. `key` may be nil. Only text
--- counts: in a binary format, nothing shows where a URL ends and the next field begins.
-function credentials.masked_value(key, value)
-  local forms = forms_in_value(key, value)
-  if forms == CERTAIN and not (find(value, "://", 1, true) or find(value, "KEY-", 1, true)) then return nil end
-  local ranges = ranges_in(value, forms)
-  return ranges and bytes.is_text(value) and credentials.replaced(value, ranges, stars) or nil
-end
-
--- For bytes that cannot be split into fields. Any word or form that goes with a credential counts, as in the plugin's
--- hidden_credentials.cpp.
+-- For bytes that cannot be split into fields. Any word or form that goes with a credential counts, as in libkparse's
+-- unread_bytes.cpp.
 function credentials.may_be_in(data)
   local lower = data:lower()
   for _, start in ipairs({ "bearer ", "basic ", "session-key" }) do
@@ -3332,7 +3379,10 @@ local function skip(text, at, levels, members)
     end
     local last = skip(text, at, levels - 1)
     if not last then return nil end
-    if name then members[#members + 1] = { name = name, value = text:sub(next_token(text, at), last) } end
+    if name then
+      first = next_token(text, at)
+      members[#members + 1] = { name = name, value = text:sub(first, last), at = first }
+    end
     at, token = next_token(text, last)
   until token ~= ","
   return token == closing and at
@@ -3349,6 +3399,13 @@ json_members.is_json = is_json
 function json_members.of(text)
   local members = {}
   return is_json(text, members) and members or {}
+end
+
+-- The same for the object after the index `at`, as far as it is valid. A member also has the index `at` of its value.
+function json_members.after(text, at)
+  local members = {}
+  skip(text, at, MOST_LEVELS, members)
+  return members
 end
 
 return json_members
@@ -6939,6 +6996,7 @@ function modules.secrets()
 -- Applies the rules of credentials.lua to records. With the preference show_secrets, nothing here finds or hides any.
 local bytes = require("bytes")
 local credentials = require("credentials")
+local masked_value = require("value_credentials")
 local records = require("records")
 local schema = require("schema")
 local settings = require("settings")
@@ -6972,7 +7030,7 @@ end
 -- Returns the record's `value` with "*" in place of its credentials, or nil if it has none.
 function secrets.masked_value(batch, record, value)
   if not value or batch.is_clean or settings.show_secrets then return nil end
-  return credentials.masked_value(records.content(batch.data, record.key_at, record.key_size), value)
+  return masked_value(records.content(batch.data, record.key_at, record.key_size), value)
 end
 
 -- Returns the record's value as it may be shown, or nil for null.
@@ -8372,6 +8430,80 @@ return function(value, key, timestamp)
   local recognise = BY_FIRST_BYTE[byte(value)]
   if recognise then return recognise(value, key, timestamp) end
   return string_maps.is_avro_or_pairs(value) and "string_map"
+end
+end
+
+function modules.value_credentials()
+-- Finds the credentials in a record's value, as value_credentials.cpp of libkparse does. Positions count from 1 here.
+local bytes = require("bytes")
+local credentials = require("credentials")
+local json_members = require("json_members")
+local byte, find, sub = string.byte, string.find, string.sub
+
+-- By their first byte, the sizes of the prefixes of Confluent's ids, Apicurio's ids, Confluent's GUIDs, and Glue.
+local SCHEMA_PREFIXES = { [0] = { 5, 9 }, [1] = { 17 }, [3] = { 18 } }
+local WRAPPER = '{"headers":'
+
+-- `json` begins at `at`. Its quotation marks stay, so that the value keeps its layout.
+local function search_header(name, json, at, found)
+  local is_string = #json >= 2 and sub(json, 1, 1) == '"' and sub(json, -1) == '"'
+  if is_string and credentials.is_secret_header(name, sub(json, 2, -2)) then found(at + 1, at + #json - 2) end
+end
+
+-- Only JSON counts, because the other formats are binary.
+local function size_of_schema_prefix(value)
+  local sizes = SCHEMA_PREFIXES[byte(value) or -1]
+  for i = 1, sizes and #sizes or 0 do
+    if find(value, "^[{[]", sizes[i] + 1) then return sizes[i] end
+  end
+  return 0
+end
+
+-- After 0xff and a count, each header has a name and a JSON value, with lengths of one and four bytes. Returns the
+-- size of all that.
+local function search_spring_headers(value, found)
+  local at = 2
+  for _ = 1, byte(value, 2) or 0 do
+    local start = at + 1 + (byte(value, at + 1) or 0) + 4
+    local size = start <= #value and bytes.int32(value, start - 4) or -1
+    if size < 0 or start + size > #value then return #value end
+    search_header(sub(value, at + 2, start - 4), sub(value, start + 1, start + size), start + 1, found)
+    at = start + size
+  end
+  return at
+end
+
+-- The attributes of a structured CloudEvent, and the first member of {"headers":{...},...}.
+local function search_json_headers(json, found)
+  local start = find(json, '"specversion"', 1, true) and 0 or sub(json, 1, #WRAPPER) == WRAPPER and #WRAPPER
+  if not start then return end
+  for _, member in ipairs(json_members.after(json, start)) do
+    if member.name ~= "data" then search_header(member.name, member.value, member.at, found) end
+  end
+end
+
+local function has_sign_of_certain_form(text)
+  return find(text, "://", 1, true) or find(text, ":\\/", 1, true) or find(text, "KEY-", 1, true)
+    or find(text, "jdbc:", 1, true)
+end
+
+local function stars(count)
+  return ("*"):rep(count)
+end
+
+-- Returns the value with "*" for each byte of a credential, or nil if it has none. `key` may be nil. Only text counts:
+-- in a binary format, nothing shows where a URL ends and the next field begins.
+return function(key, value)
+  local ranges, start = {}, 0
+  local function found(from, to) ranges[#ranges + 1] = { start + from, start + to } end
+  start = byte(value) == 0xff and search_spring_headers(value, found) or size_of_schema_prefix(value)
+  local payload = start == 0 and value or sub(value, start + 1)
+  if sub(payload, 1, 1) == "{" then search_json_headers(payload, found) end
+  local forms = credentials.forms_in_value(key, payload)
+  if (forms ~= credentials.CERTAIN or has_sign_of_certain_form(payload)) and bytes.is_text(payload) then
+    credentials.search(payload, forms, found)
+  end
+  return ranges[1] and credentials.replaced(value, ranges, stars)
 end
 end
 
@@ -11924,6 +12056,8 @@ schema.errors[134] = "GROUP_DELETION_FAILED"
 schema.errors[135] = "STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED"
 schema.errors[136] = "CONTROLLER_ID_NOT_REGISTERED"
 schema.secret_config_words = { "password", "passwd", "passphrase", "secret", "jaas", "credential", "token", "private", "keystore.key", "truststore.certificates", "user.info", "account.key", "api.key", "connection.string", }
+schema.harmless_configs = { "delegation.token.expiry.check.interval.ms", "delegation.token.expiry.time.ms", "delegation.token.max.lifetime.ms", "password.encoder.cipher.algorithm", "password.encoder.iterations", "password.encoder.key.length", "password.encoder.keyfactory.algorithm", "sasl.oauthbearer.assertion.private.key.file", "sasl.oauthbearer.client.credentials.client.id", "sasl.oauthbearer.token.endpoint.url", }
+schema.http_endings = { "authorization", "cookie", "api.key", "auth.token", }
 schema.credential_endings = { "authorization", "cookie", "password", "passwd", "passphrase", "pwd", "secret", "token", "jwt", "credential", "credentials", "api.key", "access.key", "secret.key", "private.key", "account.key", "subscription.key", "x.auth", "connection.string", "jaas.config", }
 schema.harmless_endings = { "page.token", "next.token", "continuation.token", "resume.token", "sync.token", "change.token", "delta.token", "idempotency.token", "fencing.token", "lock.token", "correlation.token", "tracking.token", }
 schema.signature_endings = { "sig", "signature", }
