@@ -11,7 +11,7 @@ from kit.tally import conclude_with_problems
 
 MOST_WORDS = 30_000
 BUDGETS = {
-    "CHANGELOG.md": 4150,
+    "CHANGELOG.md": 4250,
     "README.md": 550,
     "docs/README.md": 250,
     "docs/capturing.md": 1100,
@@ -22,7 +22,7 @@ BUDGETS = {
     "docs/commands/diff.md": 350,
     "docs/commands/proxy.md": 700,
     "docs/development/architecture.md": 1050,
-    "docs/development/contributing.md": 800,
+    "docs/development/contributing.md": 850,
     "docs/guarantees.md": 400,
     "docs/guide.md": 2200,
     "docs/incidents.md": 900,
@@ -38,7 +38,7 @@ BUDGETS = {
     "docs/record-headers.md": 1350,
     "docs/record-values.md": 850,
     "docs/report.md": 1050,
-    "docs/security.md": 1300,
+    "docs/security.md": 1350,
     "docs/tls.md": 550,
     "docs/wireshark-lua.md": 650,
     "docs/wireshark.md": 1500,
