@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """same_output.py KPARSE: frames of many packets, which threads share, and runs of like records, which have short cuts.
 The numbers are those that went in, and no output depends on threads or on the processor."""
-import gzip, json, os, random, resource, select, subprocess, sys, tempfile, time
+import gzip, json, os, random, re, resource, select, subprocess, sys, tempfile, time
 
 from kit.linux_only import has_linux
 from ways import compare, with_threads
@@ -74,5 +74,8 @@ with tempfile.TemporaryDirectory() as folder:
     assert run('records', '--format', 'ndjson', capture, KPARSE_CPU='baseline').stdout == lines.stdout
 
     findings = json.loads(run(*report, '--lint').stdout)['findings']
-    assert findings == json.loads(run('lint', '--format', 'json', capture).stdout)['findings']
+    linted = json.loads(run('lint', '--format', 'json', capture).stdout)['findings']
+    for finding in linted:  # A report quotes no header value.
+        finding['message'] = re.sub(r': ".*"(?= \()', '', finding['message'])
+    assert findings == linted
     assert [f['count'] for f in findings if f['rule'] == 'KP-HDR-TRACE-BAD'] == [sum(r['headers'][0][1] != GOOD for r in written)]
