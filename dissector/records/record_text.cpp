@@ -111,7 +111,8 @@ Decoded decode_record(const Batch& b, const Record& r, std::string_view topic, b
   if (schemas) {
     d.schema_key = decode_part(value_decoder(), topic, b, r, RecordPart::key);
     static MaskedDecoder& masked = *new MaskedDecoder;
-    d.schema_value = decode_part(masked.around(value_decoder(), preferences.show_secrets != 0), topic, b, r, RecordPart::value);
+    d.schema_value =
+        decode_part(masked.around(value_decoder(), preferences.show_secrets != 0), topic, b, r, RecordPart::value);
   }
   if (!b.control && !is_internal_topic(topic)) return d;
   const PayloadWriter w = payload_writer();

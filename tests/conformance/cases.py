@@ -73,7 +73,7 @@ def result_of(args, case):
         elif command == "decode":
             output = list(map(json.loads, output.splitlines())) if "--batch" in case["args"] else json.loads(output)
             output = output.get("body", output) if isinstance(output, dict) else output
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         pass  # compare the bytes
     return status, output, errors
 

@@ -391,7 +391,9 @@ def check(args, e, names):
         return conformance.run(args, *argv, "--names", "all", conformance.capture(e))
 
     dump = conformance.ndjson(ask("dump", "--format", "ndjson", "--records", "batches", "--secrets", "show"), "dump")
-    records = conformance.ndjson(ask("records", "--format", "ndjson", "--bytes", "base64", "--secrets", "show"), "records")
+    records = conformance.ndjson(
+        ask("records", "--format", "ndjson", "--bytes", "base64", "--secrets", "show"), "records"
+    )
     report = json.loads(ask("report", "--format", "json"))
     p = Problems(f"{m}: missing" for m in MEMBERS if m not in report)
     if not p:

@@ -15,7 +15,7 @@ def equal(a, b):
     if isinstance(a, dict) and isinstance(b, dict):
         return a.keys() == b.keys() and all(equal(a[k], b[k]) for k in a)
     if isinstance(a, list) and isinstance(b, list):
-        return len(a) == len(b) and all(map(equal, a, b))
+        return len(a) == len(b) and all(map(equal, a, b, strict=True))
     if {type(a), type(b)} in ({float}, {int, float}):
         return math.isclose(a, b, rel_tol=1e-6)
     return type(a) is type(b) and a == b

@@ -172,7 +172,9 @@ class Planted(DissectorCase):
         self.assert_hidden(capture)
 
     def test_records_that_are_not_shown(self):
-        capture = self.crafted(traffic.produce([{"codec": codec, "records": self.records(codec)} for codec in ("none", "lz4")]))
+        capture = self.crafted(
+            traffic.produce([{"codec": codec, "records": self.records(codec)} for codec in ("none", "lz4")])
+        )
         for name, shark in self.sharks.items():
             for selection in "kparse.only_key:none", "kparse.only_header:Authorization=Token*":
                 text = shark.read(capture, "-T", "pdml", "-J", "kparse", "-o", selection)

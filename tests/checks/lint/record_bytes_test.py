@@ -158,7 +158,9 @@ class RecordBytes(KparseCase):
     def test_the_fixture_of_each_rule(self):
         filled = 0
         for fixture in sorted((TESTS / "checks/lint/fixtures").glob("*.yaml")):
-            hit = textwrap.dedent(re.search(r"^hit:(.*\n(?:[ #].*\n|\n)*)", fixture.read_text() + "\n", re.MULTILINE)[1])
+            hit = textwrap.dedent(
+                re.search(r"^hit:(.*\n(?:[ #].*\n|\n)*)", fixture.read_text() + "\n", re.MULTILINE)[1]
+            )
             script = re.sub(r"(\{key: |\{value: |, value: )(?=[a-z]\w*[,}])(?!null)", r"\g<1>" + DATA, hit)
             script = re.sub(r"((?:headers: \[|\], )\[[\w.-]+, )(?=\w)(?!null)", r"\g<1>" + DATA, script)
             if "records:" not in hit or script == hit:

@@ -114,7 +114,7 @@ class Modes(KparseCase):
         acl = struct.pack("<I", 2) + b"".join(struct.pack("<HHi", *entry) for entry in entries)
         try:
             os.setxattr(self.put("in", 0o600), "system.posix_acl_access", acl)
-        except (AttributeError, OSError):
+        except AttributeError, OSError:
             self.skipTest("this system has no such lists")
         self.assertEqual(self.mode_after("frames", "in"), 0o600)
 

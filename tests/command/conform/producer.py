@@ -42,7 +42,7 @@ class Producer:
             if "no-acks" in BUGS:
                 return 0
             error, throttle_ms = struct.unpack(">h24xi", self.connection.recv(1000)[-30:])
-        except (OSError, struct.error):
+        except OSError, struct.error:
             self.connection = self.connection.close()
             return DISCONNECTED
         time.sleep(0 if "impatient" in BUGS else throttle_ms / 1000)

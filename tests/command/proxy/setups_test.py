@@ -20,7 +20,7 @@ class Setups(ProxyTest):
     def accepts(self, address):
         try:
             return self.dial(address)
-        except (ConnectionRefusedError, ConnectionResetError):
+        except ConnectionRefusedError, ConnectionResetError:
             return None
 
     def test_broker_lists(self):

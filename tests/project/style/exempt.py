@@ -29,7 +29,7 @@ def has_history() -> bool:
     try:
         git("merge-base", "--is-ancestor", BASE, "HEAD")
         return not git("rev-parse", "--show-prefix").strip()
-    except (OSError, subprocess.CalledProcessError):
+    except OSError, subprocess.CalledProcessError:
         return False
 
 

@@ -23,8 +23,8 @@ void change_findings(Summary& summary, const Change& change) {
 }
 
 /// The rules that quoted text, and those that quoted hex digits, in releases up to 0.7.0. These lists never grow.
-constexpr std::array<std::string_view, 5> quoted_text = {"KP-FRAME-DESYNC", "KP-FRAME-HTTP",    "KP-HDR-CONNECT",
-                                                         "KP-HDR-DLT",      "KP-HDR-TRACE-BAD"};
+constexpr std::array<std::string_view, 5> quoted_text = {"KP-FRAME-DESYNC", "KP-FRAME-HTTP", "KP-HDR-CONNECT",
+                                                         "KP-HDR-DLT", "KP-HDR-TRACE-BAD"};
 constexpr std::array<std::string_view, 3> quoted_hex = {"KP-FRAME-TRAIL", "KP-UTF8", "KP-VARINT-RANGE"};
 
 /// Removes each ": 6f 72 ...".

@@ -116,8 +116,7 @@ void RecordRows::describe_typed_content(const Batch& batch, const Record& record
 
 void RecordRows::describe_carrier(const Batch& batch, const Record& record) {
   scratch_.clear();
-  if (extras_.recognise && !batch.control && !internal_.internal())
-    write_carriers(scratch_, record, bytes_, extras_);
+  if (extras_.recognise && !batch.control && !internal_.internal()) write_carriers(scratch_, record, bytes_, extras_);
   f_.add("carrier", FieldType::json, written(), !written().empty() && written() != "null");
 }
 
