@@ -54,11 +54,11 @@ local function next_separator(url, from, separators)
 end
 
 -- JDBC and ODBC put a value with separators in braces, and write "}" as "}}". Returns `at` for any other value.
-local function closing_brace(text, at)
+local function after_braces(text, at)
   if sub(text, at, at) ~= "{" then return at end
   local stop = find(text, '[}"\\\r\n]', at)
   while stop and find(text, "^}}", stop) do stop = find(text, '[}"\\\r\n]', stop + 2) end
-  return stop or #text + 1
+  return stop and match(text, "^}?()", stop) or #text + 1
 end
 
 local function is_port(url, at)
@@ -85,7 +85,7 @@ local function search_url(rest, found)
     local start = match(url, "^=()", equals) or match(url, "^\\u003[dD]()", equals)
     local name = start and sub(url, at, equals - 1)
     if name and (names.is_credential(name) or names.is_signature(name)) then
-      at = next_separator(url, closing_brace(rest, start), "&;")
+      at = next_separator(url, after_braces(rest, start), "&;")
       report(rest, start, at - 1, found)
     end
     _, at = next_separator(url, at, "?#&;:")
@@ -159,7 +159,7 @@ end
 local function assigned_value(text, at, needs_quotes)
   if sub(text, at, at) == "[" and is_quote(text, at + 1) then return at + 1, match(text, "^[^]]*()", at) - 1 end
   if not is_quote(text, at) then
-    return at, needs_quotes and at - 1 or match(text, '^[^ \t\r\n"&;]*()', closing_brace(text, at)) - 1
+    return at, needs_quotes and at - 1 or match(text, '^[^ \t\r\n"&;]*()', after_braces(text, at)) - 1
   end
   local first = byte(text, at)
   if first == BACKSLASH then return at + 2, (find(text, '\\"', at + 2, true) or #text + 1) - 1 end

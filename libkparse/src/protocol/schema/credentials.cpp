@@ -67,7 +67,8 @@ std::size_t size_in_braces(std::string_view value) noexcept {
   if (!value.starts_with('{')) return 0;
   std::size_t end = value.find_first_of("}\"\\\r\n");
   while (end != nowhere && value.substr(end).starts_with("}}")) end = value.find_first_of("}\"\\\r\n", end + 2);
-  return std::min(end, value.size());
+  if (end == nowhere) return value.size();
+  return value[end] == '}' ? end + 1 : end;
 }
 
 /// The pairs are in "://" with or without escapes, in "KEY-" and in "jdbc:".
