@@ -6,6 +6,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "base/support/ascii.h"
 #include "checks/lint/engine/keys.h"
 #include "kparse/api_key.h"
 #include "kparse/node.h"
@@ -157,6 +158,13 @@ std::string sentences_of(const ExplainedError& error, std::span<const std::strin
   return result;
 }
 
+/// A message about a record may quote it, so a report repeats only a fixed wording of Kafka's LogValidator.
+std::string_view sentence_for_reports(std::string_view sentences) noexcept {
+  if (contains(sentences, "Compacted topic cannot accept message without key"))
+    return R"( The broker says "Compacted topic cannot accept message without key".)";
+  return " `kparse lint` shows the broker's message.";
+}
+
 }  // namespace
 
 class BrokerMessages::Reader {
@@ -185,7 +193,7 @@ class BrokerMessages::Reader {
       return said << " The broker's message is withheld because it may repeat a secret.";
     const std::string sentences = sentences_of(*error, words != nullptr ? *words : std::span<const std::string>{});
     if (response->api_key != api_key::produce) return said << sentences;
-    return said << Content{.before = sentences, .otherwise = " `kparse lint` shows the broker's message."};
+    return said << Content{.before = sentences, .otherwise = sentence_for_reports(sentences)};
   }
 
  private:
