@@ -143,8 +143,8 @@ class DecodeOptions(_ValueOptions, total=False):
     raw_records: bool | None
     """Show record batches in base64, as kparse encode needs them."""
     fail_on: str | None
-    """Also exit with status 1 on a finding of this severity or worse, such as a broken batch: error, warning or
-    never."""
+    """Exit with status 1 on a mistake in the bytes of this severity or worse, such as a wrong CRC: error (the default),
+    warning or never."""
     quiet: bool | None
     """Print no warnings."""
     verbose: bool | None
