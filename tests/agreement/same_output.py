@@ -75,7 +75,9 @@ with tempfile.TemporaryDirectory() as folder:
 
     findings = json.loads(run(*report, '--lint').stdout)['findings']
     linted = json.loads(run('lint', '--format', 'json', capture).stdout)['findings']
-    for finding in linted:  # A report quotes no header value.
+    for finding in linted:  # A report has no bytes of records.
+        for mistake in finding.get('mistakes') or []:
+            mistake.update(expected='', excerpt='*' * len(mistake['excerpt']))
         finding['message'] = re.sub(r': ".*"(?= \()', '', finding['message'])
     assert findings == linted
     assert [f['count'] for f in findings if f['rule'] == 'KP-HDR-TRACE-BAD'] == [sum(r['headers'][0][1] != GOOD for r in written)]

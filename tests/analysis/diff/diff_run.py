@@ -18,7 +18,8 @@ class DiffRun(Run):
     def diff(self, *arguments):
         done = self.diff_text("--format", "json", *arguments)
         result = json.loads(done.stdout)
-        assert done.returncode == (1 if result["diff"] else 0), done.stderr
+        otherwise = 3 if result["verdict"]["result"] == "inconclusive" else 0
+        assert done.returncode == (1 if result["diff"] else otherwise), done.stderr
         return result
 
     def store(self, capture, *options):

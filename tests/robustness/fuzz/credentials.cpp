@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "base/support/ascii.h"
 #include "base/wire/json_scan.h"
 #include "input.h"
 #include "protocol/decode/message_secrets.h"
@@ -29,7 +30,7 @@ void credentials(Bytes input) {
   std::string copy;
   KPARSE_HOLDS(!mask_value({}, input, copy) || copy.size() == all.size());
   // Printers write the masked form of a decoded value as it is.
-  if (is_json(input) && mask_value({}, input, copy)) KPARSE_HOLDS(is_json(bytes_of(copy)));
+  if (kparse::is_json(input) && mask_value({}, input, copy)) KPARSE_HOLDS(kparse::is_json(bytes_of(copy)));
   KPARSE_HOLDS(holds_credential(std::string(all) + " https://user:password@host", Forms::certain));
 }
 
