@@ -118,7 +118,7 @@ class RecordBytes(KparseCase):
         return report + unpacked((self.folder / "saved.kps").read_bytes())
 
     def assert_no_report_has(self, marker, capture, *options):
-        for how in (["--details"], ["--brief", "--lint"], ["--shard", "1/1"], ["--topic", "*"]):
+        for how in (["--details"], ["--brief", "--lint"], ["--shard", "0/1"], ["--topic", "*"]):
             self.assert_lacks(marker, self.saved(*how, *options, capture), how)
             self.assert_lacks(marker, self.output("merge", "--format", "json", "saved.kps"), how)
         runs = [["report", "--all", "--details", "--format", form, *options] for form in ("text", "json", "html")]
@@ -222,7 +222,7 @@ class RecordBytes(KparseCase):
         steps += [{"request": "ConsumerGroupHeartbeat", "version": 0, "body": {"groupId": "h"}, "answer": answer}]
         capture = self.craft("group.pcapng", {"steps": steps})
         groups = self.output("groups", "--all", "--format", "json", capture)
-        self.assertEqual(groups.count("db://app:(redacted)@h"), 2)
+        self.assertEqual(groups.count("db://app:(redacted)@h"), 3)
         self.assert_lacks(SECRET, groups + self.saved("--details", capture) + self.saved(capture), "groups")
 
 

@@ -102,7 +102,7 @@ class Containers(KparseCase):
     def test_limits(self):
         bomb = FIRST[:24] + (struct.pack("<IIII", 1, 0, 60000, 60000) + bytes(60000)) * 300
         for options in ([], ["--max-ratio", "1000000", "--max-batch", "2M"]):
-            self.run_kparse("frames", *options, self.file("bomb", bz2.compress(bomb)))
+            self.run_kparse("frames", *options, self.file("bomb", bz2.compress(bomb)), status=3)
             self.assertIn("--max-batch" if options else "--max-ratio", self.said)
 
     def test_a_cut_archive_is_read_up_to_the_cut(self):

@@ -232,7 +232,7 @@ class HeaderReport(KparseCase):
 
     def compare_with_records(self, capture):
         """Returns whether the capture has headers."""
-        listing = ("records", "--format", "ndjson", "--bytes", "hex", "--names", "all", capture)
+        listing = ("records", "--format", "ndjson", "--bytes", "hex", "--names", "all", "--secrets", "show", capture)
         records = self.lines(*listing)
         document = self.document("--names", "all", capture)
         inferred = {row["topicId"] for row in records if not row["topic"]}

@@ -49,7 +49,7 @@ class LargeArchives(KparseCase):
     def test_a_bomb_behind_another_member(self):
         bomb = zstd(FIRST) + zstd(bytes(1 << 24)) * 10_000
         file = self.file("a.zip", as_zip({"x": random.Random(1).randbytes(1 << 24), "a.pcap": FIRST, "b.pcap": bomb}))
-        packets = self.lines("report", "--brief", "--format", "json", file)[0]["seen"]["packets"]
+        packets = self.lines("report", "--brief", "--format", "json", file, status=3)[0]["seen"]["packets"]
         self.assertIn("more than 2000 times", self.said)
         self.assertLess(packets * 16, 200 << 20)
 

@@ -104,14 +104,14 @@ class LogSegments(KparseCase):
     def test_damage_in_the_middle(self):
         zeroed = SEGMENT[:SECOND] + bytes(THIRD - SECOND) + SEGMENT[THIRD:]
         for content in (zeroed, *(flipped(SECOND + at) for at in (8, 9, 10, 11, 16, 90))):
-            offsets = self.offsets_in(content)
+            offsets = self.offsets_in(content, status=(0, 3))
             self.assertEqual(offsets[:4] + offsets[-4:], [0, 1, 2, 3, 8, 9, 10, 11])
             self.assertIn(f"at byte {SECOND}", self.said)
         self.assertEqual(self.offsets_in(flipped(SECOND + 18)), list(range(12)))
         self.assertIn("wrong CRC", self.said)
         self.offsets_in(flipped(SECOND + 5))
         self.assertIn("offsets go back", self.said)
-        self.assertEqual(self.offsets_in(flipped(16)), list(range(4, 12)))
+        self.assertEqual(self.offsets_in(flipped(16), status=3), list(range(4, 12)))
         self.offsets_in(b"some text\n" * 100, status=3)
 
     def test_message_without_timestamp(self):
@@ -165,7 +165,7 @@ class LogSegments(KparseCase):
         for records in intact, intact[:-2] + bytes([intact[-2] ^ 1]) + intact[-1:]:
             topic = {"topic": "__cluster_metadata", "partitions": [{"records": base64.b64encode(records).decode()}]}
             body = self.run_kparse("encode", "--defaults", *message, stdin=json.dumps({"responses": [topic]}).encode())
-            decoded = self.run_kparse("decode", *message, stdin=body.encode())
+            decoded = self.run_kparse("decode", *message, stdin=body.encode(), status=int(records != intact))
             self.assertEqual("__cluster_metadata" in decoded, records == intact)
 
     @needs_linux("log segments in a pipe")

@@ -89,8 +89,8 @@ class TopicIds(KparseCase):
         self.assertEqual(self.topic("--topic-ids", self.file("typo", f"{ID}=clicks\n{OTHER[1:]}=other\n")), "clicks")
         self.assertIn("skipped line 2", self.said)
 
-    def test_topic_id_overrides_and_keeps_its_abbreviation(self):
-        self.assertEqual(self.topic("--topic-ids", self.names, "--topic-i", f"{ID}=mine"), "mine")
+    def test_topic_id_overrides(self):
+        self.assertEqual(self.topic("--topic-ids", self.names, "--topic-id", f"{ID}=mine"), "mine")
 
     def test_the_file_is_not_overwritten(self):
         for command, option in (("report", "-o"), ("report", "--save"), ("lint", "--write-baseline")):

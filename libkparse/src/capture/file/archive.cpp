@@ -103,7 +103,10 @@ void Archive::fail() {
   const char* const message = libarchive().error_string(state_->handle);
   std::string why = message != nullptr ? message : "no reason given";
   why.erase(why.find_last_not_of("\n. ") + 1);
-  damage_ = state_->from.damage().value_or(Damage{"the archive cannot be read (" + why + ")", state_->consumed, true});
+  // A file that is only cut off at its end is ordinary; see is_cut_last_packet().
+  const bool is_cut = why.starts_with("Truncated ");
+  why = is_cut ? "the archive data ends early" : "the archive cannot be read (" + why + ")";
+  damage_ = state_->from.damage().value_or(Damage{why, state_->consumed, true});
 }
 
 std::optional<Archive::Member> Archive::next_member() {

@@ -38,12 +38,35 @@ inline bool plain(std::uint64_t v) noexcept {
   return (((v - ones * 0x20) | (quote - ones) | (slash - ones) | (del - ones) | v) & tops) == 0;
 }
 
+/// All eight are printable ASCII.
+inline bool printable(std::uint64_t v) noexcept {
+  constexpr std::uint64_t ones = 0x0101010101010101, tops = ones << 7;
+  return (((v - ones * 0x20) | (v + ones) | v) & tops) == 0;
+}
+
+inline constexpr auto backslashes_before = [] {
+  std::array<std::uint8_t, 256> counts{};
+  counts['"'] = counts['\\'] = 1;
+  return counts;
+}();
+
 /// On any processor.
 inline EasyRun narrow(const char* text, std::size_t size, char* to) noexcept {
   for (std::size_t at = 0; at < size;) {
     if (size - at >= 8 && plain(load<std::uint64_t>(text + at))) {
       std::memcpy(to, text + at, 8);
       to += 8;
+      at += 8;
+      continue;
+    }
+    if (size - at >= 8 && printable(load<std::uint64_t>(text + at))) {
+#pragma GCC unroll 8
+      for (std::size_t i = 0; i < 8; ++i) {
+        const char c = text[at + i];
+        *to = '\\';
+        to += backslashes_before[static_cast<std::uint8_t>(c)];
+        *to++ = c;
+      }
       at += 8;
       continue;
     }

@@ -10,6 +10,12 @@ Keyword options are those of the command with the same name, with underscores fo
 lists them with their types. For many machines, see ``kparse.distributed``.
 """
 
+import contextlib as _contextlib
+
+# A process has one OpenSSL. If Python brings a newer one than the system's, as conda's does, it must load first.
+with _contextlib.suppress(ImportError):
+    import ssl as _ssl  # noqa: F401
+
 from . import _native, keywords
 from ._codecs import decode_header_set, decode_xerial, encode_header_set, encode_xerial
 from ._messages import check, check_exchange, decode, decode_all, encode
