@@ -2,7 +2,7 @@
 # The commands by their use, as in `kparse --help`: each has a function make_NAME_command().
 set(kparse_uses
   "Inspect messages and record headers: headers records trace frames dump"
-  "Report on captures: report top groups txns diff audit merge"
+  "Report on captures: report explain top groups txns diff audit merge"
   "Debug a client: lint rules proxy conform decode encode schema xerial craft"
   "Other commands: extract decrypt man completions")
 

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include <algorithm>
+#include <sstream>
 
-#include "analysis/incidents/context/injected_faults.h"
+
 #include "analysis/incidents/incidents_out.h"
+#include "analysis/incidents/kinds.h"
+#include "base/support/ascii.h"
 #include "command/incident_gate.h"
+#include "command/unknown_kind.h"
 #include "options/check_status.h"
 #include "options/lint/settings.h"
 #include "options/option_kinds.h"
@@ -11,16 +15,23 @@
 
 namespace kparse::cli {
 
+constexpr const char* only_failures = "failures";
+
 void IncidentGate::declare(OptionTable& table) {
-  Option& gate = add_choice(table,
-                            {"--fail-on-incident", "",
-                             "Exit with status 1 if there is an incident, and otherwise 3 if too little was seen. With "
-                             "--fail-on-incident=high, only incidents of high confidence count",
-                             option_group::output},
-                            {"low", "high"}, [this](std::size_t index) { least_ = index == 0 ? "low" : "high"; });
+  const OptionText text{"--fail-on-incident", "",
+                            "Exit with status 1 if there is an incident, and otherwise 3 if too little was seen. With "
+                            "--fail-on-incident=KIND,..., every event of those kinds counts too",
+                            option_group::output};
+  Option& gate = add_value(table, text, [this](const std::string& value) {
+    given_ = true;
+    kinds_.clear();
+    std::istringstream list(value == only_failures ? "" : value);
+    for (std::string kind; std::getline(list, kind, ',');) kinds_.emplace(trimmed(kind));
+    return true;
+  });
   gate.kind = Option::Kind::attached_value;
   gate.type = "";
-  gate.implied = "low";
+  gate.implied = only_failures;
   gate.excludes = "--brief";
   add_flag(table, "--allow-injected", allow_injected_,
            "With --fail-on-incident, do not count the faults that kparse proxy injected", option_group::output);
@@ -36,9 +47,11 @@ void IncidentGate::explain_missing_files(Context& context, const std::vector<std
 }
 
 std::string IncidentGate::check(const std::vector<std::string>& inputs) const {
-  for (const char* level : {"low", "high"})
-    if (!least_.empty() && std::ranges::count(inputs, level) > 0)
-      return fmt::format("write --fail-on-incident={0}, or ./{0} for a file of that name", level);
+  for (const std::string& kind : kinds_)
+    if (incidents::find_kind(kind) == nullptr) return "--fail-on-incident: " + unknown_kind(kind);
+  for (const std::string& name : inputs)
+    if (given_ && incidents::find_kind(name) != nullptr)
+      return fmt::format("write --fail-on-incident={0}, or ./{0} for a file of that name", name);
   return "";
 }
 
@@ -47,14 +60,12 @@ int IncidentGate::status_for(Context& context, const Summary& summary, int statu
   Check check{.option = "--fail-on-incident", .doubt = "the summaries were saved with --brief"};
   if (context.options.separate && summary.run.inputs.size() == 1) check.file = summary.run.inputs.front().name;
   if (summary.observations) {
-    const auto counts = [this](const Incident& incident) {
-      // A symptom may be the client's own mistake.
-      if (allow_injected_ && incident.cause == incidents::injected_faults::cause && incident.symptoms.empty())
-        return false;
-      return least_ == "low" || incident.high_confidence();
+    const auto counts = [this](const Incident& failure) {
+      return !allow_injected_ || failure.cause != incidents::injected_fault::kind.id;
     };
-    const incidents::Verdict found = incidents::judge(summary);
-    check.failed = std::ranges::any_of(found.list, counts);
+    const auto is_named = [this](const Incident& event) { return kinds_.contains(event.cause); };
+    const incidents::Verdict found = incidents::list_events(summary);
+    check.failed = std::ranges::any_of(found.list, counts) || std::ranges::any_of(found.events, is_named);
     check.doubt = incidents::check_of(summary, &found).doubt;
   }
   return check_status(context, check, status);

@@ -2,6 +2,7 @@
 // --fail-on-incident, for report and merge.
 #pragma once
 
+#include <set>
 #include <string>
 
 #include "options/command.h"
@@ -11,16 +12,17 @@ namespace kparse::cli {
 class IncidentGate {
  public:
   void declare(OptionTable& table);
-  [[nodiscard]] bool given() const noexcept { return !least_.empty(); }
+  [[nodiscard]] bool given() const noexcept { return given_; }
   /// lint's --fail-on abbreviates this option, and its severity is then taken for a file.
   void explain_missing_files(Context& context, const std::vector<std::string>& inputs) const;
-  /// Returns why the level seems to be among the inputs, or "".
+  /// Returns why a kind is unknown or seems to be among the inputs, or "".
   [[nodiscard]] std::string check(const std::vector<std::string>& inputs) const;
   /// The exit status, given that of reading the input. It prints the reason for a status of its own.
   [[nodiscard]] int status_for(Context& context, const Summary& summary, int status) const;
 
  private:
-  std::string least_;  ///< "low" or "high". Empty without the option.
+  bool given_ = false;
+  std::set<std::string> kinds_;  ///< Their events fail too.
   bool allow_injected_ = false;
 };
 

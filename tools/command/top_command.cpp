@@ -44,7 +44,7 @@ class TopCommand final : public Command {
     add_choice(table,
                {"--sort", "COLUMN",
                 "Sort by name, requests (default), produced, fetched, latency or errors; groups also by members, "
-                "commits or lag; applications only by name or worst (their default)"},
+                "commits or lag"},
                {top::sort_names.begin(), top::sort_names.end()},
                [this](std::size_t index) { sort_ = static_cast<top::Sort>(index); });
     add_flag(table, "--reverse", arrangement_.reverse, "Reverse the order", option_group::own);
@@ -74,7 +74,7 @@ class TopCommand final : public Command {
 
   std::string check_arguments(CommonOptions& options) override {
     if (speed_ && !options.interface.name.empty()) return "--speed is for replaying a capture, and does not go with -i";
-    arrangement_.sort = sort_.value_or(top::default_sort(arrangement_.by));
+    arrangement_.sort = sort_.value_or(top::Sort::requests);
     if (std::ranges::count(top::sorts_of(arrangement_.by), arrangement_.sort) == 0) {
       return fmt::format("--by {} has no column for --sort {}", top::by_names[top::place(arrangement_.by)],
                          top::sort_names[top::place(arrangement_.sort)]);

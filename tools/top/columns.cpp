@@ -59,7 +59,6 @@ std::int64_t sort_value(const Row& row, Sort sort) noexcept {
     case Sort::latency:
       return row.p99_ns.value_or(-1);
     case Sort::name:
-    case Sort::worst:
       break;
   }
   return 0;
@@ -92,21 +91,10 @@ std::vector<Figure> figures_of(By by) {
 }
 
 std::vector<Sort> sorts_of(By by) {
-  if (by == By::application) return {Sort::name, Sort::worst};
   std::vector<Sort> sorts = {Sort::name};
   for (const Figure& figure : figures_of(by))
     if (figure.sort) sorts.push_back(*figure.sort);
   return sorts;
-}
-
-std::vector<const Application*> arrange_applications(const Sample& sample, const Arrangement& how) {
-  std::vector<const Application*> rows;
-  rows.reserve(sample.applications.size());
-  for (const Application& application : sample.applications) rows.push_back(&application);
-  if (how.sort == Sort::name)
-    sort_rows(rows, [](const Application* a, const Application* b) { return a->name < b->name; });
-  if (how.reverse) std::ranges::reverse(rows);
-  return rows;
 }
 
 std::vector<const Row*> arrange(const Sample& sample, const Arrangement& how, bool with_idle) {

@@ -12,9 +12,9 @@
 
 namespace kparse::top {
 
-enum class Sort : std::uint8_t { name, requests, produced, fetched, members, commits, lag, latency, errors, worst };
-inline constexpr std::array<std::string_view, 10> sort_names = {"name",    "requests", "produced", "fetched", "members",
-                                                                "commits", "lag",      "latency",  "errors",  "worst"};
+enum class Sort : std::uint8_t { name, requests, produced, fetched, members, commits, lag, latency, errors };
+inline constexpr std::array<std::string_view, 9> sort_names = {"name",    "requests", "produced", "fetched", "members",
+                                                               "commits", "lag",      "latency",  "errors"};
 
 /// Which table is shown, and how.
 struct Arrangement {
@@ -35,11 +35,7 @@ struct Figure {
 [[nodiscard]] std::vector<Figure> figures_of(By by);
 /// The orders that this table offers, from left to right.
 [[nodiscard]] std::vector<Sort> sorts_of(By by);
-[[nodiscard]] constexpr Sort default_sort(By by) noexcept {
-  return by == By::application ? Sort::worst : Sort::requests;
-}
-[[nodiscard]] std::vector<const Application*> arrange_applications(const Sample& sample, const Arrangement& how);
-/// For a table of rates. Applications come first, whatever the order. Without `with_idle`, rows that have nothing to
+/// Applications come first, whatever the order. Without `with_idle`, rows that have nothing to
 /// show are left out.
 [[nodiscard]] std::vector<const Row*> arrange(const Sample& sample, const Arrangement& how, bool with_idle);
 

@@ -40,11 +40,9 @@ sheets::Sheet sheet_by(By by, FieldVisitor& out) {
     case By::broker:
       return of_traffic(by_broker_columns, record_columns, commit_columns);
     case By::group:
-      return of_traffic(by_group_columns, {}, commit_columns);
-    case By::application:
       break;
   }
-  return {out, {interval_columns, sheets::application_columns, state_columns}};
+  return of_traffic(by_group_columns, {}, commit_columns);
 }
 
 /// Whether the zeros of these totals may only mean that the traffic is encrypted.
@@ -71,8 +69,7 @@ void CsvLog::add(const sheets::Description& rows) {
         return rate.type == FieldType::number && rate.as<double>() == 0;
       });
     }
-    // The table of applications has no column for the totals of other traffic.
-    if (by_ != By::application || row.has("name") || row.has("connections")) sheet_.add_row({&row});
+    sheet_.add_row({&row});
   });
 }
 

@@ -6,7 +6,6 @@
 
 #include <fmt/format.h>
 
-#include "analysis/incidents/applications_out.h"
 #include "analysis/render/human.h"
 #include "analysis/render/reflow.h"
 
@@ -171,9 +170,9 @@ Lines Layout::incidents(std::size_t limit) const {
     const std::string period = incident.ongoing
                                    ? "since " + clock(incident.start_ns)
                                    : fmt::format("{}–{}", clock(incident.start_ns), clock(incident.end_ns));
-    entries.push_back(fmt::format("{}{}{} {}{}: {}", paint_(incident.ongoing ? Style::red : Style::yellow, label),
+    entries.push_back(fmt::format("{}{}{} {}: {}", paint_(incident.ongoing ? Style::red : Style::yellow, label),
                                   padding_for(label, label_width), paint_(Style::bold, incident.cause), period,
-                                  incident.high_confidence() ? "" : " (low confidence)", printable(incident.summary)));
+                                  printable(incident.summary)));
   }
   return wrap_entries(entries, limit);
 }
@@ -209,40 +208,6 @@ Lines Layout::table(const Arrangement& how, std::span<const Row* const> rows) co
     const bool quiet = !row->active || row->key.traffic != Traffic::application;
     const Style style = row->counts.errors > 0 ? Style::red : (quiet ? Style::dim : Style::plain);
     lines.push_back(paint_(style, line(name_cell(*row, how.by, shape.name), cell, error_text(row->counts.last_error))));
-  }
-  return lines;
-}
-
-std::string Layout::applications_caption(const Arrangement& how) const {
-  const char* const by_service = how.reverse ? "worst served last" : "worst served first";
-  return paint_(Style::dim, fmt::format("Since the start, {}:", how.sort == Sort::name ? "by name" : by_service));
-}
-
-Lines Layout::applications(const Arrangement& how) const {
-  constexpr std::size_t count = incidents::application_columns.size();
-  const std::vector<const Application*> rows = arrange_applications(sample_, how);
-  std::vector<std::array<std::string, count>> cells(1);
-  std::ranges::copy(incidents::application_columns, cells.front().begin());
-  for (const Application* row : rows) cells.push_back(incidents::cells_of(*row));
-  std::array<std::size_t, count> widths{};
-  for (const auto& row : cells)
-    for (std::size_t i = 0; i < count; ++i) widths[i] = std::max(widths[i], width_of(row[i]));
-  std::size_t figures = 0;
-  for (std::size_t i = 1; i < count; ++i) figures += column_gap + widths[i];
-  if (width_ > 0) widths[0] = std::min(widths[0], std::max(least_name_width, width_ - std::min(width_, figures)));
-
-  const auto line = [&widths](const std::array<std::string, count>& row) {
-    std::string text = cut_to(row.front(), widths[0]);
-    text += padding_for(text, widths[0]);
-    for (std::size_t i = 1; i < count; ++i) text += padding_for(row[i], column_gap + widths[i]) + row[i];
-    return text;
-  };
-  Lines lines = {paint_(Style::bold, line(cells.front()))};
-  for (std::size_t i = 0; i < rows.size(); ++i) {
-    const Style usual = rows[i]->is_internal() ? Style::dim : Style::plain;
-    lines.push_back(paint_(rows[i]->rank == Application::Rank::troubled ? Style::yellow : usual, line(cells[i + 1])));
-    if (const std::string details = incidents::details_of(*rows[i]); !details.empty())
-      lines.push_back(blanks(column_gap) + paint_(Style::dim, details));
   }
   return lines;
 }

@@ -31,10 +31,7 @@ class Layout {
   [[nodiscard]] Lines incidents(std::size_t limit = SIZE_MAX) const;
   /// The titles, and a line for each row.
   [[nodiscard]] Lines table(const Arrangement& how, std::span<const Row* const> rows) const;
-  /// The titles, a line for each application, and one more for each that has details.
-  [[nodiscard]] Lines applications(const Arrangement& how) const;
   /// Says that their figures are not those of the window, and how they are sorted.
-  [[nodiscard]] std::string applications_caption(const Arrangement& how) const;
 
  private:
   void add_items(Lines& lines, std::string_view label, const std::vector<std::string>& items) const;

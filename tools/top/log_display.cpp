@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "analysis/common/describe.h"
-#include "analysis/incidents/applications_out.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/render/human.h"
 #include "analysis/render/json_renderer.h"
@@ -36,8 +35,6 @@ void describe_name(Fields& f, const Row& row, By by) {
       f.integer_or_null("members", row.members.value_or(-1));
       f.integer_or_null("lag", row.lag.value_or(-1));
       f.flag("partial", row.partial);
-      break;
-    case By::application:
       break;
   }
 }
@@ -81,8 +78,7 @@ void describe_state(Fields& f, const Sample& sample) {
 
 // JSON (top): For each interval, the first object has the totals of application traffic, even if they are zero. The
 // totals of replication and controller traffic follow if there is any, and then one object for each row of the table.
-// - The counts cover a window of `windowMs` that ends at `time`, but `notSeen` and the rows of applications cover the
-//   whole run.
+// - The counts cover a window of `windowMs` that ends at `time`, but `notSeen` covers the whole run.
 // - `other` is true for the row that adds up everything beyond the limit on rows.
 // - `topicId` is given only if the topic's name is unknown.
 // - `notSeen` can also have the values `"unreadableMessages"`, `"unreadableBatches"`, `"unmatchedResponses"`,
@@ -99,16 +95,6 @@ void LogDisplay::describe_rows(const Sample& sample, FieldVisitor& visitor) cons
       if (application) describe_state(f, sample);
     });
   }
-  if (options_.arrangement.by == By::application) {
-    for (const Application* application : arrange_applications(sample, options_.arrangement)) {
-      f.object({}, [&] {
-        f.time("time", sample.time_ns);
-        f.text("by", by_names[place(By::application)]);
-        incidents::describe(f, *application);
-      });
-    }
-    return;
-  }
   for (const Row* row : arrange(sample, options_.arrangement, false))
     f.object({}, [&] { describe_row(f, sample, *row, options_.arrangement.by); });
 }
@@ -124,11 +110,6 @@ void LogDisplay::write_text(const Sample& sample) {
   write(layout.totals());
   write(layout.not_seen());
   write(layout.incidents());
-  if (options_.arrangement.by == By::application) {
-    if (sample.applications.empty()) return;
-    write({layout.applications_caption(options_.arrangement)});
-    return write(layout.applications(options_.arrangement));
-  }
   const std::vector<const Row*> rows = arrange(sample, options_.arrangement, false);
   if (!rows.empty()) write(layout.table(options_.arrangement, rows));
 }

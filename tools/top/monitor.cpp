@@ -186,13 +186,12 @@ Sample Monitor::sample(std::int64_t time_ns) {
   if (summary.traffic) name_brokers(sample.tables[place(By::broker)], summary);
   describe_groups(sample.tables[place(By::group)], model_, time_ns);
 
-  incidents::Verdict verdict = incidents::judge(summary);
+  incidents::Verdict verdict = incidents::list_events(summary);
   if (verdict.readers) mark_whole_lags(sample.tables[place(By::group)], *verdict.readers);
-  if (verdict.applications) sample.applications = std::move(*verdict.applications);
   sample.incidents = std::move(static_cast<Incidents&>(verdict));
   const std::int64_t linger_ns = std::max(incident_linger_ns, options_.intervals * options_.interval_ns);
-  std::erase_if(sample.incidents.list,
-                [&](const Incident& incident) { return !incident.ongoing && time_ns - incident.end_ns > linger_ns; });
+  for (std::vector<Incident>* lines : {&sample.incidents.list, &sample.incidents.events})
+    std::erase_if(*lines, [&](const Incident& event) { return !event.ongoing && time_ns - event.end_ns > linger_ns; });
 
   add_limits(sample.incidents.limits, sample);
   if (renewals_ > 0) {

@@ -11,22 +11,18 @@
 #include <string_view>
 #include <vector>
 
-#include "analysis/incidents/application.h"
 #include "kparse/analysis/incidents.h"
 #include "kparse/analysis/run_stats.h"
 
 namespace kparse::top {
 
 using namespace analysis;
-using incidents::Application;
 
 inline constexpr std::int64_t second_ns = 1'000'000'000;
 
 /// What the rows of a table are.
-enum class By : std::uint8_t { topic, client, broker, group, application };
-inline constexpr std::array<std::string_view, 5> by_names = {"topic", "client", "broker", "group", "application"};
-/// The first tables have rates over the window. That of applications has the report's figures, since the start.
-inline constexpr std::size_t rate_tables = 4;
+enum class By : std::uint8_t { topic, client, broker, group };
+inline constexpr std::array<std::string_view, 4> by_names = {"topic", "client", "broker", "group"};
 
 /// What brokers and controllers send to each other never shares a row with what applications send.
 enum class Traffic : std::uint8_t { application, replication, controller };
@@ -83,12 +79,11 @@ struct Row {
 };
 
 struct Sample {
-  std::int64_t time_ns = 0;                          ///< The end of the window.
-  std::int64_t span_ns = second_ns;                  ///< What the counts are divided by to give rates.
-  std::int64_t skipped_ns = 0;                       ///< Time without packets since the previous sample's window.
-  std::array<Row, traffic_names.size()> totals;      ///< By Traffic.
-  std::array<std::vector<Row>, rate_tables> tables;  ///< By By.
-  std::vector<Application> applications;             ///< The worst served first.
+  std::int64_t time_ns = 0;                              ///< The end of the window.
+  std::int64_t span_ns = second_ns;                      ///< What the counts are divided by to give rates.
+  std::int64_t skipped_ns = 0;                           ///< Time without packets since the previous sample's window.
+  std::array<Row, traffic_names.size()> totals;          ///< By Traffic.
+  std::array<std::vector<Row>, by_names.size()> tables;  ///< By By.
   std::uint64_t connections = 0;
   Incidents incidents;                ///< Those that go on, or have just ended.
   std::vector<NotSeen> not_seen;      ///< Since the start.

@@ -17,7 +17,7 @@ constexpr std::chrono::milliseconds least_frame_time(50);
 
 Lines help_lines() {
   return {"",
-          "t c b g a     Show topics, clients, brokers, groups or applications",
+          "t c b g       Show topics, clients, brokers or groups",
           "Tab           Show the next table",
           "s S → ←       Sort by the next or the previous column",
           "r             Reverse the order",
@@ -35,11 +35,7 @@ Lines help_lines() {
 
 void append_lines(Lines& to, const Lines& more) { to.insert(to.end(), more.begin(), more.end()); }
 
-/// The details of an application scroll like a row of their own.
-std::size_t scrolled_rows(const Sample& sample, const Arrangement& how) {
-  if (how.by == By::application) return Layout(sample, Painter(false), 0).applications(how).size() - 1;
-  return sample.tables[place(how.by)].size();
-}
+std::size_t scrolled_rows(const Sample& sample, const Arrangement& how) { return sample.tables[place(how.by)].size(); }
 
 }  // namespace
 
@@ -91,7 +87,7 @@ void Screen::on_input_end() {
 void Screen::switch_table(std::size_t by) {
   Arrangement& how = options_.arrangement;
   how.by = static_cast<By>(by % by_names.size());
-  if (std::ranges::count(sorts_of(how.by), how.sort) == 0) how.sort = default_sort(how.by);
+  if (std::ranges::count(sorts_of(how.by), how.sort) == 0) how.sort = Sort::requests;
   first_row_ = 0;
 }
 
@@ -116,7 +112,7 @@ void Screen::scroll(std::string_view key) {
 }
 
 void Screen::press(std::string_view key) {
-  constexpr std::string_view table_keys = "tcbga";
+  constexpr std::string_view table_keys = "tcbg";
   const bool was_help = std::exchange(help_, false);
   if (key == "q" || key == "Q") {
     quit_ = true;
@@ -163,7 +159,6 @@ Lines Screen::body(std::size_t width, std::size_t height) {
   lines.emplace_back();
 
   const Arrangement& how = options_.arrangement;
-  if (how.by == By::application) lines.push_back(layout.applications_caption(how));
   page_rows_ = height > lines.size() + 1 ? height - lines.size() - 1 : 1;
   const auto visible = [this](auto rows) {
     first_row_ = std::min(first_row_, rows.size() - std::min(rows.size(), page_rows_));
@@ -172,14 +167,8 @@ Lines Screen::body(std::size_t width, std::size_t height) {
       position_ = fmt::format("{}–{} of {}  ", first_row_ + 1, first_row_ + page.size(), rows.size());
     return page;
   };
-  if (how.by == By::application) {
-    const Lines table = layout.applications(how);
-    lines.push_back(table.front());
-    for (const std::string& line : visible(std::span(table).subspan(1))) lines.push_back(line);
-  } else {
-    const std::vector<const Row*> rows = arrange(*shown_, how, true);
-    append_lines(lines, layout.table(how, visible(std::span(rows))));
-  }
+  const std::vector<const Row*> rows = arrange(*shown_, how, true);
+  append_lines(lines, layout.table(how, visible(std::span(rows))));
   return lines;
 }
 

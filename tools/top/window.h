@@ -50,7 +50,7 @@ class Window {
   std::int64_t intervals_, interval_ns_;
   std::int64_t current_ = 0;
   std::array<Series, traffic_names.size()> totals_;
-  std::array<std::map<RowKey, Series>, rate_tables> tables_;
+  std::array<std::map<RowKey, Series>, by_names.size()> tables_;
 };
 
 }  // namespace kparse::top

@@ -54,9 +54,9 @@ foreach(folder ${folders})
   kparse_analysis_unit(${name} ${folder}/*.cpp ${folder}/*/*.cpp)
 endforeach()
 kparse_analysis_unit(incidents src/analysis/incidents/*.cpp)
-# The folders of the detectors are small, so they share a few units.
-kparse_analysis_unit(detectors src/analysis/incidents/*/*.cpp)
-set_target_properties(kparse_analysis_detectors PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
+# The folders of the kinds are small, so they share a few units.
+kparse_analysis_unit(kinds src/analysis/incidents/*/*.cpp)
+set_target_properties(kparse_analysis_kinds PROPERTIES UNITY_BUILD_BATCH_SIZE 18)
 kparse_analysis_unit(once ${run_once})
 
 target_link_libraries(kparse_analysis_saved PRIVATE PkgConfig::ZSTD)

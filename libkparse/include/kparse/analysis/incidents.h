@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-// What went wrong, when, and who caused it.
+// The report's timeline: what was measured, when, and between whom.
 //
-// A Pipeline records Observations, which are bounded and can be merged. find_incidents() draws the conclusions from
-// them, so that it can weigh each one against the whole capture.
+// A Pipeline records Observations, which are bounded and can be merged. find_incidents() lists those that reach the
+// thresholds of their kind. `kparse explain KIND` has each definition.
 #pragma once
 
 #include <compare>
@@ -23,8 +23,8 @@ namespace kparse::analysis {
 
 struct Summary;
 
-/// Members that do not apply, or that the capture does not show, are empty.
-struct Culprit {
+/// What an event is about, and not who is to blame. A member is empty unless the event has exactly one such party.
+struct EventSubject {
   std::optional<std::int32_t> broker = {};
   std::string address = {};  ///< "ip:port" of a server, or the "ip" of a host.
   std::string client_id = {};
@@ -33,7 +33,7 @@ struct Culprit {
   std::string topic = {};  ///< Its name, or its id if the capture does not name it.
   std::optional<std::int32_t> partition = {};
 
-  auto operator<=>(const Culprit&) const = default;
+  auto operator<=>(const EventSubject&) const = default;
 };
 
 struct Evidence {
@@ -41,44 +41,33 @@ struct Evidence {
   std::string sentence;
 };
 
-/// A reason that incidents with one cause often have. It claims nothing about the capture.
-struct CommonReason {
-  std::string reason;
-  std::string check;  ///< What would confirm it.
-};
-
-/// All texts may contain names from the capture, with any bytes. Escape them for your medium.
+/// One event. All texts may contain names from the capture, with any bytes. Escape them for your medium.
 struct Incident {
-  std::string cause;                       ///< Such as "broker-stall". Later releases may add causes.
-  std::int64_t start_ns = 0, end_ns = 0;   ///< Since 1970.
-  bool ongoing = false;                    ///< The capture does not show its end. It lasted at least until `end_ns`.
-  Culprit culprit = {};                    ///< Empty if the capture singles out nobody.
+  std::string cause;                      ///< The id of its kind, such as "no-response". Later releases may add kinds.
+  std::int64_t start_ns = 0, end_ns = 0;  ///< Since 1970.
+  bool ongoing = false;                   ///< The capture does not show its end. It lasted at least until `end_ns`.
+  EventSubject subject = {};
   std::string summary = {};                ///< What the packets show.
   std::vector<std::string> affected = {};  ///< Sorted client ids, and then the hosts of other clients.
   bool more_affected = false;              ///< `affected` is incomplete.
-  std::vector<Evidence> evidence = {};     ///< In time order.
-  std::vector<std::string> symptoms = {};  ///< Summaries of what it explains, and is therefore not listed separately.
-  std::string caused_by = {};              ///< The cause of another incident in the list that led to this one.
-  std::string next = {};                   ///< What to check next.
-  std::string doubt = {};                  ///< What the capture leaves open. Empty if it proves the incident.
+  std::vector<Evidence> evidence = {};     ///< In time order. The first is the packet that begins the event.
   std::string cluster_id = {};             ///< Empty if it is not known.
-  std::vector<CommonReason> common_reasons = {};  ///< At most three. Empty if the capture proves the reason.
-
-  [[nodiscard]] bool high_confidence() const noexcept { return doubt.empty(); }
 };
 
+/// Both lists are in time order.
 struct Incidents {
-  std::vector<Incident> list;      ///< The most serious first.
-  std::vector<TableLimit> limits;  ///< The limits that were reached, and may have hidden an incident.
+  std::vector<Incident> list;      ///< The failures.
+  std::vector<Incident> events;    ///< The other events, which may be intended.
+  std::vector<TableLimit> limits;  ///< The limits that were reached, and may have hidden an event.
 };
 
-/// With a filter on clients, groups, topics or APIs, it gives only the incidents that concern those.
+/// With a filter on clients, groups, topics or APIs, it gives only the events that concern those.
 /// Returns bad_argument if the summary was made without AnalyzerOptions::incidents.
 Status find_incidents(const Summary& summary, Incidents& incidents) noexcept;
 
 namespace incidents {
 
-/// What a series of episodes is about. Each detector says which members its signals use.
+/// What a series of episodes is about. Each signal says which members it uses.
 struct Subject {
   std::string server = {};  ///< "ip:port"
   std::string client_id = {};
@@ -91,7 +80,7 @@ struct Subject {
   auto operator<=>(const Subject&) const = default;
 };
 
-/// A time during which a signal was present. Each detector gives the numbers their meaning.
+/// A time during which a signal was present. Each signal gives the numbers their meaning.
 struct Episode {
   static constexpr std::size_t max_clients = 32;
   Stamp first, last, peak_at;
@@ -124,7 +113,7 @@ struct Observations {
   std::map<std::string, Signal, std::less<>> signals;  ///< By name.
   Stamp last;                                          ///< The newest event or tick.
   bool filtered = false;                               ///< Only selected messages, and no TCP segments, were seen.
-  std::vector<TableLimit> limits;                      ///< Of the detectors' own tables.
+  std::vector<TableLimit> limits;                      ///< Of the trackers' own tables.
   /// A reader that stays behind by more than this time is an incident. 0 means a minute. A merge keeps the largest.
   std::int64_t max_lag_ns = 0;
 

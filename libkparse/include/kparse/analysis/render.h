@@ -70,7 +70,7 @@ struct RenderOptions {
 Status render(const Summary& summary, const RenderOptions& options, Output& out) noexcept;
 
 /// Builds the document that Format::text shows. Pass a Document to keep it.
-/// The report's section ids include inputs, incidents, operations, seen, findings, applications, traffic,
+/// The report's section ids include inputs, incidents, seen, findings, traffic,
 /// broker-latency, topic-latency, lag, tls-estimates, client-hosts, slowest, errors, apis, topics, schemas, headers,
 /// clients, groups, brokers, tls, details and metric. Several sections can have the same id, and some appear only with
 /// RenderOptions::all.

@@ -8,7 +8,7 @@
 // - with --api, if it concerns a client that uses the API. The search for incidents still sees all APIs, but lint
 //   rules see only the selected ones.
 //
-// An incident names every party in its evidence and its symptoms, and not only its culprit. Findings about the cluster
+// An incident names every party in its episodes, and not only its subject. Findings about the cluster
 // or the capture are always kept, and top always shows all incidents. Processes that use the same client id on the same
 // host count as one client. A group keeps the backlog that all the traffic shows, except with --topic.
 //

@@ -1,40 +1,34 @@
 // SPDX-License-Identifier: MIT
-// Incidents and operations that only one side has, or has much more often.
+// Incidents that only one side has, or has much more often.
 #include <algorithm>
-#include <array>
 #include <string_view>
 
 #include <fmt/format.h>
 
 #include "analysis/diff/comparer.h"
+#include "analysis/incidents/earlier_releases.h"
 
 namespace kparse::analysis::diff {
 namespace {
 
-/// All that a report without `operations` can have.
-constexpr std::array<std::string_view, 14> causes_of_0_2{
-    "authentication-failed", "broker-down",      "broker-stall",        "consumer-stopped", "controller-failover",
-    "hot-partition",         "mtu-black-hole",   "not-enough-replicas", "open-transaction", "packet-loss",
-    "rebalance-storm",       "slow-replication", "slow-requests",       "throttled"};
-
 using Incidents = std::vector<IncidentFigures>;
 
-/// One capture may know more about a culprit than the other, such as a broker's id.
-bool same_culprit(const IncidentFigures& a, const IncidentFigures& b) {
+/// One capture may know more about a subject than the other, such as a broker's id.
+bool same_subject(const IncidentFigures& a, const IncidentFigures& b) {
   const auto differs = [&](const std::string& name) {
-    return a.culprit.contains(name) && b.culprit.contains(name) && a.culprit.at(name) != b.culprit.at(name);
+    return a.subject.contains(name) && b.subject.contains(name) && a.subject.at(name) != b.subject.at(name);
   };
   if (differs("clusterId")) return false;
   // A broker has several listeners, and a group's members come and go.
   for (const char* name : {"broker", "group"})
-    if (a.culprit.contains(name) && b.culprit.contains(name)) return !differs(name);
-  return std::ranges::none_of(keys_of(a.culprit), differs);
+    if (a.subject.contains(name) && b.subject.contains(name)) return !differs(name);
+  return std::ranges::none_of(keys_of(a.subject), differs);
 }
 
 std::vector<const IncidentFigures*> only_in(const Incidents& these, const Incidents& others) {
   std::vector<const IncidentFigures*> found;
   for (const IncidentFigures& incident : these)
-    if (std::ranges::none_of(others, [&](const IncidentFigures& other) { return same_culprit(incident, other); }))
+    if (std::ranges::none_of(others, [&](const IncidentFigures& other) { return same_subject(incident, other); }))
       found.push_back(&incident);
   return found;
 }
@@ -42,9 +36,8 @@ std::vector<const IncidentFigures*> only_in(const Incidents& these, const Incide
 std::string incident_text(std::string_view lead, const std::vector<const IncidentFigures*>& found) {
   if (found.empty()) return {};
   const IncidentFigures& first = *found.front();
-  std::string text = fmt::format("{}{}: {}", lead, first.certain ? "" : ", with low confidence", first.summary);
-  if (!first.caused_by.empty()) text += fmt::format(" It follows from {}.", first.caused_by);
-  if (found.size() > 1) text += fmt::format(" The report has {} more with this cause.", found.size() - 1);
+  std::string text = fmt::format("{}: {}", lead, first.summary);
+  if (found.size() > 1) text += fmt::format(" The report has {} more of this kind.", found.size() - 1);
   return text;
 }
 
@@ -54,9 +47,7 @@ bool recurs_more(const Comparer& c, double a, double b) {
   return outnumbers({{a}, std::max(1.0, c.before.seconds)}, {{b}, std::max(1.0, c.after.seconds)}, least_factor);
 }
 
-void compare_cause(Comparer& c, const std::string& cause) {
-  const Incidents& a = entry(c.before.incidents, cause);
-  const Incidents& b = entry(c.after.incidents, cause);
+void compare_kind(Comparer& c, const std::string& cause, const Incidents& a, const Incidents& b) {
   const auto gone = only_in(a, b);
   const auto added = only_in(b, a);
   const auto x = static_cast<double>(a.size());
@@ -74,25 +65,27 @@ void compare_cause(Comparer& c, const std::string& cause) {
   c.add({"incident", cause, Value::of(x), Value::of(y), Significance::high, size, "incidents", std::move(detail)});
 }
 
-void compare_operations(Comparer& c) {
-  for (const std::string& kind : keys_of(c.before.operations, c.after.operations)) {
-    // These two are inferred from shrinking lag, which a reader that works in bursts has all the time.
-    if (kind == "backfill" || kind == "replica-catch-up") continue;
-    const auto x = static_cast<double>(entry(c.before.operations, kind).size());
-    const auto y = static_cast<double>(entry(c.after.operations, kind).size());
-    if (recurs_more(c, x, y))
-      c.add({"operation", kind, Value::of(x), Value::of(y), Significance::medium, Difference::qualitative, "",
-             (x > y ? c.before : c.after).operations.at(kind).front()});
+using ByKind = std::map<std::string, Incidents>;
+
+/// An incident of an earlier release counts as each kind that has replaced its cause and that `other` has, or else as
+/// the main one.
+ByKind in_kinds(const Figures& side, const Figures& other) {
+  if (side.has_kinds || !other.has_kinds) return side.incidents;
+  ByKind converted;
+  for (const auto& [cause, list] : side.incidents) {
+    std::vector<std::string_view> kinds = incidents::earlier_releases::kinds_for(cause);
+    const std::string main(kinds.empty() ? cause : kinds.front());
+    std::erase_if(kinds, [&](std::string_view kind) { return !other.incidents.contains(std::string(kind)); });
+    if (kinds.empty()) kinds.emplace_back(main);
+    for (const std::string_view kind : kinds) std::ranges::copy(list, std::back_inserter(converted[std::string(kind)]));
   }
+  return converted;
 }
 
 void check_incidents(Comparer& c, const Figures& f, std::string_view side) {
   if (!f.has_incidents) {
-    for (const char* what : {"incident", "operation"})
-      c.skip(what, fmt::format("The {} report has no incidents: it is from 0.1.0, or was made with --brief.", side));
-  } else if (!f.has_harm) {
-    for (const char* what : {"incident", "operation"})
-      c.skip(what, fmt::format("The {} report is from a release that knew fewer causes, and no operations.", side));
+    c.skip("incident",
+           fmt::format("The {} report has no incidents: it is from 0.1.0, or was made with --brief.", side));
   } else if (!f.not_judged.empty()) {
     c.skip("incident", fmt::format("On the {} side: {}", side, f.not_judged));
   }
@@ -103,17 +96,19 @@ void check_incidents(Comparer& c, const Figures& f, std::string_view side) {
 void compare_incidents(Comparer& c) {
   check_incidents(c, c.before, "old");
   check_incidents(c, c.after, "new");
-  const bool both_have_harm = c.before.has_harm && c.after.has_harm;
-  for (const std::string& cause : keys_of(c.before.incidents, c.after.incidents)) {
-    const bool known = both_have_harm || std::ranges::find(causes_of_0_2, cause) != causes_of_0_2.end();
-    if (known && c.before.has_incidents && c.after.has_incidents) {
-      compare_cause(c, cause);
+  const ByKind before = in_kinds(c.before, c.after), after = in_kinds(c.after, c.before);
+  for (const std::string& kind : keys_of(before, after)) {
+    // An earlier release listed only the main effect of a fault, so what it lacks need not be new.
+    const bool is_comparable = c.before.has_kinds == c.after.has_kinds ||
+                               (c.before.has_kinds ? after : before).empty() ||
+                               (c.before.has_kinds ? after : before).contains(kind);
+    if (is_comparable && c.before.has_incidents && c.after.has_incidents) {
+      compare_kind(c, kind, entry(before, kind), entry(after, kind));
     } else {
       c.skip("incident", fmt::format("The {} side has the incident {}, which the other report could not show.",
-                                     c.after.incidents.contains(cause) ? "new" : "old", cause));
+                                     after.contains(kind) ? "new" : "old", kind));
     }
   }
-  if (both_have_harm && !c.scope.only_topics) compare_operations(c);
 }
 
 }  // namespace kparse::analysis::diff

@@ -54,7 +54,6 @@ struct Comparer {
 
 /// Sets the scope, and says what is outside it.
 void find_scope(Comparer& c);
-/// Incidents and operations.
 void compare_incidents(Comparer& c);
 /// Which APIs are used, and the rates of requests, bytes and records.
 void compare_rates(Comparer& c);

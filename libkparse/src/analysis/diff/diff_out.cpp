@@ -27,9 +27,9 @@ void describe_value(Fields& f, std::string_view name, const Value& v) {
 std::string with_unit(const Difference& d, const std::string& item) {
   if (d.what == "version") return "v" + item;
   if (d.what == "header") return "present";
-  if (d.what == "operation") return item == "1" ? "once" : item + " times";
   if (d.unit.empty()) return item;
-  const bool singular = item == "1" && d.unit.ends_with('s') && d.unit != "ms" && d.unit.find_first_of("/%") == d.unit.npos;
+  const bool singular =
+      item == "1" && d.unit.ends_with('s') && d.unit != "ms" && d.unit.find_first_of("/%") == d.unit.npos;
   return item + " " + d.unit.substr(0, d.unit.size() - (singular ? 1 : 0));
 }
 
@@ -42,7 +42,8 @@ std::string shown(const Difference& d, const Value& v) {
   }
   std::string text;
   constexpr std::size_t most = 6;
-  for (std::size_t i = 0; i < v.items.size() && i < most; ++i) text += (i ? " | " : "") + with_unit(d, printable(v.items[i]));
+  for (std::size_t i = 0; i < v.items.size() && i < most; ++i)
+    text += (i ? " | " : "") + with_unit(d, printable(v.items[i]));
   if (v.items.size() > most) text += fmt::format(" and {} more", v.items.size() - most);
   return text;
 }
@@ -52,8 +53,9 @@ Style style(Significance s) noexcept {
 }
 
 void compose_difference(Page& page, const Difference& d) {
-  page.heading(fmt::format("{} {:<8} {}", styled(style(d.significance), fmt::format("{:<6}", name_of(d.significance))),
-                           d.what, styled(Style::bold, d.what == "connect" ? "first requests of a connection" : printable(d.path))));
+  page.heading(
+      fmt::format("{} {:<8} {}", styled(style(d.significance), fmt::format("{:<6}", name_of(d.significance))), d.what,
+                  styled(Style::bold, d.what == "connect" ? "first requests of a connection" : printable(d.path))));
   page.line(7, "old  {}", shown(d, d.before));
   page.line(7, "new  {}", shown(d, d.after));
   if (!d.detail.empty()) page.paragraph(printable(d.detail), 7);
@@ -79,8 +81,8 @@ void compose_differences(Page& page, const std::vector<Difference>& all) {
 /// Empty for the kinds whose reason already says what was not compared.
 std::string_view skipped_kind_text(std::string_view what) {
   static constexpr std::pair<std::string_view, std::string_view> texts[] = {
-      {"api", "APIs"}, {"codec", "codecs"},    {"error", "errors"},         {"header", "headers"}, {"incident", "incidents"},
-      {"lag", "lag"},  {"latency", "latency"}, {"operation", "operations"}, {"rate", "rates"}};
+      {"api", "APIs"},           {"codec", "codecs"}, {"error", "errors"},    {"header", "headers"},
+      {"incident", "incidents"}, {"lag", "lag"},      {"latency", "latency"}, {"rate", "rates"}};
   for (const auto& [kind, text] : texts)
     if (kind == what) return text;
   return {};

@@ -134,7 +134,7 @@ class FigureReader {
   void read_totals() {
     out_.has_timeline = member(report_, "timeline").IsObject();
     out_.has_incidents = member(report_, "incidents").IsArray();
-    out_.has_harm = member(report_, "operations").IsArray();
+    out_.has_kinds = member(report_, "events").IsArray();
     out_.has_readers = member(report_, "readers").IsArray();
     out_.not_judged = text_at(report_, "notJudged");
     add_counts(out_.seen, member(report_, "seen"));
@@ -318,19 +318,15 @@ class FigureReader {
   void read_incidents() {
     std::size_t rank = 0;
     for (const Json& row : elements(member(report_, "incidents"))) {
-      if (!is_wanted(member(row, "culprit"))) continue;
+      const Json& subject = member(row, out_.has_kinds ? "subject" : "culprit");
+      if (!is_wanted(subject)) continue;
       IncidentFigures& incident = out_.incidents[text_at(row, "cause")].emplace_back();
       incident.summary = text_at(row, "summary");
-      incident.caused_by = text_at(row, "causedBy");
-      incident.certain = text_at(row, "confidence") == "high";
       incident.rank = rank++;
-      if (by_cluster_) incident.culprit["clusterId"] = text_at(row, "clusterId");
+      if (by_cluster_) incident.subject["clusterId"] = text_at(row, "clusterId");
       for (const char* name : {"broker", "address", "clientId", "group", "transactionalId", "topic", "partition"})
-        if (std::string value = text_at(member(row, "culprit"), name); !value.empty())
-          incident.culprit[name] = std::move(value);
+        if (std::string value = text_at(subject, name); !value.empty()) incident.subject[name] = std::move(value);
     }
-    for (const Json& row : elements(member(report_, "operations")))
-      out_.operations[text_at(row, "kind")].push_back(text_at(row, "summary"));
   }
 
   const Json& report_;

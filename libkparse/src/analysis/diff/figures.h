@@ -62,17 +62,15 @@ struct ReaderFigures {
 
 struct IncidentFigures {
   std::string summary;
-  std::string caused_by;
-  bool certain = false;
-  std::size_t rank = 0;                        ///< The report lists the most important first.
-  std::map<std::string, std::string> culprit;  ///< The members that are known.
+  std::size_t rank = 0;                        ///< Its place in the report.
+  std::map<std::string, std::string> subject;  ///< The members that are known.
 };
 
 struct Figures {
   double seconds = 0;  ///< 0 if it is not known.
   bool has_timeline = false;
   bool has_incidents = false;
-  bool has_harm = false;  ///< It has operations, and the incidents that 0.3.0 added.
+  bool has_kinds = false;  ///< Otherwise its incidents have the causes of 0.7.0 and earlier.
   bool has_readers = false;
   std::string not_judged;
   Counts seen;
@@ -86,7 +84,6 @@ struct Figures {
   std::map<std::string, ClientFigures> clients;
   std::map<std::string, ReaderFigures> readers;
   std::map<std::string, std::vector<IncidentFigures>> incidents;  ///< By cause.
-  std::map<std::string, std::vector<std::string>> operations;     ///< The summaries, by kind.
   Counts headers;
 
   /// Count::burst for a count whose spread over time is not known: it may have come in one burst each second.

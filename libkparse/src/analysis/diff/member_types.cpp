@@ -19,7 +19,7 @@ namespace {
 constexpr std::string_view report_members = R"(
 @report       number: schemaVersion  text: kparse notJudged  seen: seen  timeline: timeline  guarantees: guarantees
               verdict: verdict  details: details  merged: merged  network: network  [report: shards  [name: captures  [limit: limits
-              {[metric: metrics  [input: inputs  [incident: incidents  [operation: operations
+              {[metric: metrics  [input: inputs  [incident: incidents events  [operation: operations
               [application: applications  [reader: readers  [api: apis  [topic: topics  [schema: schemas
               [client: clients consumerRacks internalClients  [broker: brokers brokerLatency  [node: nodes
               [group: groups  [header: headers  [exchange: slowest waiting  [error: errors  [tls: tls tlsEstimates
@@ -42,7 +42,7 @@ constexpr std::string_view report_members = R"(
 @metric       text: key  distribution: values
 @input        text: file format firstTime lastTime damaged error  count: packets bytes wireBytes snaplenCut
 @incident     name: cause  text: start end confidence summary next doubt causedBy  [text: findings affected symptoms
-              flag: affectedCut  culprit: culprit  [evidence: evidence  [reason: commonReasons
+              flag: affectedCut  culprit: culprit subject  [evidence: evidence  [reason: commonReasons
 @culprit      number: broker  text: transactionalId
 @evidence     text: sentence
 @reason       text: reason check

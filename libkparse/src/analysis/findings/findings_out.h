@@ -68,7 +68,7 @@ void write_sarif(Output&, const std::vector<Found>&, const CheckResult& check = 
 void compose(Page&, const Found&, bool all, bool list_infos, const CheckResult& check = {});
 /// One line with its line feed, for a finding that has just occurred.
 [[nodiscard]] std::string finding_line(const Finding&, bool color);
-/// For a report: the first warning or error of each rule, with its time of day, except those in `explained`.
-void compose_top(Page&, const Found&, const RunStats&, const std::set<const Finding*>& explained = {});
+/// For a report: the first error of each rule, with its time of day, and one line for the other findings.
+void compose_top(Page&, const Found&, const RunStats&);
 
 }  // namespace kparse::analysis

@@ -9,9 +9,9 @@
 
 #include "analysis/common/phrases.h"
 #include "analysis/findings/findings_out.h"
+#include "analysis/render/human.h"
 #include "checks/lint/responses/guarantee_tables.h"
 #include "checks/lint/text/settings.h"
-#include "analysis/render/human.h"
 
 namespace kparse::analysis {
 namespace {
@@ -73,7 +73,8 @@ bool needs_no_advice(const Finding* f) {
 
 std::string heading(const RuleInfo& rule, Severity level, std::uint64_t times) {
   const std::string_view severity = name_of(level);
-  return fmt::format("{}{:{}}  {}{}", styled(style_of(level), severity), "", 7 - severity.size(), styled(Style::bold, rule.id),
+  return fmt::format("{}{:{}}  {}{}", styled(style_of(level), severity), "", 7 - severity.size(),
+                     styled(Style::bold, rule.id),
                      times > 1 ? styled(Style::dim, fmt::format("  ×{}", human_count(times))) : "");
 }
 
@@ -81,10 +82,14 @@ std::string heading(const RuleInfo& rule, Severity level, std::uint64_t times) {
 
 Style style_of(Severity s) {
   switch (s) {
-    case Severity::error: return Style::red;
-    case Severity::warning: return Style::yellow;
-    case Severity::notice: return Style::cyan;
-    case Severity::info: break;
+    case Severity::error:
+      return Style::red;
+    case Severity::warning:
+      return Style::yellow;
+    case Severity::notice:
+      return Style::cyan;
+    case Severity::info:
+      break;
   }
   return Style::dim;
 }
@@ -132,14 +137,18 @@ std::vector<std::string> unsaid(const Findings& found) {
 
 void compose(Page& page, const Found& found, bool all, bool list_infos, const CheckResult& check) {
   page.section("findings");
-  const auto of_baseline = found.all.known == 0 ? std::string() : fmt::format("; {} hidden by the baseline", human_count(found.all.known));
+  const auto of_baseline =
+      found.all.known == 0 ? std::string() : fmt::format("; {} hidden by the baseline", human_count(found.all.known));
   const char* const none = found.all.left_out > 0 ? "No findings were kept" : "Nothing found";
   page.line(0, "{}{}.", found.all.findings.empty() ? none : counts(found), of_baseline);
   if (!check.doubt.empty())
-    page.paragraph(fmt::format("{}: {}.", found.all.findings.empty() || found.all.findings.front().severity() < Severity::warning
-                                                ? "The result is inconclusive" : "There may be more", check.doubt), 0);
-  if (check.unselected > 0)
-    page.line(0, "The selection leaves out {}.", plural(check.unselected, "finding"));
+    page.paragraph(fmt::format("{}: {}.",
+                               found.all.findings.empty() || found.all.findings.front().severity() < Severity::warning
+                                   ? "The result is inconclusive"
+                                   : "There may be more",
+                               check.doubt),
+                   0);
+  if (check.unselected > 0) page.line(0, "The selection leaves out {}.", plural(check.unselected, "finding"));
   for (const Severity severity : worst_first) {
     std::vector<std::pair<const RuleInfo*, std::vector<const Finding*>>> rules;
     for (const Finding& f : found.all.findings) {
@@ -173,7 +182,8 @@ void compose(Page& page, const Found& found, bool all, bool list_infos, const Ch
         const std::size_t more = findings.size() - shown;
         page.line(9, "{} (use --all to list every finding)", plural(more, "more finding"));
       }
-      if (has_own_advice(*rule) && findings.front()->severity() == rule->severity && !std::ranges::all_of(findings, needs_no_advice))
+      if (has_own_advice(*rule) && findings.front()->severity() == rule->severity &&
+          !std::ranges::all_of(findings, needs_no_advice))
         page.paragraph(printable(for_any_client(rule->fix)), 9, fmt::format("      {}  ", styled(Style::green, "▸")));
     }
   }
@@ -193,32 +203,34 @@ std::string finding_line(const Finding& f, bool color) {
                      printable(marked_message(f)), at.packet, excerpts);
 }
 
-static void compose_only_notices(Page& page, const Findings& found, bool some_explained) {
-  const auto count = [&found](Severity severity) {
-    return static_cast<std::uint64_t>(std::ranges::count(found.findings, severity, &Finding::severity));
-  };
-  const std::uint64_t notices = count(Severity::notice), infos = count(Severity::info);
-  if (notices == 0) return;
-  page.section("findings");
-  page.blank();
-  page.line(0, "{}  No {}errors or warnings{}. `kparse lint` lists {}.", styled(Style::bold, "Findings"),
-            some_explained ? "other " : "", found.left_out > 0 ? " were kept" : "",
-            infos > 0 ? human_count(notices + infos) + " notices and infos" : plural(notices, "notice"));
+/// "2 rules warn", or nothing.
+static std::string warnings_text(const Findings& found) {
+  std::set<const RuleInfo*> rules;
+  for (const Finding& f : found.findings)
+    if (f.severity() == Severity::warning) rules.insert(f.rule);
+  return rules.empty() ? "" : plural(rules.size(), "rule warns", "rules warn");
 }
 
-void compose_top(Page& page, const Found& found, const RunStats& run, const std::set<const Finding*>& explained) {
+void compose_top(Page& page, const Found& found, const RunStats& run) {
   std::vector<std::pair<const Finding*, std::uint64_t>> rules;  // the first finding of each, and the rule's count
   for (const Finding& f : found.all.findings) {
-    if (f.severity() < Severity::warning || explained.contains(&f)) continue;
+    if (f.severity() < Severity::error) continue;
     auto at = std::find_if(rules.begin(), rules.end(), [&](const auto& r) { return r.first->rule == f.rule; });
     if (at == rules.end()) at = rules.insert(rules.end(), {&f, 0});
-    if (std::pair(f.injected, f.places.front().time_ns) < std::pair(at->first->injected, at->first->places.front().time_ns))
+    if (std::pair(f.injected, f.places.front().time_ns) <
+        std::pair(at->first->injected, at->first->places.front().time_ns))
       at->first = &f;
     at->second += f.count;
   }
-  if (rules.empty()) return compose_only_notices(page, found.all, !explained.empty());
   page.section("findings");
-  page.title("Findings");
+  if (rules.empty()) {
+    const std::string warnings = warnings_text(found.all);
+    if (warnings.empty()) return;
+    page.blank();
+    page.line(0, "kparse lint: {}.", warnings);
+    return;
+  }
+  page.title("Lint errors");
   std::uint64_t shown = 0;
   for (std::size_t i = 0; i < std::min(rules.size(), shown_at_the_top); ++i, ++shown) {
     const auto& [f, times] = rules[i];
@@ -228,7 +240,8 @@ void compose_top(Page& page, const Found& found, const RunStats& run, const std:
     page.line(6, Style::dim, where(*f, found));
   }
   if (found.all.findings.size() > shown)
-    page.line(2, "`kparse lint` lists {}, and gives advice.", plural(found.all.findings.size() - shown, "more finding"));
+    page.line(2, "`kparse lint` lists {}, and gives advice.",
+              plural(found.all.findings.size() - shown, "more finding"));
 }
 
 }  // namespace kparse::analysis

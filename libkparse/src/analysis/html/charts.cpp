@@ -60,18 +60,18 @@ class Charts {
   void events() {
     const Timeline& t = view_.timeline;
     const bool any_incident = incidents_ != nullptr && !incidents_->list.empty();
-    const bool any_operation = incidents_ != nullptr && !incidents_->operations.empty();
-    if (!any_incident && !any_operation && t.rebalances.values.empty() && t.leader_changes.values.empty()) return;
+    const bool any_event = incidents_ != nullptr && !incidents_->events.empty();
+    if (!any_incident && !any_event && t.rebalances.values.empty() && t.leader_changes.values.empty()) return;
     out_ += R"(<figure><figcaption><b>Events</b>)";
     if (any_incident) out_ += R"(<span><i class="band"></i>incident</span>)";
-    if (any_operation) out_ += R"(<span><i class="c0"></i>operation</span>)";
+    if (any_event) out_ += R"(<span><i class="c0"></i>other event</span>)";
     if (!t.rebalances.values.empty()) out_ += R"(<span><i class="rebalance"></i>rebalance</span>)";
     if (!t.leader_changes.values.empty()) out_ += R"(<span><i class="leader"></i>leader change</span>)";
     out_ += R"(</figcaption><svg class="plot" height="44" role="img" aria-label="Events over time">)";
     bands(44, true);
-    for (std::size_t i = 0; any_operation && i < std::min<std::size_t>(incidents_->operations.size(), 100); ++i) {
-      const incidents::Operation& o = incidents_->operations[i];
-      const double from = percent(static_cast<double>(o.first.time_ns) / 1e9);
+    for (std::size_t i = 0; any_event && i < std::min<std::size_t>(incidents_->events.size(), 100); ++i) {
+      const Incident& o = incidents_->events[i];
+      const double from = percent(static_cast<double>(o.start_ns) / 1e9);
       out_ += fmt::format(
           R"(<rect class="c0" fill="currentColor" x="{:.2f}%" y="14" width="{:.2f}%" height="5"><title>{}</title></rect>)",
           from, std::max(percent(static_cast<double>(o.end_ns) / 1e9) - from, 0.3), html_text(o.summary));
@@ -195,9 +195,9 @@ class Charts {
       const Incident& incident = incidents_->list[i];
       const double from = percent(static_cast<double>(incident.start_ns) / 1e9);
       const double to = incident.ongoing ? 100 : percent(static_cast<double>(incident.end_ns) / 1e9);
-      rectangles += fmt::format(
-          R"(<rect class="band{}" x="{:.2f}%" width="{:.2f}%" height="{}"><title>{}</title></rect>)",
-          incident.high_confidence() ? "" : " low", from, std::max(to - from, 0.3), height, html_text(incident.cause));
+      rectangles +=
+          fmt::format(R"(<rect class="band" x="{:.2f}%" width="{:.2f}%" height="{}"><title>{}</title></rect>)", from,
+                      std::max(to - from, 0.3), height, html_text(incident.cause));
       if (numbered)
         numbers += fmt::format(
             R"(<a href="#incident-{0}"><text class="number" x="{1:.2f}%" dx="4" y="13">{0}</text></a>)", i + 1, from);

@@ -92,19 +92,14 @@ void write_report(const Content& content, Output& out) {
   const std::string inputs = text.take({"inputs"});
   // These three have their own layout here.
   (void)text.take({"incidents", "findings", "headers"});
-  // Several cards would push the charts off the first screens, so a list stands for them there.
-  const bool several = content.incidents != nullptr && content.incidents->list.size() > 1;
-  const std::string cards = content.incidents != nullptr
-                                ? incident_cards(*content.incidents, content.summary, content.report, content.options)
-                                : "<p class=\"card summary low\">Incidents were not looked for.</p>\n";
-  std::string verdict = several ? incident_list(*content.incidents, content.summary.run, true) : cards;
-  verdict += "<div class=\"unseen\">" + text.take({"troubled", "operations", "seen"}) + "</div>\n";
+  std::string verdict = content.incidents != nullptr
+                            ? event_lines(*content.incidents, content.summary, content.report)
+                            : "<p class=\"card summary low\">Events were not looked for.</p>\n";
+  verdict += "<div class=\"unseen\">" + text.take({"seen"}) + "</div>\n";
   std::vector<Part> parts = {
       {"verdict", "What happened", std::move(verdict)},
       {"timeline", "Timeline", content.timeline != nullptr ? charts(*content.timeline, content.incidents) : ""},
-      {"incidents", "Incidents", several ? cards : ""},
-      {"findings", "Findings", findings_table(content.summary, content.incidents, content.options)},
-      {"applications", "Applications", text.take({"applications"})},
+      {"findings", "Findings", findings_table(content.summary, content.options)},
       {"latency", "Latency", text.take({"broker-latency", "topic-latency", "slowest", "tls-estimates"})},
       {"topics", "Topics", topic_flows(content.report) + text.take({"topics"}, false) + text.take({"schemas"})},
       {"groups", "Groups", text.take({"lag", "groups"})},

@@ -30,11 +30,10 @@ using Rank = Overview::Rank;
 struct RankName {
   std::string_view verdict, colour, counted;
 };
-constexpr std::array<RankName, 7> rank_names = {{{"incident", "red", "with an incident"},
-                                                 {"incident?", "yellow", "with an incident of low confidence (?)"},
+constexpr std::array<RankName, 6> rank_names = {{{"incident", "red", "with an incident"},
                                                  {"unreadable", "c3", "unreadable"},
                                                  {"inconclusive", "c6", "inconclusive"},
-                                                 {"no incident*", "c0", "with other trouble (*)"},
+                                                 {"no incident*", "c0", "with lint errors (*)"},
                                                  {"not judged", "c7", "not judged"},
                                                  {"no incident", "green", "without an incident"}}};
 
@@ -56,13 +55,13 @@ std::string paragraph(std::string_view label, const std::string& text) {
 
 void add_incidents(Capture& capture, const incidents::Verdict& found, const RunStats& run) {
   const Incident& first = found.list.front();
-  capture.rank = std::ranges::any_of(found.list, &Incident::high_confidence) ? Rank::incident : Rank::doubtful_incident;
+  capture.rank = Rank::incident;
   capture.affected = first.affected.size();
   capture.incident_ns = saturated_difference(first.end_ns, first.start_ns);
   capture.headline =
       fmt::format("<p><b>{}</b> <time>{}</time>{}</p>", html_text(first.cause), incidents::period_text(first, run),
                   found.list.size() > 1 ? fmt::format(", and {} more", found.list.size() - 1) : "");
-  capture.details = incident_list(found, run, false);
+  capture.details = incident_list(found, run);
 }
 
 /// The percentiles of the summary's row lack the requests that got no response, and so a stall that has not ended.
@@ -228,11 +227,9 @@ Status Overview::add(const Summary& summary) {
     if (capture.headline.empty()) capture.headline = html_text(sentence);
     capture.details += paragraph("", sentence);
   };
-  incidents::NoIncident text;
   if (capture.rank != Rank::unreadable && summary.observations) {
-    const incidents::Verdict found = incidents::judge(summary);
-    text = incidents::no_incident(found, summary);
-    if (doubt.empty()) capture.rank = text.calm ? Rank::calm : Rank::troubled;
+    const incidents::Verdict found = incidents::list_events(summary);
+    if (doubt.empty()) capture.rank = incidents::has_lint_errors(summary) ? Rank::lint_errors : Rank::calm;
     if (!found.list.empty()) add_incidents(capture, found, summary.run);
     say(incidents::unselected_text(found));
   }
@@ -243,12 +240,10 @@ Status Overview::add(const Summary& summary) {
     return {};
   }
   if (!doubt.empty()) say("Inconclusive: " + doubt + '.');
-  say(text.troubled);
   for (const auto& [column, name] : {std::pair("errorFindings", "error"), {"warningFindings", "warning"}})
     if (const auto count = row[column].as<std::uint64_t>(); count > 0) say("Lint found " + plural(count, name) + '.');
   say(row["notJudged"].text());
   if (!not_seen.empty()) say("Not seen: " + not_seen);
-  capture.details += paragraph("", text.unjudged);
   capture.details += fmt::format("<p>Its whole report: <code>kparse report{}</code></p>",
                                  html_text(shell_words(options_.lint_words) + capture_words({row["capture"].text()})));
   return {};

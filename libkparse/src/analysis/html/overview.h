@@ -26,7 +26,7 @@ class Overview final : FieldVisitor {
   void write(Output& out, const std::vector<std::string>& not_read) const;
 
   /// From worst to best.
-  enum class Rank : std::uint8_t { incident, doubtful_incident, unreadable, inconclusive, troubled, unjudged, calm };
+  enum class Rank : std::uint8_t { incident, unreadable, inconclusive, lint_errors, unjudged, calm };
   struct Capture {
     sheets::FieldTree row;
     Rank rank = Rank::unreadable;

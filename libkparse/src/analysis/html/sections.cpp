@@ -12,6 +12,7 @@
 #include "analysis/common/most_important.h"
 #include "analysis/findings/findings_out.h"
 #include "analysis/incidents/incidents_out.h"
+#include "analysis/incidents/kinds.h"
 #include "analysis/render/html.h"
 #include "analysis/render/shell.h"
 #include "analysis/report/text_parts.h"
@@ -55,44 +56,34 @@ std::string wireshark_filter(const std::vector<Stamp>& packets, const std::vecto
                      fmt::join(numbers, ", "));
 }
 
-std::string card(const Incident& incident, std::size_t number, const Summary& summary, const report::Report& report,
-                 const std::string& findings) {
-  const bool high = incident.high_confidence();
-  std::string html = fmt::format(
-      "<article class=\"card{0}\" id=\"incident-{1}\"><h3><span class=\"number\">{1}</span> {2} <time>{3}</time> "
-      "<span class=\"dim\">{4} confidence{5}</span></h3>\n<p class=\"summary\">{6}</p><dl>",
-      high ? "" : " low", number, html_text(incident.cause), incidents::period_text(incident, summary.run),
-      high ? "high" : "low", incident.caused_by.empty() ? "" : ", caused by " + html_text(incident.caused_by),
-      html_text(incident.summary));
-  if (!high) html += fmt::format("<dt>Caveat</dt><dd>{}</dd>", html_text(incident.doubt));
-  html += fmt::format("<dt>Next step</dt><dd>{}</dd>", html_text(incident.next));
-  if (!incident.affected.empty())
-    html += fmt::format("<dt>Affected</dt><dd>{}</dd>", chips(incident.affected, incident.more_affected));
-  if (!incident.symptoms.empty()) {
-    html += "<dt>Symptoms</dt><dd>";
-    for (std::size_t i = 0; i < std::min(incident.symptoms.size(), max_names); ++i)
-      html += fmt::format("<p>{}</p>", html_text(incident.symptoms[i]));
-    html += omitted(max_names, incident.symptoms.size(), "symptoms") + "</dd>";
-  }
-  html += "<dt>Evidence</dt><dd>";
-  for (const Evidence& e : incidents::evidence_by_packet(incident))
+/// `number` is that of a failure, from 1, or 0 for another event.
+std::string line_html(const Incident& event, std::size_t number, const Summary& summary, const report::Report& report) {
+  std::string html =
+      fmt::format("<article class=\"card{}><h3>{}{} <time>{}</time></h3>\n<p class=\"summary\">{}</p>",
+                  number > 0 ? fmt::format("\" id=\"incident-{}\"", number) : " event\"",
+                  number > 0 ? fmt::format("<span class=\"number\">{}</span> ", number) : "", html_text(event.cause),
+                  incidents::period_text(event, summary.run), html_text(event.summary));
+  html += "<details><summary>Packets, definition and usual reasons</summary><dl>";
+  if (!event.affected.empty())
+    html += fmt::format("<dt>Clients</dt><dd>{}</dd>", chips(event.affected, event.more_affected));
+  html += "<dt>Packets</dt><dd>";
+  std::vector<Stamp> packets;
+  for (const Evidence& e : event.evidence) {
+    packets.push_back(e.packet);
     html += fmt::format("<p><span class=\"dim\">{}:</span> {}</p>", html_text(incidents::packet_text(report, e.packet)),
                         html_text(e.sentence));
-  std::vector<Stamp> packets;
+  }
   std::vector<std::string> captures;
-  packets.reserve(incident.evidence.size());
-  for (const Evidence& e : incident.evidence) packets.push_back(e.packet);
   captures.reserve(summary.run.inputs.size());
   for (const capture::FileInfo& file : summary.run.inputs) captures.push_back(file.name);
-  if (!packets.empty()) html += wireshark_filter(packets, captures);
-  html += "</dd></dl>" + findings;
-  if (!incident.common_reasons.empty()) {
-    html += fmt::format("<p class=\"dim\">{}:</p><ul>", incidents::common_reasons_title);
-    for (const CommonReason& common : incident.common_reasons)
-      html += fmt::format("<li>{} {}</li>", html_text(common.reason), html_text(common.check));
-    html += "</ul>";
-  }
-  return html + "</article>\n";
+  html += wireshark_filter(packets, captures) + "</dd>";
+  const incidents::Kind& kind = *incidents::find_kind(event.cause);
+  const incidents::Definition definition = kind.define();
+  html += fmt::format("<dt>Definition</dt><dd>{}</dd><dt>A failure</dt><dd>{}</dd><dt>Usual reasons</dt><dd>",
+                      html_text(definition.line), html_text(definition.failure));
+  for (const incidents::UsualReason& usual : kind.reasons)
+    if (!usual.reason.empty()) html += fmt::format("<p>{} {}</p>", html_text(usual.reason), html_text(usual.check));
+  return html + "</dd></dl></details></article>\n";
 }
 
 /// The commands repeat the report's options, such as --keylog, but never a schema registry's credentials. After `kparse
@@ -141,47 +132,29 @@ std::string capture_words(std::vector<std::string> captures) {
   return shell_words(captures);
 }
 
-std::string incident_list(const Incidents& found, const RunStats& run, bool linked) {
-  const bool any_high = std::ranges::any_of(found.list, &Incident::high_confidence);
-  std::string html = fmt::format("<ol class=\"card overview{}\">\n", any_high ? "" : " low");
+std::string incident_list(const Incidents& found, const RunStats& run) {
+  std::string html = "<ol class=\"card overview\">\n";
   for (std::size_t i = 0; i < std::min(found.list.size(), max_cards); ++i) {
     const Incident& incident = found.list[i];
-    const std::string cause = html_text(incident.cause);
-    html += fmt::format("<li><time>{}</time> <b>{}</b>{}<p>{}</p></li>\n", incidents::period_text(incident, run),
-                        linked ? fmt::format("<a href=\"#incident-{}\">{}</a>", i + 1, cause) : cause,
-                        incident.high_confidence() ? "" : " (low confidence)", html_text(incident.summary));
+    html += fmt::format("<li><time>{}</time> <b>{}</b><p>{}</p></li>\n", incidents::period_text(incident, run),
+                        html_text(incident.cause), html_text(incident.summary));
   }
   return html + "</ol>\n" + omitted(max_cards, found.list.size(), "incidents");
 }
 
-std::string incident_cards(const analysis::incidents::Verdict& incidents, const Summary& summary,
-                           const report::Report& report, const RenderOptions& options) {
-  if (incidents.list.empty()) {
-    const incidents::NoIncident text = incidents::no_incident(incidents, summary);
-    std::string sentences = text.verdict;
-    for (const std::string* more : {&text.troubled, &text.unjudged})
-      if (!more->empty()) sentences += " " + *more;
-    std::string html =
-        fmt::format("<p class=\"card summary {}\">{}</p>\n", text.calm ? "fine" : "low", html_text(sentences));
-    if (!text.scope.empty())
-      html += fmt::format("<details{}><summary>What was checked</summary><p>{}</p></details>\n",
-                          options.all ? " open" : "", html_text(text.scope));
-    return html;
-  }
+std::string event_lines(const incidents::Verdict& found, const Summary& summary, const report::Report& report) {
   std::string html;
-  for (std::size_t i = 0; i < std::min(incidents.list.size(), max_cards); ++i) {
-    std::string rows;
-    const std::vector<const Finding*>& explained = incidents.findings[i];
-    for (std::size_t n = 0; n < std::min(explained.size(), findings_of_a_rule); ++n) {
-      const Shard& shard = summary.shards.front();
-      rows += finding_row(*explained[n], {shard.findings.value(), shard.captures}, summary.run, options);
-    }
-    html += card(incidents.list[i], i + 1, summary, report,
-                 rows.empty() ? ""
-                              : "<details><summary>Findings that it explains</summary>" + table_of_findings(rows) +
-                                    omitted(findings_of_a_rule, explained.size(), "findings") + "</details>");
+  if (found.list.empty()) {
+    html = fmt::format("<p class=\"card summary {}\">{}{}</p>\n",
+                       incidents::check_of(summary, &found).doubt.empty() ? "event" : "low",
+                       html_text(incidents::no_failure_text(found, summary)),
+                       found.events.empty() ? "" : " These events may be intended:");
   }
-  return html + omitted(max_cards, incidents.list.size(), "incidents");
+  std::size_t failures = 0, events = 0;
+  for (const auto& [event, failure] : incidents::timeline_of(found))
+    if (++(failure ? failures : events) <= max_cards)
+      html += line_html(*event, failure ? failures : 0, summary, report);
+  return html + omitted(max_cards, failures, "incidents") + omitted(max_cards, events, "other events");
 }
 
 std::string topic_flows(const report::Report& report) {
@@ -230,15 +203,13 @@ std::string header_table(const report::Report& report) {
   return html + omitted(max_rows, report.headers.size(), "header names");
 }
 
-std::string findings_table(const Summary& summary, const analysis::incidents::Verdict* verdict,
-                           const RenderOptions& options) {
+std::string findings_table(const Summary& summary, const RenderOptions& options) {
   std::string serious, advice;
   std::size_t all = 0, shown = 0, advice_rows = 0;
   std::map<const RuleInfo*, std::size_t> of_rule;
   for (const Shard& shard : summary.shards) {
     if (!shard.findings) continue;
     for (const Finding& finding : shard.findings->findings) {
-      if (verdict != nullptr && verdict->explained.contains(&finding)) continue;
       ++all;
       if (shown >= 3 * max_rows || ++of_rule[finding.rule] > findings_of_a_rule) continue;
       ++shown;

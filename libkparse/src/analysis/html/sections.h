@@ -17,15 +17,14 @@ inline constexpr std::size_t max_rows = 100;
 
 // Each returns HTML, or nothing if it has nothing to show.
 
-[[nodiscard]] std::string incident_cards(const analysis::incidents::Verdict& incidents, const Summary& summary,
-                                         const report::Report& report, const RenderOptions& options);
+[[nodiscard]] std::string event_lines(const incidents::Verdict& found, const Summary& summary,
+                                      const report::Report& report);
 /// Who produces to each topic, and who consumes from it.
 [[nodiscard]] std::string topic_flows(const report::Report& report);
 [[nodiscard]] std::string header_table(const report::Report& report);
-[[nodiscard]] std::string findings_table(const Summary& summary, const analysis::incidents::Verdict* verdict,
-                                         const RenderOptions& options);
-/// The time, cause and sentence of each incident. With `linked`, each cause is a link to its card.
-[[nodiscard]] std::string incident_list(const Incidents& found, const RunStats& run, bool linked);
+[[nodiscard]] std::string findings_table(const Summary& summary, const RenderOptions& options);
+/// The time, cause and sentence of each incident.
+[[nodiscard]] std::string incident_list(const Incidents& found, const RunStats& run);
 
 /// The captures as the last words of a suggested command. This is not HTML.
 [[nodiscard]] std::string capture_words(std::vector<std::string> captures);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Says which cluster each subject belongs to, so that the judges can see one cluster at a time.
+// Says which cluster each subject belongs to, so that the kinds see one cluster at a time.
 #pragma once
 
 #include "analysis/report/nodes.h"

@@ -117,7 +117,6 @@ void Facts::select(std::string_view cluster) {
   loaded_.clear();
   groups_.clear();
   labels_.clear();
-  waits.clear();
 }
 
 const Subject& Facts::without_label(const Subject& subject) {
@@ -132,12 +131,6 @@ const Subject& Facts::without_label(const Subject& subject) {
 std::string Facts::label_of_group(const std::string& name) const {
   const auto label = labels_.find(name);
   return label != labels_.end() ? label->second : name;
-}
-
-bool Facts::is_selected(const timeline::PartitionLag& lag) const {
-  const auto& groups = summary_.timeline.value().groups;
-  const auto group = groups.find(lag.group);
-  return clusters().size() == 1 || group == groups.end() || group->second.cluster_id == selected_;
 }
 
 std::vector<AnyRow> Facts::episodes(std::string_view signal) {
@@ -177,12 +170,6 @@ Facts::OfClient* Facts::of_client(std::string_view signal, std::string_view clie
   return found != loaded.by_client.end() ? &found->second : nullptr;
 }
 
-const AnyRows& Facts::rows_of_client(std::string_view signal, std::string_view client_id, std::string_view host) {
-  static const AnyRows none;
-  const OfClient* const known = of_client(signal, client_id, host);
-  return known != nullptr ? known->rows : none;
-}
-
 bool Facts::client_has(std::string_view signal, const Subject& client, const Period& period) {
   OfClient* const known = of_client(signal, client.client_id, client.host);
   if (known == nullptr) return false;
@@ -192,104 +179,57 @@ bool Facts::client_has(std::string_view signal, const Subject& client, const Per
   return known->periods.emplace(std::move(periods)).any_touches(period);
 }
 
-bool Facts::complete(std::string_view signal) const {
-  const Signal* const found = signal_of(summary_, signal);
-  return found == nullptr || found->left_out == 0;
-}
-
 Period Facts::captured_around(std::int64_t time_ns) const {
   const auto after = std::ranges::upper_bound(captured_, time_ns, {}, &Period::from);
   return after == captured_.begin() ? *after : *(after - 1);
-}
-
-double Facts::captured_length() const {
-  // Live traffic has no file that tells when it began.
-  std::int64_t start = captured_.front().from;
-  if (start == -capture::max_time_ns) {
-    start = end_ns();
-    for (const auto& [name, signal] : observations_.signals)
-      for (const auto& [subject, track] : signal.tracks)
-        if (!track.episodes.empty()) start = std::min(start, track.episodes.front().first.time_ns);
-  }
-  double sum = 0;
-  for (const Period& period : captured_) sum += period.overlap({start, end_ns()});
-  return sum;
 }
 
 bool Facts::near_end(std::int64_t time_ns, std::int64_t slack_ns) const {
   return captured_around(time_ns).to - time_ns <= slack_ns;
 }
 
-Culprit Facts::server(const std::string& address) const {
+EventSubject Facts::server(const std::string& address) const {
   const auto known = brokers_.find(address);
   return {.broker = known != brokers_.end() ? known->second : std::nullopt, .address = address};
 }
 
-Culprit Facts::server(const Subject& subject) const {
-  return subject.number >= 0 ? Culprit{.broker = subject.number, .address = subject.server} : server(subject.server);
+EventSubject Facts::server(const Subject& subject) const {
+  return subject.number >= 0 ? EventSubject{.broker = subject.number, .address = subject.server}
+                             : server(subject.server);
 }
 
-bool Facts::same_cluster(const std::string& a, const std::string& b) const {
-  const std::string_view one = nodes_.cluster_of(a), other = nodes_.cluster_of(b);
-  return one == other || one.empty() || other.empty();
-}
-
-bool Facts::same_broker(const Culprit& a, const Culprit& b) const {
-  const bool both_known = a.broker && b.broker;
-  if ((both_known && a.broker != b.broker) || !same_cluster(a.address, b.address)) return false;
-  if (a.address == b.address) return true;
-  // On loopback and at a load balancer, only the broker id tells nodes apart.
-  const std::string_view host = host_of(a.address);
-  if (host == host_of(b.address) || host == b.address)
-    return both_known || (!is_loopback(host) && !nodes_.has_several(host));
-  return both_known && !nodes_.cluster_of(a.address).empty() && !nodes_.cluster_of(b.address).empty();
-}
-
-Culprit Facts::broker(std::int32_t id, const std::string& host) const {
+EventSubject Facts::broker(std::int32_t id, const std::string& host) const {
   for (auto [next, end] = addresses_.equal_range(host); next != end; ++next)
-    if (Culprit known = server(next->second); known.broker == id && !nodes_.at(known.address).controller) return known;
+    if (EventSubject known = server(next->second); known.broker == id && !nodes_.at(known.address).controller)
+      return known;
   return {.broker = id, .address = host};
 }
 
-Culprit Facts::on_host(const std::string& host) const {
-  Culprit found;
-  for (auto [next, end] = addresses_.equal_range(host); next != end; ++next) {
-    const Culprit known = server(next->second);
-    if (found.address.empty() || (!found.broker && nodes_.at(found.address).controller)) found = known;
-    if (known.broker && found.broker != known.broker) found.broker = std::nullopt;
-  }
-  return found;
+std::string Facts::name_of(const EventSubject& server) const {
+  if (!server.broker) return server.address;
+  return fmt::format("{} {} ({})", nodes_.at(server.address).controller ? "controller" : "broker", *server.broker,
+                     server.address);
 }
 
-bool Facts::any_has_server(const std::set<std::string>& hosts) const {
-  const auto is_in_both = [&](const std::string& host) {
-    return !is_loopback(host) && hosts.contains(host) && addresses_.contains(host);
-  };
-  if (hosts.size() < addresses_.size()) return std::ranges::any_of(hosts, is_in_both);
-  return std::ranges::any_of(addresses_, [&](const auto& entry) { return is_in_both(entry.first); });
-}
-
-std::string Facts::name_of(const Culprit& server, bool capital) const {
-  const bool controller = nodes_.at(server.address).controller;
-  std::string name;
-  if (server.broker) {
-    name = fmt::format("{} {} ({})", controller ? "controller" : "broker", *server.broker, server.address);
-  } else {
-    name = fmt::format("the {} at {}", controller ? "controller" : "server", server.address);
+std::vector<const Finding*> Facts::errors_of(std::string_view rule) {
+  std::vector<const Finding*> errors;
+  for (const Shard& shard : summary_.shards) {
+    if (!shard.findings) continue;
+    for (const Finding& finding : shard.findings->findings) {
+      const bool is_error = finding.rule->id == rule && finding.severity() == Severity::error;
+      if (is_error && !finding.places.empty() && in_cluster({.server = finding.server})) errors.push_back(&finding);
+    }
   }
-  if (capital) name.front() = static_cast<char>(name.front() - 'a' + 'A');
-  return name;
+  keep_largest(errors, [](const Finding* finding) { return finding->count; });
+  return errors;
 }
 
 TopicLabel Facts::topic(const Subject& subject) const { return label_of(subject.topic, summary_.topic_names); }
 
-std::string Facts::partition_of(const timeline::PartitionLag& lag) const {
-  return fmt::format("{}-{}", label_of(lag.topic, summary_.topic_names).shown(), lag.partition);
-}
-
 std::string Facts::group_of(const Subject& client) {
   if (groups_.empty()) {
     AnyRows all = rows(signals::heartbeats);
+    std::ranges::copy(rows(signals::committing), std::back_inserter(all));
     std::ranges::copy(rows(signals::members), std::back_inserter(all));
     for (const AnyRow* row : all) {
       const Subject& member = *row->subject;
@@ -299,12 +239,6 @@ std::string Facts::group_of(const Subject& client) {
   }
   const auto known = groups_.find({client.client_id, client.host});
   return known != groups_.end() ? std::string(known->second) : std::string();
-}
-
-bool Facts::lacks_responses() const {
-  if (!summary_.traffic) return true;
-  const report::Seen& seen = summary_.traffic->seen;
-  return seen.matched < seen.responses || seen.lost_bytes > 0 || seen.undecoded > 0;
 }
 
 std::vector<TableLimit> Facts::limits() const {
@@ -319,42 +253,10 @@ std::vector<TableLimit> Facts::limits() const {
   return reached;
 }
 
-std::string servers_text(const Facts& facts, const std::set<std::string>& servers) {
-  constexpr std::size_t most_named = 3;
-  if (servers.size() == 1) return facts.name_of(facts.server(only(servers)), false);
-  std::set<std::int32_t> ids;
-  for (const std::string& address : servers) {
-    const std::optional<std::int32_t> id = facts.server(address).broker;
-    if (id) ids.insert(*id);
-    if (!id || ids.size() > most_named || facts.nodes().at(address).controller ||
-        !facts.same_cluster(address, *servers.begin()))
-      return plural(servers.size(), "server");
-  }
-  if (ids.size() == 1) return fmt::format("broker {} ({})", *ids.begin(), names_text(servers, "listener"));
-  return ids.empty()
-             ? "no server"
-             : fmt::format("brokers {} and {}", fmt::join(ids.begin(), std::prev(ids.end()), ", "), *ids.rbegin());
-}
-
 std::string names_text(const std::set<std::string>& names, std::string_view noun) {
   if (names.size() <= 1) return only(names);
   return fmt::format("{} and {}", *names.begin(),
                      names.size() == 2 ? *names.rbegin() : plural(names.size() - 1, fmt::format("other {}", noun)));
-}
-
-AnyRows signs_of_life(Facts& facts, std::string_view host) {
-  AnyRows signs =
-      facts.rows(signals::responding, [&](const auto& row) { return host_of(row.subject->server) == host; });
-  const auto is_own = [&](const AnyRow* row) { return row->subject->host == host; };
-  std::ranges::copy_if(facts.rows(signals::following), std::back_inserter(signs), is_own);
-  for (const auto& type : {signals::quick_acks, signals::slow_acks})
-    std::ranges::copy_if(facts.rows(type), std::back_inserter(signs), is_own);
-  return signs;
-}
-
-bool lacks_traffic(Facts& facts, const Subject& client, const Period& period) {
-  const auto& gaps = facts.rows_of_client(signals::missing.name, client.client_id, client.host);
-  return !gaps.empty() && cover_half_of(gaps, period);
 }
 
 std::string id_or_host(const Subject& client) { return model::client_label(client.client_id, client.host); }
@@ -370,12 +272,6 @@ std::string client_name(const std::string& client_id, const std::string& host) {
 std::string duration_text(double in_seconds) {
   if (in_seconds >= 1 && in_seconds < 60) return fmt::format("{:.1f} s", in_seconds);
   return human_duration(static_cast<std::int64_t>(std::clamp(in_seconds, 0.0, 9e9) * 1e9));
-}
-
-std::string least_duration_text(double in_seconds) {
-  const double steps_per_s = in_seconds < 1 ? 1'000 : in_seconds < 60 ? 10 : in_seconds < 3'600 ? 1 : 1.0 / 60;
-  constexpr double binary_error = 1e-6;
-  return "at least " + duration_text(std::floor(in_seconds * steps_per_s + binary_error) / steps_per_s);
 }
 
 }  // namespace kparse::analysis::incidents

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: MIT
-// What a judge works with: the episodes of a whole summary, and the names of servers and topics.
+// What the kinds work with: the episodes of a whole summary, and the names of servers and topics.
 #pragma once
 
 #include <any>
 
 #include "analysis/common/blind_spot.h"
-#include "analysis/common/concern.h"
 #include "analysis/incidents/clusters.h"
-#include "analysis/incidents/fault.h"
 #include "analysis/incidents/log.h"
-#include "analysis/incidents/waits.h"
 #include "analysis/report/report.h"
 #include "kparse/analysis/summary.h"
 #include "model/network/ports.h"
@@ -18,22 +15,13 @@ namespace kparse::analysis::incidents {
 
 using report::is_loopback;
 
-/// Something normal that happened to the cluster.
-struct Operation {
-  std::string_view kind;
-  Stamp first;
-  std::int64_t end_ns = 0;
-  std::string summary;
-  std::string group = {};  ///< An incident of this group at the same time shows that it was not normal.
-};
-
 /// How far a reader is behind at the end of the capture. Empty members are not known.
 /// A reader is a group of any protocol, a follower, or a consumer whose group the capture does not show. The lag of a
 /// share group counts the offsets not yet delivered, and that of a reader without a group those not yet fetched. The
 /// time behind is estimated from batch timestamps or from the rate of writes. The trend is "losing" or "gaining" if the
 /// lag grows or shrinks steadily, and "steady" if that of every partition was measured for 25 s and changed little.
 struct ReaderState {
-  Culprit who;                                 ///< A group, a client or a follower.
+  EventSubject who;                            ///< A group, a client or a follower.
   std::optional<std::int64_t> lag;             ///< In offsets.
   bool partial = true;                         ///< The lag may be that of only some partitions.
   std::uint64_t measured = 0, partitions = 0;  ///< Of a group: those with a known lag, and all with an offset.
@@ -53,7 +41,7 @@ struct ReaderState {
 
 class Facts {
  public:
-  /// A judge looks closely at no more than this many episodes, so that its time stays linear in their number.
+  /// A kind lists no more than this many sets of episodes.
   static constexpr std::size_t max_judged = 200;
 
   /// The summary must have observations, and outlive this object. `max_lag_ns` replaces theirs, unless it is 0.
@@ -77,6 +65,8 @@ class Facts {
     auto& [all, list] = cached.emplace<Typed>();
     for (AnyRow& row : episodes(type.name)) {
       row.names_group = requires { T::named_by_group; };
+      row.numbers_partition = requires { T::numbered_by_partition; };
+      row.numbers_route = requires { T::numbered_by_route; };
       row.lists_clients = requires { &T::clients; };
       all.push_back({row, load<T>(*row.saved)});
     }
@@ -89,10 +79,7 @@ class Facts {
     std::erase_if(found, [&](const Row<T>* row) { return !wanted(*row); });
     return found;
   }
-  /// The episodes of the named signal with this client id and host.
-  [[nodiscard]] const AnyRows& rows_of_client(std::string_view signal, std::string_view client_id,
-                                              std::string_view host);
-  /// Whether one of that client's episodes touches `period`.
+  /// Whether an episode of the named signal, with this client id and host, touches `period`.
   [[nodiscard]] bool client_has(std::string_view signal, const Subject& client, const Period& period);
   /// Keeps the max_judged items with the largest `weight(item)`, and reports the others.
   template <class T, class Weight>
@@ -109,33 +96,20 @@ class Facts {
     keep_largest(found, &AnyRow::length);
     return found;
   }
-  /// Whether the signal has every subject that occurred.
-  [[nodiscard]] bool complete(std::string_view signal) const;
-
   /// The stretch of capture without gaps that includes this time.
   [[nodiscard]] Period captured_around(std::int64_t time_ns) const;
-  /// The seconds of all such stretches.
-  [[nodiscard]] double captured_length() const;
   /// Whether the capture ends, or has a gap, within `slack_ns` after this time.
   [[nodiscard]] bool near_end(std::int64_t time_ns, std::int64_t slack_ns) const;
 
   [[nodiscard]] const report::Nodes& nodes() const noexcept { return nodes_; }
   /// The server with its broker id, if that is known.
-  [[nodiscard]] Culprit server(const std::string& address) const;
+  [[nodiscard]] EventSubject server(const std::string& address) const;
   /// Likewise, for a subject that has Server::route() as its number.
-  [[nodiscard]] Culprit server(const Subject& subject) const;
-  /// Whether two listeners, or a listener and a host, belong to one process.
-  [[nodiscard]] bool same_broker(const Culprit& a, const Culprit& b) const;
-  /// False only if both addresses or hosts are known to be in different clusters.
-  [[nodiscard]] bool same_cluster(const std::string& a, const std::string& b) const;
+  [[nodiscard]] EventSubject server(const Subject& subject) const;
   /// A broker with its address for clients, or else with its host.
-  [[nodiscard]] Culprit broker(std::int32_t id, const std::string& host) const;
-  /// The only broker on this host, or else the host's first server. Empty if the host has none.
-  [[nodiscard]] Culprit on_host(const std::string& host) const;
-  /// Whether one of these hosts has a server. Loopback addresses do not count.
-  [[nodiscard]] bool any_has_server(const std::set<std::string>& hosts) const;
-  /// "Broker 2 (10.0.0.2:9092)", "Controller 100 (…)" or "The server at …". `capital` is for the start of a sentence.
-  [[nodiscard]] std::string name_of(const Culprit& server, bool capital) const;
+  [[nodiscard]] EventSubject broker(std::int32_t id, const std::string& host) const;
+  /// "broker 2 (10.0.0.2:9092)", "controller 100 (…)", or only the address.
+  [[nodiscard]] std::string name_of(const EventSubject& server) const;
   /// Whether the address has spoken Kafka, or was advertised as a broker.
   [[nodiscard]] bool is_kafka(const std::string& address) const { return brokers_.contains(address); }
   /// Whether it is, or its port makes it a Kafka server.
@@ -143,39 +117,16 @@ class Facts {
     return is_kafka(address) || ports_.has(address);
   }
   [[nodiscard]] TopicLabel topic(const Subject& subject) const;
-  /// The highest of the wanted peaks of lag that were reached during `period`, or soon after it. Null if there is none.
-  template <class Predicate>
-  [[nodiscard]] const timeline::PartitionLag* worst_lag(const Period& period, const Predicate& wanted) const {
-    constexpr std::int64_t two_commits = 10 * second;  // A lag shows only at a later commit.
-    const timeline::PartitionLag* worst = nullptr;
-    if (!summary_.timeline) return worst;
-    for (const timeline::PartitionLag& lag : summary_.timeline->lags) {
-      if (lag.peak > (worst != nullptr ? worst->peak : 0) && period.widened(0, two_commits).contains(lag.at.time_ns) &&
-          wanted(lag) && is_selected(lag))
-        worst = &lag;
-    }
-    return worst;
-  }
-  /// "orders-3"
-  [[nodiscard]] std::string partition_of(const timeline::PartitionLag& lag) const;
-
+  /// The findings of this lint rule that have the severity error, in the selected cluster.
+  [[nodiscard]] std::vector<const Finding*> errors_of(std::string_view rule);
   /// The group that this client was seen in. Empty if there is none, or if there are several.
   [[nodiscard]] std::string group_of(const Subject& client);
-  /// Whether the user has selected only some of the messages.
-  [[nodiscard]] bool is_selection() const noexcept { return observations_.filtered && summary_.run.merged.parts == 0; }
-
   [[nodiscard]] std::int64_t end_ns() const noexcept { return observations_.last.time_ns; }
   /// By default a minute, which is longer than usual commit intervals and retry delays.
   [[nodiscard]] std::int64_t max_lag_ns() const noexcept { return max_lag_ns_ > 0 ? max_lag_ns_ : 60 * second; }
   [[nodiscard]] bool drops_packets() const { return losses_.dropped >= least_telling_loss; }
   [[nodiscard]] bool cuts_packets() const { return losses_.cut >= least_telling_loss; }
-  /// Whether some responses were lost or lack their request, so that counts of errors are lower bounds.
-  [[nodiscard]] bool lacks_responses() const;
   [[nodiscard]] std::vector<TableLimit> limits() const;
-
-  std::vector<Operation> operations;  ///< Judges add what they find to be normal.
-  std::vector<ReaderState> readers;
-  std::vector<KnownWait> waits;
 
  private:
   struct OfClient {
@@ -190,7 +141,6 @@ class Facts {
 
   [[nodiscard]] std::vector<AnyRow> episodes(std::string_view signal);
   [[nodiscard]] const Subject& without_label(const Subject& subject);
-  [[nodiscard]] bool is_selected(const timeline::PartitionLag& lag) const;
   /// Null if the client has no episode.
   OfClient* of_client(std::string_view signal, std::string_view client_id, std::string_view host);
   void find_captured();
@@ -223,14 +173,8 @@ class Facts {
 /// The ranges of ports that `--port` named.
 [[nodiscard]] std::vector<std::pair<std::uint16_t, std::uint16_t>> given_ports(const Observations& observations);
 
-/// The name of the only server, "brokers 1 and 3" or "3 servers".
-[[nodiscard]] std::string servers_text(const Facts& facts, const std::set<std::string>& servers);
 /// "a", "a and b" or "a and 2 other topics".
 [[nodiscard]] std::string names_text(const std::set<std::string>& names, std::string_view noun);
-/// The episodes in which this host responded, fetched as a follower or acknowledged data.
-[[nodiscard]] AnyRows signs_of_life(Facts& facts, std::string_view host);
-/// Whether the capture may lack what this client sent and received during most of `period`.
-[[nodiscard]] bool lacks_traffic(Facts& facts, const Subject& client, const Period& period);
 /// The name by which a client is listed as affected. See model::client_label().
 [[nodiscard]] std::string id_or_host(const Subject& client);
 /// Whether such a name is a host.
@@ -239,7 +183,4 @@ class Facts {
 [[nodiscard]] std::string client_name(const std::string& client_id, const std::string& host);
 /// "6.1 s"
 [[nodiscard]] std::string duration_text(double in_seconds);
-/// "at least 6.0 s", which is rounded down.
-[[nodiscard]] std::string least_duration_text(double in_seconds);
-
 }  // namespace kparse::analysis::incidents

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
-// Runs the trackers of all detectors, for Summary::observations.
+// Runs all trackers, for Summary::observations.
 #pragma once
 
-#include "analysis/incidents/detector.h"
+#include "analysis/incidents/tracker.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/summary.h"
 
@@ -15,7 +15,7 @@ class IncidentAnalyzer final : public Analyzer {
       : model_(model), from_ns_(from_ns), log_(model.budget(), model.expiry().idle_ns > 0) {
     log_.observations.filtered = filtered;
     log_.observations.max_lag_ns = max_lag_ns;
-    for (const Detector* detector : detectors) trackers_.push_back(detector->start(model, log_));
+    for (const TrackerType* type : tracker_types) trackers_.push_back(type->start(model, log_));
   }
 
   /// Expires the model too, because its entities hold tracks.

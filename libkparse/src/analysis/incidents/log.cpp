@@ -93,7 +93,8 @@ bool Log::is_filling() const noexcept {
          });
 }
 
-// Judges compare signals, and would take what one of them has forgotten for silence. So all expire together.
+// The table of readers compares signals, and would take what one of them has forgotten for silence. So all expire
+// together.
 void Log::expire(model::Expiry& expiry) {
   std::erase_if(holds_, [](const auto& hold) { return hold.second.use_count() == 1; });
   const auto is_recent = [&expiry](const Episode& e) { return e.last.time_ns >= expiry.before_ns(); };

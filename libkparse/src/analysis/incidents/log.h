@@ -9,7 +9,7 @@
 
 namespace kparse::analysis::incidents {
 
-/// A condition that a detector watches. `T` has the members of its episodes: see adapter.h.
+/// A condition that a tracker watches. `T` has the members of its episodes: see adapter.h.
 template <class T>
 struct SignalType {
   std::string_view name;     ///< Part of the saved format.

@@ -26,7 +26,7 @@ AnyRow joined(const AnyRows& rows) {
   const auto all = std::make_shared<Episode>(*rows.front()->saved);
   for (std::size_t i = 1; i < rows.size(); ++i) join(*all, *rows[i]->saved);
   const AnyRow& first = *rows.front();
-  return {all->first, all->last, all->open, first.subject, all, first.names_group, first.lists_clients};
+  return {all->first, all->last, all->open, first.subject, all};
 }
 
 std::set<std::string> distinct(const AnyRows& rows, std::string Subject::*member) {
@@ -37,26 +37,6 @@ std::set<std::string> distinct(const AnyRows& rows, std::string Subject::*member
 }
 
 std::string only(const std::set<std::string>& values) { return values.size() == 1 ? *values.begin() : std::string(); }
-
-bool any_touches(const AnyRows& rows, const Period& period) {
-  return std::ranges::any_of(rows, [&](const AnyRow* row) { return row->period().touches(period); });
-}
-
-double covered(const AnyRows& rows, const Period& period) {
-  std::vector<Period> parts;
-  for (const AnyRow* row : rows)
-    if (row->period().touches(period)) parts.push_back(row->period());
-  std::ranges::sort(parts, {}, &Period::from);
-  double sum = 0;
-  Period rest = period;
-  for (const Period& part : parts) {
-    sum += part.overlap(rest);
-    rest.from = std::max(rest.from, part.to);
-  }
-  return sum;
-}
-
-bool cover_half_of(const AnyRows& rows, const Period& period) { return covered(rows, period) >= period.length() / 2; }
 
 double part_in(const AnyRow& row, double amount, const Period& period) {
   if (row.length() > 0) return amount * row.period().overlap(period) / row.length();

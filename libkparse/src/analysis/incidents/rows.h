@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Episodes as judges see them, and how to group, join and measure them.
+// Episodes as kinds see them, and how to group, join and measure them.
 #pragma once
 
 #include <memory>
@@ -34,15 +34,14 @@ struct AnyRow {
   bool open = false;  ///< The capture does not show its end.
   const Subject* subject = nullptr;
   std::shared_ptr<const Episode> saved;  ///< Null unless the row comes from joined() or from Facts.
-  // Where candidate() finds its parties. Facts::rows() sets both from the signal's type.
-  bool names_group = false;    ///< The type has a member `named_by_group`: the subject's name is a group, or empty.
-  bool lists_clients = false;  ///< The type has a member `clients`, with those that were affected.
+  // Where Participants finds its names. Facts::rows() sets these from the members of the signal's type.
+  bool names_group = false;        ///< `named_by_group`: the subject's name is a group, or empty.
+  bool numbers_partition = false;  ///< `numbered_by_partition`: the subject's number is a partition.
+  bool numbers_route = false;      ///< `numbered_by_route`: the subject's number is Server::route().
+  bool lists_clients = false;      ///< `clients`
 
   [[nodiscard]] Period period() const noexcept { return {first.time_ns, last.time_ns}; }
   [[nodiscard]] double length() const noexcept { return period().length(); }
-  [[nodiscard]] bool covers_half_of(const AnyRow& other) const noexcept {
-    return period().overlap(other.period()) >= other.length() / 2;
-  }
 };
 
 /// An episode with the members of its signal.
@@ -73,26 +72,7 @@ class PeriodSet {
   std::vector<Period> periods_;  ///< By their start. Each has the latest end so far.
 };
 
-/// Splits episodes into sets that are `related(a, b)` to the first of their set, and follow each other within `gap_ns`.
-template <class T>
-[[nodiscard]] std::vector<RowList<T>> bursts(RowList<T> rows, std::int64_t gap_ns, const auto& related) {
-  sort_rows(rows, {}, [](const AnyRow* row) { return row->first.time_ns; });
-  std::vector<RowList<T>> sets;
-  std::vector<std::int64_t> ends;
-  for (const Row<T>* row : rows) {
-    std::size_t n = 0;
-    while (n < sets.size() && (row->first.time_ns - ends[n] > gap_ns || !related(*sets[n].front(), *row))) ++n;
-    if (n == sets.size()) {
-      sets.emplace_back();
-      ends.push_back(row->last.time_ns);
-    }
-    sets[n].push_back(row);
-    ends[n] = std::max(ends[n], row->last.time_ns);
-  }
-  return sets;
-}
-
-/// The same for episodes with an equal `key(row)`, however many there are.
+/// Splits episodes into sets that have an equal `key(row)`, and follow each other within `gap_ns`.
 template <class T, class Key>
 [[nodiscard]] std::vector<RowList<T>> bursts_by(RowList<T> rows, std::int64_t gap_ns, const Key& key) {
   sort_rows(rows, {}, [](const AnyRow* row) { return row->first.time_ns; });
@@ -143,10 +123,6 @@ template <class T>
 /// Empty unless the set has exactly one value.
 [[nodiscard]] std::string only(const std::set<std::string>& values);
 
-[[nodiscard]] bool any_touches(const AnyRows& rows, const Period& period);
-/// The seconds of `period` that at least one of the episodes covers.
-[[nodiscard]] double covered(const AnyRows& rows, const Period& period);
-[[nodiscard]] bool cover_half_of(const AnyRows& rows, const Period& period);
 /// The part of `amount` that falls into `period`, if it is spread evenly over the episode.
 [[nodiscard]] double part_in(const AnyRow& row, double amount, const Period& period);
 

@@ -105,8 +105,8 @@ void add_files(const RunStats& s, std::vector<NotSeen>& list) {
 }
 
 // JSON (Not seen): `"selected"`, `"redacted"` and `"redactedNames"` count files that `kparse extract` wrote.
-// - A selection of messages gives only the lint findings that a single request or response proves, and the incidents
-//   `"throttled"`, `"authentication-failed"` and `"not-enough-replicas"`, with low confidence. An error code that other
+// - A selection of messages gives only the lint findings that a single request or response proves, and the events
+//   that a message states, such as `"throttled"`. An error code that other
 //   messages would have explained is reported as KP-ERR-REFUSED or KP-ERR-DEGRADED.
 // - A redacted copy gives everything that follows from times, sizes, offsets, names and error codes. `kparse trace`
 //   matches its records only by offset, and a compressed batch is counted without its record headers.

@@ -17,11 +17,11 @@
 
 #include "analysis/common/blind_spot.h"
 #include "analysis/common/describe.h"
+#include "analysis/render/page.h"
 #include "analysis/report/headers/header_use.h"
 #include "analysis/report/nodes.h"
 #include "kparse/analysis/summary.h"
 #include "model/network/addresses.h"
-#include "analysis/render/page.h"
 
 namespace kparse::analysis::report {
 
@@ -29,14 +29,15 @@ namespace kparse::analysis::report {
 struct NamedHeader {
   std::string_view name, kind, registered;
   bool draft = false;
-  std::vector<std::string> topics;       ///< sorted, once each
+  std::vector<std::string> topics;  ///< sorted, once each
   std::uint64_t count = 0, bytes = 0, nulls = 0, invalid = 0;
-  std::uint64_t records = 0;             ///< that carry it, once or more
+  std::uint64_t records = 0;  ///< that carry it, once or more
 };
 /// Over all topics, by name.
 [[nodiscard]] std::vector<NamedHeader> named_headers(const Rows<HeaderRow>&, const TopicNames&);
 /// Topic (as shown) to its headers, by name.
-[[nodiscard]] std::map<std::string, std::vector<NamedHeader>> headers_by_topic(const Rows<HeaderRow>&, const TopicNames&);
+[[nodiscard]] std::map<std::string, std::vector<NamedHeader>> headers_by_topic(const Rows<HeaderRow>&,
+                                                                               const TopicNames&);
 
 /// A row with its topic's name; rows that differ only in how the wire named the topic are one.
 struct NamedError {
@@ -80,12 +81,11 @@ struct Report {
   std::vector<NamedBroker> brokers;
   Nodes nodes;
   std::vector<ConsumerRack> consumer_racks;
-  bool details = false;  ///< The summary was made with --details.
-  const timeline::Timeline* timeline;              ///< Null if the summary has none.
-  std::vector<TableLimit> full;  ///< The tables that left something out.
-  std::size_t least_rows = 0;    ///< A table for people shows at least this many rows, if it has them.
+  bool details = false;                ///< The summary was made with --details.
+  const timeline::Timeline* timeline;  ///< Null if the summary has none.
+  std::vector<TableLimit> full;        ///< The tables that left something out.
+  std::size_t least_rows = 0;          ///< A table for people shows at least this many rows, if it has them.
   bool sparklines = true;
-  bool has_applications = false;  ///< The page has the table of applications.
   /// What the start and the end of the capture have cut. Only the incident analysis can tell.
   struct Edges {
     std::uint64_t requests = 0, responses = 0;  ///< Their other half lies outside the capture.
@@ -98,7 +98,6 @@ struct Report {
   /// False for the default text, which leaves out tables that repeat others.
   [[nodiscard]] bool shows_all() const noexcept { return least_rows > 0 || timeline == nullptr; }
   /// False if the table of applications stands for those of readers, clients, slowest requests and Produce latency.
-  [[nodiscard]] bool shows_client_tables() const noexcept { return shows_all() || !has_applications; }
   /// False if there is traffic between brokers, and it makes way for that of applications.
   [[nodiscard]] bool shows_brokers_traffic() const;
   /// Whether this is a broker's or a controller's own client id. False if the summary has no timeline.

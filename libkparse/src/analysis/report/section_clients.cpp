@@ -8,10 +8,10 @@
 #include <fmt/format.h>
 
 #include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
 #include "analysis/report/report.h"
 #include "analysis/report/section_versions.h"
 #include "analysis/report/text_parts.h"
-#include "analysis/render/sort_rows.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -36,7 +36,8 @@ std::string calls_shown(const Calls& calls, std::size_t most) {
 }
 
 std::string software_shown(const ClientIdentity& c) {
-  return c.software.empty() ? std::string(none) : shown(c.software_version.empty() ? c.software : c.software + " " + c.software_version);
+  return c.software.empty() ? std::string(none)
+                            : shown(c.software_version.empty() ? c.software : c.software + " " + c.software_version);
 }
 
 std::string principal_shown(const ClientIdentity& c) {
@@ -112,16 +113,20 @@ std::vector<ClientRow> folded(const Rows<ClientRow>& table) {
 
 void text_client_table(Page& page, const Report& r, const char* title, std::span<const ClientRow> rows) {
   if (rows.empty()) return;
-  const bool principals = std::any_of(rows.begin(), rows.end(), [](const ClientRow& c) { return c.identity.authenticated; });
-  std::vector<Column> columns = {{title}, {"software"}, {"host"}, {"conns", Align::right}, {"requests", Align::right}, list_column("APIs")};
+  const bool principals =
+      std::any_of(rows.begin(), rows.end(), [](const ClientRow& c) { return c.identity.authenticated; });
+  std::vector<Column> columns = {
+      {title}, {"software"}, {"host"}, {"conns", Align::right}, {"requests", Align::right}, list_column("APIs")};
   if (principals) columns.insert(columns.begin() + 2, {"principal"});
   Table table(std::move(columns));
   const std::size_t most = r.rows_shown(r.shows_all() ? 15 : 6);
   const std::size_t most_hosts = r.least_rows == SIZE_MAX ? 8 : 1;  // every row is padded to the longest list
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const ClientRow& c = rows[i];
-    std::vector<std::string> cells = {shown(c.identity.name), software_shown(c.identity), hosts_shown(c, most_hosts), human_count(c.connections),
-                                      human_count(c.calls.total()), calls_shown(c.calls, r.least_rows == SIZE_MAX ? SIZE_MAX : principals ? 2 : 3)};
+    std::vector<std::string> cells = {
+        shown(c.identity.name),       software_shown(c.identity),
+        hosts_shown(c, most_hosts),   human_count(c.connections),
+        human_count(c.calls.total()), calls_shown(c.calls, r.least_rows == SIZE_MAX ? SIZE_MAX : principals ? 2 : 3)};
     if (principals) cells.insert(cells.begin() + 2, principal_shown(c.identity));
     table.row(std::move(cells));
   }
@@ -162,9 +167,9 @@ void describe_hosts(Fields& f, std::string_view name, const ClientSet& clients) 
 }
 
 void text_clients(Page& page, const Report& r) {
-  if (!r.shows_client_tables()) return;
   std::vector<ClientRow> rows = folded(r.data.clients);
-  const auto internal = std::stable_partition(rows.begin(), rows.end(), [&](const ClientRow& c) { return !is_internal(r, c); });
+  const auto internal =
+      std::stable_partition(rows.begin(), rows.end(), [&](const ClientRow& c) { return !is_internal(r, c); });
   text_client_table(page, r, "Client", {rows.begin(), internal});
   if (r.shows_brokers_traffic()) text_client_table(page, r, "Inter-broker client", {internal, rows.end()});
   if (r.least_rows == SIZE_MAX) text_versions(page, r, rows);

@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
-#include "kparse/api_key.h"
 #include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
-#include "analysis/render/sort_rows.h"
+#include "kparse/api_key.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -40,7 +40,8 @@ std::string broker_shown(const Report& r, const std::string& address) {
 /// Packets from the request's first to the answer's last.
 std::string packets(const Report& r, const SlowExchange& e) {
   if (!answered(e)) return place(r, e.request).substr(std::string_view("packet ").size());
-  if (r.summary.inputs.size() <= 1) return fmt::format("{} – {}", human_count(e.request.packet), human_count(e.last.packet));
+  if (r.summary.inputs.size() <= 1)
+    return fmt::format("{} – {}", human_count(e.request.packet), human_count(e.last.packet));
   const std::string from = human_count(e.request.packet), to = human_count(e.last.packet);
   if (e.last.file == e.request.file) return fmt::format("{} – {} of {}", from, to, capture_shown(r, e.last));
   return fmt::format("{} of {} – {} of {}", from, capture_shown(r, e.request), to, capture_shown(r, e.last));
@@ -77,14 +78,21 @@ void describe_slowest(Fields& f, const Report& r) {
 }
 
 void text_slowest(Page& page, const Report& r) {
-  if (!r.shows_client_tables()) return;
   const std::vector<SlowExchange> rows = with_unanswered(r);
   if (rows.empty()) return;
-  Table table({{"Slowest"}, key_column("", Align::right), key_column("latency", Align::right), {"client"}, {"broker"}, {"sent at"}, text_column("packets"), text_column("")});
+  Table table({{"Slowest"},
+               key_column("", Align::right),
+               key_column("latency", Align::right),
+               {"client"},
+               {"broker"},
+               {"sent at"},
+               text_column("packets"),
+               text_column("")});
   const std::size_t most = r.rows_shown(r.shows_all() ? 6 : 3);
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const SlowExchange& e = rows[i];
-    table.row({api_name(e.api_key), fmt::format("v{}", e.version), (answered(e) ? "" : ">") + brief_duration(e.latency_ns), shown(e.client), broker_shown(r, e.server),
+    table.row({api_name(e.api_key), fmt::format("v{}", e.version),
+               (answered(e) ? "" : ">") + brief_duration(e.latency_ns), shown(e.client), broker_shown(r, e.server),
                human_time(e.request_last.time_ns).substr(11), packets(r, e), styled(Style::dim, remark(e))});
   }
   page.blank();

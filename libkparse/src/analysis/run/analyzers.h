@@ -2,7 +2,7 @@
 // The analyzers that AnalyzerOptions asks for, and how they are wired to each other.
 //
 // With a filter on clients, groups, topics or APIs, one set of analyzers counts the selected messages. A second set
-// runs the detectors and rules on all messages, and fills Summary::unselected. Concern then decides what to show of it.
+// runs the trackers and rules on all messages, and fills Summary::unselected. Concern then decides what to show of it.
 //
 // If histograms are enough, a custom analyzer will do (samples/code/produce_latency.cpp). To add a built-in analyzer:
 // 1. Add its result to Summary if the results of different connections can be added up, and to Shard otherwise. Then
@@ -71,7 +71,7 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
   void tick(std::int64_t time_ns);
   /// Drops what is idle, if that is due. See AnalyzerOptions::expires_after_ns.
   void expire(std::int64_t time_ns, EventSource& events);
-  /// Whether lint or the incident detectors have had no room for something.
+  /// Whether lint or the trackers of events have had no room for something.
   [[nodiscard]] bool has_full_table() const;
   [[nodiscard]] Summary snapshot(RunStats run) const;
   [[nodiscard]] Summary finish(RunStats run);

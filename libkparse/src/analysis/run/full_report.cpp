@@ -3,7 +3,6 @@
 
 #include "analysis/common/merge_limits.h"
 #include "analysis/details/everything.h"
-#include "analysis/incidents/applications_out.h"
 #include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/facts.h"
 #include "analysis/incidents/incidents_out.h"
@@ -17,13 +16,12 @@ namespace kparse::analysis {
 FullReport::FullReport(const Summary& of) : summary(of), report(of, incidents::identities::clues(of)) {
   report.consumer_racks = incidents::identities::consumer_racks(summary);
   if (summary.observations) {
-    incidents = incidents::judge(summary);
-    report.has_applications = incidents->applications && !incidents->applications->empty();
+    incidents = incidents::list_events(summary);
     report.edges = {.requests = incidents::coverage_count(summary, "requests at the end"),
                     .responses = incidents::coverage_count(summary, "responses at the start"),
                     .truncated = incidents::coverage_count(summary, "messages cut by the end"),
                     .unreached = {}};
-    for (const auto name : {incidents::signals::black_hole.name, incidents::signals::unreachable.name})
+    for (const char* const name : {"unacknowledged", "stuck-behind-gap"})
       if (const auto* const signal = incidents::signal_of(summary, name))
         for (const auto& [subject, track] : signal->tracks) report.edges->unreached.insert(subject.server);
     // Both parts report the tables that they share.
@@ -38,7 +36,7 @@ FullReport::FullReport(const Summary& of) : summary(of), report(of, incidents::i
 }
 
 bool FullReport::has_tables_first() const {
-  return !report.shows_all() && incidents && incidents->list.empty() && !incidents::has_serious_findings(summary);
+  return !report.shows_all() && incidents && incidents->list.empty() && !incidents::has_lint_errors(summary);
 }
 
 void describe(Fields& f, const FullReport& all) {
@@ -74,7 +72,6 @@ void compose_verdict(Page& page, const FullReport& all, const std::vector<std::s
   if (inputs_first) page.line(0, Style::plain, inputs);
   if (has_verdict && rows == 1) page.blank();
   if (has_verdict) incidents::compose(page, *all.incidents, all.summary, all.report);
-  if (has_verdict && !all.has_tables_first()) incidents::compose_operations(page, all.incidents->operations, run);
   page.section("seen");
   if (has_verdict && all.incidents->unselected > 0) page.paragraph(incidents::unselected_text(*all.incidents), 0);
   if (const std::string text = all.incidents ? incidents::shortcomings_text(*all.incidents, all.summary) : "";
@@ -84,21 +81,15 @@ void compose_verdict(Page& page, const FullReport& all, const std::vector<std::s
   if (!inputs_first) page.line(0, Style::plain, inputs);
   report::text_totals(page, all.report);
   if (all.incidents && !has_verdict && !run.unmatched.empty())
-    page.line(0, Style::yellow, "Nothing was judged, so the result is inconclusive.");
+    page.line(0, Style::yellow, "Nothing was measured, so the result is inconclusive.");
   if (!selection.empty()) page.line(0, "Only the traffic selected by{}", printable(shell_words(selection)));
   page.section("seen");
   report::text_seen(page, all.report);
   if (!all.has_tables_first()) report::text_inferred(page, all.summary.inferred_names);
 }
 
-void compose_tables(Page& page, const FullReport& all, bool selected) {
-  if (all.incidents && all.incidents->applications)
-    incidents::compose_applications(page, *all.incidents->applications,
-                                    {.most = all.report.rows_shown(5),
-                                     .unremarkable = all.report.shows_all() || selected,
-                                     .internal = all.report.shows_brokers_traffic(),
-                                     .legend = all.report.shows_all()});
-  if (all.timeline && all.report.shows_client_tables()) compose_readers(page, all, *all.timeline);
+void compose_tables(Page& page, const FullReport& all) {
+  if (all.timeline) compose_readers(page, all, *all.timeline);
   if (all.timeline) compose(page, *all.timeline);
   report::compose(page, all.summary.tls_estimates, all.report.rows_shown(12));
   if (all.summary.network) details::compose_client_hosts(page, *all.summary.network, all.report.rows_shown(6));
@@ -108,9 +99,8 @@ void compose_tables(Page& page, const FullReport& all, bool selected) {
 void compose_footer(Page& page, const FullReport& all) {
   if (all.has_tables_first() && all.incidents) {
     page.section("seen");
-    if (!all.incidents->operations.empty() || !all.summary.inferred_names.empty()) page.blank();
+    if (!all.summary.inferred_names.empty()) page.blank();
     report::text_inferred(page, all.summary.inferred_names);
-    incidents::compose_operations(page, all.incidents->operations, all.summary.run);
   }
   if (all.report.shows_all() || (all.summary.run.analysed_nothing() && all.report.data.tls.by_key.empty())) return;
   page.blank();

@@ -22,7 +22,7 @@ struct FullReport {
   std::optional<analysis::incidents::Verdict> incidents;
   std::optional<timeline::View> timeline;
 
-  /// True for the default text without an incident, error or warning. Its operations and notices follow the tables.
+  /// True for the default text without an incident or a lint error. Its notices follow the tables.
   [[nodiscard]] bool has_tables_first() const;
 };
 
@@ -30,8 +30,7 @@ void describe(Fields& f, const FullReport& all);
 /// The inputs, the incidents, and what was not seen. For `width`, see RenderOptions::width.
 void compose_verdict(Page& page, const FullReport& all, const std::vector<std::string>& selection, std::size_t width);
 void compose_readers(Page& page, const FullReport& all, const timeline::View& timeline);
-/// With `selected`, the user has asked for particular traffic.
-void compose_tables(Page& page, const FullReport& all, bool selected);
+void compose_tables(Page& page, const FullReport& all);
 void compose_footer(Page& page, const FullReport& all);
 
 }  // namespace kparse::analysis

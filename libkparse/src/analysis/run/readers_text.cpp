@@ -29,7 +29,7 @@ std::vector<ReaderRow> reader_rows(const FullReport& all, const timeline::View& 
   };
   if (all.incidents && all.incidents->readers) {
     for (const ReaderState& state : *all.incidents->readers) {
-      const Culprit& who = state.who;
+      const EventSubject& who = state.who;
       if (!who.group.empty())
         group(who.group).state = state;
       else if (who.broker)

@@ -259,17 +259,16 @@ void compose_audit(Page& page, const Summary& summary, const audit::Audit& audit
 void compose_report(Page& page, const FullReport& all, const RenderOptions& options) {
   compose_verdict(page, all, options.selection, options.width);
   const bool tables_first = all.has_tables_first();
-  if (tables_first) compose_tables(page, all, !options.selection.empty());
+  if (tables_first) compose_tables(page, all);
   const std::vector<Shard>& shards = all.summary.shards;
   if (shards.size() == 1 && shards.front().findings) {
-    compose_top(page, Found{*shards.front().findings, shards.front().captures}, all.summary.run,
-                all.incidents ? all.incidents->explained : std::set<const Finding*>());
+    compose_top(page, Found{*shards.front().findings, shards.front().captures}, all.summary.run);
   } else if (shards.size() == 1 && !options.without_findings.empty()) {
     page.section("findings");
     if (tables_first) page.blank();
     page.line(0, Style::plain, options.without_findings);
   }
-  if (!tables_first) compose_tables(page, all, !options.selection.empty());
+  if (!tables_first) compose_tables(page, all);
   compose_footer(page, all);
 }
 

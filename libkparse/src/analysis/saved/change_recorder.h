@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Logs what the analyzers of Detector::Scope::cluster and the timeline need from each part: changes of groups, leaders
+// Logs what the analyzers of incidents::Scope::cluster and the timeline need from each part: changes of groups, leaders
 // and names as events, and offsets and transactions as series.
 #pragma once
 

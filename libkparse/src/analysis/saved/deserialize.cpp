@@ -9,6 +9,7 @@
 #include <rapidjson/error/en.h>
 
 #include "analysis/findings/report_form.h"
+#include "analysis/incidents/earlier_releases.h"
 #include "analysis/render/guard.h"
 #include "analysis/render/text.h"
 #include "analysis/saved/consistent.h"
@@ -153,6 +154,12 @@ class Loader {
   int summaries_ = 0;
 };
 
+void migrate_observations(Summary& summary) {
+  if (summary.observations) incidents::earlier_releases::migrate(*summary.observations);
+  for (Summary& unselected : summary.unselected)
+    if (unselected.observations) incidents::earlier_releases::migrate(*unselected.observations);
+}
+
 }  // namespace
 
 Status Summary::deserialize(std::string_view text) noexcept {
@@ -179,6 +186,8 @@ Status Summary::deserialize(std::string_view text) noexcept {
     if (content == nullptr || !loader.load(*content, loaded))
       return {Failure::bad_summary, fmt::format("the summary is damaged at summary{}", loader.path())};
     if (member_of(json, "withoutRecordBytes") == nullptr) remove_unmarked_content(loaded);
+    constexpr int version_of_0_7 = 13;
+    if (version->GetInt() <= version_of_0_7) migrate_observations(loaded);
     *this = std::move(loaded);
     return {};
   });

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Logs every event, for the details and for the detectors that need all connections of a server.
+// Logs every event, for the details and for the trackers that need all connections of a server.
 #pragma once
 
 #include <array>

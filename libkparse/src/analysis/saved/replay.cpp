@@ -12,7 +12,7 @@
 #include "analysis/details/detail_observer.h"
 #include "analysis/groups/group_observer.h"
 #include "analysis/incidents/context/identities.h"
-#include "analysis/incidents/detector.h"
+#include "analysis/incidents/earlier_releases.h"
 #include "analysis/saved/events.h"
 #include "analysis/timeline/buckets.h"
 #include "analysis/timeline/partition_tracker.h"
@@ -82,18 +82,24 @@ struct Analysis {
 
   void add_trackers(Scope wanted) {
     scope = wanted;
-    for (const incidents::Detector* detector : incidents::detectors) {
-      if (detector->scope != scope) continue;
-      trackers.push_back(detector->start(model, log));
+    for (const incidents::TrackerType* type : incidents::tracker_types) {
+      if (type->scope != scope) continue;
+      trackers.push_back(type->start(model, log));
     }
   }
   void replace_signals(incidents::Observations& observations) {
     traffic.advance(observations.last);
     for (const auto& tracker : trackers) tracker->add_unfinished(log);
     log.name_clusters(traffic.brokers());
-    for (const incidents::Detector* detector : incidents::detectors)
-      if (detector->scope == scope)
-        for (const std::string_view name : detector->signals) observations.signals.erase(std::string(name));
+    for (const incidents::TrackerType* type : incidents::tracker_types) {
+      if (type->scope != scope) continue;
+      for (const std::string_view name : type->signals) {
+        observations.signals.erase(std::string(name));
+        // The signals of a kind begin with its id.
+        for (const incidents::Kind* kind : incidents::kinds)
+          if (name.starts_with(kind->id)) observations.signals.erase(incidents::earlier_releases::signal_for(kind->id));
+      }
+    }
     observations.signals.merge(log.observations.signals);
     add_new_limits(observations.limits, std::move(log.observations.limits));
     add_new_limits(observations.limits, limits_of(model));

@@ -20,7 +20,7 @@ const std::vector<TableKind>& all_tables() {
        "",
        {"inputs", "seen.notSeen", "incidents", "findings", "shards.findings", "apis.latencyMs", "topicTraffic"}},
       {View::report, "incidents", incident_columns, add_incident_rows, "incidents", {}, false},
-      {View::report, "applications", application_columns, add_listed_rows, "applications", {"applications"}, false},
+      {View::report, "events", incident_columns, add_incident_rows, "events", {}, false},
       {View::report, "topics", topic_columns, add_topic_rows, "topics", {"topicTraffic.produceLatencyMs"}},
       {View::report,
        "brokers",
@@ -92,8 +92,6 @@ Status TableWriter::add(const Summary& summary, std::vector<std::string>& warnin
   if (!status.ok()) return status;
   warnings = limit_warnings(json);
   const Coverage coverage = coverage_of(summary, json, !warnings.empty());
-  if (kind_.name == "applications" && !json.has("applications") && !summary.run.analysed_nothing())
-    warnings.emplace_back("applications are not measured in a selection by kparse extract, or in an old summary");
 
   FieldTree capture;
   if (summary.run.inputs.size() == 1) capture.add("capture", FieldType::text, summary.run.inputs.front().name);

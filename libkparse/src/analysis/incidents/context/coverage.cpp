@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: MIT
-// Counts what the measures had to work with, so that an all-clear can say what it rests on.
+// Counts what the measures had to work with, so that the report can say what it could not measure.
 #include "analysis/common/broker_speed.h"
-#include "analysis/incidents/detector.h"
+#include "analysis/incidents/tracker.h"
 #include "model/consumers/readers.h"
-#include "model/network/estimates.h"
 
 namespace kparse::analysis::incidents::coverage {
 namespace {
@@ -13,13 +12,11 @@ class Watcher final : public Tracker {
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_served,
                  &Watcher::on_missed, &Watcher::on_closed>(this);
-    model.part<model::Estimates>().listen<&Watcher::on_estimated>(this);
   }
 
   void add_unfinished(Log& copy) const override {
     const std::pair<const char*, std::uint64_t> counts[] = {{"summaries", 1},
                                                             {"summaries with readers", 1},
-                                                            {"summaries with work", 1},
                                                             {"summaries with missed offsets", 1},
                                                             {"consumer positions", positions_},
                                                             {"requests at the end", in_flight_},
@@ -61,14 +58,7 @@ class Watcher final : public Tracker {
   /// On such a connection, only the end of the capture can have cut a message.
   static bool is_open_and_complete(const model::Connection& c) { return !c.is_ended() && !c.lost[0] && !c.lost[1]; }
 
-  void on_estimated(const model::Requested& r) {
-    auto& track = estimated_[r.connection];
-    if (!track) track = log_.track(signals::estimated, subject_of(r.connection));
-    log_.extend(track, r.at, r.at);
-  }
-
   void on_closed(const model::Closed& r) {
-    if (r.connection.estimated_exchange) log_.extend(signals::estimated, subject_of(r.connection), r.at, r.at);
     // Only the packets after a gap show that the receiver lacks its bytes too.
     if (const auto* const gaps = recent_gaps_.find(r.connection))
       for (const Gap& gap : *gaps)
@@ -76,19 +66,14 @@ class Watcher final : public Tracker {
           unacknowledged_ += gap.bytes;
   }
 
-  static Subject subject_of(const model::Connection& c) {
-    return {.server = std::string(c.server()), .host = std::string(host_of(c.client()))};
-  }
-
   void on_served(const model::ReaderServed& r) { positions_ += r.reader.follower ? 0 : 1; }
 
   std::uint64_t positions_ = 0, in_flight_ = 0, orphans_ = 0, cut_ = 0, undelivered_ = 0, unacknowledged_ = 0;
-  model::PerConnection<TrackOf<Presence>> estimated_{model_};
   model::PerConnection<std::array<Gap, 2>> recent_gaps_{model_};
 };
 
 }  // namespace
 
-const Detector detector{start<Watcher>, nullptr};
+const TrackerType tracker{start<Watcher>};
 
 }  // namespace kparse::analysis::incidents::coverage

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
-// Records the clues to the cluster and the broker behind each address, for report::Nodes. It finds no incident.
+// Records the clues to the cluster and the broker behind each address, for report::Nodes.
 #include "analysis/incidents/context/identities.h"
 
-#include "analysis/incidents/detector.h"
+#include "analysis/incidents/facts.h"
+#include "analysis/incidents/tracker.h"
 #include "model/cluster/node_facts.h"
 #include "model/cluster/routing.h"
 #include "model/network/referrals.h"
@@ -140,10 +141,7 @@ std::vector<report::ConsumerRack> consumer_racks(const Summary& summary) {
 }
 
 // The other signals come from bodies, which a merge does not have, and need only one connection.
-const Detector detector{start<Watcher>,
-                        nullptr,
-                        Fault::none,
-                        Scope::server,
-                        {identity.name, only_broker.name, listed.name, signals::placed_late.name}};
+const TrackerType tracker{
+    start<Watcher>, Scope::server, {identity.name, only_broker.name, listed.name, signals::placed_late.name}};
 
 }  // namespace kparse::analysis::incidents::identities

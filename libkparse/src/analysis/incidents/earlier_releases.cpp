@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/incidents/earlier_releases.h"
+
+#include <fmt/ranges.h>
+
+namespace kparse::analysis::incidents::earlier_releases {
+namespace {
+
+/// Subject: as before, but its name is a group or empty, and its number a partition or a route.
+struct Converted {
+  static constexpr bool named_by_group = true, numbered_by_partition = true, numbered_by_route = true;
+  std::int64_t length_ns = 0;
+  bool failure = false;
+  std::string figures;
+  Names clients;
+
+  void map(auto as) { as.sum(length_ns).newest(failure).label(figures).names(clients); }
+};
+
+/// What an old subject's name and number are.
+enum Members : std::uint8_t { neither = 0, group = 1, number = 2 };
+
+struct Conversion {
+  std::string_view signal, kind;
+  int members;
+  /// For a line. The three numbers are an episode's count, its peak if that is a time, and its length.
+  std::uint64_t least_count;
+  std::int64_t least_peak_ns, least_ns;
+  bool failure;
+  /// With the fields {0} to {2} for the same three, {3} for its total, and {4} for its mean time.
+  std::string_view figures;
+};
+
+constexpr Conversion conversions[] = {
+    {"refusing", "connect-failed", neither, 3, 5 * second, 0, true, "{0} SYNs got a reset"},
+    {"unreachable", "unacknowledged", neither, 2, 0, 2 * second, true, "{0} retransmissions got no acknowledgement"},
+    {"black-hole", "unacknowledged", neither, 1, 0, 0, true, "large segments were lost on {0} connections"},
+    {"stuck-streams", "unacknowledged", neither, 1, 0, 0, true,
+     "missing bytes stayed unacknowledged on {0} connections"},
+    {"losing", "retransmissions", neither, 8, 0, 0, true, "TCP had to recover {0} segments"},
+    {"slow-acks", "slow-acks", neither, 6, 0, 5 * second, false, "{0} TCP acknowledgements took {4} on average"},
+    {"not-reading", "full-window", neither, 3, 0, 10 * second, true, "a consumer's TCP window was zero {0} times"},
+    {"failed-connections", "closed-by-server", neither, 3, 0, 0, true, "{0} connections ended early, at either side"},
+    {"connection-storm", "new-connections", neither, 30, 0, 10 * second, true, "{0} connections were opened"},
+    {"silent", "no-response", number, 1, 2 * second, 0, true,
+     "the address sent nothing for {1}, while {0} requests waited"},
+    {"late", "no-response", number, 1, 2 * second, 0, true, "{0} responses were late, by up to {1}"},
+    {"late-replicated", "no-response", number, 1, 2 * second, 0, true, "{0} writes or commits were late, by up to {1}"},
+    {"slow-responses", "slow-responses", number, 6, 200 * millisecond, 8 * second, true,
+     "{0} responses took {4} on average"},
+    {"request-storm", "repeated-requests", neither, 150, 0, 10 * second, true, "{0} rapid requests moved no records"},
+    {"follower-pausing", "slow-follower", neither, 4, 0, 4 * second, true,
+     "a follower paused {0} times, for up to {1}"},
+    {"fetches-behind", "short-responses", number, 0, 0, 0, true, "a reader fell behind by {3} offsets"},
+    {"commits-behind", "commits-trailing", group | number, 0, 0, 0, true, "the commits fell behind by {3} offsets"},
+    {"commits-still", "commits-stalled", group | number, 0, 0, 0, true,
+     "the log grew by {3} offsets without a higher commit"},
+    {"flapping", "group-changes", group, 3, 0, 0, true, "a consumer left its group {0} times"},
+    {"waiting", "long-join", neither, 1, 5 * second, 0, false,
+     "{0} requests waited for others or a quota, for up to {1}"},
+};
+
+/// The table of readers still has these.
+constexpr std::string_view kept[] = {"fetches-behind", "commits-behind", "commits-still"};
+
+/// These served only the conclusions that those releases drew.
+constexpr std::string_view dropped[] = {"acknowledging",   "client-closes", "close-facts",
+                                        "controlling",     "error-facts",   "estimated",
+                                        "fetching",        "gone",          "holds",
+                                        "leaving",         "missing",       "muted",
+                                        "newcomers",       "not-injected",  "quick-acks",
+                                        "quick-responses", "recurring",     "sending",
+                                        "slow-writes",     "taken-over",    "transaction-endings",
+                                        "written"};
+
+void convert(const Conversion& how, Subject subject, const Episode& old, Signal& to) {
+  const std::int64_t length = saturated_difference(old.last.time_ns, old.first.time_ns);
+  if (old.count < how.least_count || (how.least_peak_ns > 0 && old.peak < how.least_peak_ns) || length < how.least_ns)
+    return;
+  if ((how.members & group) == 0) subject.name.clear();
+  if ((how.members & number) == 0) subject.number = -1;
+  if (subject.topic != TopicKept()) subject.server.clear();  // The number would be taken for its route.
+  const std::int64_t mean_ns =
+      old.total / static_cast<std::int64_t>(std::clamp<std::uint64_t>(old.count, 1, INT64_MAX));
+  Converted converted{.length_ns = length, .failure = how.failure, .figures = {}, .clients = {}};
+  converted.figures = fmt::format(fmt::runtime(how.figures), human_count(old.count), time_text(old.peak),
+                                  time_text(length), old.total, time_text(mean_ns));
+  converted.clients.merge(old.clients);
+  Episode episode{.first = old.first, .last = old.last, .peak_at = {}, .note = {}, .open = old.open};
+  converted.map(Adapter<Direction::store>{episode});
+
+  Track& track = to.tracks.try_emplace(std::move(subject), Track{0, 0, {}}).first->second;
+  if (track.episodes.size() == Track::max_episodes) {
+    ++to.dropped;
+    return;
+  }
+  const auto later =
+      std::ranges::upper_bound(track.episodes, old.first.time_ns, {}, [](const Episode& e) { return e.first.time_ns; });
+  track.episodes.insert(later, std::move(episode));
+}
+
+}  // namespace
+
+std::string signal_for(std::string_view kind) { return fmt::format("earlier/{}", kind); }
+
+void migrate(Observations& observations) {
+  for (const Conversion& how : conversions) {
+    const auto old = observations.signals.find(how.signal);
+    if (old == observations.signals.end()) continue;
+    Signal& to = observations.signals[signal_for(how.kind)];
+    to.left_out += old->second.left_out;
+    for (const auto& [subject, track] : old->second.tracks)
+      for (const Episode& episode : track.episodes) convert(how, subject, episode, to);
+    if (std::ranges::count(kept, how.signal) == 0) observations.signals.erase(old);
+  }
+  for (const std::string_view name : dropped) observations.signals.erase(std::string(name));
+}
+
+void add_lines(Facts& facts, std::string_view kind, Lines& lines) {
+  const auto key = [](const AnyRow& row) {
+    return std::tuple(row.subject->server, row.subject->number, row.subject->name);
+  };
+  const auto named = facts.summary().observations.value().signals.find(signal_for(kind));
+  if (named == facts.summary().observations.value().signals.end()) return;
+  for (const auto& rows : fold(facts, facts.rows(SignalType<Converted>{named->first}), 0, key)) {
+    const auto& longest = largest(rows, &Converted::length_ns);
+    const Participants who(facts, rows);
+    std::vector<std::string> names;
+    if (!who.groups.empty()) names.push_back(who.groups_text());
+    if (!who.clients.empty()) names.push_back(who.clients_text());
+    if (!who.servers.empty()) names.push_back(who.servers_text());
+    if (!who.partitions.empty()) names.push_back(who.partitions_text());
+    lines.add(who, longest.failure,
+              fmt::format("An earlier release measured for {}: {}.", fmt::join(names, ", "), longest.figures),
+              "It begins.");
+  }
+}
+
+std::vector<std::string_view> kinds_for(std::string_view cause) {
+  static const std::map<std::string_view, std::vector<std::string_view>> kinds = {
+      {"broker-down", {"connect-failed", "closed-by-server", "unacknowledged", "no-response"}},
+      {"broker-stall", {"no-response", "no-reply"}},
+      {"connections-rejected", {"closed-by-server", "tls-handshake-failed"}},
+      {"consumer-lag", {"commits-trailing", "short-responses", "old-records", "full-window", "position-moved"}},
+      {"consumer-stopped", {"fetch-gap", "commits-stalled", "refetched", "empty-responses"}},
+      {"mtu-black-hole", {"unacknowledged"}},
+      {"packet-loss", {"retransmissions", "unacknowledged"}},
+      {"rebalance-storm", {"group-changes"}},
+      {"request-storm", {"new-connections", "repeated-requests"}},
+      {"slow-network", {"slow-acks"}},
+      {"slow-replication", {"slow-follower", "slow-responses", "no-response"}},
+      {"slow-requests", {"slow-responses", "no-response", "slow-transfer", "long-join"}},
+      {"unreachable", {"connect-failed", "unacknowledged"}},
+  };
+  const auto found = kinds.find(cause);
+  return found != kinds.end() ? found->second : std::vector<std::string_view>();
+}
+
+}  // namespace kparse::analysis::incidents::earlier_releases

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/incidents/lines.h"
+#include "kparse/api_key.h"
+#include "model/network/estimates.h"
+#include "model/network/tcp.h"
+
+namespace kparse::analysis::incidents::fetch_gap {
+namespace {
+
+constexpr std::int64_t least_time = 5 * second;     ///< A consumer works through one poll sooner.
+constexpr std::int64_t failing_time = 15 * second;  ///< A rebalance is over sooner.
+
+/// Subject: client_id, host, and the broker id of a follower as number.
+struct Gap {
+  std::int64_t length_ns = 0;
+  bool after_records = false;  ///< The client got records within least_time before it.
+
+  void map(auto as) { as.sum(length_ns).newest(after_records); }
+};
+constexpr SignalType<Gap> gaps{"fetch-gap", 0, failing_time};
+
+class Watcher final : public Tracker {
+ public:
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_missed,
+                 &Watcher::on_side_closed>(this);
+    model.part<model::Estimates>()
+        .listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_missed>(this);
+  }
+
+  void add_unfinished(Log& copy) const override {
+    if (seen_.defects.filtered.fins) return;  // The client may have closed its connection.
+    fetchers_.each([&](const Client& client, const Fetcher& fetcher) { add(copy, client, fetcher, seen_.now, true); });
+  }
+
+ private:
+  struct Fetcher {
+    std::int64_t open = 0;  ///< Its fetches without a response.
+    Stamp since;            ///< The response that has left none open.
+    std::uint64_t connection = 0;
+    std::int64_t records_ns = model::never_ns;
+    std::int32_t replica = -1;
+  };
+
+  Fetcher* of(const model::Origin& r, const Exchange* request) {
+    const bool fetches =
+        request != nullptr && (request->api_key == api_key::fetch || request->api_key == api_key::share_fetch);
+    return fetches && r.client != nullptr ? &fetchers_[*r.client] : nullptr;
+  }
+
+  void on_request(const model::Requested& r) {
+    Fetcher* const fetcher = of(r, &r.exchange);
+    if (fetcher == nullptr) return;
+    add(log_, *r.client, *fetcher, r.exchange.first, false);
+    fetcher->since = {};
+    // Estimates have one response for all requests since the last one.
+    fetcher->open += !r.exchange.estimated || !std::exchange(estimated_open_[r.connection], true) ? 1 : 0;
+  }
+
+  void on_response(const model::Responded& r) {
+    Fetcher* const fetcher = of(r, r.exchange);
+    if (fetcher == nullptr) return;
+    if (r.exchange->estimated) estimated_open_[r.connection] = false;
+    if (r.has_records) fetcher->records_ns = r.at.time_ns;
+    fetcher->open = std::max<std::int64_t>(fetcher->open - 1, 0);
+    // After an error or a throttle time, the client is told to wait or to go elsewhere.
+    if (fetcher->open > 0 || r.error != 0 || r.throttle_ms > 0 || r.connection.is_ended()) return;
+    fetcher->since = r.at;
+    fetcher->connection = r.connection.number;
+    fetcher->replica = r.connection.replica_id;
+  }
+
+  void on_no_response(const model::NoResponse& r) {
+    if (Fetcher* const fetcher = of(r, &r.exchange)) fetcher->open = std::max<std::int64_t>(fetcher->open - 1, 0);
+  }
+
+  void on_missed(const model::BytesMissed& r) {
+    if (Fetcher* const fetcher = r.client != nullptr && !r.gap.cut ? fetchers_.find(*r.client) : nullptr)
+      fetcher->since = {};
+  }
+
+  void on_side_closed(const model::SideClosed& r) {
+    Fetcher* const fetcher = r.client != nullptr ? fetchers_.find(*r.client) : nullptr;
+    if (fetcher == nullptr || fetcher->connection != r.connection.number) return;
+    add(log_, *r.client, *fetcher, r.at, false);
+    fetcher->since = {};
+  }
+
+  static void add(Log& log, const Client& client, const Fetcher& fetcher, const Stamp& until, bool open) {
+    if (fetcher.since.packet == 0 || until.time_ns - fetcher.since.time_ns < least_time) return;
+    auto e = log.begin(log.track(gaps, about(client, nullptr, fetcher.replica)), fetcher.since, until);
+    e.length_ns = until.time_ns - fetcher.since.time_ns;
+    e.after_records = fetcher.since.time_ns - fetcher.records_ns < least_time;
+    e.open = open;
+  }
+
+  model::Slot<Client, Fetcher> fetchers_{model_};
+  model::PerConnection<bool> estimated_open_{model_};
+};
+
+bool is_failure(const Gap& gap) { return gap.after_records && gap.length_ns >= failing_time; }
+
+void list(Facts& facts, Lines& lines) {
+  const auto key = [&](const Row<Gap>& row) {
+    const std::string group = facts.group_of(*row.subject);
+    return std::tuple(is_failure(row), row.subject->number, group, group.empty() ? row.subject->host : "");
+  };
+  for (const auto& rows : fold(facts, facts.rows(gaps), failing_time, key)) {
+    const auto& longest = largest(rows, &Gap::length_ns);
+    Participants who(facts, rows);
+    const std::int32_t follower = longest.subject->number;
+    std::string name = who.clients_text();
+    if (const std::string group = facts.group_of(*longest.subject); !group.empty()) {
+      who.groups.insert(group);
+      name += " in " + who.groups_text();
+    }
+    if (follower >= 0) name += fmt::format(" (replica {})", follower);
+    Line& line = lines.add(
+        who, is_failure(longest),
+        fmt::format("No Fetch of {} was open here for {}.", name,
+                    rows.size() == 1 ? time_text(longest.length_ns)
+                                     : fmt::format("up to {}, {} times", time_text(longest.length_ns), rows.size())),
+        "The last Fetch response before it.");
+    if (follower >= 0) line.subject.broker = follower;
+  }
+}
+
+Definition define() {
+  return {fmt::format(
+              "After a Fetch or ShareFetch response without an error or a throttle time, its client has no such request"
+              " open at any captured address for {}, while that connection stays open. A client is a client id on a "
+              "host, and may be a follower. The gaps of one group or host that are at most {} apart are one line.",
+              threshold_text(least_time), threshold_text(failing_time)),
+          fmt::format("{}, if the client got records in the {} before.", threshold_text(failing_time),
+                      threshold_text(least_time))};
+}
+
+}  // namespace
+
+const TrackerType tracker{start<Watcher>, Scope::server, {gaps.name}};
+const Kind kind{"fetch-gap",
+                Basis::timing,
+                list,
+                define,
+                {{{"The application is busy or stuck between two polls.", "Its heartbeats go on. Take a thread dump."},
+                  {"The process is frozen, or cannot reach the broker.", "Its heartbeats stop too."},
+                  {"Its partitions are paused, or have moved to another member or broker.",
+                   "A rebalance or a change of leader comes first. See kparse groups."}}}};
+
+}  // namespace kparse::analysis::incidents::fetch_gap

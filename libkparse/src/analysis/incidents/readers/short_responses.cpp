@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/incidents/lines.h"
+#include "analysis/incidents/readers/runs.h"
+#include "model/consumers/readers.h"
+
+namespace kparse::analysis::incidents::short_responses {
+namespace {
+
+using readers::least_change, readers::least_lag;
+
+constexpr std::int64_t least_time = 10 * second;  ///< A burst is read sooner.
+
+/// The subject has client_id and host.
+constexpr SignalType<Run> runs{"short-responses", 0, least_time};
+
+class Watcher final : public Tracker {
+ public:
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_served>(this); }
+
+ private:
+  void on_served(const model::ReaderServed& r) {
+    const bool is_short = r.reader.end >= 0 && r.next >= 0 && r.reader.end - r.next >= least_lag && seen_.whole;
+    if (is_short && r.client != nullptr && r.connection.purpose != Purpose::controller) {
+      const auto subject = [&] { return in_partition(about(*r.client), *r.reader.partition); };
+      runs_[r.reader].add(log_, runs, subject, r.at, r.reader.end - r.next, least_time);
+    } else if (RunRecorder* const run = runs_.find(r.reader)) {
+      run->end();
+    }
+  }
+
+  model::Slot<model::Reader, RunRecorder> runs_{model_};
+};
+
+void list(Facts& facts, Lines& lines) {
+  const auto is_failure = [&](const Run& run) {
+    return run.has_grown(least_change) || (run.length_ns >= facts.max_lag_ns() && run.at_last >= run.at_first);
+  };
+  list_runs(facts, runs, is_failure, [&](const Participants& who, const Row<Run>& worst, bool failure) {
+    lines.add(
+        who, failure,
+        fmt::format(
+            "For {}, every Fetch response to {} ended short of the end of {}: by {} at first, and {} at last.{}",
+            time_text(worst.length_ns), who.clients_text(), partition_text(facts, *worst.subject),
+            count_text(worst.at_first, "offset"), count_text(worst.at_last, "offset"), other_partitions_text(who)),
+        "The first of these responses.");
+  });
+}
+
+Definition define() {
+  return {fmt::format(
+              "For {}, every Fetch response with a partition leaves its reader {} offsets or more before the high "
+              "watermark, or before the last stable offset if it reads committed records. Such times of one client id "
+              "that overlap are one line, which has the figures of the partition that is furthest behind.",
+              threshold_text(least_time), least_lag),
+          fmt::format("The distance has grown by a quarter and by {} offsets. Or it has not shrunk after --max-lag.",
+                      least_change)};
+}
+
+}  // namespace
+
+const TrackerType tracker{start<Watcher>};
+const Kind kind{"short-responses",
+                Basis::timing,
+                list,
+                define,
+                {{{"The reader is slower than the writers.",
+                   "The distance grows. See whether its time goes between fetches or in them."},
+                  {"The reader catches up after a start or a burst.", "The distance shrinks."},
+                  {"Its fetches are too small for the distance to the broker.",
+                   "Each response is full, and the next request follows at once. Check max.partition.fetch.bytes."}}}};
+
+}  // namespace kparse::analysis::incidents::short_responses

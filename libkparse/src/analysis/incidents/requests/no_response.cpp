@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/incidents/lines.h"
+#include "analysis/incidents/requests/waits.h"
+
+namespace kparse::analysis::incidents::no_response {
+namespace {
+
+void list(Facts& facts, Lines& lines) {
+  for (const auto& rows : waits::by_address(facts, waits::decoded)) {
+    const auto all = joined(rows);
+    const Participants who(facts, rows);
+    const auto& longest = largest(rows, &waits::Waits::longest_ns);
+    Line& line =
+        lines.add(who, true,
+                  fmt::format("{} ({}) of {} to {} had no response for {}{}. {}", plural(all.requests, "request"),
+                              apis_text(distinct(rows, &Subject::name)), who.clients_text(), who.servers_text(),
+                              all.requests > 1 ? "up to " : "", time_text(all.longest_ns), waits::others_text(rows)),
+                  "The first of these requests.");
+    if (longest.longest_ns.at != who.first)
+      line.evidence.push_back({longest.longest_ns.at, fmt::format("This {} waited longest.", longest.subject->name)});
+  }
+}
+
+Definition define() {
+  return {fmt::format(
+              "The oldest request of a connection gets no byte of its response for {} beyond the wait that it allows, "
+              "such as fetch.max.wait.ms. The wait begins when the request is complete, or after the previous response "
+              "and its throttle time. JoinGroup and SyncGroup do not count, nor does a wait while the client advertises"
+              " a zero window. Waits at one address that are at most {} apart are one line.",
+              threshold_text(waits::least_overdue), threshold_text(waits::longest_pause)),
+          "Always."};
+}
+
+}  // namespace
+
+const Kind kind{
+    "no-response",
+    Basis::timing,
+    list,
+    define,
+    {{{"The whole process stood still, as in a garbage collection or on a frozen machine.",
+       "The address sent no other response. Check its GC log."},
+      {"The request waited for followers or for the disk.",
+       "Other responses went on, and only writes and commits waited. Compare RemoteTimeMs with LocalTimeMs."},
+      {"The request or the response did not arrive.", "TCP retransmits at the same time."}}}};
+
+}  // namespace kparse::analysis::incidents::no_response

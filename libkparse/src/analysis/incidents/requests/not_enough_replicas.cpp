@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/incidents/lines.h"
+#include "analysis/incidents/requests/errors.h"
+#include "protocol/schema/enums.h"
+
+namespace kparse::analysis::incidents::not_enough_replicas {
+namespace {
+
+constexpr std::int64_t longest_pause = 10 * second;
+
+/// Subject: topic, and the error as name.
+struct FailedWrites {
+  std::uint64_t writes = 0;
+  std::string error;
+  Names clients;
+  void map(auto as) { as.ranked_counter(writes).label(error).names(clients); }
+};
+constexpr SignalType<FailedWrites> rejecting{"too-few-replicas", longest_pause, 1};
+
+class Watcher final : public Tracker {
+ public:
+  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_failed>(this); }
+
+  void on_failed(const model::Failed& f) {
+    if (f.code != error_code::not_enough_replicas && f.code != error_code::not_enough_replicas_after_append) return;
+    if (producers_.is_excused(f.code) || is_injected(notes_, seen_.first, f.code)) return;
+    auto e = log_.extend(
+        rejecting,
+        {.name = error_text(f.code), .topic = f.topic != nullptr ? f.topic->kept() : TopicKept(), .cluster = here()},
+        f.at, f.at);
+    ++e.writes;
+    e.error = error_text(f.code);
+    if (f.client != nullptr) e.clients.add(f.client->name());
+  }
+
+ private:
+  const model::Producers& producers_ = model_.part<model::Producers>();
+  const model::ProxyNotes& notes_ = model_.part<model::ProxyNotes>();
+};
+
+void list(Facts& facts, Lines& lines) {
+  const auto by_error = [](const FailedWrites& row) { return row.error; };
+  for (const auto& rows : fold(facts, facts.rows(rejecting), longest_pause, by_error)) {
+    const auto all = joined(rows);
+    const Participants who(facts, rows);
+    lines.add(who, true,
+              fmt::format("{} of {}{} got {}.", plural(all.writes, "write"), who.clients_text(),
+                          who.topics.empty() ? "" : " to " + who.topics_text(), all.error),
+              "The first of these responses.");
+  }
+}
+
+Definition define() {
+  return {fmt::format(
+              "A partition in a response has NOT_ENOUGH_REPLICAS or NOT_ENOUGH_REPLICAS_AFTER_APPEND. A transactional "
+              "write that gets it for less than a second does not count, since brokers ask it to wait in this way. "
+              "Those with one code that are at most {} apart are one line.",
+              threshold_text(longest_pause)),
+          "Always."};
+}
+
+}  // namespace
+
+const TrackerType tracker{start<Watcher>};
+const Kind kind{
+    "not-enough-replicas",
+    Basis::statement,
+    list,
+    define,
+    {{{"A follower is down or has fallen behind.", "Run kafka-topics --describe --under-min-isr-partitions."},
+      {"min.insync.replicas is higher than the replication factor.",
+       "Every write to the topic with acks=all fails, while all brokers are up."}}}};
+
+}  // namespace kparse::analysis::incidents::not_enough_replicas

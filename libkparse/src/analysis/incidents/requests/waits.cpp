@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: MIT
+#include "analysis/incidents/requests/waits.h"
+
+#include "analysis/common/broker_speed.h"
+#include "model/network/estimates.h"
+#include "model/network/proxy_notes.h"
+
+namespace kparse::analysis::incidents::waits {
+namespace {
+
+class Watcher final : public Tracker {
+ public:
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response>(this);
+    model.part<model::Estimates>().listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response>(this);
+  }
+
+  void add_unfinished(Log& copy) const override {
+    responses_.each([&](const Server& server, std::int64_t count) {
+      if (count > 0)
+        copy.extend(signals::responding, {.server = server.address, .number = server.route()}, seen_.now, seen_.now);
+    });
+    seen_.open().each([&](const model::Connection& c) {
+      const auto awaited = c.awaited_or_estimated();
+      if (awaited.empty() || !seen_.is_sure(c, *awaited.front())) return;
+      const bool is_responding = c.flow(Side::server).sent.time_ns > std::max(c.free_ns, awaited.front()->sent_ns);
+      if (!is_responding) add_unanswered(copy, c, *awaited.front());
+    });
+  }
+
+ private:
+  struct State {
+    std::int64_t responses_before = 0;  ///< Of its server, when the oldest request began to wait.
+    bool given_up = false;
+  };
+
+  void on_request(const model::Requested& r) {
+    if (r.server != nullptr && r.connection.awaited_or_estimated().size() == 1)
+      states_[r.connection] = {responses_[*r.server]};
+  }
+
+  void on_response(const model::Responded& r) {
+    if (r.server == nullptr) return;
+    if (r.overdue_ns >= least_overdue && r.exchange != nullptr && r.timed) {
+      const std::int64_t injected_ns = notes_.any() ? notes_.of_packet(r.first).delay_ns : 0;
+      add(log_, r.connection, *r.exchange, r.overdue_ns - (r.at.time_ns - r.first.time_ns) - injected_ns, r.first,
+          false);
+    }
+    states_[r.connection] = {++responses_[*r.server]};
+  }
+
+  // A broker handles the requests of a connection one at a time, so only the oldest one is overdue.
+  void on_no_response(const model::NoResponse& r) {
+    if (r.sure && !std::exchange(states_[r.connection].given_up, true)) add_unanswered(log_, r.connection, r.exchange);
+  }
+
+  void add_unanswered(Log& log, const model::Connection& c, const Exchange& request) const {
+    const bool is_injected = notes_.any() && (notes_.of_connection(c.number) & model::ProxyEffects::silence) != 0;
+    if (is_injected || seen_.defects.may_lack_response(c, request)) return;
+    const Stamp& until = c.closer >= 0 ? c.ended[c.closer] : seen_.now;
+    add(log, c, request, until.time_ns - c.due_ns(request), until, !c.is_ended());
+  }
+
+  void add(Log& log, const model::Connection& c, const Exchange& request, std::int64_t overdue_ns, const Stamp& until,
+           bool open) const {
+    const bool is_join = !request.estimated && waits_for_members(request.api_key);
+    if (c.to == nullptr || overdue_ns < (is_join ? least_join : least_overdue)) return;
+    if (c.client_stopped_reading(request.sent_ns)) return;  // The server could not send.
+    const State* const state = states_.find(c);
+    const std::int64_t* const responses = responses_.find(*c.to);
+    const std::int64_t others = state != nullptr && responses != nullptr ? *responses - state->responses_before : 0;
+    Subject subject = about(c);
+    subject.name = name_or_key(request.api_key);
+    subject.number = c.to->route();
+    const auto& signal = is_join ? joins : (request.estimated ? encrypted : decoded).at(others > 0 ? 0 : 1);
+    auto e = log.extend(signal, std::move(subject), request.first, until);
+    const std::int64_t waited_ns = saturated_sum(overdue_ns, request.wait_ns);
+    ++e.requests;
+    e.total_ns = saturated_sum(e.total_ns, waited_ns);
+    e.longest_ns.raise(waited_ns, request.first);
+    e.other_responses = std::max<std::int64_t>(others, 0);
+    e.open = open;
+  }
+
+  const model::ProxyNotes& notes_ = model_.part<model::ProxyNotes>();
+  model::Slot<Server, std::int64_t> responses_{model_};
+  model::PerConnection<State> states_{model_};
+};
+
+}  // namespace
+
+std::vector<RowList<Waits>> by_address(Facts& facts, const Signals& signals) {
+  RowList<Waits> rows = facts.rows(signals[0]);
+  std::ranges::copy(facts.rows(signals[1]), std::back_inserter(rows));
+  return fold(facts, rows, longest_pause,
+              [](const AnyRow& row) { return std::pair(row.subject->server, row.subject->number); });
+}
+
+std::uint64_t count_silent(const RowList<Waits>& rows) {
+  std::uint64_t silent = 0;
+  for (const Waits* row : rows) silent += row->other_responses == 0 ? row->requests : 0;
+  return silent;
+}
+
+std::string others_text(const RowList<Waits>& rows) {
+  const auto all = joined(rows);
+  const std::uint64_t silent = count_silent(rows);
+  const std::string when = all.requests == 1 ? "Meanwhile"
+                           : silent > 0      ? fmt::format("During {} of these waits", human_count(silent))
+                                             : "During the last of these waits";
+  return fmt::format("{}, that address sent {}.", when,
+                     silent > 0 ? "no other response" : count_text(all.other_responses, "other response"));
+}
+
+const TrackerType tracker{
+    start<Watcher>,
+    Scope::server,
+    {decoded[0].name, decoded[1].name, encrypted[0].name, encrypted[1].name, joins.name, signals::responding.name}};
+
+}  // namespace kparse::analysis::incidents::waits
