@@ -45,6 +45,9 @@ Participants::Participants(const Facts& known, const Finding& finding)
 
 std::string Participants::clients_text() const {
   if (clients.empty()) return "a client";
+  // A broker uses its number as a client id.
+  if (const std::string id = only(clients); !id.empty() && id.find_first_not_of("0123456789") == std::string::npos)
+    return "client id " + id;
   return more_clients ? fmt::format("more than {} clients", clients.size()) : names_text(clients, "client");
 }
 

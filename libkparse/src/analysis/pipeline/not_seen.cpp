@@ -55,12 +55,6 @@ void add_packets(const RunStats& s, std::vector<NotSeen>& list) {
     list.push_back({"fragments", n, plural(n, "IP datagram") + " with missing fragments"});
 }
 
-/// The least by which the clocks of the two directions differ, or 0 if nothing shows that they do.
-std::int64_t clock_difference_ns(const capture::TcpStats& tcp) noexcept {
-  constexpr std::uint64_t least_early_acks = 4;  // A needless retransmission of a dropped packet looks like one.
-  return tcp.early_acks < least_early_acks ? 0 : static_cast<std::int64_t>(tcp.early_ack_ns / tcp.early_acks);
-}
-
 // JSON (Not seen): These values concern TCP:
 // - `"acks"`, `"syns"` and `"fins"` mean that a filter removed these packets. The count is always 0.
 // - `"clocks"` counts segments that were acknowledged before they were captured, as when the clocks differ.
@@ -220,6 +214,11 @@ bool hides_data(TlsSealed reason) noexcept {
 
 std::string batch_limit_advice(std::uint64_t over_limit) {
   return over_limit > 0 ? fmt::format(" (raise --max-batch or --max-ratio for {})", human_count(over_limit)) : "";
+}
+
+std::int64_t clock_difference_ns(const capture::TcpStats& tcp) noexcept {
+  constexpr std::uint64_t least_early_acks = 4;  // A needless retransmission of a dropped packet looks like one.
+  return tcp.early_acks < least_early_acks ? 0 : static_cast<std::int64_t>(tcp.early_ack_ns / tcp.early_acks);
 }
 
 bool clocks_differ_much(const capture::TcpStats& tcp) noexcept {

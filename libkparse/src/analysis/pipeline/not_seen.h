@@ -13,6 +13,8 @@
 
 namespace kparse::analysis {
 
+/// The least by which the clocks of the two directions differ, or 0 if nothing shows that they do.
+[[nodiscard]] std::int64_t clock_difference_ns(const capture::TcpStats& tcp) noexcept;
 /// Whether the clocks of a connection's two directions differ by enough to look like a delay.
 [[nodiscard]] bool clocks_differ_much(const capture::TcpStats& tcp) noexcept;
 

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/incidents/lag/backlog.h"
+#include "analysis/incidents/lag/reader.h"
 #include "analysis/incidents/lines.h"
 #include "model/consumers/offsets.h"
 
 namespace kparse::analysis::incidents::commits_stalled {
 namespace {
 
-using readers::least_change, readers::least_lag;
+using readers::least_change, readers::least_lag, readers::longest_silence;
 
 constexpr std::int64_t least_time = 12 * second;    ///< Over two automatic commits.
 constexpr std::int64_t failing_time = 15 * second;  ///< Three of them.
@@ -29,7 +30,9 @@ constexpr SignalType<Standstill> standstills{"commits-stalled", 0, failing_time}
 
 class Watcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_lag, &Watcher::on_doubted>(this); }
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen<&Watcher::on_lag, &Watcher::on_doubted, &Watcher::on_committed>(this);
+  }
 
   void add_unfinished(Log& copy) const override {
     states_.each([&](const model::Progress& progress, const State& state) {
@@ -42,8 +45,12 @@ class Watcher final : public Tracker {
     std::int64_t offset = -1;
     Stamp since;  ///< When the log was first seen to be least_lag beyond it.
     std::int64_t first_lag = 0, lag = 0;
-    std::int64_t advanced_ns = 0, shown_ns = 0, longest_interval_ns = 0;
+    Stamp shown;  ///< The newest message with that offset.
+    std::int64_t shown_lag = 0;
+    std::int64_t advanced_ns = 0, longest_interval_ns = 0;
+    std::int64_t repeated_ns = model::never_ns;  ///< Of the newest commit that changed nothing.
     int advances = 0;
+    bool same_members = false;  ///< Since its last advance, until least_time into the standstill.
   };
 
   void on_lag(const model::LagMeasured& m) {
@@ -59,8 +66,11 @@ class Watcher final : public Tracker {
       state.advanced_ns = committed.at.time_ns;
       state.since = {};
     }
-    state.shown_ns = committed.at.time_ns;
+    if (state.shown != committed.at) state.shown_lag = m.lag;
+    state.shown = committed.at;
     state.lag = m.lag;
+    if (state.since.packet == 0 || m.at.time_ns - state.since.time_ns < least_time)
+      state.same_members = m.progress.group->changed_ns < state.advanced_ns;
     if (m.lag < least_lag) state.since = {};
     if (m.lag < least_lag || state.since.packet != 0) return;
     state.since = m.at;
@@ -69,35 +79,48 @@ class Watcher final : public Tracker {
 
   void on_doubted(const model::OffsetDoubted& doubted) { states_.erase(doubted.progress); }
 
+  void on_committed(const model::Committed& c) {
+    commits_here_[*c.progress.group] = true;
+    State* const state = c.commit.answered && c.commit.error == 0 ? states_.find(c.progress) : nullptr;
+    if (state != nullptr && c.commit.offset == c.previous) state->repeated_ns = c.at.time_ns;
+  }
+
   void add(Log& log, const model::Progress& progress, const State& state, bool open) const {
-    const std::int64_t length_ns = seen_.now.time_ns - state.since.time_ns;
+    // If the capture lacks the group's commits, only a lookup shows that the offset has not moved.
+    const bool is_watched = commits_here_.find(*progress.group) != nullptr;
+    const Stamp& until = is_watched ? seen_.now : state.shown;
+    const std::int64_t length_ns = until.time_ns - state.since.time_ns, lag = is_watched ? state.lag : state.shown_lag;
     if (state.since.packet == 0 || length_ns < least_time) return;
     Subject subject =
         in_partition(progress.client != nullptr ? about(*progress.client) : Subject(), *progress.partition);
     subject.name = offsets_.label_of(*progress.group);
     subject.cluster = in_cluster(progress.group->cluster);
-    auto e = log.begin(log.track(standstills, std::move(subject)), state.since, seen_.now);
-    e.growth = std::max<std::int64_t>(state.lag - state.first_lag, 0);
+    auto e = log.begin(log.track(standstills, std::move(subject)), state.since, until);
+    e.growth = std::max<std::int64_t>(lag - state.first_lag, 0);
     e.length_ns = length_ns;
     e.offset = state.offset;
-    e.lag = {state.lag, state.since};
+    e.lag = {lag, state.since};
     e.open = open;
-    const bool is_confirmed = state.shown_ns - state.since.time_ns >= least_time;
+    const bool is_confirmed = state.repeated_ns - state.since.time_ns >= least_time ||
+                              state.shown.time_ns - state.since.time_ns >= longest_silence;
     const bool was_regular =
         state.advances >= least_advances && length_ns / interval_factor >= state.longest_interval_ns;
-    e.is_overdue = is_confirmed || (was_regular && progress.group->changed_ns < state.advanced_ns);
+    e.is_overdue = is_confirmed || (was_regular && state.same_members);
   }
 
   const model::Offsets& offsets_ = model_.part<model::Offsets>();
   model::Slot<model::Progress, State> states_{model_};
+  model::Slot<model::Group, bool> commits_here_{model_};
 };
 
-bool is_failure(const Standstill& row) {
-  return row.is_overdue && row.length_ns >= failing_time && row.growth >= least_change;
-}
-
 void list(Facts& facts, Lines& lines) {
-  const auto key = [](const Row<Standstill>& row) { return std::pair(row.subject->name, is_failure(row)); };
+  const auto holds = readers::times_held(facts);
+  const auto is_failure = [&](const Row<Standstill>& row) {
+    const auto held = holds.find({facts.topic(*row.subject).shown(), row.subject->number});
+    const bool is_readable = held == holds.end() || !held->second.any_touches(row.period());
+    return row.is_overdue && row.length_ns >= failing_time && row.growth >= least_change && is_readable;
+  };
+  const auto key = [&](const Row<Standstill>& row) { return std::pair(row.subject->name, is_failure(row)); };
   for (const auto& rows : fold(facts, facts.rows(standstills), 0, key)) {
     const auto& worst = largest(rows, &Standstill::lag);
     const Participants who(facts, rows);
@@ -114,14 +137,17 @@ void list(Facts& facts, Lines& lines) {
 Definition define() {
   return {fmt::format(
               "A group's offset in a partition, from an accepted commit or from OffsetFetch, does not change for {} "
-              "while the log ends {} offsets or more after it. Such times of one group that overlap are one line, which"
-              " has the figures of the partition that is furthest behind.",
+              "while the log ends {} offsets or more after it. If the capture has no commit of the group, the time "
+              "counts only until the last OffsetFetch response with that offset. Such times of one group that overlap "
+              "are one line, which has the figures of the partition that is furthest behind.",
               threshold_text(least_time), least_lag),
           fmt::format(
-              "{}, in which the log grew by {} offsets. A message must also show the same offset again after {}. Or "
-              "else the group had advanced there {} times, at intervals of at most a third of that time, and its "
-              "members have not changed since.",
-              threshold_text(failing_time), least_change, threshold_text(least_time), least_advances)};
+              "{}, in which the log grew by {} offsets and no long transaction held the partition, and one of three "
+              "signs. The group commits the same offset again after {}. Or OffsetFetch still shows it after {}. Or the "
+              "group had advanced there {} times, at intervals of at most a third of that time, and its members did not"
+              " change in the first {}.",
+              threshold_text(failing_time), least_change, threshold_text(least_time), threshold_text(longest_silence),
+              least_advances, threshold_text(least_time))};
 }
 
 }  // namespace

@@ -6,10 +6,10 @@
 namespace kparse::analysis::incidents::group_changes {
 namespace {
 
-constexpr std::int64_t longest_pause = 30 * second;  ///< With longer pauses, a group gets work done in between.
-constexpr int least_rebalances = 2;                  ///< A group that starts has one.
-constexpr int failing_departures = 3;                ///< A restart makes each client leave once.
-constexpr std::size_t max_reason_length = 200;       ///< Bounds the memory of an episode.
+constexpr std::int64_t longest_pause = 30 * second;        ///< With longer pauses, a group gets work done in between.
+constexpr int least_departures = 2, least_rebalances = 3;  ///< A job that starts and exits has fewer.
+constexpr int failing_departures = 3;                      ///< A restart makes each client leave once.
+constexpr std::size_t max_reason_length = 200;             ///< Bounds the memory of an episode.
 
 /// Subject: the group as name. Departures also have client_id and host.
 struct Changes {
@@ -68,7 +68,7 @@ class Watcher final : public Tracker {
 void list(Facts& facts, Lines& lines) {
   for (const auto& rows : fold(facts, facts.rows(changes), longest_pause, by_name)) {
     const auto all = joined(rows);
-    if (all.departures == 0 && all.rebalances < least_rebalances) continue;
+    if (all.departures < least_departures && all.rebalances < least_rebalances) continue;
     const Participants who(facts, rows);
     std::string summary = fmt::format("In {}, {} {} captured here", who.groups_text(),
                                       plural(all.rebalances, "rebalance"), all.rebalances == 1 ? "was" : "were");
@@ -84,11 +84,11 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {fmt::format(
-              "A member leaves its group, or first learns by UNKNOWN_MEMBER_ID or FENCED_MEMBER_EPOCH that it was "
-              "removed. Or a group has {} rebalances: new generations, or new highest member epochs. Changes of one "
-              "group that are at most {} apart are one line.",
-              least_rebalances, threshold_text(longest_pause)),
-          fmt::format("One client id on one host leaves or is removed {} times.", failing_departures)};
+              "A group has {} departures or {} rebalances, with at most {} between two such changes. A member departs "
+              "when it leaves, or first learns by UNKNOWN_MEMBER_ID or FENCED_MEMBER_EPOCH that it was removed. A "
+              "rebalance is a new generation, or a new highest member epoch.",
+              least_departures, least_rebalances, threshold_text(longest_pause)),
+          fmt::format("One client id on one host departs {} times.", failing_departures)};
 }
 
 }  // namespace

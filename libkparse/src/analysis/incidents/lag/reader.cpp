@@ -220,19 +220,6 @@ void add_withheld(const Facts& facts, Reader& reader) {
   reader.state.partial = true;
 }
 
-/// For each topic and partition, when an open transaction can explain that a group does not advance there.
-std::map<std::pair<std::string, std::int32_t>, PeriodSet> times_held(Facts& facts) {
-  std::map<std::pair<std::string, std::int32_t>, std::vector<Period>> periods;
-  for (const auto* row : facts.rows(signals::held)) {
-    if (row->held_ns < least_trend) continue;
-    periods[{facts.topic(*row->subject).shown(), row->subject->number}].push_back(
-        row->period().widened(2 * least_wait, least_wait));
-  }
-  std::map<std::pair<std::string, std::int32_t>, PeriodSet> sets;
-  for (auto& [partition, times] : periods) sets.emplace(partition, std::move(times));
-  return sets;
-}
-
 using NameSet = std::set<std::string_view>;
 
 /// The groups of which the capture has every member's commits. Replication between the coordinator and a third host
@@ -330,6 +317,18 @@ void add_state(const Facts& facts, Reader& reader) {
 }
 
 }  // namespace
+
+std::map<std::pair<std::string, std::int32_t>, PeriodSet> times_held(Facts& facts) {
+  std::map<std::pair<std::string, std::int32_t>, std::vector<Period>> periods;
+  for (const auto* row : facts.rows(signals::held)) {
+    if (row->held_ns < least_trend) continue;
+    periods[{facts.topic(*row->subject).shown(), row->subject->number}].push_back(
+        row->period().widened(2 * least_wait, least_wait));
+  }
+  std::map<std::pair<std::string, std::int32_t>, PeriodSet> sets;
+  for (auto& [partition, times] : periods) sets.emplace(partition, std::move(times));
+  return sets;
+}
 
 bool is_loop(const Row<Rereading>& row) { return row.times >= least_steps && row.length() >= seconds(least_wait); }
 

@@ -12,7 +12,7 @@ constexpr int least_skew = 4;        ///< Times the mean of the other partitions
 constexpr int most_hot_divisor = 4;  ///< At most a quarter of the partitions is hot, so that the rest is a baseline.
 constexpr std::int64_t least_time = 8 * second;  ///< A sticky partitioner usually moves on sooner,
 constexpr int least_windows = 4;                 ///< and one large batch can dominate a window or two.
-constexpr int failing_percent = 70, failing_partitions = 4, failing_rate = 20;  ///< Less may be chance, or harmless.
+constexpr int failing_percent = 90, failing_partitions = 4, failing_rate = 20;  ///< Less may be chance, or harmless.
 
 /// Subject: topic, the partition as number, and as name how its records were seen, "produced" or "fetched".
 struct Skew {
@@ -130,7 +130,10 @@ class Watcher final : public Tracker {
 };
 
 void list(Facts& facts, Lines& lines) {
-  const auto lasts = [](const Row<Skew>& row) { return row.windows >= least_windows && length_ns(row) >= least_time; };
+  const auto lasts = [](const Row<Skew>& row) {
+    const bool has_most = 2 * static_cast<double>(row.records) > static_cast<double>(row.topic_records);
+    return row.windows >= least_windows && length_ns(row) >= least_time && has_most;
+  };
   const auto key = [&](const AnyRow& row) { return partition_text(facts, *row.subject); };
   for (const auto& rows : fold(facts, facts.rows(skewed, lasts), 0, key)) {
     // Writes and high watermarks may show the same records.
@@ -157,7 +160,8 @@ void list(Facts& facts, Lines& lines) {
 Definition define() {
   return {fmt::format(
               "The records that are written to a topic, or the growth of its high watermarks, are counted in windows of"
-              " at least {} and {} records. In {} windows over {}, a partition gets {} times the mean of the others.",
+              " at least {} and {} records. In {} windows over {}, a partition gets {} times the mean of the others, "
+              "and most of the records of those windows.",
               threshold_text(least_window), least_records, least_windows, threshold_text(least_time), least_skew),
           fmt::format("It gets {} % of the records of {} or more partitions, and {} records a second.", failing_percent,
                       failing_partitions, failing_rate)};

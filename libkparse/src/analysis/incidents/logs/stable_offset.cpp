@@ -10,6 +10,7 @@ namespace {
 
 constexpr std::int64_t least_hold = 5 * second;     ///< Ordinary transactions are shorter.
 constexpr std::int64_t failing_time = 15 * second;  ///< A rebalance keeps one open for less.
+constexpr int contrast = 3;                         ///< Some applications always have long transactions.
 constexpr std::size_t max_writes = 50'000;  ///< Bounds the recent writes, among which a hold finds its producer.
 
 using signals::held, signals::HeldOffset;
@@ -72,9 +73,10 @@ class Watcher final : public Tracker {
   }
   void add_hold(Log& log, const model::Hold& hold) const {
     Row<HeldOffset> e;
-    e.open = hold.state == model::Hold::State::held;
+    const bool is_held = hold.state == model::Hold::State::held;
+    e.open = is_held && seen_.now.time_ns - hold.shown.time_ns < least_hold;
     e.first = hold.since;
-    e.last = e.open ? seen_.now : hold.until;
+    e.last = is_held ? hold.shown : hold.until;
     e.held_ns = e.last.time_ns - e.first.time_ns;
     if (e.held_ns < least_hold) return;
     e.starts_seen = hold.begin_seen ? 1 : 0;
@@ -103,8 +105,15 @@ class Watcher final : public Tracker {
 
 void list(Facts& facts, Lines& lines) {
   const auto lasts = [](const HeldOffset& row) { return row.held_ns >= least_hold; };
+  const auto place = [](const AnyRow& row) { return std::pair(row.subject->topic, row.subject->number); };
+  std::map<std::pair<TopicKept, std::int32_t>, std::multiset<std::int64_t, std::greater<>>> times;
+  for (const Row<HeldOffset>* row : facts.rows(held, lasts)) times[place(*row)].insert(row->held_ns);
+  const auto is_failure = [&](const Row<HeldOffset>& row) {
+    const auto& all = times[place(row)];
+    return row.held_ns >= failing_time && (all.size() == 1 || row.held_ns / contrast >= *std::next(all.begin()));
+  };
   const auto key = [&](const Row<HeldOffset>& row) {
-    return std::pair(row.held_ns >= failing_time, facts.topic(*row.subject).shown());
+    return std::pair(is_failure(row), facts.topic(*row.subject).shown());
   };
   for (const auto& rows : fold(facts, facts.rows(held, lasts), least_hold, key)) {
     const auto& longest = largest(rows, &HeldOffset::held_ns);
@@ -116,8 +125,7 @@ void list(Facts& facts, Lines& lines) {
       summary += fmt::format(" That offset was written by {} with the transactional id {}.", id_or_host(subject),
                              subject.name);
     if (rows.size() > 1) summary += fmt::format(" It is the longest of {} such times in this topic.", rows.size());
-    Line& line =
-        lines.add(who, longest.held_ns >= failing_time, std::move(summary), "The first response that shows one.");
+    Line& line = lines.add(who, is_failure(longest), std::move(summary), "The first response that shows one.");
     line.subject.transactional_id = only(distinct(rows, &Subject::name));
     line.parties.shared = true;  // Any consumer of the topic may wait.
   }
@@ -125,10 +133,12 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {fmt::format(
-              "Fetch responses show one last stable offset of a partition, below its high watermark, for {}. Such times"
-              " in one topic that are at most {} apart are one line.",
+              "Fetch responses show one last stable offset of a partition, below its high watermark, for {}. The time "
+              "ends with a response that shows another, or else with the last that shows this one. Such times in one "
+              "topic that are at most {} apart are one line.",
               threshold_text(least_hold), threshold_text(least_hold)),
-          fmt::format("{}.", threshold_text(failing_time))};
+          fmt::format("{}, and {} times as long as any other such time in that partition.",
+                      threshold_text(failing_time), contrast)};
 }
 
 }  // namespace

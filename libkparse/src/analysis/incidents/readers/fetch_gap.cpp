@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/incidents/lines.h"
 #include "kparse/api_key.h"
+#include "model/consumers/offsets.h"
 #include "model/network/estimates.h"
 #include "model/network/tcp.h"
 
@@ -10,12 +11,14 @@ namespace {
 constexpr std::int64_t least_time = 5 * second;     ///< A consumer works through one poll sooner.
 constexpr std::int64_t failing_time = 15 * second;  ///< A rebalance is over sooner.
 
+constexpr std::int64_t least_reading = 3 * second;  ///< A client that only loads a table is done sooner.
+
 /// Subject: client_id, host, and the broker id of a follower as number.
 struct Gap {
   std::int64_t length_ns = 0;
-  bool after_records = false;  ///< The client got records within least_time before it.
+  bool is_stuck = false;  ///< See the definition of a failure.
 
-  void map(auto as) { as.sum(length_ns).newest(after_records); }
+  void map(auto as) { as.sum(length_ns).newest(is_stuck); }
 };
 constexpr SignalType<Gap> gaps{"fetch-gap", 0, failing_time};
 
@@ -23,7 +26,8 @@ class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_missed,
-                 &Watcher::on_side_closed>(this);
+                 &Watcher::on_side_closed, &Watcher::on_fetched, &Watcher::on_committed, &Watcher::on_group_response>(
+        this);
     model.part<model::Estimates>()
         .listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_missed>(this);
   }
@@ -38,7 +42,10 @@ class Watcher final : public Tracker {
     std::int64_t open = 0;  ///< Its fetches without a response.
     Stamp since;            ///< The response that has left none open.
     std::uint64_t connection = 0;
-    std::int64_t records_ns = model::never_ns;
+    std::int64_t first_records_ns = model::never_ns, records_ns = model::never_ns;
+    std::int64_t progress_ns = model::never_ns;  ///< Of its newest higher commit or acknowledgement.
+    std::int64_t assigned_ns = model::never_ns;  ///< Of its newest assignment, until least_time into the gap.
+    bool redirected = false;                     ///< By the current response.
     std::int32_t replica = -1;
   };
 
@@ -57,14 +64,32 @@ class Watcher final : public Tracker {
     fetcher->open += !r.exchange.estimated || !std::exchange(estimated_open_[r.connection], true) ? 1 : 0;
   }
 
+  void on_fetched(const model::Fetched& f) {
+    if (f.result.preferred_read_replica >= 0 && f.client != nullptr) fetchers_[*f.client].redirected = true;
+  }
+
+  void on_committed(const model::Committed& c) {
+    if (c.consumer != nullptr && c.commit.answered && c.commit.error == 0 && c.commit.offset != c.previous)
+      fetchers_[*c.consumer].progress_ns = c.at.time_ns;
+  }
+
+  void on_group_response(const model::GroupResponse& r) {
+    if (r.client == nullptr || !r.answer.assignment_told) return;
+    Fetcher& fetcher = fetchers_[*r.client];
+    if (fetcher.since.packet == 0 || r.at.time_ns - fetcher.since.time_ns < least_time)
+      fetcher.assigned_ns = r.at.time_ns;
+  }
+
   void on_response(const model::Responded& r) {
+    if (r.api_key == api_key::share_acknowledge && r.client != nullptr) fetchers_[*r.client].progress_ns = r.at.time_ns;
     Fetcher* const fetcher = of(r, r.exchange);
     if (fetcher == nullptr) return;
     if (r.exchange->estimated) estimated_open_[r.connection] = false;
     if (r.has_records) fetcher->records_ns = r.at.time_ns;
+    if (r.has_records && fetcher->first_records_ns == model::never_ns) fetcher->first_records_ns = r.at.time_ns;
     fetcher->open = std::max<std::int64_t>(fetcher->open - 1, 0);
-    // After an error or a throttle time, the client is told to wait or to go elsewhere.
-    if (fetcher->open > 0 || r.error != 0 || r.throttle_ms > 0 || r.connection.is_ended()) return;
+    const bool is_sent_away = std::exchange(fetcher->redirected, false) || r.error != 0 || r.throttle_ms > 0;
+    if (fetcher->open > 0 || is_sent_away || r.connection.is_ended()) return;
     fetcher->since = r.at;
     fetcher->connection = r.connection.number;
     fetcher->replica = r.connection.replica_id;
@@ -90,7 +115,12 @@ class Watcher final : public Tracker {
     if (fetcher.since.packet == 0 || until.time_ns - fetcher.since.time_ns < least_time) return;
     auto e = log.begin(log.track(gaps, about(client, nullptr, fetcher.replica)), fetcher.since, until);
     e.length_ns = until.time_ns - fetcher.since.time_ns;
-    e.after_records = fetcher.since.time_ns - fetcher.records_ns < least_time;
+    const std::int64_t since_ns = fetcher.since.time_ns;
+    const bool was_reading =
+        since_ns - fetcher.records_ns < least_time && fetcher.records_ns - fetcher.first_records_ns >= least_reading;
+    const bool was_reassigned = since_ns - fetcher.assigned_ns < least_time;
+    e.is_stuck =
+        was_reading && !was_reassigned && until.time_ns - std::max(since_ns, fetcher.progress_ns) >= failing_time;
     e.open = open;
   }
 
@@ -98,7 +128,7 @@ class Watcher final : public Tracker {
   model::PerConnection<bool> estimated_open_{model_};
 };
 
-bool is_failure(const Gap& gap) { return gap.after_records && gap.length_ns >= failing_time; }
+bool is_failure(const Gap& gap) { return gap.is_stuck; }
 
 void list(Facts& facts, Lines& lines) {
   const auto key = [&](const Row<Gap>& row) {
@@ -127,12 +157,16 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {fmt::format(
-              "After a Fetch or ShareFetch response without an error or a throttle time, its client has no such request"
-              " open at any captured address for {}, while that connection stays open. A client is a client id on a "
-              "host, and may be a follower. The gaps of one group or host that are at most {} apart are one line.",
+              "After a Fetch or ShareFetch response without an error, a throttle time or a preferred replica, its "
+              "client has no such request open at any captured address for {}, while that connection stays open. A "
+              "client is a client id on a host, and may be a follower. The gaps of one group or host that are at most "
+              "{} apart are one line.",
               threshold_text(least_time), threshold_text(failing_time)),
-          fmt::format("{}, if the client got records in the {} before.", threshold_text(failing_time),
-                      threshold_text(least_time))};
+          fmt::format(
+              "{} of it pass without a new commit or acknowledgement. The client must have got records for {}, the last"
+              " within {} of the gap, and no new assignment within {} of its start.",
+              threshold_text(failing_time), threshold_text(least_reading), threshold_text(least_time),
+              threshold_text(least_time))};
 }
 
 }  // namespace

@@ -9,6 +9,7 @@ namespace {
 constexpr std::int64_t least_age = 5 * second;   ///< Lingering and ordinary transactions explain less.
 constexpr std::int64_t least_time = 8 * second;  ///< A consumer that starts catches up sooner.
 constexpr std::int64_t failing_growth = 5 * second;
+constexpr std::int64_t least_advance = 100 * millisecond;  ///< Constant timestamps grow older by themselves.
 
 /// The subject has client_id and host.
 constexpr SignalType<Run> runs{"old-records", 0, least_time};
@@ -33,8 +34,10 @@ class Watcher final : public Tracker {
 
 void list(Facts& facts, Lines& lines) {
   const auto is_failure = [&](const Run& run) {
-    return run.has_grown(failing_growth) ||
-           (run.at_last >= facts.max_lag_ns() && run.at_last - run.at_first >= failing_growth);
+    const std::int64_t growth_ns = saturated_difference(run.at_last, run.at_first);
+    const bool timestamps_advance = growth_ns < run.length_ns - least_advance;
+    return timestamps_advance &&
+           (run.has_grown(failing_growth) || (run.at_last >= facts.max_lag_ns() && growth_ns >= failing_growth));
   };
   list_runs(facts, runs, is_failure, [&](const Participants& who, const Row<Run>& worst, bool failure) {
     lines.add(
@@ -53,8 +56,10 @@ Definition define() {
               "older than the response. Such times of one client id that overlap are one line, which has the figures of"
               " the oldest partition.",
               threshold_text(least_time), threshold_text(least_age)),
-          fmt::format("The age has grown by {}, and either by a quarter or beyond --max-lag.",
-                      threshold_text(failing_growth))};
+          fmt::format(
+              "The age has grown by {}, and either by a quarter or beyond --max-lag, while the timestamps advanced by "
+              "more than {}.",
+              threshold_text(failing_growth), threshold_text(least_advance))};
 }
 
 }  // namespace

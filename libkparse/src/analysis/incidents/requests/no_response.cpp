@@ -23,11 +23,13 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {fmt::format(
-              "The oldest request of a connection gets no byte of its response for {} beyond the wait that it allows, "
-              "such as fetch.max.wait.ms. The wait begins when the request is complete, or after the previous response "
-              "and its throttle time. JoinGroup and SyncGroup do not count, nor does a wait while the client advertises"
-              " a zero window. Waits at one address that are at most {} apart are one line.",
-              threshold_text(waits::least_overdue), threshold_text(waits::longest_pause)),
+              "The oldest request of a connection gets no byte of its response for {} beyond the wait that it allows. "
+              "That is the maximum wait of a fetch, or {} for ListOffsets from version 10 and for admin requests with a"
+              " timeout. The time begins when the request is complete, or after the previous response and its throttle "
+              "time. JoinGroup and SyncGroup do not count, nor does a wait while the client advertises a zero window. "
+              "Waits at one address that are at most {} apart are one line.",
+              threshold_text(waits::least_overdue), threshold_text(waits::usual_timeout),
+              threshold_text(waits::longest_pause)),
           "Always."};
 }
 
@@ -39,7 +41,7 @@ const Kind kind{
     list,
     define,
     {{{"The whole process stood still, as in a garbage collection or on a frozen machine.",
-       "The address sent no other response. Check its GC log."},
+       "The address sent no byte at all. Check its GC log."},
       {"The request waited for followers or for the disk.",
        "Other responses went on, and only writes and commits waited. Compare RemoteTimeMs with LocalTimeMs."},
       {"The request or the response did not arrive.", "TCP retransmits at the same time."}}}};

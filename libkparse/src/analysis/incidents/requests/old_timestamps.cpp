@@ -6,8 +6,8 @@ namespace kparse::analysis::incidents::old_timestamps {
 namespace {
 
 constexpr std::int64_t least_age = 2 * second;  ///< Producers linger for less.
-constexpr std::int64_t longest_pause = 10 * second;
-constexpr int least_batches = 5;
+constexpr std::int64_t longest_pause = 20 * second;
+constexpr int least_batches = 2;
 constexpr double least_percent = 25;  ///< Fewer are retries.
 
 /// Subject: client_id, host.

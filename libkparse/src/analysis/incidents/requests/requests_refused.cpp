@@ -79,11 +79,21 @@ class Watcher final : public Tracker {
 };
 
 /// The first sentence of lint's text for the code, after a space.
-std::string meaning_of(std::int16_t code, std::string_view api) {
+std::string meaning_of(std::int16_t code) {
   const lint::ErrorAdvice* const advice = lint::error_advice(code);
-  if (advice == nullptr) return "";
-  const std::string_view text = advice->without_guess_in(api);
+  if (advice == nullptr || advice->without_guess.empty()) return "";
+  const std::string_view text = advice->without_guess;
   return fmt::format(" {}.", text.substr(0, std::min({text.find(". "), text.find("; "), text.size() - 1})));
+}
+
+/// ", the last for orders-1", " for group billing" or nothing.
+std::string target_of(const Participants& who, const RowList<Refusals>& rows) {
+  const auto& last = largest(rows, [](const AnyRow* row) { return row->last.time_ns; });
+  if (who.topics.size() == 1 && last.subject->topic != TopicKept() && last.partition >= 0)
+    return fmt::format("{} for {}-{}", joined(rows).responses > 1 ? ", the last" : "", who.topics_text(),
+                       last.partition);
+  if (!who.topics.empty()) return " for " + who.topics_text();
+  return who.groups.empty() ? "" : " for " + who.groups_text();
 }
 
 void list(Facts& facts, Lines& lines) {
@@ -91,16 +101,14 @@ void list(Facts& facts, Lines& lines) {
   for (const auto* signal : {&rejected, &retried}) {
     for (const auto& rows : fold(facts, facts.rows(*signal), longest_pause, by_code)) {
       const auto all = joined(rows);
+      if (signal == &retried && length_ns(all) < least_retrying) continue;
       const auto code = static_cast<std::int16_t>(all.subject->number);
       const Participants who(facts, rows);
       const bool lasts = all.responses >= failing_responses && length_ns(all) >= failing_time;
-      const std::string target = !who.topics.empty()   ? " for " + who.topics_text()
-                                 : !who.groups.empty() ? " for " + who.groups_text()
-                                                       : "";
       lines.add(who, signal == &rejected || lasts,
                 fmt::format("{} ({}) from {} to {} had {}{}.{}", plural(all.responses, "response"),
                             apis_text(distinct(rows, &Refusals::apis)), who.servers_text(), who.clients_text(),
-                            error_text(code), target, meaning_of(code, all.apis.newest)),
+                            error_text(code), target_of(who, rows), meaning_of(code)),
                 "The first of these responses.");
     }
   }
@@ -109,9 +117,10 @@ void list(Facts& facts, Lines& lines) {
 Definition define() {
   return {fmt::format(
               "A response has an error code that is no step of a protocol. Those with one code that are at most {} "
-              "apart are one line. The rules KP-ERR-NORMAL and KP-ERR-RETRY list the codes that are steps and those "
-              "that clients retry.",
-              threshold_text(longest_pause)),
+              "apart are one line. If clients retry the code, they must span {}. The rules KP-ERR-NORMAL and "
+              "KP-ERR-RETRY list the codes that are steps and those that clients retry. MESSAGE_TOO_LARGE counts as "
+              "retried for a batch of several records, which a producer can split.",
+              threshold_text(longest_pause), threshold_text(least_retrying)),
           fmt::format("One response, or {} over {} if clients retry the code.", failing_responses,
                       threshold_text(failing_time))};
 }

@@ -12,7 +12,8 @@ constexpr std::int64_t longest_pause = 6 * second;
 constexpr int least_responses = 6;
 constexpr std::int64_t least_time = 8 * second;  ///< A flush or a leader election is over sooner.
 constexpr double least_percent = 25;             ///< Fewer are the tail.
-constexpr const char* encrypted = "encrypted";   ///< In place of an API.
+constexpr double failing_percent = 50;
+constexpr const char* encrypted = "encrypted";  ///< In place of an API.
 
 /// Subject: server, client_id, host, the API as name, and Server::route() as number.
 struct Responses : Share {
@@ -72,7 +73,8 @@ void list(Facts& facts, Lines& lines) {
                            "The first slow response.");
     line.evidence.push_back({all.longest_ns.at, "The slowest."});
   };
-  list_levels(facts, levels, lasts, lasts, by_server, add);
+  const auto fails = [&](const Row<Responses>& row) { return lasts(row) && row.reaches(failing_percent); };
+  list_levels(facts, levels, lasts, fails, by_server, add);
 }
 
 Definition define() {
@@ -83,7 +85,7 @@ Definition define() {
               "broker. Only the APIs for writes, fetches, offsets, heartbeats, transactions and lookups count.",
               least_responses, threshold_text(least_time), threshold_text(levels.line_ns),
               threshold_text(longest_pause), least_percent),
-          fmt::format("The same with {}.", threshold_text(levels.failure_ns))};
+          fmt::format("The same with {} and {} %.", threshold_text(levels.failure_ns), failing_percent)};
 }
 
 }  // namespace

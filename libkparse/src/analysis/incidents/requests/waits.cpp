@@ -4,20 +4,31 @@
 #include "analysis/common/broker_speed.h"
 #include "model/network/estimates.h"
 #include "model/network/proxy_notes.h"
+#include "model/network/tcp.h"
 
 namespace kparse::analysis::incidents::waits {
 namespace {
 
+/// The broker may hold these until their timeout, for the controller, for replicas or for remote storage.
+std::int64_t timeout_of(const Exchange& request) noexcept {
+  constexpr std::int16_t keys[] = {
+      api_key::create_topics,     api_key::delete_topics,  api_key::delete_records,
+      api_key::create_partitions, api_key::elect_leaders,  api_key::alter_partition_reassignments,
+      api_key::update_features,   api_key::add_raft_voter, api_key::list_offsets};
+  return request.needs == Needs::other && std::ranges::count(keys, request.api_key) > 0 ? usual_timeout : 0;
+}
+
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response>(this);
+    model.listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_silence_ended,
+                 &Watcher::on_closed>(this);
     model.part<model::Estimates>().listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response>(this);
   }
 
   void add_unfinished(Log& copy) const override {
-    responses_.each([&](const Server& server, std::int64_t count) {
-      if (count > 0)
+    servers_.each([&](const Server& server, const OfServer& state) {
+      if (state.responses > 0)
         copy.extend(signals::responding, {.server = server.address, .number = server.route()}, seen_.now, seen_.now);
     });
     seen_.open().each([&](const model::Connection& c) {
@@ -34,9 +45,34 @@ class Watcher final : public Tracker {
     bool given_up = false;
   };
 
+  struct OfServer {
+    std::int64_t responses = 0;
+    Period silence;                     ///< The newest one of least_overdue.
+    std::set<std::uint64_t> consumers;  ///< The encrypted connections that may have a Fetch open.
+  };
+
   void on_request(const model::Requested& r) {
-    if (r.server != nullptr && r.connection.awaited_or_estimated().size() == 1)
-      states_[r.connection] = {responses_[*r.server]};
+    if (r.server == nullptr || r.connection.awaited_or_estimated().size() != 1) return;
+    OfServer& server = servers_[*r.server];
+    states_[r.connection] = {server.responses};
+    if (r.exchange.estimated && r.exchange.api_key == api_key::fetch) server.consumers.insert(r.connection.number);
+  }
+
+  void on_closed(const model::Closed& r) {
+    if (r.connection.tls && r.server != nullptr) servers_[*r.server].consumers.erase(r.connection.number);
+  }
+
+  // A slow encrypted Fetch looks like a long poll, so it counts only while the whole address is silent.
+  void on_silence_ended(const model::SilenceEnded& r) {
+    if (seen_.now.time_ns - r.server.last_data.time_ns < least_overdue || r.server.last_data.packet == 0) return;
+    OfServer& server = servers_[r.server];
+    server.silence = {r.server.last_data.time_ns, seen_.now.time_ns};
+    for (const std::uint64_t number : server.consumers) {
+      const model::Connection* const c = seen_.find(number);
+      const Exchange* const fetch = c != nullptr ? c->estimated_request : nullptr;
+      if (fetch != nullptr && fetch->api_key == api_key::fetch && !c->is_ended() && seen_.is_sure(*c, *fetch))
+        add(log_, *c, *fetch, seen_.now.time_ns - c->due_ns(*fetch), seen_.now, false);
+    }
   }
 
   void on_response(const model::Responded& r) {
@@ -46,7 +82,7 @@ class Watcher final : public Tracker {
       add(log_, r.connection, *r.exchange, r.overdue_ns - (r.at.time_ns - r.first.time_ns) - injected_ns, r.first,
           false);
     }
-    states_[r.connection] = {++responses_[*r.server]};
+    states_[r.connection] = {++servers_[*r.server].responses};
   }
 
   // A broker handles the requests of a connection one at a time, so only the oldest one is overdue.
@@ -64,26 +100,33 @@ class Watcher final : public Tracker {
   void add(Log& log, const model::Connection& c, const Exchange& request, std::int64_t overdue_ns, const Stamp& until,
            bool open) const {
     const bool is_join = !request.estimated && waits_for_members(request.api_key);
-    if (c.to == nullptr || overdue_ns < (is_join ? least_join : least_overdue)) return;
+    if (c.to == nullptr || overdue_ns < (is_join ? least_join : least_overdue) + timeout_of(request)) return;
+    if (!c.to->kafka && !request.estimated) return;
     if (c.client_stopped_reading(request.sent_ns)) return;  // The server could not send.
     const State* const state = states_.find(c);
-    const std::int64_t* const responses = responses_.find(*c.to);
-    const std::int64_t others = state != nullptr && responses != nullptr ? *responses - state->responses_before : 0;
+    const OfServer* const server = servers_.find(*c.to);
+    if (server == nullptr) return;
+    const std::int64_t others = state != nullptr ? server->responses - state->responses_before : 0;
+    const Period wait{request.sent_ns, until.time_ns};
+    const Period since_data{c.to->last_data.packet != 0 ? c.to->last_data.time_ns : until.time_ns, until.time_ns};
+    const bool silent =
+        !is_join && std::max(wait.overlap(server->silence), wait.overlap(since_data)) >= seconds(least_overdue);
     Subject subject = about(c);
     subject.name = name_or_key(request.api_key);
     subject.number = c.to->route();
-    const auto& signal = is_join ? joins : (request.estimated ? encrypted : decoded).at(others > 0 ? 0 : 1);
+    const auto& signal = is_join ? joins : (request.estimated ? encrypted : decoded).at(silent ? 1 : 0);
     auto e = log.extend(signal, std::move(subject), request.first, until);
     const std::int64_t waited_ns = saturated_sum(overdue_ns, request.wait_ns);
     ++e.requests;
     e.total_ns = saturated_sum(e.total_ns, waited_ns);
     e.longest_ns.raise(waited_ns, request.first);
     e.other_responses = std::max<std::int64_t>(others, 0);
+    e.silent = silent;
     e.open = open;
   }
 
   const model::ProxyNotes& notes_ = model_.part<model::ProxyNotes>();
-  model::Slot<Server, std::int64_t> responses_{model_};
+  model::Slot<Server, OfServer> servers_{model_};
   model::PerConnection<State> states_{model_};
 };
 
@@ -98,7 +141,7 @@ std::vector<RowList<Waits>> by_address(Facts& facts, const Signals& signals) {
 
 std::uint64_t count_silent(const RowList<Waits>& rows) {
   std::uint64_t silent = 0;
-  for (const Waits* row : rows) silent += row->other_responses == 0 ? row->requests : 0;
+  for (const Waits* row : rows) silent += row->silent ? row->requests : 0;
   return silent;
 }
 
@@ -109,7 +152,8 @@ std::string others_text(const RowList<Waits>& rows) {
                            : silent > 0      ? fmt::format("During {} of these waits", human_count(silent))
                                              : "During the last of these waits";
   return fmt::format("{}, that address sent {}.", when,
-                     silent > 0 ? "no other response" : count_text(all.other_responses, "other response"));
+                     silent > 0 ? "no byte on any connection for " + threshold_text(least_overdue) + " or more"
+                                : count_text(all.other_responses, "other response"));
 }
 
 const TrackerType tracker{

@@ -6,8 +6,9 @@
 
 namespace kparse::analysis::incidents::waits {
 
-inline constexpr std::int64_t least_overdue = 2 * second;  ///< An ordinary garbage collection or flush is shorter.
-inline constexpr std::int64_t least_join = 5 * second;     ///< A new group waits 3 s for members.
+inline constexpr std::int64_t least_overdue = 2 * second;   ///< An ordinary garbage collection or flush is shorter.
+inline constexpr std::int64_t least_join = 5 * second;      ///< A new group waits 3 s for members.
+inline constexpr std::int64_t usual_timeout = 30 * second;  ///< Of the requests that have a timeout of their own.
 inline constexpr std::int64_t longest_pause = 3 * second;
 
 /// From the request to the response. Subject: server, client_id, host, the API as name, and Server::route() as number.
@@ -17,11 +18,14 @@ struct Waits {
   std::int64_t total_ns = 0;
   Peak longest_ns;
   std::int64_t other_responses = -1;  ///< Of the server, during the wait that ended last.
+  bool silent = false;  ///< During each wait, the server sent nothing on any connection for least_overdue.
 
-  void map(auto as) { as.counter(requests).sum(total_ns).maximum(longest_ns).newest(other_responses); }
+  void map(auto as) {
+    as.counter(requests).sum(total_ns).maximum(longest_ns).newest(other_responses).label(silent, {"", "silent"});
+  }
 };
 
-/// Each pair has the waits during which the server sent other responses, and then those during which it sent none.
+/// The second of each pair has the waits that are `silent`.
 using Signals = std::array<SignalType<Waits>, 2>;
 inline constexpr Signals decoded{
     {{"no-response", longest_pause, least_overdue}, {"no-response-at-all", longest_pause, least_overdue}}};
@@ -32,7 +36,7 @@ inline constexpr SignalType<Waits> joins{"long-join", longest_pause, least_join}
 
 /// The episodes of both signals, as one set for each line.
 [[nodiscard]] std::vector<RowList<Waits>> by_address(Facts& facts, const Signals& signals);
-/// The number of these waits during which the server sent no other response.
+/// The number of these waits that are Waits::silent.
 [[nodiscard]] std::uint64_t count_silent(const RowList<Waits>& rows);
 /// A sentence about the server's other responses.
 [[nodiscard]] std::string others_text(const RowList<Waits>& rows);

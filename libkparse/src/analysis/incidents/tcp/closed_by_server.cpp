@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/incidents/lines.h"
+#include "analysis/pipeline/not_seen.h"
 #include "model/cluster/brokers.h"
 #include "model/network/proxy_notes.h"
 #include "model/network/tls_handshake.h"
@@ -68,6 +69,7 @@ class Watcher final : public Tracker {
 };
 
 void list(Facts& facts, Lines& lines) {
+  if (clock_difference_ns(facts.summary().run.tcp) > 0) return;  // The order of two closes is not known.
   const auto key = [](const AnyRow& row) { return std::pair(row.subject->server, row.subject->number); };
   const auto repeats = [](const Row<Closes>* row) {
     return row->connections >= failing_connections && length_ns(*row) >= failing_time;
@@ -75,12 +77,11 @@ void list(Facts& facts, Lines& lines) {
   for (const auto& rows : fold(facts, facts.rows(closes), longest_pause, key)) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
-    lines.add(who, std::ranges::any_of(rows, repeats),
-              fmt::format("{} of {} {} closed first from the address of {}, {} before a response.",
-                          plural(all.connections, "connection"), who.clients_text(),
-                          all.connections == 1 ? "was" : "were", who.servers_text(),
-                          all.unanswered > 0 ? human_count(static_cast<std::uint64_t>(all.unanswered)) : "none"),
-              "The first FIN or RST.");
+    std::string summary =
+        fmt::format("{} of {} {} closed first from the address of {}.", plural(all.connections, "connection"),
+                    who.clients_text(), all.connections == 1 ? "was" : "were", who.servers_text());
+    if (all.unanswered > 0) summary += fmt::format(" On {} of them, a response was still to come.", all.unanswered);
+    lines.add(who, std::ranges::any_of(rows, repeats), std::move(summary), "The first FIN or RST.");
   }
 }
 

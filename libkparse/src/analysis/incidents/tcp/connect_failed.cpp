@@ -9,7 +9,8 @@ namespace {
 constexpr std::int64_t longest_pause = 11 * second;  ///< By default, librdkafka reconnects within 10 s.
 constexpr int failing_connections = 3;               ///< A client that follows a planned restart tries less often,
 constexpr std::int64_t failing_time = 5 * second;    ///< and for a shorter time.
-constexpr std::uint64_t max_unknown = 1'000;         ///< A port scan must not use up the table.
+constexpr int many_connections = 15;
+constexpr std::uint64_t max_unknown = 1'000;  ///< A port scan must not use up the table.
 
 /// Subject: server, host, and a Reply as number.
 struct Attempts {
@@ -55,7 +56,7 @@ void list(Facts& facts, Lines& lines) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     const bool repeats = all.connections >= failing_connections || all.subject->number == Attempts::none;
-    lines.add(who, repeats && length_ns(all) >= failing_time,
+    lines.add(who, all.connections >= many_connections || (repeats && length_ns(all) >= failing_time),
               fmt::format("{} from {} to {}: the SYN {}.", plural(all.connections, "connection"), who.hosts_text(),
                           who.servers_text(),
                           all.subject->number == Attempts::refused ? "got a reset" : "was repeated without a reply"),
@@ -68,8 +69,8 @@ Definition define() {
               "A SYN to a Kafka address gets a reset, or is repeated before any reply. Attempts to one address that end"
               " alike and are at most {} apart are one line.",
               threshold_text(longest_pause)),
-          fmt::format("It lasts for {}. Resets must also affect {} connections.", threshold_text(failing_time),
-                      failing_connections)};
+          fmt::format("It lasts for {}, with {} connections if they are reset. Or it has {} connections.",
+                      threshold_text(failing_time), failing_connections, many_connections)};
 }
 
 }  // namespace

@@ -6,17 +6,17 @@
 namespace kparse::analysis::incidents::no_reply {
 namespace {
 
-constexpr int failing_connections = 3;  ///< Fewer may all be long polls or joins of a group.
+constexpr int failing_waits = 2;  ///< A single one may be a long poll or a join of a group.
 
 void list(Facts& facts, Lines& lines) {
   const auto is_write = [](const AnyRow* row) { return row->subject->name == name_of_api(api_key::produce); };
   for (const auto& rows : waits::by_address(facts, waits::encrypted)) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
-    lines.add(who, waits::count_silent(rows) >= failing_connections || std::ranges::any_of(rows, is_write),
-              fmt::format("Encrypted data from {} to {} got no byte in reply for {}{}, {}. {}", who.hosts_text(),
+    lines.add(who, waits::count_silent(rows) >= failing_waits || std::ranges::any_of(rows, is_write),
+              fmt::format("Encrypted data from {} to {} got no byte in reply for {}{}{}. {}", who.hosts_text(),
                           who.servers_text(), all.requests > 1 ? "up to " : "", time_text(all.longest_ns),
-                          plural(all.requests, "time"), waits::others_text(rows)),
+                          all.requests > 1 ? ", " + plural(all.requests, "time") : "", waits::others_text(rows)),
               "The first of these TLS records.");
   }
 }
@@ -24,13 +24,14 @@ void list(Facts& facts, Lines& lines) {
 Definition define() {
   return {fmt::format(
               "On a TLS connection to a broker that is not decrypted, the client sends a record, and the server sends "
-              "none for {}. If the sizes and times of the connection are those of a consumer, its usual long poll is "
-              "allowed too. Waits at one address that are at most {} apart are one line.",
+              "none for {}. If the sizes and times of the connection are those of a consumer, the time begins after its"
+              " usual long poll, and counts only until the end of the connection or of a silence of the whole address. "
+              "Waits at one address that are at most {} apart are one line.",
               threshold_text(waits::least_overdue), threshold_text(waits::longest_pause)),
           fmt::format(
-              "The address sent no other response during {} of the waits, or the sizes of a connection are those of a "
-              "producer.",
-              failing_connections)};
+              "During {} of the waits, the address sent no byte at all for {}. Or the sizes of a connection are those "
+              "of a producer.",
+              failing_waits, threshold_text(waits::least_overdue))};
 }
 
 }  // namespace
@@ -41,6 +42,6 @@ const Kind kind{"no-reply",
                 define,
                 {{{"The request is a long poll, or a join of a group.",
                    "The wait has a regular length, or ends for several clients at once. A key log shows the API."},
-                  {"The broker stood still.", "The address sent no other response. Check its GC log."}}}};
+                  {"The broker stood still.", "The address sent no byte at all. Check its GC log."}}}};
 
 }  // namespace kparse::analysis::incidents::no_reply
