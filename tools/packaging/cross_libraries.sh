@@ -72,9 +72,11 @@ write_pkg_config() {
     "Libs: -L\"$prefix/lib\" -l$2" >"$prefix/lib/pkgconfig/$1.pc"
 }
 
+# Some of these libraries ask for a CMake so old that CMake 4 refuses them.
 configure_library() {
   cmake -S . -B out -G Ninja --toolchain "$prefix/toolchain.cmake" --install-prefix "$prefix" -DCMAKE_INSTALL_LIBDIR=lib \
-    -DCMAKE_BUILD_TYPE=Release -DCMAKE_{C,CXX}_FLAGS_RELEASE="$optimisation -DNDEBUG" -DBUILD_TESTING=OFF "$@"
+    -DCMAKE_BUILD_TYPE=Release -DCMAKE_{C,CXX}_FLAGS_RELEASE="$optimisation -DNDEBUG" -DBUILD_TESTING=OFF \
+    -DCMAKE_POLICY_VERSION_MINIMUM=3.5 "$@"
 }
 
 install_with_cmake() {
