@@ -18,8 +18,8 @@ fi
 "$kparse" report --quiet --format html --output "$folder/report.html" "${@:-$sample}"
 
 if [ $# -eq 0 ]; then
-  # The first incident: its time and cause, and the lines before its evidence.
-  awk '/^[0-9][0-9]:[0-9][0-9]:/ { found = 1 } found && /^(  Evidence|$)/ { exit } found' "$folder/report.txt"
+  # The first failure: its heading, and the indented lines below it.
+  awk 'found && !/^    / { exit } /^! / { found = 1 } found' "$folder/report.txt"
   selection=(--api Produce --header traceparent --count 3) layout='%t-%p@%o %k %h\n'
   printf '\n$ %s records %s \\\n    -f %s %s\n' "$kparse" "${selection[*]}" "'$layout'" $sample
   "$kparse" records --quiet --no-pager "${selection[@]}" -f "$layout" $sample

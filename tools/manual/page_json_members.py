@@ -73,7 +73,7 @@ SECTIONS = {
     "headers": ("headers --require tenant --format json {}",),
     "top": (
         *(f"top --interval 1m --by {by} --format ndjson {{}}" for by in ("topic", "group")),
-        *(f"top --interval 1m --by {by} --format ndjson {INCIDENT}" for by in ("client", "broker", "application")),
+        *(f"top --interval 1m --by {by} --format ndjson {INCIDENT}" for by in ("client", "broker")),
     ),
     "groups": ("groups --format json {}",),
     "txns": ("txns --format json {}",),
@@ -98,12 +98,11 @@ LINE_KINDS = {"frames": "kind", "dump": "kind", "top": "by"}
 
 # Objects that occur in several places, and the members by which each is recognised.
 SHARED = {
-    "application": {"work", "waitsFor"},
     "batch": {"baseOffset", "magic", "crcValid"},
     "distribution": {"p50", "p99"},
     "finding": {"rule", "severity", "packets"},
     "guarantees": {"seenAgain", "storedTwice"},
-    "incident": {"cause", "culprit"},
+    "incident": {"cause", "subject"},
     "input": {"file", "wireBytes"},
     "schema field": {"taggedVersions"},
     "schema message": {"flexible", "fields"},

@@ -22,10 +22,11 @@ PipelineOptions report_reading(const Context& context) {
 }  // namespace
 
 void add_max_lag(OptionTable& table, std::int64_t& max_lag_ns) {
-  add_value(table,
-            {"--max-lag", "TIME", "Report an incident if a consumer lags by more than this time (default: 1m)",
-             "Output", "a number and a unit, such as 30s or 5m"},
-            [&max_lag_ns](const std::string& text) { return (max_lag_ns = parse_duration(text).value_or(0)) > 0; });
+  add_value(
+      table,
+      {"--max-lag", "TIME", "A reader that stays behind for this time, without gaining, is an incident (default: 1m)",
+       "Output", "a number and a unit, such as 30s or 5m"},
+      [&max_lag_ns](const std::string& text) { return (max_lag_ns = parse_duration(text).value_or(0)) > 0; });
 }
 
 void ReportSetup::add_options(OptionTable& table) {

@@ -16,7 +16,7 @@
 namespace kparse::analysis::incidents {
 namespace {
 
-constexpr std::size_t lines_on_a_screen = 8, most_failures = 40;
+constexpr std::size_t lines_on_a_screen = 6, most_failures = 40;
 constexpr double least_length_s = 15;  ///< The longest threshold of a failure, other than --max-lag.
 
 void describe_subject(Fields& f, const EventSubject& c) {

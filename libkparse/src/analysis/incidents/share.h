@@ -78,8 +78,10 @@ void list_levels(Facts& facts, const Levels<T>& levels, const auto& is_line, con
     return is_line(row) &&
            std::none_of(first, last, [&](const auto& entry) { return entry.second.touches(row.period()); });
   });
-  for (const RowList<T>& rows : fold(facts, failures, 0, key)) add(rows, true, levels.failure_ns);
-  for (const RowList<T>& rows : fold(facts, others, 0, key)) add(rows, false, levels.line_ns);
+  for (const bool failure : {true, false})
+    for (const RowList<T>& rows :
+         fold(facts, failure ? failures : others, 0, [&](const AnyRow& row) { return key(row, failure); }))
+      add(rows, failure, failure ? levels.failure_ns : levels.line_ns);
 }
 
 }  // namespace kparse::analysis::incidents

@@ -44,7 +44,7 @@ class Report(dict[str, Any]):
     def table(self, name: str = "summary") -> list[dict[str, Any]]:
         """The rows of ``kparse report --table NAME``, with None for what is unknown.
 
-        The tables are summary, incidents, applications, topics, brokers, apis, errors and timeline.
+        The tables are summary, incidents, events, clients, topics, brokers, apis, errors and timeline.
         """
         return [json.loads(line) for line in self._render_table("ndjson", name).splitlines()[1:]]
 

@@ -69,7 +69,7 @@ void list(Facts& facts, Lines& lines) {
   const auto lasts = [](const Row<Share>& row) {
     return row.hits >= least_fetches && length_ns(row) >= least_time && row.reaches(least_percent);
   };
-  const auto by_follower = [](const AnyRow& row) { return row.subject->number; };
+  const auto by_follower = [](const AnyRow& row, bool /*failure*/) { return row.subject->number; };
   list_levels(
       facts, levels, lasts, lasts, by_follower, [&](const RowList<Share>& rows, bool failure, std::int64_t least_ns) {
         const auto all = joined(rows);

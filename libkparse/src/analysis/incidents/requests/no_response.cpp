@@ -26,8 +26,9 @@ Definition define() {
               "The oldest request of a connection gets no byte of its response for {} beyond the wait that it allows. "
               "That is the maximum wait of a fetch, or {} for ListOffsets from version 10 and for admin requests with a"
               " timeout. The time begins when the request is complete, or after the previous response and its throttle "
-              "time. JoinGroup and SyncGroup do not count, nor does a wait while the client advertises a zero window. "
-              "Waits at one address that are at most {} apart are one line.",
+              "time. JoinGroup and SyncGroup do not count, nor does a wait while the client advertises a zero window, "
+              "nor a connection with a malformed request and no response. Waits at one address that are at most {} "
+              "apart are one line.",
               threshold_text(waits::least_overdue), threshold_text(waits::usual_timeout),
               threshold_text(waits::longest_pause)),
           "Always."};

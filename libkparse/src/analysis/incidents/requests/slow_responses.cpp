@@ -74,7 +74,9 @@ void list(Facts& facts, Lines& lines) {
     line.evidence.push_back({all.longest_ns.at, "The slowest."});
   };
   const auto fails = [&](const Row<Responses>& row) { return lasts(row) && row.reaches(failing_percent); };
-  list_levels(facts, levels, lasts, fails, by_server, add);
+  // Lines that are no failures are folded further, so that they leave room on the screen.
+  const auto key = [](const AnyRow& row, bool failure) { return failure ? row.subject->server : ""; };
+  list_levels(facts, levels, lasts, fails, key, add);
 }
 
 Definition define() {

@@ -18,12 +18,17 @@ std::int64_t timeout_of(const Exchange& request) noexcept {
   return request.needs == Needs::other && std::ranges::count(keys, request.api_key) > 0 ? usual_timeout : 0;
 }
 
-class Watcher final : public Tracker {
+class Watcher final : public Tracker, public Observer {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
     model.listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response, &Watcher::on_silence_ended,
                  &Watcher::on_closed>(this);
     model.part<model::Estimates>().listen<&Watcher::on_request, &Watcher::on_response, &Watcher::on_no_response>(this);
+    model.events().add(*this);
+  }
+
+  void end_request(const ConversationInfo& /*c*/, const Request& request, const Error& error) override {
+    if (error && request.frame.whole() && seen_.connection != nullptr) undecoded_[*seen_.connection] = true;
   }
 
   void add_unfinished(Log& copy) const override {
@@ -101,8 +106,8 @@ class Watcher final : public Tracker {
            bool open) const {
     const bool is_join = !request.estimated && waits_for_members(request.api_key);
     if (c.to == nullptr || overdue_ns < (is_join ? least_join : least_overdue) + timeout_of(request)) return;
-    if (!c.to->kafka && !request.estimated) return;
-    if (c.client_stopped_reading(request.sent_ns)) return;  // The server could not send.
+    if (c.responses == 0 && undecoded_.find(c) != nullptr) return;  // It may be another protocol.
+    if (c.client_stopped_reading(request.sent_ns)) return;          // The server could not send.
     const State* const state = states_.find(c);
     const OfServer* const server = servers_.find(*c.to);
     if (server == nullptr) return;
@@ -128,6 +133,7 @@ class Watcher final : public Tracker {
   const model::ProxyNotes& notes_ = model_.part<model::ProxyNotes>();
   model::Slot<Server, OfServer> servers_{model_};
   model::PerConnection<State> states_{model_};
+  model::PerConnection<bool> undecoded_{model_};
 };
 
 }  // namespace
@@ -148,9 +154,10 @@ std::uint64_t count_silent(const RowList<Waits>& rows) {
 std::string others_text(const RowList<Waits>& rows) {
   const auto all = joined(rows);
   const std::uint64_t silent = count_silent(rows);
-  const std::string when = all.requests == 1 ? "Meanwhile"
-                           : silent > 0      ? fmt::format("During {} of these waits", human_count(silent))
-                                             : "During the last of these waits";
+  const std::string when = all.requests == 1        ? "Meanwhile"
+                           : silent == all.requests ? "During each of these waits"
+                           : silent > 0             ? fmt::format("During {} of these waits", human_count(silent))
+                                                    : "During the last of these waits";
   return fmt::format("{}, that address sent {}.", when,
                      silent > 0 ? "no byte on any connection for " + threshold_text(least_overdue) + " or more"
                                 : count_text(all.other_responses, "other response"));
