@@ -125,7 +125,6 @@ class Result:
         self.rules = {f["rule"] for f in report["findings"]}
         self.warnings = {f["rule"] for f in report["findings"] if f["severity"] in ("error", "warning")}
         self.causes = {i["cause"] for i in report["incidents"]}
-        self.proven = {i["cause"] for i in report["incidents"] if i["confidence"] == "high"}
 
 
 def compare(name, method, whole, copy):
@@ -147,12 +146,12 @@ def compare(name, method, whole, copy):
     if "snaplen" in method.not_seen:
         wrong = {key: n for key, n in copy.assignments.items() if n != whole.assignments.get(key, n)}
         run.expect(f"{name}: each assignment is the same or unknown", not wrong, wrong)
-    run.expect(f"{name}: no close is put down to the server", "connections-rejected" not in copy.causes - whole.causes)
+    run.expect(f"{name}: no close is put down to the server", "closed-by-server" not in copy.causes - whole.causes)
     free = set() if method.same_segments else OF_SEGMENTS
     run.expect(f"{name}: no new warning", copy.warnings <= whole.rules | free, copy.warnings - whole.rules)
-    run.expect(f"{name}: healthy traffic has no proven incident", whole.causes or copy.proven <= free, copy.proven)
+    run.expect(f"{name}: healthy traffic has no incident", whole.causes or copy.causes <= free, copy.causes)
     if copy.not_seen == whole.not_seen:
-        lost = (whole.warnings - copy.rules) | (whole.proven - copy.causes)
+        lost = (whole.warnings - copy.rules) | (whole.causes - copy.causes)
         run.expect(f"{name}: nothing is lost without a word", lost <= free, lost)
     if not method.not_seen and method.same_segments:
         run.expect(

@@ -9,6 +9,7 @@ import subprocess
 import unittest
 
 from kit.craft_steps import commit, connection, heartbeat, produce
+from kit.incident_run import brief
 from kit.kparse_case import KPARSE, SAMPLES, KparseCase
 
 STALL = SAMPLES.parent / "incidents" / "broker-stall.pcap.zst"
@@ -53,7 +54,7 @@ class Formats(CheckCase):
         self.assertEqual(row["selection"].lstrip("'"), verdict["selection"] or "")
         self.assertEqual((row["judgedStart"], row["judgedEnd"]), (verdict["start"], verdict["end"]))
         for text in (run(), run("--format", "html")):
-            self.assertEqual("No incident was found" in text, result != "incident")
+            self.assertEqual("No failure was measured" in text, result != "incident")
             self.assertEqual("the result is inconclusive" in text, result == "inconclusive")
         return verdict
 
@@ -143,7 +144,7 @@ class Selection(CheckCase):
             for shard in range(2):
                 self.run_kparse("report", *selection, "--shard", f"{shard}/2", "--save", f"{shard}.kps", STALL)
             merged = self.result("merge", "--fail-on-incident", "0.kps", "1.kps", status=status)
-            self.assertEqual([i["cause"] for i in merged["incidents"]], ["broker-stall"])
+            self.assertEqual(brief(merged["incidents"]), brief(single["incidents"]))
             self.assertEqual(merged["verdict"], single["verdict"])
             self.assertEqual({f["rule"] for f in merged["findings"]}, {f["rule"] for f in single["findings"]})
 

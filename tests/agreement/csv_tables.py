@@ -71,28 +71,17 @@ def summary(report):
     }
 
 
+def line(row):
+    evidence = renamed(row["evidence"][0], evidenceCapture="capture", evidencePacket="packet")
+    return row | renamed(row["subject"], brokerId="broker") | evidence | period(row["start"], row["end"])
+
+
 def incidents(report):
-    for row in report["incidents"]:
-        evidence = renamed(next(iter(row["evidence"]), {}), evidenceCapture="capture", evidencePacket="packet")
-        yield row | renamed(row["culprit"], brokerId="broker") | evidence | period(row["start"], row["end"])
+    return map(line, report["incidents"])
 
 
-def application(row):
-    failed = (
-        dict.fromkeys(("refused", "aborted", "released", "rejected", "repeated", "errors", "closed"), 0) | row["failed"]
-    )
-    return {
-        **renamed(row, application="name", owedRecords="owed"),
-        **{f"{kind}Records": work["completed"] for kind, work in row["work"].items()},
-        **{f"{kind}Partial": work["partial"] for kind, work in row["work"].items()},
-        **{f"{kind}Records": count for kind, count in failed.items()},
-        "committedOffsets": row["work"].get("committed", {}).get("completed"),
-        **renamed(failed, failedRequests="errors", closedConnections="closed"),
-    }
-
-
-def applications(report):
-    return map(application, report["applications"])
+def events(report):
+    return map(line, report["events"])
 
 
 def topics(report):
@@ -199,18 +188,13 @@ def transactions(document):
             yield producer | own | names_in(row) | {"records": sum(each(row["partitions"], "records")) or None}
 
 
-def top(lines, by):
+def top(lines):
     for row in map(json.loads, lines.split("\n")[:-1]):
         state = {"causes": each(row.get("incidents", []), "cause"), "notSeen": each(row.get("notSeen", []), "message")}
         if "tls" in each(row.get("notSeen", []), "what") and row["connections"] == row["requests"] == 0:
             row.update({name: None for name, value in row.items() if value == 0 and not name.endswith("Ms")})
-        if row["by"] == "application":
-            yield application(row)
-        elif by != "application":
-            names = {"brokerId": "broker", "address": "server", "lagOffsets": "lag", "lagPartial": "partial"}
-            yield renamed(row, latencyP50Ms="p50Ms", latencyP99Ms="p99Ms", **names) | state
-        elif "connections" in row:
-            yield {name: row[name] for name in ("time", "by", "connections")} | state
+        names = {"brokerId": "broker", "address": "server", "lagOffsets": "lag", "lagPartial": "partial"}
+        yield renamed(row, latencyP50Ms="p50Ms", latencyP99Ms="p99Ms", **names) | state
 
 
 def same(cell, value, blind):
@@ -245,16 +229,16 @@ def differences(text, expected, capture):
 def tables_of(capture):
     """The words of each command, and the rows that it must write."""
     for command, tables in (
-        ("report", (summary, incidents, applications, topics, brokers, apis, errors, timeline)),
+        ("report", (summary, incidents, events, topics, brokers, apis, errors, timeline)),
         ("groups", (groups, offsets)),
         ("txns", (producers, transactions)),
     ):
         document = json.loads(run(command, "--format", "json", capture))
         for table in tables:
             yield [command, "--table", table.__name__], table(document)
-    for by in ("topic", "client", "broker", "group", "application"):
+    for by in ("topic", "client", "broker", "group"):
         words = ["top", "--by", by, "--interval", "20s", "--format"]
-        yield [*words, "csv"], top(run(*words, "ndjson", capture), by)
+        yield [*words, "csv"], top(run(*words, "ndjson", capture))
 
 
 def main():

@@ -5,17 +5,10 @@ import random
 import sys
 import unittest
 
-from kit.parts_case import PLACES, SHARED, PartsCase, causes, split_by_host, without
+from kit.parts_case import PLACES, SHARED, PartsCase, causes, split_by_host
 
 # A request without a response has waited until the last packet of its own host, not the last of all.
 WAITING = 0.01
-
-
-def comparable_applications(*reports):
-    """No single host sees a transaction that stays open while its partition moves to another leader."""
-    held = {a["name"] for report in reports for a in report["applications"] if a["waitsFor"] == "transaction"}
-    wait = {"delayMs", "waitsFor", "waitDetail"}
-    return [{a["name"]: without(a, wait if a["name"] in held else ()) for a in r["applications"]} for r in reports]
 
 
 class RealCaptures(PartsCase):
@@ -41,8 +34,7 @@ class RealCaptures(PartsCase):
                 merged = self.merged(*self.hosts(files))
                 self.assertEqual(causes(merged), causes(single))
                 single = self.report(*files)
-                self.assert_same(merged, single, PLACES | {"applications"}, tolerance=WAITING)
-                self.assert_same(*comparable_applications(merged, single), tolerance=WAITING)
+                self.assert_same(merged, single, PLACES, tolerance=WAITING)
 
     def test_open_transaction_between_client_hosts(self):
         files = split_by_host(

@@ -53,10 +53,10 @@ def capture(*steps_by_broker):
 
 
 def losses(report):
-    return [i["confidence"] for i in report["incidents"] if i["cause"] == "records-lost"]
+    return sum(i["cause"] == "records-lost" for i in report["incidents"])
 
 
-def check_losses(acks, confidence):
+def check_losses(acks):
     """The old leader has acknowledged the offsets up to 49."""
     write = functools.partial(produce, acks=acks)
     before = [metadata(0.5, 1, 1), *(write(1 + n, 10 * n) for n in range(5))]
@@ -65,13 +65,13 @@ def check_losses(acks, confidence):
         path = capture(before, [metadata(10, 2, 2), write(11, offset, count), write(12, offset + count, 1)])
         report = run.json("report", path)
         errors = [f["rule"] for f in report["findings"] if f["severity"] == "error"]
-        run.equal(name, (errors, losses(report)), (["KP-RECORDS-LOST"], [confidence]) if lost else ([], []))
-        run.equal(f"{name}, without lint", losses(run.json("report", "--no-lint", path)), [confidence] * lost)
+        run.equal(name, (errors, losses(report)), (["KP-RECORDS-LOST"], 1) if lost else ([], 0))
+        run.equal(f"{name}, without lint", losses(run.json("report", "--no-lint", path)), lost)
     # Only the batches show this one.
     path = capture(before, [metadata(10, 2, 2), write(11, 30, 5)])
     for selection in (), ("--topic", "orders"), ("--client", "app"):
         run.equal(
-            f"acks={acks}: a single lower write {selection}", losses(run.json("report", *selection, path)), [confidence]
+            f"acks={acks}: a single lower write {selection}", losses(run.json("report", *selection, path)), 1
         )
 
 
@@ -81,10 +81,10 @@ def check_resets():
 
     reset = [fetch(2, 0, -1, OUT_OF_RANGE), fetch(3, 9000, 9000)]
     for name, first, expected in (
-        ("a committed offset of 0", [lookup(0)], ["high"]),
-        ("a commit of 0", [commit(1, "g", "orders", 0)], ["high"]),
-        ("no committed offset", [lookup(-1)], []),
-        ("no group", [], []),
+        ("a committed offset of 0", [lookup(0)], 1),
+        ("a commit of 0", [commit(1, "g", "orders", 0)], 1),
+        ("no committed offset", [lookup(-1)], 0),
+        ("no group", [], 0),
     ):
         run.equal(f"a reset from 0 with {name}", losses(run.json("report", capture(first + reset))), expected)
 
@@ -122,13 +122,12 @@ def check_backlog():
     path = capture(steps)
     for selection in (), ("--group", "g"), ("--client", "app"):
         report = run.json("report", *selection, path)
-        owed = [row["owed"] for row in report["applications"] if row["name"] == "g"]
         lag = [row["lag"] for row in report["readers"] if row.get("group") == "g"]
-        run.equal(f"the backlog {selection}", (owed, lag), ([70], [70]))
+        run.equal(f"the backlog {selection}", lag, [70])
 
 
-check_losses(-1, "high")
-check_losses(1, "low")
+check_losses(-1)
+check_losses(1)
 check_resets()
 check_load()
 check_leaders()

@@ -19,7 +19,7 @@ agreement_test(long_way long_way.py)
 agreement_test(same_output same_output.py)
 agreement_test(same_with_threads same_with_threads.py ${PROJECT_SOURCE_DIR}/samples)
 
-# Rules against detectors.
+# Rules against events.
 agreement_test(shared_facts shared_facts.py)
 
 # Parts against the whole.

@@ -90,7 +90,7 @@ def main():
         reports = [run.json("report", "--no-lint", file) for file in files]
         for report in reports:  # No Metadata states the cluster of a controller.
             report["nodes"] = [n for n in report["nodes"] if "controller" not in str(n["listeners"])]
-        compare(path.name, cluster, reports, ["incidents", "readers", "peakLag", "nodes"])
+        compare(path.name, cluster, reports, ["incidents", "events", "readers", "peakLag", "nodes"])
         saved = run.folder / "both.kps"
         run.run("report", "--no-lint", "--save", saved, files[2])
         run.equal(f"{path.name}: merged", brief(run.json("merge", saved)["incidents"]), brief(reports[2]["incidents"]))

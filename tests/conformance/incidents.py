@@ -1,63 +1,49 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""`report` names what happened. On captures/incidents, each with one injected fault or none:
+"""`report` shows what happened. On captures/incidents, each with one injected fault or none:
 
-  named    the first of `incidents` has the cause and the culprit, and starts within 15 s of the fault
-  alone    nothing else is an incident of high confidence (unless a `note` says that the cluster was overloaded)
-  text     the text report has the culprit and the minute of the start within its first 15 lines
-  one host seen from one broker only (--filter), nothing else is blamed with high confidence
+  named    a line has a kind of that fault, is about the right party, and starts within 15 s of the fault
+  text     the first screen of the text report has that line
+  quiet    no failure ends before the fault begins, also as seen from one broker (--filter), unless a `note` says that
+           the cluster was overloaded
 
-On captures/real: those marked healthy have no incident of high confidence.
+On captures/real: those marked healthy have no failure.
 """
 
-import datetime
 import json
 
 from kit import conformance
+from kit.faults import shows
+from kit.incident_run import instant
+
+SCREEN = 40
 
 
-def instant(text):
-    return datetime.datetime.fromisoformat(text.rstrip("Z")[:23]).timestamp()
+def report(args, path, *options):
+    return json.loads(conformance.run(args, "report", "--no-lint", "--format", "json", *options, path))
 
 
-def incidents(args, path, *options):
-    return json.loads(conformance.run(args, "report", "--format", "json", *options, path))["incidents"]
-
-
-def matches(found, truth):
-    if found["cause"] != truth["cause"]:
-        return False
-    got, want = found["culprit"], truth["culprit"]
-    if "topicPartition" in want:
-        return f"{got.get('topic')}-{got.get('partition')}" == want["topicPartition"]
-
-    def host(culprit):
-        return (culprit.get("address") or "").rsplit(":", 1)[0]
-
-    return any(k in want and got.get(k) == want[k] for k in ("broker", "clientId")) or host(got) == host(want)
-
-
-def false_alarms(found, truth):
-    return [
-        (i["cause"], i["culprit"]) for i in found if i["confidence"] == "high" and not (truth and matches(i, truth))
-    ]
+def false_alarms(found, start):
+    """The failures that ended before the first fault. `start` is None if there was none."""
+    return [i["summary"] for i in found["incidents"] if not start or (i["end"] and i["end"] < start)]
 
 
 def read_manifest(folder):
     listed = conformance.load(folder / "manifest.json")
     if isinstance(listed, list):
-        return [{**entry, "cause": "none", "hosts": []} for entry in listed if entry.get("healthy")]
+        return [{**entry, "start": None, "hosts": []} for entry in listed if entry.get("healthy")]
     hosts = [address.split(":")[0] for address in listed["brokers"].values()]
     return [{**entry, "name": entry["file"], "hosts": hosts} for entry in listed["captures"]]
 
 
-def check_named(args, path, found, truth):
-    if not found or not matches(found[0], truth) or abs(instant(found[0]["start"]) - instant(truth["start"])) > 15:
-        return [f"expected {truth['cause']} {truth['culprit']} at {truth['start']}, found {found[:1]}"]
-    top = "\n".join(conformance.run(args, "report", path).replace(str(path), "").split("\n")[:15])
-    names = [truth["culprit"].get(key, "").removesuffix(":9092") for key in ("topicPartition", "clientId", "address")]
-    if not any(name and name in top for name in names) or found[0]["start"][11:17] not in top:
-        return ["the text report does not begin with the culprit and the time"]
+def check_named(args, path, found, fault):
+    lines = [line for line in found["incidents"] + found["events"] if shows(line, fault)]
+    lines = [line for line in lines if abs(instant(line["start"]) - instant(fault["start"])) <= 15]
+    if not lines:
+        return [f"expected {fault['cause']} {fault['culprit']} at {fault['start']}, found {found['incidents']}"]
+    screen = conformance.run(args, "report", path).split("\n")[:SCREEN]
+    if not any(line["cause"] in row and line["start"][11:19] in row for line in lines for row in screen):
+        return ["the first screen lacks the line"]
     return []
 
 
@@ -66,17 +52,15 @@ def main():
     tally = conformance.Tally(args)
     for entry in conformance.entries(args, read_manifest):
         name, path = entry["name"], conformance.capture(entry)
-        truth = entry if entry["cause"] != "none" else None
         with tally.guard(name):
-            found = incidents(args, path)
-            if truth:
-                tally.add(f"{name} named", check_named(args, path, found, truth))
+            found = report(args, path)
+            if entry["start"]:
+                tally.add(f"{name} named", check_named(args, path, found, entry))
             if "note" not in entry:
-                tally.add(f"{name} alone", false_alarms(found, truth))
+                tally.add(f"{name} quiet", false_alarms(found, entry["start"]))
                 for host in entry["hosts"]:
-                    tally.add(
-                        f"{name} at {host}", false_alarms(incidents(args, path, "--filter", f"host {host}"), truth)
-                    )
+                    seen = report(args, path, "--filter", f"host {host}")
+                    tally.add(f"{name} quiet at {host}", false_alarms(seen, entry["start"]))
     tally.end()
 
 

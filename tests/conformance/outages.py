@@ -1,21 +1,21 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""From one host's view, `report` names each visible fault, and nothing else with high confidence."""
+"""From one host's view, `report` has a line for each visible fault, and no failure without a fault."""
 
-from incidents import incidents, instant
+from incidents import false_alarms, report
 from kit import conformance
-
-SLOW = ["slow-requests", "broker-stall", "slow-replication"]
-
-
-def is_fault(incident, fault):
-    culprit = {**incident["culprit"], "address": incident["culprit"].get("address", "").rsplit(":", 1)[0]}
-    named = not fault.get("culpritVisible", True) or any(name.items() <= culprit.items() for name in fault["namedBy"])
-    return named and bool({"*", incident["cause"]} & {fault["cause"], *fault["accept"]})
+from kit.faults import KINDS, host_of, kinds_of
+from kit.incident_run import instant
 
 
-def is_on_time(incident, fault, entry):
-    off = abs(instant(incident["start"]) - instant(fault["start"]))
+def is_fault(line, fault):
+    about = {**line["subject"], "address": host_of(line["subject"])}
+    named = not fault.get("culpritVisible", True) or any(name.items() <= about.items() for name in fault["namedBy"])
+    return named and bool({"*", line["cause"]} & kinds_of(fault))
+
+
+def is_on_time(line, fault, entry):
+    off = abs(instant(line["start"]) - instant(fault["start"]))
     return fault["start"] < entry["from"] or off <= fault.get("startWithin", 15)
 
 
@@ -27,21 +27,20 @@ def main():
     tally = conformance.Tally(args)
     for entry in entries:
         with tally.guard(entry["name"]):
-            found, faults = incidents(args, conformance.capture(entry)), entry["faults"]
+            found, faults = report(args, conformance.capture(entry)), entry["faults"]
+            lines = found["incidents"] + found["events"]
             missed = [
                 f["cause"]
                 for f in faults
-                if f["visible"] and not any(is_fault(i, f) and is_on_time(i, f, entry) for i in found)
+                if f["visible"] and not any(is_fault(line, f) and is_on_time(line, f, entry) for line in lines)
             ]
             tally.add(f"{entry['name']} named", missed)
             # A note says that the brokers were short of CPU.
-            excused = [
-                *entry.get("excused", []),
-                *(SLOW if "note" in entry else []),
-                *(e for f in faults for e in f.get("effects", [])),
-            ]
-            sure = [i for i in found if i["confidence"] == "high" and i["cause"] not in excused]
-            tally.add(f"{entry['name']} alone", [i["summary"] for i in sure if not any(is_fault(i, f) for f in faults)])
+            labels = entry.get("excused", []) + ["slow-requests", "slow-replication"] * ("note" in entry)
+            excused = {kind for label in labels for kind in KINDS.get(label, [label])}
+            found["incidents"] = [i for i in found["incidents"] if i["cause"] not in excused]
+            start = min((f["start"] for f in faults), default=None)
+            tally.add(f"{entry['name']} quiet", false_alarms(found, start))
     tally.end()
 
 

@@ -7,6 +7,14 @@ import tempfile
 from released_inputs import CAPTURES, INCIDENTS, documents, output_of, run
 
 
+# The kind that replaces the cause in the stored facts.
+STALL = "broker-stall", "no-response"
+
+
+def in_current_terms(facts):
+    return json.loads(json.dumps(facts).replace(*STALL))
+
+
 def write(kparse, folder):
     output_of(kparse, "report", "--format", "json", "-o", folder / "report.json", CAPTURES[0])
     output_of(kparse, "lint", "--no-config", "--write-baseline", folder / "baseline.json", *CAPTURES)
@@ -34,7 +42,7 @@ def merged(kparse, folder, name):
         and [
             [report["seen"][k] for k in ("requests", "matched", "records")],
             sorted([a["api"], a["requests"]] for a in report["apis"]),
-            [[i["cause"], i["culprit"]["broker"]] for i in report["incidents"][:1]],
+            [[i["cause"], i["subject"].get("broker")] for i in report["incidents"][:1]],
         ]
     }
 

@@ -29,7 +29,7 @@ TABLES = [
     *(f"{command} --format csv" for command in "frames records audit headers groups txns top".split()),
     *(
         f"report --table {name}"
-        for name in "summary incidents applications topics brokers apis errors timeline".split()
+        for name in "summary incidents events topics brokers apis errors timeline".split()
     ),
 ]
 

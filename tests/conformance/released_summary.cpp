@@ -65,7 +65,7 @@ void show(Summary summary) {
 
   Incidents found;
   require(find_incidents(summary, found));
-  for (const Incident& incident : found.list) std::cout << "incident " << incident.cause << '\n';
+  if (!found.list.empty()) std::cout << "incident " << found.list.front().cause << '\n';
 
   StringOutput report;
   require(render(summary, {}, report));

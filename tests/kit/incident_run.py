@@ -28,6 +28,19 @@ class Run(Checks):
     def incidents(self, *arguments):
         return self.json("report", "--no-lint", *arguments)["incidents"]
 
+    def status(self, *arguments):
+        return subprocess.run([self.kparse, *map(str, arguments)], capture_output=True, check=False).returncode
+
+    def expect_lines(self, what, report, wanted, also=()):
+        """`wanted` has a subject for each kind, as lines_of() writes it. Any other failure must be of a kind in `also`."""
+        found = lines_of(report)
+        shown = {kind: [line["subject"] for line in lines] for kind, lines in found.items()}
+        for kind, subject in wanted.items():
+            named = any(is_about(line, subject) for line in found.get(kind, ()))
+            self.expect(f"{what}: {kind} is about {subject}", named, shown)
+        others = [i for i in report["incidents"] if "! " + i["cause"] not in wanted and i["cause"] not in also]
+        self.expect(f"{what}: no other failure", not others, [(i["cause"], i["summary"]) for i in others])
+
     def craft(self, name, script):
         source, capture = self.folder / f"{name}.json", self.folder / f"{name}.pcapng"
         source.write_text(json.dumps(script))
@@ -47,5 +60,18 @@ def instant(text):
     return datetime.fromisoformat(text.rstrip("Z")[:23] + "+00:00").timestamp()
 
 
-def brief(incidents):
-    return [(i["cause"], i["confidence"], i["culprit"]) for i in incidents]
+def brief(lines):
+    return [(line["cause"], line["subject"]) for line in lines]
+
+
+def lines_of(report):
+    """The lines of a report by kind. That of a failure begins with "! ", as in the text."""
+    found = {}
+    for mark, member in ("! ", "incidents"), ("", "events"):
+        for line in report[member]:
+            found.setdefault(mark + line["cause"], []).append(line)
+    return found
+
+
+def is_about(line, subject):
+    return subject.items() <= line["subject"].items()

@@ -16,7 +16,7 @@ CLUSTER = SAMPLES.parent / "incidents" / "broker-stall.pcap.zst"
 BROKERS = ["10.20.0.11", "10.20.0.12", "10.20.0.13"]
 
 # A merged report says that these may differ.
-INEXACT = {"merged", "findings", "guarantees", "incidents"}
+INEXACT = {"merged", "findings", "guarantees", "incidents", "events"}
 # These point into the captures.
 PLACES = {"inputs", "clocks", "conversation", "capture", "packet", "firstCapture", "firstPacket", "lastPacket"}
 PLACES |= {"responseCapture", "responsePacket", "lastCapture", "packets"}
@@ -45,7 +45,8 @@ def differences(a, b, tolerance, path=""):
 
 
 def causes(report):
-    return [(incident["cause"], incident["confidence"], incident["culprit"]) for incident in report["incidents"]]
+    """The failures come first."""
+    return [(line["cause"], line["subject"]) for line in report["incidents"] + report["events"]]
 
 
 def split_by_host(capture, folder, hosts=BROKERS):

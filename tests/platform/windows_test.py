@@ -227,7 +227,7 @@ class Windows(KparseCase):
             run("report", STALL, "--details", "--shard", f"{shard}/2", "--save", f"{shard}.kps")
         merged = self.run_kparse("merge", "*.kps", "--format", "json")
         self.assertEqual(merged, self.linux("merge", "0.kps", "1.kps", "--format", "json"))
-        self.assertEqual(json.loads(merged)["incidents"][0]["cause"], "broker-stall")
+        self.assertEqual(json.loads(merged)["incidents"][0]["cause"], "no-response")
 
     def test_paths_in_results(self):
         capture = on_drive(self.file("it's/b.pcap", (SAMPLES / "plaintext-to-tls-port.pcap").read_bytes()))

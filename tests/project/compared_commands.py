@@ -33,7 +33,7 @@ def each(start, option, values):
     return [f"{start} {option} {value}" for value in values.split()]
 
 
-REPORT_TABLES = "summary incidents applications topics brokers apis errors timeline"
+REPORT_TABLES = "summary incidents events topics brokers apis errors timeline"
 FOR_CAPTURES = [
     *each("report", "--format", "text json html csv"),
     *each("report --lint --details", "--format", "text json html"),
@@ -45,7 +45,7 @@ FOR_CAPTURES = [
     "report --api Produce,Fetch --names all",
     "report --port 1",
     "report --filter 'tcp port 9092'",
-    "report --fail-on-incident=high --all",
+    "report --fail-on-incident=fetch-gap --all",
     *each("headers", "--format", "text json csv"),
     "headers --all --require traceparent --color always",
     *each("frames", "--format", "text ndjson csv"),
@@ -122,16 +122,16 @@ def cases_without_captures(commands):
 
 
 def selections(program, inputs):
-    """A client, a group and a topic of the captures. An incident's culprit is preferred, because it has a verdict."""
+    """A client, a group and a topic of the captures. An incident's subject is preferred, because it has a verdict."""
     done = subprocess.run([program, "report", "--no-lint", "--format", "json", *inputs], capture_output=True)
     report = json.loads(done.stdout or "{}")
-    culprits = [incident["culprit"] or {} for incident in report.get("incidents", [])]
+    subjects = [incident.get("subject", {}) for incident in report.get("incidents", [])]
     for option, member, table in (
         ("client", "clientId", "clients"),
         ("group", "group", "groups"),
         ("topic", "topic", "topics"),
     ):
-        rows = culprits + sorted(report.get(table, []), key=lambda row: -row.get("requests", 0))
+        rows = subjects + sorted(report.get(table, []), key=lambda row: -row.get("requests", 0))
         names = (row.get(member) for row in rows)
         if name := next((n for n in names if n and n.isprintable() and not n.startswith("__")), None):
             yield f"--{option}={name}"

@@ -132,8 +132,8 @@ class WithoutHandshake(unittest.TestCase):
             struct.pack_into(">HH", packet, tcp, *(port - 2000 if 9000 < port < 9200 else port for port in ports))
         (self.work / "moved.pcap").write_bytes(head + b"".join(moved))
         usual, other = report(capture), report(self.work / "moved.pcap")
-        self.assertEqual([incident["cause"] for incident in other["incidents"]], ["broker-stall"])
-        self.assertIn("estimated", other["incidents"][0]["summary"])
+        self.assertEqual({incident["cause"] for incident in other["incidents"]}, {"no-reply"})
+        self.assertIn("Encrypted data", other["incidents"][0]["summary"])
         roles = [collections.Counter(row["role"] for row in result["tlsEstimates"]) for result in (usual, other)]
         self.assertGreater(roles[0]["producer"], 5)
         self.assertEqual(roles[1], roles[0])
@@ -144,7 +144,7 @@ class WithoutHandshake(unittest.TestCase):
         for n, part in enumerate(parts):
             run("report", "--shard", f"{n}/2", "--save", part, capture)
         merged, whole = json.loads(run("merge", "--format", "json", *parts).stdout), report(capture)
-        self.assertEqual([incident["cause"] for incident in merged["incidents"]], ["broker-stall"])
+        self.assertEqual({incident["cause"] for incident in merged["incidents"]}, {"no-reply"})
         producers = [[row for row in result["tlsEstimates"] if row["role"] == "producer"] for result in (merged, whole)]
         self.assertEqual(producers[0], producers[1])
 

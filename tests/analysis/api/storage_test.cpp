@@ -174,7 +174,7 @@ TEST(Storage, Version12HasTheUnselectedTraffic) {
   Incidents incidents;
   ASSERT_TRUE(find_incidents(summary, incidents).ok());
   ASSERT_EQ(incidents.list.size(), 1U);
-  EXPECT_EQ(incidents.list.front().cause, "consumer-stopped");
+  EXPECT_EQ(incidents.list.front().cause, "commits-stalled");
 }
 
 // The file is the summary of `kparse report --save FILE` on the packets of b-txn-tv1.pcap that have data.

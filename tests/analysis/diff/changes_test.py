@@ -5,13 +5,14 @@
 usage: changes_test.py KPARSE     The expected values follow from the scripts.
 """
 
+import gzip
 import json
 import random
 import re
 import sys
 
 sys.dont_write_bytecode = True
-from diff_run import SAMPLE, TESTS, DiffRun, names, skipped
+from diff_run import SAMPLE, SAMPLE, TESTS, DiffRun, names, skipped
 from kit.releases import all_releases
 
 SAMPLES = TESTS.parent / "samples"
@@ -133,11 +134,10 @@ class Changes(DiffRun):
                 self.equal(f"{name}: {a} and {b} are alike", names(self.diff(seen(name, a), seen(name, b))), [])
 
         def events(count):
-            rows = {"incidents": [{"cause": "broker-stall"}] * count, "operations": [{"kind": "restart"}] * count}
+            rows = {"incidents": [{"cause": "no-response"}] * count}
             return self.edited(lambda report: report.update(rows))
 
-        self.has(self.diff(events(1), events(6)), "incident", "broker-stall", 1, 6)
-        self.has(self.diff(events(1), events(6)), "operation", "restart", 1, 6)
+        self.has(self.diff(events(1), events(6)), "incident", "no-response", 1, 6)
         self.equal("one more incident is alike", names(self.diff(events(1), events(2))), [])
         bursts = (producer(errors=dict.fromkeys(range(70, 70 + n), REQUEST_TIMED_OUT)) for n in (1, 25))
         self.has(self.diff(*map(self.capture, bursts)), "error", "Produce.REQUEST_TIMED_OUT", 1, 25)
@@ -256,6 +256,21 @@ class Changes(DiffRun):
         warning = self.diff_text("--topic", "orders", self.store(self.base), self.base).stderr
         self.expect("a filter that cannot apply says so", "do not apply" in warning)
 
+    def earlier_causes(self):
+        """A report of 0.7.0 has causes where a new one has kinds."""
+        stored = self.folder / "0.7.0.json"
+        stored.write_bytes(gzip.decompress((TESTS / "data/released/0.7.0/stored/report.json.gz").read_bytes()))
+        same = TESTS / "data/captures/real" / json.loads(stored.read_text())["inputs"][0]["name"]
+        self.equal("a report of 0.7.0 and its capture", names(self.diff(stored, same)), [])
+        stall = json.loads(self.store(SAMPLE).read_text())
+        old = {key: value for key, value in stall.items() if key != "events"}
+        old["incidents"] = [{"cause": "broker-stall", "confidence": "high", "culprit": {"broker": 2}}]
+        stored.write_text(json.dumps(old | {"schemaVersion": 1, "kparse": "0.7.0", "operations": []}))
+        self.equal("the same stall under its old name", names(self.diff(stored, SAMPLE)), [])
+        healthy = TESTS / "data/captures/incidents/healthy-a.pcap.zst"
+        gone = [(d["old"], d["new"]) for d in self.diff(stored, healthy)["diff"] if d["what"] == "incident"]
+        self.equal("a stall that has ended", gone, [(1, 0)])
+
     def one_direction(self):
         """The capture was made with a "src host" filter, and dropped nothing."""
         capture = TESTS / "data/captures/field/one-way-a.pcap"
@@ -295,6 +310,7 @@ if __name__ == "__main__":
     run.usage()
     run.recordings()
     run.not_compared()
+    run.earlier_causes()
     run.one_direction()
     run.damaged_reports()
     run.finish()

@@ -11,6 +11,7 @@ import sys
 
 sys.dont_write_bytecode = True
 from diff_run import SAMPLE, DiffRun, instant, names
+from kit.faults import kinds_of
 
 # Where the first part begins, where the second begins, and where it ends, as shares of the capture.
 CUTS = [(0, 0.5, 1), (0, 0.25, 1), (0, 0.8, 1), (0.2, 0.6, 0.9)]
@@ -40,10 +41,6 @@ def shows_fault(run, path, start, causes):
     result = run.diff(*files)
     stored = run.diff(*map(run.store, files))
     of_reports = [d for d in result["diff"] if d["what"] not in ("field", "fieldShare", "connect")]
-    # A report may add a finding to an incident's summary, but diff runs no lint.
-    for d in stored["diff"] + of_reports:
-        if d["what"] == "incident":
-            d["detail"] = d["detail"].partition(". ")[0].rstrip(".")
     run.equal(f"{path.name}: reports give the same differences", stored["diff"], of_reports)
     found = any(d["what"] == "incident" and d["path"] in causes and d["new"] for d in result["diff"][:3])
     if not found:
@@ -67,7 +64,7 @@ def check_outages(run):
     for path, entry in manifest(run, "outages"):
         faults = [f for f in entry["faults"] if f["visible"] and f["start"] > entry["from"]]
         if faults and entry["view"].startswith("broker"):
-            causes = [cause for f in faults for cause in (f["cause"], *f["accept"])]
+            causes = [kind for fault in faults for kind in kinds_of(fault)]
             found.append(shows_fault(run, path, min(f["start"] for f in faults), causes))
     if not found:
         print("skipped: the brokers' views of outages are not here")
@@ -85,7 +82,7 @@ def main():
     else:
         frozen = "2026-12-26T08:02:17.274Z"
         check_steady(run, SAMPLE, CUTS[:2], until=instant(frozen))
-        run.expect("the stall is found", shows_fault(run, SAMPLE, frozen, ["broker-stall"]))
+        run.expect("the stall is found", shows_fault(run, SAMPLE, frozen, ["no-response"]))
     run.finish()
 
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Ten minutes of 2,000 bursty groups, with brokers at different distances, have no incident of high confidence."""
+"""Ten minutes of 2,000 bursty groups, with brokers at different distances, have no failure."""
 
 import random
 
@@ -43,10 +43,9 @@ run, traffic = Run(), Traffic()
 for number in range(2000):
     add_group(traffic, number)
 found = run.incidents(traffic.write(run.folder / "bursty.pcap"))
-print(f"{len(found)} incidents of any confidence")
-run.equal("healthy groups", brief(i for i in found if i["confidence"] == "high"), [])
+run.equal("healthy groups", brief(found[:3]), [])
 add_group(traffic, 2000, keeps_up=False)
 found = run.incidents(traffic.write(run.folder / "bursty.pcap"))
-sure = [(i["cause"], i["culprit"].get("group")) for i in found if i["confidence"] == "high"]
-run.equal("one slow group among them", sure, [("consumer-lag", "group-2000")])
+named = {i["subject"].get("topic") for i in found}
+run.equal("one slow group among them", named, {"group-2000"})
 run.finish()

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Detectors use the named members of their signals, and give their thresholds names."""
+"""Kinds use the named members of their signals, and give their thresholds names."""
 
 import re
 import unittest
@@ -19,7 +19,7 @@ def violations(source):
 
 
 class Conventions(unittest.TestCase):
-    def test_every_detector(self):
+    def test_every_kind(self):
         files = sorted(INCIDENTS.glob("*/*"))
         self.assertGreater(len(files), 30)
         for path in files:

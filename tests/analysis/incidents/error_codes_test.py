@@ -16,6 +16,12 @@ STEPS = {
     "ELECTION_NOT_NEEDED",
     "NEW_LEADER_ELECTED",
     "OFFSET_MOVED_TO_TIERED_STORAGE",
+    "TOPIC_ALREADY_EXISTS",
+    "CONCURRENT_TRANSACTIONS",
+    "FETCH_SESSION_ID_NOT_FOUND",
+    "INVALID_FETCH_SESSION_EPOCH",
+    "UNSTABLE_OFFSET_COMMIT",
+    "STALE_MEMBER_EPOCH",
 }
 REQUESTS = {
     "Produce": lambda link, at, code: link.produce(at, error=code),
@@ -33,6 +39,6 @@ for code, name in [*codes, ("999", "999")]:
             send(victim, at, int(code))
             send(bystander, at, 0)
         found = run.incidents(traffic.write(run.folder / "errors.pcap"))
-        named = [(i["affected"], name in i["summary"], bool(i["next"])) for i in found]
-        run.equal(f"{name} for {api}", named, [] if name in STEPS else [(["victim"], True, True)])
+        named = [(i["affected"], name in i["summary"]) for i in found]
+        run.equal(f"{name} for {api}", named, [] if name in STEPS else [(["victim"], True)])
 run.finish()

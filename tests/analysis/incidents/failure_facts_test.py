@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Incidents and findings explain failures with the same facts, and claim no cause without them."""
+"""Findings explain failures with what the capture shows, and claim no cause without it."""
 
 from kit.incident_run import Run
 
@@ -9,14 +9,8 @@ run = Run()
 
 def check(name, connections, *, said=(), unsaid=()):
     capture = run.craft(name, {"clientId": "app", "connections": connections})
-    incidents = [i["summary"] + i["next"] for i in run.incidents(capture)]
-    findings = [f["message"] for f in run.json("lint", "--fail-on", "never", capture)["findings"]]
-    for text in (" ".join(incidents), " ".join(findings)):
-        run.expect(name, all(s in text for s in said) and not any(s in text for s in unsaid), text)
-    parts = [run.folder / f"{name}{n}.kps" for n in range(3)]
-    for n, part in enumerate(parts):
-        run.run("report", "--no-lint", "--shard", f"{n}/3", "--save", part, capture)
-    run.equal(f"{name}, merged", [i["summary"] + i["next"] for i in run.json("merge", *parts)["incidents"]], incidents)
+    text = " ".join(f["message"] for f in run.json("lint", "--fail-on", "never", capture)["findings"])
+    run.expect(name, all(s in text for s in said) and not any(s in text for s in unsaid), text)
 
 
 def request(api, version, body=None, **more):

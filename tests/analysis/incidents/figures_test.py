@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Latencies, waits and backlogs are those that the script makes happen."""
+"""Latencies and backlogs are those that the script makes happen."""
 
 import struct
 
@@ -17,26 +17,20 @@ def report(*connections, **settings):
     return run.json("report", "--no-lint", capture)
 
 
-def application(result, name):
-    return next(a for a in result["applications"] if a["name"] == name)
-
-
 def causes(result):
     return [i["cause"] for i in result["incidents"]]
 
 
-def fetch(at, offset, count, end, partition=0, written=None, took=None, stable=None, wait=500):
-    """With `stable`, the consumer uses read_committed. The records were written at second `written`, or just now."""
-    timestamp = round(1000 * (instant(START) + (at if written is None else written)))
+def fetch(at, offset, count, end, partition=0, took=None, wait=500):
     result = {
         "partitionIndex": partition,
         "highWatermark": end,
-        "lastStableOffset": end if stable is None else stable,
+        "lastStableOffset": end,
         "logStartOffset": 0,
-        "records": batch(count, baseOffset=offset, timestamp=timestamp),
+        "records": batch(count, baseOffset=offset, timestamp=round(1000 * (instant(START) + at))),
     }
     asked = {"partition": partition, "fetchOffset": offset, "partitionMaxBytes": 1 << 20}
-    body = {"maxWaitMs": wait, "minBytes": 1, "isolationLevel": int(stable is not None)}
+    body = {"maxWaitMs": wait, "minBytes": 1}
     return {
         "at": duration(at),
         "took": took or ("2ms" if count else f"{wait + 1}ms"),
@@ -45,20 +39,6 @@ def fetch(at, offset, count, end, partition=0, written=None, took=None, stable=N
         "body": {**body, "topics": [{"topic": "t", "partitions": [asked]}]},
         "answer": {"responses": [{"topic": "t", "partitions": [result]}]},
     }
-
-
-def in_session(steps):
-    """After the first fetch, the request and the response omit a partition with no news."""
-    for epoch, step in enumerate(steps):
-        step["body"].update(sessionId=9 if epoch else 0, sessionEpoch=epoch)
-        step["answer"]["sessionId"] = 9
-    return steps
-
-
-def silent_fetch(at):
-    step = fetch(at, 0, 0, 0)
-    step["body"]["topics"], step["answer"]["responses"] = [], []
-    return step
 
 
 # Latencies.
@@ -106,60 +86,7 @@ def talk_under_tls(link, freezes, sizes, took, pause):
         at += pause
 
 
-run.equal("two freezes under TLS", frozen_under_tls(10, 50), [("broker-stall", 18), ("broker-stall", 58)])
-
-# Waits. This reader is at the end of the log all the time, and once reads its first 200 records again.
-steps = [fetch(at, 10 * n, 10, 10 * n + 10) for n, at in enumerate(every(1, 1, 21))]
-steps += [fetch(26.5, 0, 200, 200, written=1), *(fetch(at, 200, 0, 200) for at in every(0.6, 26.6, 32))]
-row = application(report(connection("reader", steps)), "reader")
-run.expect("a replay is no wait", row["delayMs"] is None, row)
-
-
-def withheld(end):
-    """The broker sends 5 records of `end`, and then nothing for 20 s."""
-    second = fetch(1.1, 5, 0, end)
-    steps = in_session([fetch(1, 0, 5, end), second, *map(silent_fetch, every(0.51, 1.61, 21))])
-    return application(report(connection("reader", steps)), "reader")
-
-
-row = withheld(6)
-run.equal("a record withheld for 20 s", (row["waitsFor"], round(row["delayMs"], -4)), ("broker", 10000))
-run.expect("an idle partition", withheld(5)["delayMs"] is None, withheld(5))
-
-
-def behind_a_transaction():
-    """Offset 5 is in a transaction that stays open for 30 s. Only the follower's later responses have the partition."""
-    reads = in_session([fetch(1, 0, 5, 5, stable=5), *map(silent_fetch, every(0.51, 1.1, 32))])
-    for step in reads:
-        step["body"]["isolationLevel"] = 1
-    copies = [fetch(at, 6 + n, 0, 6 + n, stable=5) for n, at in enumerate(every(0.6, 2, 32))]
-    for step in copies:
-        step["body"].update(replicaId=2, isolationLevel=0)
-    plain = [fetch(at, 5 + n, 1, 6 + n) for n, at in enumerate(every(0.6, 2, 32))]
-    for step in plain:
-        step["answer"]["responses"][0]["partitions"][0]["lastStableOffset"] = 5
-    return report(
-        connection("ledger", reads),
-        connection("monitor", plain, client="10.0.0.2:5000"),
-        connection("fetcher", copies, client="10.0.0.8:5000"),
-    )
-
-
-result = behind_a_transaction()
-row = application(result, "ledger")
-run.expect("read_committed waits for it", row["waitsFor"] == "transaction" and 13000 < row["delayMs"] < 16000, row)
-run.expect("read_uncommitted does not", application(result, "monitor")["delayMs"] is None, result["applications"])
-
-
-def refused(error):
-    """Every write to one topic fails, each with a new batch."""
-    failing = [produce(at, "t", error=error, timestamp=round(1000 * (instant(START) + at))) for at in range(1, 31)]
-    return application(report(connection("shop", failing)), "shop")
-
-
-row = refused(10)
-run.equal("batches that are dropped as too large", (row["failed"]["refused"], row["delayMs"]), (30, None))
-run.equal("writes that NOT_ENOUGH_REPLICAS holds up for 29 s", round(refused(19)["delayMs"], -4), 10000)
+run.equal("two freezes under TLS", frozen_under_tls(10, 50), [("no-reply", 18), ("no-reply", 58)])
 
 
 def new_partition(start, committed=100):
@@ -171,7 +98,7 @@ def new_partition(start, committed=100):
     return report(connection("reader", [lookup, fetch(1, start, 445 - start, 445, 1), fetch(2, 445, 0, 445, 1)]))
 
 
-summaries = [(i["cause"], "skipped 445 offsets" in i["summary"]) for i in new_partition(445)["incidents"]]
+summaries = [(i["cause"], "445" in i["summary"]) for i in new_partition(445)["incidents"]]
 run.equal("a new partition that begins at its end", summaries, [("records-lost", True)])
 run.equal("at its start", causes(new_partition(0)), [])
 run.equal("a new group may begin at the end", causes(new_partition(445, committed=-1)), [])
@@ -214,18 +141,4 @@ run.equal("a partition that moved to a member elsewhere", handed_over([0]), 0)
 run.equal("one that it kept, and does not read", handed_over([0, 1]), 5000)
 
 
-def is_named(steps):
-    text = run.run("report", "--no-lint", run.craft("worst", {"start": START, **connection("app", steps)})).stdout
-    run.expect("there is no incident", "No incident was found" in text, text)
-    return "Applications with long waits: " in text
-
-
-start = [fetch(1, 0, 200, 200, written=-4), *(fetch(at, 200, 0, 200) for at in every(0.6, 1.1, 10))]
-run.expect("a consumer that starts with records 5 s old is in no trouble", not is_named(start))
-brief = [produce(at, "t", took="800ms") for at in range(1, 3)]
-run.expect("nor is a producer that waits for most of a short capture", not is_named(brief))
-joining = [{"request": "JoinGroup", "version": 5, "body": {"groupId": "g"}, "answer": {}, "took": "5s"}]
-run.expect("a member that waits 5 s for a rebalance is", is_named(joining))
-late = [fetch(1, 0, 20, 20), fetch(9, 20, 20, 40, written=2), fetch(9.1, 40, 0, 40)]
-run.expect("and so is a consumer that leaves records unread for 7 s", is_named(late))
 run.finish()

@@ -1,14 +1,14 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Incidents name brokers and not addresses: with several listeners, one address, two clusters and unusual ports."""
+"""Lines name the broker beside its address: with several listeners, one address, two clusters and unusual ports."""
 
 import contextlib
 import re
 import ssl
 
 from cluster import START, duration
-from kit.incident_run import Run, brief, instant
-from traffic import Traffic, every
+from kit.incident_run import Run, instant
+from traffic import Traffic
 
 from kit.packets import ACK, ETHERNET, RST, SYN, Packet, ethernet, write_pcap  # isort: skip
 
@@ -54,11 +54,12 @@ def reports(name, connections, *options):
     return {name: run.json("report", *options, connections), f"{name}, merged": run.json("merge", *parts)}
 
 
-def expect_stalls(name, connections, culprits, waited):
+def expect_stalls(name, connections, subjects, waited):
     for what, report in reports(name, connections).items():
-        found = sorted(report["incidents"], key=lambda incident: incident["culprit"].get("address", ""))
-        run.equal(what, brief(found), [("broker-stall", "high", culprit) for culprit in culprits])
-        run.expect(f"{what}: who waited", all(f"{waited} requests waited" in i["summary"] for i in found), found)
+        found = sorted(report["incidents"], key=lambda incident: incident["subject"].get("address", ""))
+        named = [(i["cause"], i["subject"].get("broker"), i["subject"]["address"]) for i in found]
+        run.equal(what, named, [("no-response", subject.get("broker"), subject["address"]) for subject in subjects])
+        run.equal(f"{what}: who waited", sum(int(i["summary"].split()[0]) for i in found), waited)
 
 
 def check_listeners():
@@ -73,26 +74,27 @@ def check_listeners():
             first = [metadata("a", [address(1, listener), address(2, listener)])]
             for broker in (1, 2):
                 connections += readers(address(broker, listener), first, fetch(broker - 1), broker == 2, count)
-        expect_stalls(f"three listeners by {name}", connections, [{"broker": 2, "address": address(2, 1)}], 6)
+        subjects = [{"broker": 2, "address": address(2, listener)} for listener in range(3)]
+        expect_stalls(f"three listeners by {name}", connections, subjects, 6)
     unnamed = [c for n in (1, 2, 3) for c in readers(f"10.0.0.2:{9091 + n}", [], fetch(1), True, n)]
-    expect_stalls("three listeners without Metadata", unnamed, [{"address": "10.0.0.2:9094"}], 6)
+    expect_stalls("three listeners without Metadata", unnamed, [{"address": f"10.0.0.2:{9091 + n}"} for n in (1, 2, 3)], 6)
 
 
 def check_one_address():
     first = [metadata("a", [f"b{broker}.example:443" for broker in (1, 2, 3)])]
     connections = [c for p in range(3) for c in readers("10.0.0.9:443", first, fetch(p), p == 1)]
-    culprit = {"broker": 2, "address": "10.0.0.9:443"}
-    expect_stalls("one address", connections, [culprit], 3)
+    subject = {"broker": 2, "address": "10.0.0.9:443"}
+    expect_stalls("one address", connections, [subject], 3)
 
     answer = {"nodeId": 2, "host": "b2.example", "port": 443}
     find = {"request": "FindCoordinator", "version": 2, "body": {"key": "g"}, "answer": answer}
     heartbeat = {"request": "Heartbeat", "version": 2, "body": {"groupId": "g", "memberId": "m"}, "answer": {}}
     members = readers("10.0.0.9:443", [find, heartbeat], first[0], True)
-    expect_stalls("a coordinator behind one address", connections[:3] + members, [culprit], 3)
+    expect_stalls("a coordinator behind one address", connections[:3] + members, [subject], 3)
 
     connections = [c for p in range(3) for c in readers("10.0.0.9:443", first, fetch(p, rack="r"), p == 1)]
     for what, report in reports("a follower may serve a rack", connections).items():
-        run.equal(what, [i["culprit"].get("broker") for i in report["incidents"]], [None])
+        run.equal(what, [i["subject"].get("broker") for i in report["incidents"]], [None])
 
 
 def check_two_clusters():
@@ -101,8 +103,8 @@ def check_two_clusters():
         addresses = [f"10.0.0.{broker}:{port}" for broker in (1, 2)]
         connections += readers(addresses[0], [metadata(cluster, addresses)], fetch(0))
         connections += readers(addresses[1], [], fetch(1), True)
-    culprits = [{"broker": 2, "address": f"10.0.0.2:{port}"} for port in (7000, 8000)]
-    expect_stalls("equal broker ids", connections, culprits, 3)
+    subjects = [{"broker": 2, "address": f"10.0.0.2:{port}"} for port in (7000, 8000)]
+    expect_stalls("equal broker ids", connections, subjects, 6)
 
     def group(cluster, server, committed, end):
         partitions = [{"partitionIndex": 0, "committedOffset": committed}]
@@ -117,24 +119,6 @@ def check_two_clusters():
             name, group("a", "10.0.0.1:9092", 90, 100) + group("b", second, 5000, 5007)
         ).items():
             run.equal(what, {row["group"]: row["peak"] for row in report["peakLag"]}, {"a": 10, "b": 7})
-
-
-def check_refusing_listener():
-    """A broker goes by the listener that was seen at work, which need not be the one that refuses."""
-    traffic, refusing = Traffic(), "10.0.0.1:9092"
-    for at in every(1, LENGTH + 1, LENGTH + 7):
-        traffic.refused(at, "10.0.0.1")
-    refusals = traffic.write(run.folder / "refusals.pcap")
-    for known, ending in ((refusing, ""), ("10.0.0.1:9093", f" at {refusing}")):
-        connections = readers(known, [metadata("a", [known])], fetch(0), count=1)
-        found = run.incidents(run.craft("listeners", {"start": START, "connections": connections}), refusals)
-        named = [(i["cause"], i["culprit"]) for i in found]
-        run.equal(f"known as {known}", named, [("broker-down", {"broker": 1, "address": known})])
-        run.expect(
-            f"known as {known}: who refused",
-            f"6 connections to broker 1 ({known}){ending} were refused" in str(found),
-            found,
-        )
 
 
 def check_group_names():
@@ -157,8 +141,8 @@ def check_group_names():
         (east, "2", f"{east} (cluster 2)", [group(east, 1, 100), group(east, 2, 10)]),
     ):
         capture = run.craft("namesakes", {"start": START, "connections": connections})
-        named = [(i["cause"], i["culprit"].get("group"), i["clusterId"]) for i in run.incidents(capture)]
-        run.equal(f"{label} falls behind", named, [("consumer-lag", name, cluster)])
+        named = [(i["cause"], i["subject"].get("group"), i["clusterId"]) for i in run.incidents(capture)]
+        run.equal(f"{label} falls behind", named, [("commits-trailing", name, cluster)])
         for command in ("report", "groups"):
             run.expect(f"{command} has the label {label}", label in run.run(command, capture).stdout)
 
@@ -181,9 +165,9 @@ def check_ports():
         write_pcap(capture, ETHERNET, packets)
         for what, report in reports(f"refused on {port} with {len(options)} options", capture, *options).items():
             found = [
-                (i["cause"], i["culprit"]["address"], "30 connections" in i["summary"]) for i in report["incidents"]
+                (i["cause"], i["subject"]["address"], "30 connections" in i["summary"]) for i in report["incidents"]
             ]
-            run.equal(what, found, [("broker-down", f"10.0.0.1:{port}", True)] if is_kafka else [])
+            run.equal(what, found, [("connect-failed", f"10.0.0.1:{port}", True)] if is_kafka else [])
 
 
 def check_many_connections():
@@ -192,7 +176,7 @@ def check_many_connections():
     common = {"server": "10.0.0.1:9092", "begin": "0us", "close": "open", "steps": steps}
     connections = [{**common, "client": f"10.9.0.1:{41000 + n}"} for n in range(1500)]
     found = run.incidents(run.craft("many", {"start": START, "connections": connections}))
-    run.equal("all waiting requests count", ["1,500 requests waited" in i["summary"] for i in found], [True])
+    run.equal("all waiting requests count", ["1,500 requests" in i["summary"] for i in found], [True])
 
 
 def check_encrypted_listener():
@@ -213,7 +197,6 @@ check_encrypted_listener()
 check_listeners()
 check_one_address()
 check_two_clusters()
-check_refusing_listener()
 check_group_names()
 check_ports()
 check_many_connections()

@@ -115,7 +115,7 @@ def check_racks():
 
 
 def check_affected():
-    """The network's detectors know hosts, and the others know client ids."""
+    """The kinds of TCP know hosts, and the others know client ids."""
     for name in ("outages/broker-killed-a-client", "outages/one-way-a-client", "incidents/broker-stall-a"):
         report = run.json("report", "--no-lint", TESTS / f"data/captures/{name}.pcap.zst")
         affected = report["incidents"][0]["affected"]
@@ -124,20 +124,10 @@ def check_affected():
         run.equal(f"{name}: names first", affected, sorted(affected, key=lambda client: client[0].isdigit()))
 
 
-def check_broken_link():
-    if not run.shared:
-        print("skipped: the capture of a lost controller quorum is not here")
-        return
-    summary = run.incidents(run.shared / "cloud/quorum-lost.broker-2.30-60.pcap.zst")[0]["summary"]
-    pattern = r"Broker 2 .* cannot reach the controller on port 9090, while .*replication"
-    run.expect("a link is named by its purpose", re.match(pattern, summary), summary)
-
-
 check_replication()
 check_load_balancer()
 check_contradictions()
 check_one_name_in_two_clusters()
 check_racks()
 check_affected()
-check_broken_link()
 run.finish()

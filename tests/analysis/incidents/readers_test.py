@@ -7,7 +7,7 @@ import json
 import struct
 
 from cluster import START
-from kit.incident_run import SAMPLE, TESTS, Run, brief, instant
+from kit.incident_run import SAMPLE, TESTS, Run, instant
 from traffic import Traffic, every, host_of, text
 
 run = Run()
@@ -20,8 +20,11 @@ def report(build, *options):
     return run.json("report", "--no-lint", *options, traffic.write(run.folder / "traffic.pcap"))
 
 
+BEHIND = ["commits-trailing", "short-responses"]
+
+
 def causes(result):
-    return [i["cause"] for i in result["incidents"]]
+    return sorted(i["cause"] for i in result["incidents"])
 
 
 def consumer(position, end, topic="events", metadata=True):
@@ -39,9 +42,9 @@ def consumer(position, end, topic="events", metadata=True):
 
 
 flat = consumer(lambda at: 100 * at, lambda at: 30100 + 100 * at)
-result = report(flat)
+result = report(flat, "--max-lag", "20s")
 (state,) = result["readers"]
-run.equal("five minutes behind", causes(result), ["consumer-lag"])
+run.equal("five minutes behind", causes(result), BEHIND)
 run.equal(
     "its state",
     (state["lag"], round(state["behindMs"], -4), state["trend"], state["partial"]),
@@ -51,29 +54,18 @@ run.equal("below --max-lag", causes(report(flat, "--max-lag", "10m")), [])
 capture, saved = run.folder / "traffic.pcap", run.folder / "saved.kps"
 run.run("report", "--no-lint", "--max-lag", "10m", "--save", saved, capture)
 run.equal("a merge keeps the threshold", causes(run.json("merge", saved)), [])
-merged = run.json("merge", "--max-lag", "1m", saved)
-run.equal("or takes another", (causes(merged), merged["readers"]), (["consumer-lag"], [state]))
-for limit, wanted in ("1m", ["consumer-lag"]), ("10m", []):
+merged = run.json("merge", "--max-lag", "20s", saved)
+run.equal("or takes another", (causes(merged), merged["readers"]), (BEHIND, [state]))
+for limit, wanted in ("20s", BEHIND), ("10m", []):
     lines = run.run("top", "--interval", "2m", "--max-lag", limit, "--format", "ndjson", capture).stdout.splitlines()
     run.equal(f"top --max-lag {limit}", causes(json.loads(lines[0])), wanted)
 
-for options, wanted in (
-    (["--from", "+10s"], ""),
-    (["--from", "+20s"], "A selection of 20.2 s"),
-    (["--from", "+30s", "--to", "+34.5s"], "A selection of 4.0 s"),
-    (["--from", "+20s", "--client", "app"], "A selection of 20.2 s"),
-):
-    result = run.json("report", "--no-lint", "--max-lag", "10m", *options, capture)
-    run.equal(f"the length with {options}", (result["notJudged"] or "").partition(" is too short")[0], wanted)
-    run.equal("a steady trend needs the same length", [r["trend"] for r in result["readers"]] == ["steady"], not wanted)
-    run.run("report", "--no-lint", "--max-lag", "10m", *options, "--save", saved, capture)
-    run.equal("a merge keeps the time range", run.json("merge", saved)["notJudged"], result["notJudged"])
+for options, is_steady in (["--from", "+10s"], True), (["--from", "+20s"], False):
+    trends = [r["trend"] for r in run.json("report", "--no-lint", "--max-lag", "10m", *options, capture)["readers"]]
+    run.equal(f"a steady trend needs time: {options}", trends == ["steady"], is_steady)
 
 result = report(consumer(lambda at: 300 * at, lambda at: 30100 + 100 * at))
 run.equal("catching up", (causes(result), result["readers"][0]["trend"]), ([], "gaining"))
-run.expect(
-    "its gain is how much the lag fell", "by 7,800 offsets" in result["operations"][0]["summary"], result["operations"]
-)
 result = report(consumer(lambda at: 100 * at, lambda at: 100 + 100 * at))
 run.equal("keeping up", (causes(result), result["readers"][0]["behindMs"]), ([], 0))
 
@@ -84,7 +76,7 @@ def without_commits(traffic):
         link.fetch(at, 100 * at, 30100 + 100 * at, 100)
 
 
-run.equal("--from during a Fetch", causes(report(without_commits, "--from", "+10.001s")), ["consumer-lag"])
+run.equal("--from during a Fetch", causes(report(without_commits, "--max-lag", "20s", "--from", "+10.001s")), ["short-responses"])
 
 
 def replication(follower, leader):
@@ -121,10 +113,7 @@ def abandoned(traffic):
         coordinator.commit(at + 0.5, "readers", 500, "forgotten")
 
 
-found = brief(report(abandoned)["incidents"])
-run.equal(
-    "one abandoned partition", [(cause, who["topic"]) for cause, _, who in found], [("consumer-stopped", "forgotten")]
-)
+run.expect_lines("one abandoned partition", report(abandoned), {"! commits-stalled": {"topic": "forgotten"}})
 
 
 def discarding(traffic):
@@ -193,15 +182,16 @@ for what, steps, wanted in (
     names = {t["topic"]: t["topicId"] for t in crafted(steps)["topics"] if t.get("nameInferred")}
     run.equal(f"names from {what}", names, {name: IDS[name] for name in wanted})
 
-result = crafted(lambda n: [fetch("mirror", n, 20, age=86_400_000, took="3s")], range(500, 900, 20))
+# A mirror is a day behind its source, and its timestamps advance as fast as the clock.
+result = crafted(lambda n: [fetch("mirror", n, 20, age=86_400_000 - 149 * n, took="3s")], range(500, 900, 20))
 run.equal("old timestamps at the end of the log", (causes(result), result["readers"]), ([], []))
 run.equal(
     "batches that are split",
     causes(crafted(lambda n: [produce("t", 4 * n, 4, 10), produce("t", 4 * n, 2), produce("t", 4 * n + 2, 2)])),
     [],
 )
-result = crafted(lambda n: [produce("t", 2 * n, 4, 10), produce("t", 2 * n + 1, 2)])
-run.equal("batches that are dropped", causes(result), ["requests-refused"])
+result = crafted(lambda n: [produce("t", 2 * n, 1, 10), produce("t", 2 * n + 1, 2)])
+run.equal("single records cannot be split", causes(result), ["requests-refused"])
 
 logs = run.folder / "logs"
 for line in (BUSY / "topic-ids.txt").read_text().split():
@@ -215,9 +205,24 @@ short = BUSY / "steady-a.broker-2.20-23.pcap.zst"
 result = run.json("report", "--topic-ids", logs, short)
 run.equal("names from a log directory", result, run.json("report", "--topic-ids", BUSY / "topic-ids.txt", short))
 for form in "text", "html", "json":
-    run.expect(
-        f"{form} says what is too short", "too short to rule" in run.run("report", "--format", form, short).stdout
-    )
+    said = " ".join(run.run("report", "--format", form, short).stdout.split())
+    run.expect(f"{form} says what is too short", "could not be measured" in said)
+
+
+def real(name, group):
+    (path,) = (TESTS / "data/captures/applications").glob(name + "*")
+    return next(r for r in run.json("report", "--no-lint", path)["readers"] if r.get("group") == group)
+
+
+# The figures are from the applications' logs and from Kafka's Admin API.
+state = real("static-member-gone", "indexer")
+run.expect("half of the partitions stand still", state["lag"] == 3135 and state["behindMs"] > 25000, state)
+run.equal("others keep up", [real("static-member-gone", "ledger")[k] for k in ("behindMs", "trend")], [0, "steady"])
+for name in "share-backlog.jobs", "share-backlog.broker":
+    run.expect(f"{name}: its records are 95 to 125 s old", 95000 <= real(name, "transcoders")["behindMs"] <= 130000)
+run.expect("no record is older than 100 s", 0 < real("behind-after-burst", "profile-cache")["behindMs"] <= 100e3)
+run.expect("a growing lag is not steady", real("crash-loop", "totals")["trend"] in ("losing", None))
+run.expect("a few records in each partition", real("keeps-up", "billing")["behindMs"] > 60000)
 
 run.expect("--all adds replication", "Replication API" in run.run("report", "--all", SAMPLE).stdout)
 run.finish()

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Real captures at other speeds, cut short, damaged and overlaid: no wrong cause or culprit gets high confidence.
+"""Real captures at other speeds, cut short, damaged and overlaid: the fault keeps its line, and no failure is made up.
 
 --all-pairs overlays each fault with every other, instead of with one.
 """
@@ -11,6 +11,7 @@ import random
 import sys
 from dataclasses import replace
 
+from kit.faults import shows
 from kit.incident_run import SAMPLE, Run, brief, instant
 
 from kit.packets import renumbered  # isort: skip
@@ -24,38 +25,32 @@ OWN = {
     "culprit": {"broker": 2, "address": "10.20.0.12:9092"},
 }
 NAMED_IN_REAL = {
-    "brokers/k01001-sasl-plain.pcap": [("authentication-failed", {"clientId": "bad-password"})],
-    "kafka4/b-cluster-broker-restart.pcap": [],  # a controlled shutdown
-    "kafka4/b-cluster-controller-kill.pcap": [("broker-down", {"broker": 1}), ("controller-failover", {"broker": 1})],
-    "kafka4/b-cluster-not-enough-replicas.pcap": [
-        ("broker-down", {"broker": 3}),
-        ("not-enough-replicas", {"topic": "steady3"}),
-    ],
-    "security/sasl-fail-plain-java.pcap": [("authentication-failed", {"clientId": "payments-java"})],
-    "security/sasl-fail-scram-user-kp.pcap": [("authentication-failed", {"clientId": "inventory-py"})],
+    "brokers/k01001-sasl-plain.pcap": {"! authentication-failed": {"clientId": "bad-password"}},
+    "kafka4/b-cluster-controller-kill.pcap": {"controller-failover": {}},
+    "kafka4/b-cluster-not-enough-replicas.pcap": {"! not-enough-replicas": {"topic": "steady3"}},
+    "security/sasl-fail-plain-java.pcap": {"! authentication-failed": {"clientId": "payments-java"}},
+    "security/sasl-fail-scram-user-kp.pcap": {"! authentication-failed": {"clientId": "inventory-py"}},
 }
+OF_A_STOPPED_BROKER = "connect-failed", "closed-by-server", "no-response", "requests-refused"
 
 
-def is_it(incident, truth, network="10.20."):
-    got, want = incident["culprit"], truth["culprit"]
-    if incident["cause"] != truth["cause"]:
-        return False
-    if "topicPartition" in want:
-        return f"{got.get('topic')}-{got.get('partition')}" == want["topicPartition"]
-    return got.get("address", "").split(":")[0] == want["address"].split(":")[0].replace("10.20.", network)
+def is_it(line, truth, network="10.20."):
+    party = truth["culprit"] | {"address": truth["culprit"]["address"].replace("10.20.", network)}
+    return shows(line, truth | {"culprit": party})
 
 
-def check(what, capture, truths, must_name):
-    """`truths` are (fault, network)."""
-    found = run.incidents(capture.write(run.folder / "rewritten.pcap"))
-    wrong = [i for i in found if i["confidence"] == "high" and not any(is_it(i, *truth) for truth in truths)]
-    run.equal(f"{what}: wrongly blamed", brief(wrong), [])
+def lines_in(capture):
+    report = run.json("report", "--no-lint", capture.write(run.folder / "rewritten.pcap"))
+    return report["incidents"], report["incidents"] + report["events"]
+
+
+def check(what, capture, truths, must_name, kinds=None):
+    """`truths` are (fault, network). With `kinds`, each failure must have one of them."""
+    failures, lines = lines_in(capture)
+    if kinds is not None:
+        run.equal(f"{what}: new failures", [i["summary"] for i in failures if i["cause"] not in kinds], [])
     for truth in truths if must_name else []:
-        # Beside another fault, a client may only be affected.
-        spared = [i["cause"] for i in found if "address" not in i["culprit"] and len(truths) > 1]
-        named = any(is_it(i, *truth) for i in found) or truth[0]["cause"] in spared
-        run.expect(f"{what}: names {truth[0]['cause']}", named, brief(found))
-    return found
+        run.expect(f"{what}: shows {truth[0]['cause']}", any(is_it(line, *truth) for line in lines), brief(lines))
 
 
 def at_speed(capture, speed):
@@ -65,42 +60,26 @@ def at_speed(capture, speed):
 
 def check_variants(truth, capture):
     name, truths = truth["path"].name, [(truth, "10.20.")] if truth["cause"] != "none" else []
-    check(f"{name} at half speed", at_speed(capture, 0.5), truths, True)
-    check(f"{name} at double speed", at_speed(capture, 2), truths, True)
-    first, last = capture.packets[0].time_ns, capture.packets[-1].time_ns
+    # Another speed moves measurements across the thresholds.
+    for speed in (0.5, 2) if truths else ():
+        check(f"{name} at {speed} times its speed", at_speed(capture, speed), truths, True)
+    packets, dice = capture.packets, random.Random(1)
+    first, last = packets[0].time_ns, packets[-1].time_ns
     start, end = (round(instant(truth[k]) * 1e9) for k in ("start", "end")) if truths else (first, last)
-    middle = (start + end) // 2
-    found = check(
-        f"{name} until the middle", capture.having(p for p in capture.packets if p.time_ns < middle), truths, False
-    )
-    ended = [i for i in found if truths and is_it(i, truth) and i["end"]]
-    run.equal(f"{name} until the middle: it has no end", brief(ended), [])
-    check(f"{name} from the middle", capture.having(p for p in capture.packets if p.time_ns >= middle), truths, False)
-    # Packets that only the capture lacks are no fault of the cluster.
-    outage = (first + 3 * 10**9, first + 15 * 10**9)
-    check(
-        f"{name} with 12 s missing",
-        capture.having(p for p in capture.packets if not outage[0] < p.time_ns < outage[1]),
-        truths,
-        False,
-    )
-    stray = [replace(p, time_ns=p.time_ns + 3600 * 10**9) if n == 5000 else p for n, p in enumerate(capture.packets)]
-    check(f"{name} with one wrong timestamp", capture.having(stray), truths, True)
-    dice = random.Random(1)
-    check(f"{name} with 3 % missing", capture.having(p for p in capture.packets if dice.random() > 0.03), truths, True)
-    check(
-        f"{name} cut to 128 bytes",
-        capture.having(replace(p, data=p.data[:128]) for p in capture.packets),
-        truths,
-        False,
-    )
-    check(f"{name} with requests only", capture.having(filter(capture.from_client, capture.packets)), truths, False)
-    check(
-        f"{name} with responses only",
-        capture.having(itertools.filterfalse(capture.from_client, capture.packets)),
-        truths,
-        False,
-    )
+    middle, outage = (start + end) // 2, range(first + 3 * 10**9, first + 15 * 10**9)
+    stray = (replace(p, time_ns=p.time_ns + 3600 * 10**9) if n == 5000 else p for n, p in enumerate(packets))
+    kinds = {line["cause"] for line in lines_in(capture)[1]} if truths else set()
+    for how, variant, must_name in (
+        ("until the middle", (p for p in packets if p.time_ns < middle), False),
+        ("from the middle", (p for p in packets if p.time_ns >= middle), False),
+        ("with 12 s missing", (p for p in packets if p.time_ns not in outage), False),
+        ("with one wrong timestamp", stray, True),
+        ("with 3 % missing", (p for p in packets if dice.random() > 0.03), True),
+        ("cut to 128 bytes", (replace(p, data=p.data[:128]) for p in packets), False),
+        ("with requests only", filter(capture.from_client, packets), False),
+        ("with responses only", itertools.filterfalse(capture.from_client, packets), False),
+    ):
+        check(f"{name} {how}", capture.having(variant), truths, must_name, kinds)
 
 
 def moved(truth, capture, start_ns):
@@ -131,11 +110,7 @@ if run.shared:
     for file, wanted in NAMED_IN_REAL.items():
         if not (run.shared / "real" / file).exists():  # the repository has only some
             continue
-        found = run.incidents(run.shared / "real" / file)
-        named = [(i["cause"], {k: i["culprit"].get(k) for k in c}) for i, (_, c) in zip(found, wanted, strict=False)]
-        run.equal(file, (len(found), named), (len(wanted), wanted))
-        kinds = [o["kind"] for o in run.json("report", run.shared / "real" / file)["operations"]]
-        run.equal(f"{file}: a graceful restart", "graceful-restart" in kinds, not wanted)
+        run.expect_lines(file, run.json("report", "--no-lint", run.shared / "real" / file), wanted, OF_A_STOPPED_BROKER)
 else:
     print("skipped: the additional real captures are not here")
     truths = [OWN]

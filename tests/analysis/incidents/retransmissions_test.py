@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""KP-RETRANS and packet-loss agree on which retransmissions are losses."""
+"""KP-RETRANS and the kind `retransmissions` agree on which retransmissions are losses."""
 
 import subprocess
 
@@ -17,7 +17,7 @@ link, packets = read_pcap(capture)
 start = packets[0].time_ns
 
 # After 200 ms, the sender's timer has expired. After 40 ms, a probe has only crossed the acknowledgement.
-for speed, severity, causes in ((1, "notice", ["packet-loss"]), (5, "info", [])):
+for speed, severity, causes in ((1, "notice", ["retransmissions"]), (5, "info", [])):
     write_pcap(capture, link, [Packet(start + (p.time_ns - start) // speed, p.data, len(p.data)) for p in packets])
     report = run.json("report", capture)
     found = {finding["severity"] for finding in report["findings"] if finding["rule"] == "KP-RETRANS"}

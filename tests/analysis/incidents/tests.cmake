@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: MIT
 # Incidents, the timeline and the HTML report, through the command.
-foreach(script simulated real_captures timeline symptoms identities retransmissions html harm error_codes bursty_groups
-               windows readers under_way conventions addresses nodes first_screen applications logged_work time_split next_steps
-               failure_facts culprits figures victims claims overview charts)
+foreach(script simulated real_captures timeline symptoms identities retransmissions html faults error_codes bursty_groups
+               windows readers under_way conventions addresses nodes first_screen failure_facts retries figures victims
+               options overview charts)
   kparse_script_test(incidents_${script} ${script}_test.py ${shared}/captures)
 endforeach()
 kparse_script_test(incidents_browser browser_test.py)

@@ -91,8 +91,8 @@ def check_growth():
     check_sums(long)
     steps = [run.json("report", "--no-lint", path)["timeline"]["stepMs"] for path in (once, long)]
     run.equal("61 s and 610 s in at most 128 buckets of 125 ms times a power of two", steps, [500, 8000])
-    stalls = [i["cause"] for i in run.incidents(long) if i["confidence"] == "high"]
-    run.equal("ten stalls", stalls, ["broker-stall"] * 10)
+    stalls = [i["cause"] for i in run.incidents(long) if i["subject"].get("broker") == 2]
+    run.equal("ten stalls", stalls, ["no-response"] * 10)
     if b"__asan_init" in open(run.kparse, "rb").read():  # noqa: SIM115
         print("skipped: memory under AddressSanitizer")
         return

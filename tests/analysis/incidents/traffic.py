@@ -47,8 +47,8 @@ class Traffic:
         link.send(at + rtt, 0, ACK)
         return link
 
-    def refused(self, at, server):
-        link = Link(self, "", "172.16.1.1", server, 0)
+    def refused(self, at, server, host="172.16.1.1"):
+        link = Link(self, "", host, server, 0)
         link.send(at, 0, SYN)
         link.send(at + 0.001, 1, RST | ACK)
 

@@ -1,16 +1,15 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""With two simultaneous victims of any detector, selecting either one fails --fail-on-incident."""
+"""With two simultaneous victims of one kind of event, selecting either one fails --fail-on-incident=KIND."""
 
 import itertools
 import json
-import re
 import struct
 import subprocess
 from dataclasses import dataclass
 
 from cluster import START, duration, host_of
-from kit.incident_run import TESTS, Run, instant
+from kit.incident_run import Run, instant, lines_of
 from traffic import ACK, every, healthy_traffic, text
 
 run = Run()
@@ -19,7 +18,7 @@ BACKOFF = (0, 0.2, 0.6, 1.4, 3, 6.2, 12.6)
 
 @dataclass
 class Victim:
-    """The second one suffers less, so that the incident's sentence is about the first."""
+    """The second one suffers less, so that the sentence is about the first."""
 
     number: int
     client: str
@@ -61,12 +60,12 @@ def step(at, api, version, body, answer, **more):
     return {"request": api, "version": version, "body": body, "answer": answer, "at": duration(at), **more}
 
 
-def writes(took=lambda at: 0.003, rtt=lambda at: 0.001, error=lambda at: 0, lost=lambda at: 0):
+def writes(took=lambda at: 0.003, rtt=lambda at: 0.001, error=lambda at: 0):
     def build(traffic, victim):
         link, at = victim.link(traffic), 1
         while at < 60:
             link.rtt = rtt(at)
-            link.produce(at, round(at * 2) - lost(at) * victim.size, error(at), victim.topic, took=took(at))
+            link.produce(at, round(at * 2), error(at), victim.topic, took=took(at))
             at += max(0.5, took(at) + 0.1)
 
     return packets(build)
@@ -91,7 +90,7 @@ def refusals(traffic, victim):
     link.produce(1, topic=victim.topic)
     link.close(2, 1)
     for at in every(1, 3, 20):
-        traffic.refused(at, host_of(2))
+        traffic.refused(at, host_of(2), victim.host)
 
 
 def stall(traffic, victim):
@@ -108,16 +107,6 @@ def losses(traffic, victim):
     for at in every(1):
         link.request(at, 3, 0, bytes(4), (0, 0.2, 0.6) if at > 20 else (0,))
         link.send(at + (0.602 if at > 20 else 0.002), 1, ACK, struct.pack(">ii", 12, link.requests) + bytes(8))
-
-
-def slow_follower(traffic, victim):
-    link = victim.link(traffic)
-    for n, at in enumerate(every(2)):
-        link.produce(at, n, topic=victim.topic, took=1.5 if at > 20 else 0.003)
-    if victim.number == 1:
-        follower = traffic.link("fetcher", host_of(2))
-        for at in [*every(0.51, 1, 20), *every(2, 21, 60)]:
-            follower.fetch(at, 5, 5, replica=2)
 
 
 def hot_key(traffic, victim):
@@ -182,21 +171,20 @@ def fetch_loop(traffic, victim):
         link.fetch(at, 5, 5, topic=victim.topic, wait=0)
 
 
-def produce(at, victim, offset, result=None, answer=None, **batch):
+def produce(at, victim, offset, answer=None, **batch):
     partitions = [{"index": 0, "records": [{**batch, "records": [{"value": "v"}]}]}]
     body = {"acks": -1, "topicData": [{"name": victim.topic, "partitionData": partitions}]}
     if batch:
         body["transactionalId"] = victim.client
-    results = [{"index": 0, "baseOffset": offset, **(result or {})}]
+    results = [{"index": 0, "baseOffset": offset}]
     responses = [{"name": victim.topic, "partitionResponses": results}]
     return step(at, "Produce", 7, body, {"responses": responses, **(answer or {})})
 
 
-def metadata(at, victim, second=None):
-    brokers = [{"nodeId": n, "host": host, "port": 9092} for n, host in enumerate([host_of(1), second], 1) if host]
-    topics = [{"name": victim.topic, "partitions": [{"leaderId": len(brokers)}]}]
-    body = {"topics": [{"name": victim.topic}]}
-    return step(at, "Metadata", 5, body, {"clusterId": "a", "brokers": brokers, "topics": topics})
+def metadata(at, victim):
+    topics = [{"name": victim.topic, "partitions": [{"leaderId": 1}]}]
+    answer = {"clusterId": "a", "brokers": [{"nodeId": 1, "host": host_of(1), "port": 9092}], "topics": topics}
+    return step(at, "Metadata", 5, {"topics": [{"name": victim.topic}]}, answer)
 
 
 def black_hole(victim):
@@ -251,7 +239,7 @@ def idle_transaction(victim):
     return [victim.connection(steps)]
 
 
-def shares(with_writes, deliveries=1):
+def shares(deliveries):
     def build(victim):
         topic_id = victim.topic.ljust(21, "x") + "A"
         now_ms = round(instant(START) * 1000)
@@ -266,79 +254,54 @@ def shares(with_writes, deliveries=1):
 
         names = {"topics": [{"name": victim.topic, "topicId": topic_id, "partitions": [{}]}]}
         steps = [step(0.1, "Metadata", 12, {"topics": [{"name": victim.topic}]}, names), *map(fetch, every(1, 1, 120))]
-        writer = victim.connection(
-            [produce(at - 0.5, victim, 100 * at) for at in every(1, 1, 120)], 1, clientId="writer"
-        )
-        return [victim.connection(steps), *([writer] if with_writes else [])]
+        return [victim.connection(steps)]
 
-    return script(build)
-
-
-def unresolved(victim):
-    lookups = [metadata(at, victim, "kafka-2") for at in every(1, 1, 12)]
-    return [victim.connection([step(0.1, "InitProducerId", 0, {}, {}), *lookups])]
-
-
-def misrouted(victim):
-    pairs = [(metadata(at, victim), produce(at + 0.1, victim, -1, {"errorCode": 6})) for at in every(1, 1, 20)]
-    return [victim.connection([one for pair in pairs for one in pair])]
+    return build
 
 
 def stopped(at):
     return 100 * min(at, 20)
 
 
-# For each detector: the cause, the capture, and the options that can select a victim there.
+# The kind, the capture, and the options that can select a victim there.
 WRITER, READER = ("client", "topic"), ("client", "topic", "group")
-CASES = {
-    "broker_down": ("broker-down", packets(refusals), WRITER),
-    "broker_stall": ("broker-stall", packets(stall), WRITER),
-    "mtu_black_hole": ("mtu-black-hole", script(black_hole), WRITER),
-    "packet_loss": ("packet-loss", packets(losses), WRITER),
-    "slow_replication": ("slow-replication", packets(slow_follower), WRITER),
-    "controller_failover": ("controller-failover", script(failover), ("client",)),
-    "not_enough_replicas": ("not-enough-replicas", writes(error=lambda at: 19 * (at > 20)), WRITER),
-    "authentication_failed": ("authentication-failed", script(logins), ("client",)),
-    "throttled": ("throttled", script(throttles), WRITER),
-    "rebalance_storm": ("rebalance-storm", script(restarts), ("client", "group")),
-    "open_transaction": ("open-transaction", script(held), WRITER),
-    "consumer_stopped": (
-        "consumer-stopped",
-        reads(stopped, lambda at: stopped(at) + 100, fetches=lambda at: at < 20),
-        READER,
-    ),
-    "hot_partition": ("hot-partition", packets(hot_key), WRITER),
-    "dead_paths": ("unreachable", packets(cut_off), WRITER),
-    "stuck_streams": ("packet-loss", packets(hole), WRITER),
-    "slow_network": ("slow-network", writes(rtt=lambda at: 0.4 if at > 20 else 0.001), WRITER),
-    "truncated_logs": ("records-lost", writes(lost=lambda at: 10 * (at > 40)), WRITER),
-    "offset_resets": ("records-lost", packets(reset), READER),
-    "failed_connections": ("connections-rejected", packets(interrupted), WRITER),
-    "failing_requests": ("requests-refused", writes(error=lambda at: 56 * (at > 20)), WRITER),
-    "aborted_transactions": ("transactions-aborted", packets(aborts), ("client",)),
-    "slow_responses": ("slow-requests", writes(took=lambda at: 0.3 if at > 20 else 0.003), WRITER),
-    "slow_requests": ("slow-replication", writes(took=lambda at: 7 if at == 20 else 0.003), WRITER),
-    "long_waits": ("slow-requests", packets(long_join), ("client", "group")),
-    "lagging_readers": ("consumer-lag", reads(lambda at: 40 * at, lambda at: 100 * at + 100, commits=False), READER),
-    "lagging_groups": ("consumer-lag", packets(commits_behind), READER),
-    "lagging_shares": ("consumer-lag", shares(with_writes=True), READER),
-    "late_shares": ("consumer-lag", shares(with_writes=False), READER),
-    "idle_transactions": ("open-transaction", script(idle_transaction), WRITER),
-    "starved_readers": ("consumer-stopped", reads(lambda at: 500, lambda at: 3000, commits=False), READER),
-    "useless_load": ("request-storm", packets(fetch_loop), WRITER),
-    "wrong_addresses": ("unreachable", script(unresolved), WRITER),
-    "misrouting": ("requests-refused", script(misrouted), WRITER),
-    "wasted_work": ("consumer-stopped", shares(with_writes=False, deliveries=2), READER),
-}
+CASES = [
+    ("connect-failed", packets(refusals), WRITER),
+    ("unacknowledged", script(black_hole), WRITER),
+    ("unacknowledged", packets(cut_off), WRITER),
+    ("unacknowledged", packets(hole), WRITER),
+    ("retransmissions", packets(losses), WRITER),
+    ("slow-acks", writes(rtt=lambda at: 0.4 if at > 20 else 0.001), WRITER),
+    ("closed-by-server", packets(interrupted), WRITER),
+    ("authentication-failed", script(logins), ("client",)),
+    ("not-enough-replicas", writes(error=lambda at: 19 * (at > 20)), WRITER),
+    ("requests-refused", writes(error=lambda at: 56 * (at > 20)), WRITER),
+    ("throttled", script(throttles), WRITER),
+    ("no-response", packets(stall), WRITER),
+    ("slow-responses", writes(took=lambda at: 0.3 if at > 20 else 0.003), WRITER),
+    ("repeated-requests", packets(fetch_loop), WRITER),
+    ("fetch-gap", reads(stopped, lambda at: stopped(at) + 100, fetches=lambda at: at < 20), READER),
+    ("short-responses", reads(lambda at: 40 * at, lambda at: 100 * at + 100, commits=False), READER),
+    ("empty-responses", reads(lambda at: 500, lambda at: 3000, commits=False), READER),
+    ("old-records", script(shares(deliveries=1)), READER),
+    ("redelivered", script(shares(deliveries=2)), READER),
+    ("commits-trailing", packets(commits_behind), READER),
+    ("group-changes", script(restarts), ("client", "group")),
+    ("long-join", packets(long_join), ("client", "group")),
+    ("stable-offset", script(held), WRITER),
+    ("open-transaction", script(idle_transaction), WRITER),
+    ("transactions-aborted", packets(aborts), ("client",)),
+    ("controller-failover", script(failover), ("client",)),
+    ("records-lost", packets(reset), READER),
+    ("hot-partition", packets(hot_key), WRITER),
+]
 
-listed = (TESTS.parent / "libkparse/src/analysis/incidents/detectors.def").read_text().split("These find no")[0]
-run.equal("every detector has a case", list(CASES), [*re.findall(r"DETECTOR\((\w+)\)", listed), "wasted_work"])
-for detector, (cause, make, options) in CASES.items():
-    capture = make(detector)
+for kind, make, options in CASES:
+    capture = make(kind)
     for victim, option in itertools.product(VICTIMS, options):
         selection = [f"--{option}", getattr(victim, option)]
-        command = [run.kparse, "report", "--no-lint", "--fail-on-incident", "--format", "json", *selection, capture]
-        ran = subprocess.run(command, capture_output=True, check=False)
-        causes = [incident["cause"] for incident in json.loads(ran.stdout)["incidents"]]
-        run.expect(f"{detector}: {selection}", ran.returncode == 1 and cause in causes, (ran.returncode, causes))
+        command = [run.kparse, "report", "--no-lint", f"--fail-on-incident={kind}", "--format", "json", *selection]
+        ran = subprocess.run([*command, capture], capture_output=True, check=False)
+        kinds = [found.removeprefix("! ") for found in lines_of(json.loads(ran.stdout))]
+        run.expect(f"{kind}: {selection}", ran.returncode == 1 and kind in kinds, (ran.returncode, kinds))
 run.finish()

@@ -23,8 +23,7 @@ inferred = 0
 
 def alarms(report):
     errors = {f["rule"]: f["message"] for f in report["findings"] if f["severity"] == "error"}
-    # One capture has a cluster that was short of CPU. A part of it may show only the requests that need replication.
-    return errors | {i["cause"].replace("slow-replication", "slow-requests"): i["summary"] for i in report["incidents"]}
+    return errors | {i["cause"]: i["summary"] for i in report["incidents"]}
 
 
 def names(report, is_inferred):

@@ -84,7 +84,7 @@ class Selections(Case):
         report = result("report", capture)
         findings = result("lint", capture)["findings"]
         rules = {f["rule"] for f in findings}
-        incidents = json.dumps(report["incidents"])
+        kinds = {line["cause"] for line in report["incidents"] + report["events"]}
         if report["errors"]:
             rules |= ERROR_RULES
         packets = report["seen"]["packets"]
@@ -97,9 +97,8 @@ class Selections(Case):
                 continue
             with self.subTest(capture=capture.name, options=" ".join(options)[:40]):
                 self.assertEqual(serious(copy) - rules, set())
-                # The original may have it as a symptom of a cause that a selection cannot show.
                 self.assertEqual(
-                    [i["cause"] for i in result("report", copy)["incidents"] if i["cause"] not in incidents], []
+                    [i["cause"] for i in result("report", copy)["incidents"] if i["cause"] not in kinds], []
                 )
 
     def test_a_selection_has_no_trouble_that_its_original_lacks(self):

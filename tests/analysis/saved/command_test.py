@@ -26,7 +26,7 @@ class Merging(PartsCase):
         merged, single = self.merged(*reversed(parts)), self.report("--details", CLUSTER)
         self.assert_same(merged, single)
         self.assertEqual(causes(merged), causes(single))
-        self.assertEqual(causes(merged)[0][0], "broker-stall")
+        self.assertEqual(causes(merged)[0][0], "no-response")
         for part in parts:
             self.assertTrue(0 < self.merged(part)["seen"]["requests"] < single["seen"]["requests"])
         self.assert_same(self.merged("--brief", *parts), self.report("--brief", CLUSTER))
@@ -76,7 +76,7 @@ class Merging(PartsCase):
             merged = self.merged(*parts)
             self.assertIn("0.kps had more events than --max-events", merged["merged"]["caveats"][0])
             self.assertEqual(merged["apis"], self.report(CLUSTER)["apis"])
-            self.assertEqual(causes(merged)[0][0], "broker-stall")
+            self.assertEqual(causes(merged)[0][0], "no-response")
             self.assert_same(merged["peakLag"], self.report(CLUSTER)["peakLag"], PLACES)
 
     def test_size_does_not_follow_the_messages(self):

@@ -49,7 +49,7 @@ std::vector<std::string> causes_of(const Summary& summary) {
   std::vector<std::string> causes;
   causes.reserve(found.list.size());
   for (const Incident& incident : found.list)
-    causes.push_back(std::string(incident.cause) + ' ' + incident.culprit.client_id + ' ' + incident.culprit.topic);
+    causes.push_back(std::string(incident.cause) + ' ' + incident.subject.client_id + ' ' + incident.subject.topic);
   return causes;
 }
 

@@ -45,15 +45,3 @@ def counted_by_txns(run, *arguments):
     for _, claim, partition in writes(run, *arguments):
         counts[claim] += partition["records"]
     return counts[COMMITTED], counts[ABORTED]
-
-
-def counted_for(*applications):
-    """The numbers of stored and aborted records in rows of the table of applications."""
-    return (
-        sum(a["work"].get("stored", {}).get("completed", 0) for a in applications),
-        sum(a["failed"].get("aborted", 0) for a in applications),
-    )
-
-
-def counted_by_report(run, *arguments):
-    return counted_for(*run.json("report", "--no-lint", *arguments)["applications"])

@@ -10,29 +10,24 @@ run = Run()
 HOSTS = "10.0.0.1", "10.0.0.2"
 
 
-def applications(capture):
-    return run.json("report", "--no-lint", capture)["applications"]
-
-
 # One host's partition has its last stable offset at 5 for 30 s. The other host reads another topic, and keeps up.
 held = [fetch(n + 1, 5, [], 10 + n, stable=5, took="500ms") for n in range(30)]
 plain = {"records": [{"value": "a"}]}
 free = [fetch(n + 1, n, [{**plain, "baseOffset": n}], n + 1, topic="other") for n in range(30)]
 capture = run.craft("held", script(connection("rdkafka", held, HOSTS[0]), connection("rdkafka", free, HOSTS[1])))
-waiting = [a["hosts"] for a in applications(capture) if a["waitsFor"] == "transaction"]
-run.equal("behind an open transaction", waiting, [[HOSTS[0]]])
+run.equal("behind an open transaction", [i["affected"] for i in run.incidents(capture)], [[f"rdkafka@{HOSTS[0]}"]])
 
 
 def treatment(client_id):
-    """The hosts of each application, and whether lint calls the id a default."""
-    steps = [craft_steps.produce(n + 1, "t") for n in range(5)]
+    """Who is affected by refused writes, and whether lint calls the id a default."""
+    steps = [craft_steps.produce(n + 1, "t", error=29) for n in range(5)]
     capture = run.craft(client_id, script(*(connection(client_id, steps, host) for host in HOSTS)))
     findings = run.run("lint", "--select", "KP-CLIENTID-DEFAULT", capture).stdout
-    return sorted(a["hosts"] for a in applications(capture)), "KP-CLIENTID-DEFAULT" in findings
+    return [name for i in run.incidents(capture) for name in i["affected"]], "KP-CLIENTID-DEFAULT" in findings
 
 
 for default in "sarama", "rskafka", "pykafka", "kafka-node-client":
-    run.equal(default, treatment(default), ([[host] for host in HOSTS], True))
-run.equal("an id that the application chose", treatment("billing"), ([list(HOSTS)], False))
+    run.equal(default, treatment(default), ([f"{default}@{host}" for host in HOSTS], True))
+run.equal("an id that the application chose", treatment("billing"), (["billing"], False))
 
 run.finish()

@@ -76,11 +76,9 @@ def check_records(what, history, kept):
     return len(records_with(history, ABORTED) & kept)
 
 
-def check_report(what, history, report, counts):
-    own = [a for a in report["applications"] if history.name in a["clientIds"]]
-    run.equal(f"{what}: committed and aborted records in the report", answers.counted_for(*own), counts)
-    for incident in report["incidents"]:
-        if incident["cause"] == "transactions-aborted" and incident["culprit"].get("clientId") == history.name:
+def check_report(what, history, report):
+    for incident in report["incidents"] + report["events"]:
+        if incident["cause"] == "transactions-aborted" and incident["subject"].get("clientId") == history.name:
             most = sum(t.outcome == ABORTED for t in history.transactions)
             run.expect(f"{what}: {incident['summary']}", int(re.match(r"\d+", incident["summary"])[0]) <= most)
 
@@ -97,9 +95,9 @@ def check(histories):
     aborted = 0
     for history in histories:
         what = f"{history.name} (protocol {1 + history.new_protocol}, {history.view}, markers {history.markers})"
-        counts = check_txns(what, history, producers[history.id])
+        check_txns(what, history, producers[history.id])
         check_group(what, history, groups[history.name])
-        check_report(what, history, report, counts)
+        check_report(what, history, report)
         aborted += check_records(what, history, kept[history.name])
     run.expect(f"records keeps {aborted} aborted records, and warns of {unknown}", aborted <= unknown)
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Bytes that the capture lacks, or that are slow to arrive, cause no sequence gap, open transaction or wait."""
 
-from kit.incident_run import Run
+from kit.incident_run import Run, lines_of
 from steps import add, batch, connection, end, fetch, init, produce, script, step
 
 run = Run()
@@ -69,8 +69,8 @@ run.equal("only version 12 adds its partitions", (old["partitionsAddedBy"], new[
 def waits(name, steps, **settings):
     capture = run.craft(name, {**script(connection("reader", steps)), **settings})
     held = run.json("txns", capture)["heldBack"]
-    waiting = [a["waitsFor"] for a in run.json("report", "--no-lint", capture)["applications"]]
-    return [round(row["heldMs"] / 1000) for row in held], "transaction" in waiting
+    lines = lines_of(run.json("report", "--no-lint", capture))
+    return [round(row["heldMs"] / 1000) for row in held], "stable-offset" in str(list(lines))
 
 
 def polls(*times):

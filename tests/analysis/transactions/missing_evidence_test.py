@@ -46,11 +46,10 @@ def check(name, *connections, proved=()):
     }
     run.equal(f"{name}: txns is wrong about", [values[p] for p in claims if claims[p] != truth[p]], [])
     run.equal(f"{name}: txns does not decide", set(proved) - {values[p] for p in claims}, set())
-    for command in answers.counted_by_txns, answers.counted_by_report:
-        for outcome, count in zip((COMMITTED, ABORTED), command(run, capture), strict=True):
-            least = sum(value.startswith(outcome) for value in proved)
-            most = sum(true == outcome for true in truth.values())
-            run.expect(f"{name}: {command.__name__}", least <= count <= most, f"has {count} {outcome}")
+    for outcome, count in zip((COMMITTED, ABORTED), answers.counted_by_txns(run, capture), strict=True):
+        least = sum(value.startswith(outcome) for value in proved)
+        most = sum(true == outcome for true in truth.values())
+        run.expect(f"{name}: txns", least <= count <= most, f"has {count} {outcome}")
 
 
 # Each case also runs with the outcomes exchanged.

@@ -13,7 +13,6 @@ run = Run()
 def check(name, arguments, counts, kept):
     """`counts` are the committed and aborted records. `kept` are the offsets that --without-aborted leaves."""
     run.equal(f"{name}: txns", answers.counted_by_txns(run, *arguments), counts)
-    run.equal(f"{name}: applications", answers.counted_by_report(run, *arguments), counts)
     for command in answers.records, answers.trace:
         rows, _ = command(run, "--without-aborted", *arguments)
         run.equal(f"{name}: {command.__name__}", {(row["partition"], row["offset"]) for row in rows}, kept)

@@ -139,9 +139,9 @@ def check_trace(name, truth, capture):
     )
 
 
-def check_counts(what, truth, places, counts, plain=0):
-    for outcome, count, others in zip((COMMITTED, ABORTED), counts, (plain, 0), strict=True):
-        most = others + sum(truth.may_be(place, outcome) for place in places)
+def check_counts(what, truth, places, counts):
+    for outcome, count in zip((COMMITTED, ABORTED), counts, strict=True):
+        most = sum(truth.may_be(place, outcome) for place in places)
         run.expect(f"{what} counts {count} {outcome} records, of at most {most}", count <= most)
 
 
@@ -162,18 +162,13 @@ def check_txns(name, truth, capture, written):
     return decided
 
 
-def check_report(name, truth, capture, written):
+def check_report(name, truth, capture):
     report = run.json("report", "--no-lint", capture)
-    for application in report["applications"]:
-        ids = application["clientIds"]
-        places = set().union(*(written[client_id] for client_id in ids))
-        plain = sum(truth.plain[client_id] for client_id in ids)
-        check_counts(f"{name}: {application['name']}", truth, places, answers.counted_for(application), plain)
-    for incident in report["incidents"]:
+    for incident in report["incidents"] + report["events"]:
         if incident["cause"] == "transactions-aborted":
             aborts = int(re.match(r"\d+", incident["summary"])[0])
             run.expect(f"{name}: {incident['summary']}", aborts <= truth.most_aborts())
-            totals["incidents about aborts"] += 1
+            totals["lines about aborts"] += 1
 
 
 def check(name, truth, capture):
@@ -181,7 +176,7 @@ def check(name, truth, capture):
     totals["variants"] += 1
     written = check_records(name, truth, capture)
     check_trace(name, truth, capture)
-    check_report(name, truth, capture, written)
+    check_report(name, truth, capture)
     return check_txns(name, truth, capture, written)
 
 

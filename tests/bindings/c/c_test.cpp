@@ -200,7 +200,7 @@ TEST(CInterface, SavedShardsMerge) {
   std::vector<kparse_saved> saved = {{"a", files[0].data(), files[0].size()}, {"b", files[1].data(), files[1].size()}};
   kparse_summary* summary = nullptr;
   ASSERT_EQ(Taken(kparse_merge(saved.data(), 2, nullptr, nullptr, &summary)).error, "");
-  EXPECT_TRUE(has(json_of(summary), R"("cause":"broker-stall")"));
+  EXPECT_TRUE(has(json_of(summary), R"("cause":"no-response")"));
   --saved[1].size;
   const Taken truncated(kparse_merge(saved.data(), 2, nullptr, nullptr, &summary));
   EXPECT_EQ(truncated.status, KPARSE_BAD_DATA);

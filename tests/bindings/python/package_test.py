@@ -32,14 +32,9 @@ class Reports(PythonCase):
         start = datetime(2026, 12, 26, 8, 2, 30, tzinfo=UTC)
         self.assertEqual(kparse.report(CLUSTER, from_=start), self.report("--from", "08:02:30", CLUSTER))
 
-    def test_report_has_the_applications(self):
-        applications = kparse.report(CLUSTER)["applications"]
-        self.assertGreater(len(applications), 8)
-        self.assertEqual(applications, self.report(CLUSTER)["applications"])
-
     def test_report_has_the_commands_tables(self):
         report = kparse.report(CLUSTER)
-        for name in ("summary", "incidents", "applications", "topics", "brokers", "apis", "errors", "timeline"):
+        for name in ("summary", "incidents", "events", "topics", "brokers", "apis", "errors", "timeline"):
             text = self.run_kparse("report", "--table", name, CLUSTER)
             self.assertEqual(report.to_csv(name), text)
             header, *lines = text.splitlines()

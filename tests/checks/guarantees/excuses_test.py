@@ -52,12 +52,12 @@ def blame(name, steps, cause, *legal, rule=SERVER):
 
 
 def loss(name, steps, *legal, lost):
-    """Only an error counts the records as lost, or makes an incident of which the report is sure."""
+    """Only an error counts the records as lost, or makes an incident."""
     usual, complete = blame(name, steps, "durable-write", *legal, rule=LOSS)
     run.equal(f"{name}: lost records", [usual.counts["lost"], complete.counts["lost"]], [0 if legal else lost, lost])
     incidents = run.json("report", run.folder / "log.pcapng")["incidents"]
-    found = [i["confidence"] for i in incidents if i["cause"] == "records-lost"]
-    run.expect(f"{name}: incidents", "high" not in found if legal else len(found) == 1, found)
+    found = [i["summary"] for i in incidents if i["cause"] == "records-lost"]
+    run.expect(f"{name}: incidents", len(found) == (0 if legal else 1), found)
 
 
 def later(step):

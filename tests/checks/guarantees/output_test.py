@@ -175,12 +175,11 @@ class Output(PartsCase):
         self.assertEqual(self.merged(*parts)["guarantees"], single | {"seenAgain": 0, "perPart": True})
         self.assertIn("only within each", self.text("merge", *parts))
 
-    def test_the_incident_explains_a_loss(self):
+    def test_a_proven_loss_is_an_incident(self):
         fixture = (TESTS / "checks/lint/fixtures/KP-RECORDS-LOST.yaml").read_text()
         script = textwrap.dedent(fixture.split("hit:")[1].split("miss:")[0])
         self.run_kparse("craft", "-", "lost.pcapng", stdin=script.encode())
-        explained = {incident["cause"]: incident["findings"] for incident in self.report("lost.pcapng")["incidents"]}
-        self.assertEqual(explained["records-lost"], ["KP-RECORDS-LOST"])
+        self.assertIn("records-lost", [incident["cause"] for incident in self.report("lost.pcapng")["incidents"]])
 
     def test_each_guarantee_has_its_own_cause_and_a_source(self):
         rows = [row for rule in self.report(command="rules")["rules"] for row in rule["guarantees"]]

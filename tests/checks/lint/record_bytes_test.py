@@ -15,7 +15,7 @@ from kit.paths import TESTS
 
 # Each is recognised by any four of its bytes.
 DATA, SECRET = "QZ" * 12, "WK" * 12
-TABLES = ("summary", "incidents", "applications", "topics", "brokers", "apis", "errors", "timeline")
+TABLES = ("summary", "incidents", "events", "topics", "brokers", "apis", "errors", "timeline")
 CONNECT_CONFIG = '{"properties":{"database.password":"' + SECRET + '"}}'
 
 

@@ -116,14 +116,6 @@ class Screen(KparseCase):
         terminal.expect("^billing", "\x1b")
         self.assertEqual(terminal.end("q"), 0)
 
-    def test_applications(self):
-        terminal = self.replay(columns=80)
-        terminal.expect(r"worst served first:\nApplication +completed .* backlog\n(.*\n)*shop +.*\d+ stored", "a")
-        terminal.expect(r"by name:\nApplication .*\nbill", "s")
-        terminal.expect("worst served last", "jsr")
-        terminal.expect(r"^topic +req/s↑", "\t")
-        self.assertEqual(terminal.end("q"), 0)
-
     def test_scrolling_resizing_and_odd_names(self):
         names = [f"t{n:02}" for n in range(48)] + ["u\x1b]0;title\x07", "注文" * 60]
         terminal = self.replay(connection("c", [produce(0.1 + n / 100, name) for n, name in enumerate(names)]))

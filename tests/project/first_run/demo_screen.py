@@ -39,11 +39,11 @@ else:
 with tempfile.TemporaryDirectory() as name:
     screen = demo(name)
     assert sum(max(len(line) - 1, 0) // 80 + 1 for line in screen.splitlines()) <= 23, screen
-    assert re.search(r"broker-stall\n  No response came from broker 2 ", screen), screen
+    assert re.search(r"no-response .*\n.* to broker 2\b", screen), screen
     assert len(re.findall(r"traceparent=00-[0-9a-f]{32}-", screen)) == 3, screen
     assert ("docs/wireshark-lua.md" if sys.platform == "darwin" else "tools/install-plugin.sh") in screen, screen
     for report in Path(name, "report.txt"), Path(name, "report.html"):
-        assert str(report) in screen and "broker-stall" in report.read_text("utf-8"), report
+        assert str(report) in screen and "no-response" in report.read_text("utf-8"), report
 
     own = demo(name, "samples/captures/java-4.3-headers-lz4.pcap")
-    assert Path(name, "report.txt").read_text("utf-8") in own and "broker-stall" not in own, own
+    assert Path(name, "report.txt").read_text("utf-8") in own and "no-response" not in own, own

@@ -56,7 +56,7 @@ class Samples(unittest.TestCase):
     def test_incident(self):
         report = json.loads(kparse("report", "--format", "json", "--threads", "2", STALL))
         self.assertEqual(report["seen"]["requests"], 9277)
-        self.assertEqual(report["incidents"][0]["cause"], "broker-stall")
+        self.assertEqual(report["incidents"][0]["cause"], "no-response")
 
     def test_files_with_non_ascii_names(self):
         with tempfile.TemporaryDirectory(suffix=" größe 東京") as name:

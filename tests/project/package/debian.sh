@@ -16,7 +16,7 @@ apt-get update -qq
 
 # One at a time, so that a missing dependency is not supplied by another package.
 install "$folder"/kparse_*.deb
-kparse report samples/incidents/broker-stall.pcap.zst | has broker-stall
+kparse report samples/incidents/broker-stall.pcap.zst | has no-response
 kparse frames --filter tcp samples/captures/java-4.3-headers-lz4.pcap | has Produce
 tar -cf "$box/captures.tar" -C samples/captures java-4.3-headers-lz4.pcap
 kparse frames "$box/captures.tar" | has Produce

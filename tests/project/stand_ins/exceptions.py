@@ -27,7 +27,7 @@ EXCEPTIONS = {
     "conformance_released_wireshark": "It tests the Wireshark plugin.",
     "hostile_hardening": "It reads the command's file.",
     "conformance_cases_need_output": "It runs the checks of the cases on empty output.",
-    "incidents_conventions": "It reads the detectors' source files.",
+    "incidents_conventions": "It reads the source files of the kinds of events.",
     "lint_real_advice": "It checks the advice in the source files against Kafka's tools.",
     "wireshark_lua_order": "It tests the Lua dissector.",
     "wireshark_lua_fuzz": "It fuzzes the Lua dissector.",

@@ -10,7 +10,7 @@ OTHER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..
 # Arguments for each command, "FORMAT" being each of its formats. None: what it shows is what the user gave it, or
 # nothing of a capture. A command that isn't here is an error: new ones have to be looked at.
 RUNS = {
-    "report": [["--details", "--lint"], ["--separate"]] + [["--table", t] for t in ("incidents", "applications", "topics", "brokers", "errors")],
+    "report": [["--details", "--lint"], ["--separate"]] + [["--table", t] for t in ("incidents", "events", "topics", "brokers", "errors")],
     "top": [["--by", by] for by in ("topic", "client", "broker", "group")],
     "frames": [[]],
     "dump": [["--records", r, "--bytes", b] for r, b in (("none", "auto"), ("batches", "hex"), ("full", "auto"), ("full", "base64"), ("full", "hex"))],

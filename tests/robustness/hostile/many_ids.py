@@ -43,7 +43,7 @@ CASES = {
     "partition/every-api": "",
     "replica/behind": "replica ids of a client",
     "client+host/starved": "readers that wait for one partition",
-    "group/stuck": "consumer-stopped",
+    "group/stuck": "commits-stalled",
     "member+instance/one-generation": "KP-ASSIGN-TWICE",
     "partition/assigned": "",
     "partition/lossy": "KP-GAP",
@@ -57,14 +57,14 @@ MORE_CASES = {
     **{f"{kind}/refused": "requests-refused" for kind in ("client", "topic", "partition", "group")},
     **{f"{kind}/retried": "requests-refused" for kind in ("topic", "group")},
     **{f"{kind}/throttled": "throttled" for kind in ("client", "topic")},
-    **{f"{kind}/lagging": "consumer-lag" for kind in ("client+host", "topic", "partition")},
-    **{f"{kind}/stuck": "consumer-stopped" for kind in ("client+group+member", "topic+group")},
-    **{f"{kind}/rebalancing": "rebalance-storm" for kind in ("member", "group+member")},
+    **{f"{kind}/lagging": "short-responses" for kind in ("client+host", "topic", "partition")},
+    **{f"{kind}/stuck": "commits-stalled" for kind in ("client+group+member", "topic+group")},
+    **{f"{kind}/rebalancing": "group-changes" for kind in ("member", "group+member")},
     "session/incremental": "KP-SESSION-CHURN",
-    "client+host/rejected": "connections-rejected",
-    "client/slow": "slow-replication",
-    "client+host+replica/behind": "incidents of one cause",
-    "client+replica/pausing": "incidents of one cause",
+    "client+host/rejected": "closed-by-server",
+    "client/slow": "no-response",
+    "client+host+replica/behind": "short-responses",
+    "client+replica/pausing": "slow-follower",
     "producer+transactional_id/committed": "",
     "producer+transactional_id/aborted": "transactions-aborted",
     "producer+transactional_id/lossy": "KP-GAP",
@@ -162,7 +162,7 @@ def check_seen(kparse, capture, kinds, requests, text, effect):
     if effect == "replica ids of a client" and f"too many {effect}" not in run([kparse, "report", capture]).stdout:
         yield "the text does not name the fixed limit as one"
     # Each group has committed the same offset of one partition, whether or not every change of its lag was followed.
-    if kinds == {"group"} and effect == "consumer-stopped":
+    if kinds == {"group"} and effect == "commits-stalled":
         lags = collections.Counter(reader["lag"] for reader in report["readers"] if "group" in reader)
         if list(lags.values()) != [FEW]:
             yield f"the groups differ in their lag: {lags.most_common(3)}"

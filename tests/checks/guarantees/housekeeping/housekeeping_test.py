@@ -26,7 +26,7 @@ from proxy import Proxy
 from verdict import LOSS, SERVER, Verdict, keep
 
 KAFKA = "4.4.0"
-DEFAULT_SEED = 2  # One of its recreations also looks like a loss of records to the detector of incidents.
+DEFAULT_SEED = 2  # One of its recreations also looks like a loss of records in the report.
 SOURCE = Path(__file__).resolve().with_name("Actors.java")
 # Java applications work on BUSY all the time. The clients of the others are idle while the operator works, so that no
 # error or log start gives the operation away. Only kcat uses NAMED, so the capture never shows that topic's id.
@@ -287,10 +287,10 @@ def judge(run, capture):
         run.expect(f"{command} does not accuse the broker", not blame, lines)
         run.expect(f"{command} compares records", counts["acknowledged"] > 0 and counts["seenAgain"] > 0, counts)
         run.expect(f"{command} counts none as lost or changed", counts["lost"] == counts["changed"] == 0, counts)
-    losses = [i for i in report["incidents"] if i["cause"] == "records-lost" and i["confidence"] != "low"]
+    losses = [i for i in report["incidents"] if i["cause"] == "records-lost"]
     # A consumer that a deletion overtakes really misses records, and that incident names it, not the cluster.
-    losses = [i for i in losses if "clientId" not in i["culprit"] or "KP-OFFSET-RESET" not in i["findings"]]
-    run.expect("no incident blames the cluster for lost records", not losses, brief(losses))
+    losses = [i for i in losses if "OFFSET_OUT_OF_RANGE" not in i["summary"]]
+    run.expect("no incident says that a log lost records", not losses, brief(losses))
     apis = {entry["api"] for entry in report["apis"]}
     run.equal("the operator's requests in the capture", apis & ADMIN_APIS, set())
     run.equal("the applications' requests that the capture lacks", APPLICATION_APIS - apis, set())
