@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: MIT
 """From one host's view, `report` has a line for each visible fault, and no failure without a fault."""
 
+import re
+
 from incidents import false_alarms, report
 from kit import conformance
 from kit.faults import KINDS, host_of, kinds_of
@@ -10,6 +12,8 @@ from kit.incident_run import instant
 
 def is_fault(line, fault):
     about = {**line["subject"], "address": host_of(line["subject"])}
+    if partition := re.search(rf"{re.escape(about.get('topic', ' '))}-(\d+)", line["summary"]):
+        about.setdefault("partition", int(partition[1]))
     named = not fault.get("culpritVisible", True) or any(name.items() <= about.items() for name in fault["namedBy"])
     return named and bool({"*", line["cause"]} & kinds_of(fault))
 

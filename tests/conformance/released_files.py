@@ -42,7 +42,7 @@ def merged(kparse, folder, name):
         and [
             [report["seen"][k] for k in ("requests", "matched", "records")],
             sorted([a["api"], a["requests"]] for a in report["apis"]),
-            [[i["cause"], i["subject"].get("broker")] for i in report["incidents"][:1]],
+            [[i["cause"], i["subject"].get("broker")] for i in report["incidents"] if i["cause"] == STALL[1]][:1],
         ]
     }
 

@@ -4,6 +4,7 @@
 //   show SUMMARY     prints figures from the summary, and renders and merges it
 //   rewrite SUMMARY  prints the summary in the current format
 //   analyse CAPTURE  prints a new summary
+#include <algorithm>
 #include <fstream>
 #include <iostream>
 #include <sstream>
@@ -65,7 +66,7 @@ void show(Summary summary) {
 
   Incidents found;
   require(find_incidents(summary, found));
-  if (!found.list.empty()) std::cout << "incident " << found.list.front().cause << '\n';
+  if (std::ranges::count(found.list, "no-response", &Incident::cause) > 0) std::cout << "incident no-response\n";
 
   StringOutput report;
   require(render(summary, {}, report));

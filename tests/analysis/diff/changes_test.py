@@ -76,7 +76,7 @@ class Changes(DiffRun):
             "a fifth more load": [producer(rate=6)],
             "a periodic request": [producer(), metadata([12])],
             "one burst": [producer(), metadata(12 + n / 100 for n in range(40))],
-            "one retry": [producer(errors={70: REQUEST_TIMED_OUT})],
+            "one retry": [producer(errors={70: NOT_LEADER_OR_FOLLOWER})],
         }.items():
             result = self.diff(self.base, self.capture(*connections))
             self.equal(f"{what} is no difference", names(result), [])

@@ -42,9 +42,9 @@ healthy, slow, refused = writes("healthy"), writes("slow", took=0.15), writes("r
 VALUES = "", "=throttled", "=throttled,slow-responses"
 for capture, statuses in (healthy, [0, 0, 0]), (slow, [0, 0, 1]), (refused, [1, 1, 1]):
     saved = run.folder / "saved.kps"
-    run.run("report", "--save", saved, capture)
-    for command, source in ("report", capture), ("merge", saved):
-        got = [run.status(command, f"--fail-on-incident{value}", source) for value in VALUES]
+    run.run("report", "--no-lint", "--save", saved, capture)
+    for command, *source in ("report", "--no-lint", capture), ("merge", saved):
+        got = [run.status(command, f"--fail-on-incident{value}", *source) for value in VALUES]
         run.equal(f"{command} --fail-on-incident, {capture.stem}", got, statuses)
 for options, status in (
     (["--fail-on-incident=high"], USAGE),
@@ -54,7 +54,7 @@ for options, status in (
     (["--fail-on-incident", "--filter", "port 1"], 3),
     (["--fail-on-incident", "--filter", "dst port 9092"], 3),
 ):
-    run.equal(" ".join(options), run.status("report", *options, healthy), status)
+    run.equal(" ".join(options), run.status("report", "--no-lint", *options, healthy), status)
 
 for capture, table, rows in (
     (slow, "events", [("slow-responses", "1", "app")]),

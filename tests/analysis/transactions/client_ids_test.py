@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: MIT
 """A library's default client id never joins two hosts, and every command knows the same default ids."""
 
+import re
+
 from kit import craft_steps
 from kit.incident_run import Run
 from steps import connection, fetch, script
@@ -15,15 +17,15 @@ held = [fetch(n + 1, 5, [], 10 + n, stable=5, took="500ms") for n in range(30)]
 plain = {"records": [{"value": "a"}]}
 free = [fetch(n + 1, n, [{**plain, "baseOffset": n}], n + 1, topic="other") for n in range(30)]
 capture = run.craft("held", script(connection("rdkafka", held, HOSTS[0]), connection("rdkafka", free, HOSTS[1])))
-run.equal("behind an open transaction", [i["affected"] for i in run.incidents(capture)], [[f"rdkafka@{HOSTS[0]}"]])
+run.equal("behind an open transaction", [f"rdkafka@{HOSTS[0]}" in i["summary"] for i in run.incidents(capture)], [True])
 
 
 def treatment(client_id):
-    """Who is affected by refused writes, and whether lint calls the id a default."""
+    """How the line about refused writes names the clients, and whether lint calls the id a default."""
     steps = [craft_steps.produce(n + 1, "t", error=29) for n in range(5)]
     capture = run.craft(client_id, script(*(connection(client_id, steps, host) for host in HOSTS)))
     findings = run.run("lint", "--select", "KP-CLIENTID-DEFAULT", capture).stdout
-    return [name for i in run.incidents(capture) for name in i["affected"]], "KP-CLIENTID-DEFAULT" in findings
+    return re.findall(rf"{client_id}\S*", run.incidents(capture)[0]["summary"]), "KP-CLIENTID-DEFAULT" in findings
 
 
 for default in "sarama", "rskafka", "pykafka", "kafka-node-client":
