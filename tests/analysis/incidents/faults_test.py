@@ -6,7 +6,7 @@ import json
 import struct
 
 from cluster import host_of
-from kit.incident_run import Run, brief, lines_of
+from kit.incident_run import TESTS, Run, brief, lines_of
 from traffic import ACK, FIN, SYN, Link, Traffic, every, healthy_traffic, text
 
 run = Run()
@@ -321,4 +321,25 @@ for n, at in enumerate(every(0.02, 28.5, 60)):
 found = run.incidents(traffic.write(run.folder / "skew.pcap"))
 began = [(i["cause"], i["start"][11:21]) for i in found]
 run.equal("a hot partition begins with its first record", began, [("hot-partition", "10:00:28.5")])
+
+# Real clusters: the fault that was injected, by the applications' logs.
+for name, wanted, also in (
+    ("advice/commit-from-outside", {"! requests-refused": {"group": "shipping"}}, ()),
+    ("advice/commit-one-short", {"! refetched": {"clientId": "billing"}}, ["group-changes"]),
+    ("advice/find-hanging-a", {"! open-transaction": {"transactionalId": "ledger-1"}}, ["stable-offset"]),
+    ("advice/librdkafka-setting-a", {"! repeated-requests": {"clientId": "spin-alerts"}}, ()),
+    ("advice/null-key", {"! requests-refused": {"topic": "healthchecks"}}, ()),
+    ("advice/too-new-a", {"closed-by-server": {"clientId": "sarama"}}, ()),
+    ("applications/cron-jobs", {}, ()),
+    ("applications/frozen-client", {"fetch-gap": {"group": "stock"}}, ()),
+    ("applications/misrouted", {"! requests-refused": {"topic": "partner-events"}}, ()),
+    ("applications/share-backlog.jobs", {"! old-records": {"group": "transcoders"}}, ()),
+    ("applications/share-locks-expire", {"! requests-refused": {"group": "thumbnails"}}, ()),
+    ("applications/share-release", {"! redelivered": {"group": "senders"}}, ()),
+    ("applications/stale-follower-a", {"! empty-responses": {"topic": "prices"}}, ()),
+    ("applications/static-member-gone", {"commits-stalled": {"group": "indexer"}}, ()),
+    ("applications/unknown-codec", {"! refetched": {"topic": "signups"}}, ["group-changes"]),
+):
+    (path,) = (TESTS / "data/captures").glob(name + "*")
+    run.expect_lines(name, run.json("report", "--no-lint", path), wanted, also)
 run.finish()

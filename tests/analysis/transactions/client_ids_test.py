@@ -17,7 +17,8 @@ held = [fetch(n + 1, 5, [], 10 + n, stable=5, took="500ms") for n in range(30)]
 plain = {"records": [{"value": "a"}]}
 free = [fetch(n + 1, n, [{**plain, "baseOffset": n}], n + 1, topic="other") for n in range(30)]
 capture = run.craft("held", script(connection("rdkafka", held, HOSTS[0]), connection("rdkafka", free, HOSTS[1])))
-run.equal("behind an open transaction", [f"rdkafka@{HOSTS[0]}" in i["summary"] for i in run.incidents(capture)], [True])
+behind = [r["address"] for r in run.json("report", "--no-lint", capture)["readers"] if r["behindMs"]]
+run.equal("behind an open transaction", behind, [HOSTS[0]])
 
 
 def treatment(client_id):
