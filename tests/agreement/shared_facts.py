@@ -70,9 +70,7 @@ def check_losses(acks):
     # Only the batches show this one.
     path = capture(before, [metadata(10, 2, 2), write(11, 30, 5)])
     for selection in (), ("--topic", "orders"), ("--client", "app"):
-        run.equal(
-            f"acks={acks}: a single lower write {selection}", losses(run.json("report", *selection, path)), 1
-        )
+        run.equal(f"acks={acks}: a single lower write {selection}", losses(run.json("report", *selection, path)), 1)
 
 
 def check_resets():

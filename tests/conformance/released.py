@@ -131,7 +131,10 @@ class Checks:
     def _stored_files(self, release):
         kparse, folder, facts = self.args.kparse, release / "stored", releases.facts(release)
         results = released_files.results(kparse, folder)
-        self.tally.add(f"{release.name}: stored files", conformance.differences(results, released_files.in_current_terms(facts["stored"])))
+        self.tally.add(
+            f"{release.name}: stored files",
+            conformance.differences(results, released_files.in_current_terms(facts["stored"])),
+        )
         rules = released_files.reported_rules(kparse, "--baseline", folder / "baseline.json") & set(facts["known"])
         self.tally.add(f"{release.name}: baseline.json", [f"{rule} is no longer suppressed" for rule in sorted(rules)])
 
@@ -142,7 +145,9 @@ class Checks:
         results = installation.output(SUMMARY_PROGRAM, "show", file).splitlines()
         rewritten = json.loads(installation.output(SUMMARY_PROGRAM, "rewrite", file))
         lost = released_library.losses(rewritten["summary"], conformance.load(file)["summary"])
-        problems = conformance.differences(results, released_files.in_current_terms(facts["summary"])) + [f"{path} was lost" for path in lost]
+        problems = conformance.differences(results, released_files.in_current_terms(facts["summary"])) + [
+            f"{path} was lost" for path in lost
+        ]
         self.tally.add(f"{release.name}: summary.json", problems)
 
 

@@ -6,7 +6,6 @@ import tempfile
 
 from released_inputs import CAPTURES, INCIDENTS, documents, output_of, run
 
-
 # The kind that replaces the cause in the stored facts.
 STALL = "broker-stall", "no-response"
 

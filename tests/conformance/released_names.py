@@ -27,10 +27,7 @@ OUTPUTS = [
 INCIDENT_OUTPUTS = ["report --format json", "top --interval 20s --format ndjson"]
 TABLES = [
     *(f"{command} --format csv" for command in "frames records audit headers groups txns top".split()),
-    *(
-        f"report --table {name}"
-        for name in "summary incidents events topics brokers apis errors timeline".split()
-    ),
+    *(f"report --table {name}" for name in "summary incidents events topics brokers apis errors timeline".split()),
 ]
 
 

@@ -12,7 +12,7 @@ import re
 import sys
 
 sys.dont_write_bytecode = True
-from diff_run import SAMPLE, SAMPLE, TESTS, DiffRun, names, skipped
+from diff_run import SAMPLE, TESTS, DiffRun, names, skipped
 from kit.releases import all_releases
 
 SAMPLES = TESTS.parent / "samples"

@@ -262,7 +262,9 @@ case("rejected", short_connections(2, without_sasl, 1), {"! closed-by-server": O
 case("resets", short_connections(3, interrupted, 1), {"! closed-by-server": ONE})
 case("resets between requests", short_connections(3, Link.produce, 1), {"! closed-by-server": ONE})
 case("one close", last_request(FIN | ACK), {"closed-by-server": ONE})
-case("certificate", short_connections(2, expired_certificate, 1), {"! tls-handshake-failed": ONE}, "certificate_expired")
+case(
+    "certificate", short_connections(2, expired_certificate, 1), {"! tls-handshake-failed": ONE}, "certificate_expired"
+)
 case("health checks", short_connections(0.2, lambda link, at: None))
 case("cron job", short_connections(5, Link.produce))
 case("a producer for each record", short_connections(0.1, Link.produce), {"! new-connections": {}}, "300 connections")

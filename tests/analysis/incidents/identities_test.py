@@ -77,7 +77,9 @@ def check_listeners():
         subjects = [{"broker": 2, "address": address(2, listener)} for listener in range(3)]
         expect_stalls(f"three listeners by {name}", connections, subjects, 6)
     unnamed = [c for n in (1, 2, 3) for c in readers(f"10.0.0.2:{9091 + n}", [], fetch(1), True, n)]
-    expect_stalls("three listeners without Metadata", unnamed, [{"address": f"10.0.0.2:{9091 + n}"} for n in (1, 2, 3)], 6)
+    expect_stalls(
+        "three listeners without Metadata", unnamed, [{"address": f"10.0.0.2:{9091 + n}"} for n in (1, 2, 3)], 6
+    )
 
 
 def check_one_address():

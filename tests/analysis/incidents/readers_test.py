@@ -76,7 +76,11 @@ def without_commits(traffic):
         link.fetch(at, 100 * at, 30100 + 100 * at, 100)
 
 
-run.equal("--from during a Fetch", causes(report(without_commits, "--max-lag", "20s", "--from", "+10.001s")), ["short-responses"])
+run.equal(
+    "--from during a Fetch",
+    causes(report(without_commits, "--max-lag", "20s", "--from", "+10.001s")),
+    ["short-responses"],
+)
 
 
 def replication(follower, leader):

@@ -208,7 +208,9 @@ def check_black_hole():
         return {"begin": begin, "acks": False, "close": "reset", "trouble": {"blackHole": limit}, "steps": steps}
 
     capture = run.craft("mtu", {"connections": [connection("0s", 1400), connection("31s", 1400)]})
-    run.expect_lines("a black hole", report_of(capture), {"! unacknowledged": {"address": "10.0.0.9:9092"}}, ["no-response"])
+    run.expect_lines(
+        "a black hole", report_of(capture), {"! unacknowledged": {"address": "10.0.0.9:9092"}}, ["no-response"]
+    )
 
 
 def check_views(captures):
@@ -222,7 +224,9 @@ def check_views(captures):
     later = run.craft("later", {**Cluster().script(), "start": "2026-03-01T11:00:00Z", "seed": 1})
     run.equal("two captures an hour apart", brief(run.incidents(captures["healthy"], later)), [])
     text = run.run("report", "--no-lint", captures["healthy"]).stdout
-    run.expect("a healthy capture says so first", text.splitlines()[2].startswith("No failure was measured."), text[:600])
+    run.expect(
+        "a healthy capture says so first", text.splitlines()[2].startswith("No failure was measured."), text[:600]
+    )
 
 
 with ThreadPoolExecutor(2) as pool:

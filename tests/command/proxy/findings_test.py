@@ -99,7 +99,7 @@ class Findings(ProxyTest):
         self.exchange(wire.heartbeat(1), wire.heartbeat_response(1))
         self.exchange(wire.heartbeat(2), wire.heartbeat_response(2, GROUP_AUTHORIZATION_FAILED))
         self.assertEqual(self.marks(*options, status=1), [("KP-ERR-REFUSED", True), ("KP-ERR-REFUSED", False)])
-        self.assertNotIn("injected-fault", self.causes())
+        self.assertEqual(self.causes(), ["injected-fault", "requests-refused"])
         self.assertEqual(kparse("lint", "--baseline", baseline, "--fail-on", "error", self.recording).returncode, 1)
 
     def test_a_server_that_gives_an_offset_twice_breaks_a_guarantee(self):

@@ -96,7 +96,7 @@ class Figures(KparseCase):
             listed = [{"partitionIndex": n, "leaderId": 1} for n in range(partitions)]
             answer = {"topics": [{"name": "t", "partitions": listed}]}
             steps = [{"request": "Metadata", "version": 9, "body": {}, "answer": answer}]
-            steps += [fetch(0.2, "t", 0, end=100), commit(0.3, "g", "t", 60)]
+            steps += [fetch(0.2, "t", 60, end=100), commit(0.3, "g", "t", 60)]
             capture = self.craft("in.pcapng", {"connections": [connection("c", steps)]})
             (only,) = self.intervals(capture, "--by", "group")
             self.has(only["g"], lag=40, partial=partial)
@@ -205,8 +205,8 @@ class Figures(KparseCase):
         steps = [produce(at / 2, "t", error=19 if 10 <= at < 20 else 0) for at in range(1, 60)]
         found = [interval[""]["incidents"] for interval in self.intervals([connection("c", steps)])]
         self.assertEqual(found[:5], [[]] * 5)
-        self.has(found[8][0], cause="not-enough-replicas", end=None)
-        self.assertIsNotNone(found[14][0]["end"])
+        self.has(found[8][0], cause="not-enough-replicas")
+        self.assertEqual([found[n][0]["end"][17:21] for n in (8, 14)], ["08.5", "09.5"])  # The last error so far.
         self.assertEqual(found[22:], [[]] * 8)
 
     def test_tls(self):

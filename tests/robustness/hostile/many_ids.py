@@ -49,7 +49,7 @@ CASES = {
     "partition/lossy": "KP-GAP",
     "partition/committed": "",
     "client+topic/refused": "requests-refused",
-    "transactional_id+partition/open": "open-transaction",
+    "transactional_id+partition/open": "stable-offset",
 }
 MORE_CASES = {
     **{f"{kind}/every-api": "" for kind in ("client", "replica", "member", "producer", "producer+transactional_id")},
@@ -63,12 +63,12 @@ MORE_CASES = {
     "session/incremental": "KP-SESSION-CHURN",
     "client+host/rejected": "closed-by-server",
     "client/slow": "no-response",
-    "client+host+replica/behind": "short-responses",
-    "client+replica/pausing": "slow-follower",
+    "client+host+replica/behind": "incidents of one cause",
+    "client+replica/pausing": "incidents of one cause",
     "producer+transactional_id/committed": "",
     "producer+transactional_id/aborted": "transactions-aborted",
     "producer+transactional_id/lossy": "KP-GAP",
-    "client+topic+transactional_id/open": "open-transaction",
+    "client+topic+transactional_id/open": "stable-offset",
 }
 
 # The command that lists the ids of a kind, if the report does not, and how they appear. See id_messages.IDS.
