@@ -10,11 +10,19 @@ from kit.faults import KINDS, host_of, kinds_of
 from kit.incident_run import instant
 
 
-def is_fault(line, fault):
+def names(line, party):
+    """The subject has only one address, and no partition if the line has several. The summary may have the others."""
     about = {**line["subject"], "address": host_of(line["subject"])}
-    if partition := re.search(rf"{re.escape(about.get('topic', ' '))}-(\d+)", line["summary"]):
-        about.setdefault("partition", int(partition[1]))
-    named = not fault.get("culpritVisible", True) or any(name.items() <= about.items() for name in fault["namedBy"])
+    words = re.findall(r"[\w.-]*\w", line["summary"])
+    if party.get("address") in words:
+        about["address"] = party["address"]
+    if f"{party.get('topic')}-{party.get('partition')}" in words:
+        about["partition"] = party["partition"]
+    return party.items() <= about.items()
+
+
+def is_fault(line, fault):
+    named = not fault.get("culpritVisible", True) or any(names(line, party) for party in fault["namedBy"])
     return named and bool({"*", line["cause"]} & kinds_of(fault))
 
 

@@ -144,7 +144,10 @@ class Checks:
             return
         results = installation.output(SUMMARY_PROGRAM, "show", file).splitlines()
         rewritten = json.loads(installation.output(SUMMARY_PROGRAM, "rewrite", file))
-        lost = released_library.losses(rewritten["summary"], conformance.load(file)["summary"])
+        stored = conformance.load(file)["summary"]
+        # The signals are converted into those of today's kinds of events. The results show what they still say.
+        (stored.get("observations") or {}).pop("signals", None)
+        lost = released_library.losses(rewritten["summary"], stored)
         problems = conformance.differences(results, released_files.in_current_terms(facts["summary"])) + [
             f"{path} was lost" for path in lost
         ]

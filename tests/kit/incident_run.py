@@ -32,7 +32,7 @@ class Run(Checks):
         return subprocess.run([self.kparse, *map(str, arguments)], capture_output=True, check=False).returncode
 
     def expect_lines(self, what, report, wanted, also=()):
-        """`wanted` has a subject for each kind, as lines_of() writes it. Any other failure must be of a kind in `also`."""
+        """`wanted` has a subject for each kind, as lines_of() writes it. Other failures must have a kind in `also`."""
         found = lines_of(report)
         shown = {kind: [line["subject"] for line in lines] for kind, lines in found.items()}
         for kind, subject in wanted.items():

@@ -138,7 +138,12 @@ TEST(Storage, Version8OpensWhole) {
   const std::string text = version_8();
   ASSERT_TRUE(text.starts_with(R"({"kparseSummary":8,"kparse":"0.2.0",)"));
   const Summary summary = restored(text);
-  const auto content = [](const std::string& json) { return json.substr(json.find("\"summary\":")); };
+  // The signals are converted into those of today's kinds of events.
+  const auto content = [](std::string json) {
+    const std::size_t signals = json.find(R"("signals":)");
+    json.erase(signals, json.rfind(R"("last":)", json.find(R"("filtered":)", signals)) - signals);
+    return json.substr(json.find(R"("summary":)"));
+  };
   // The details of a mismatch may quote the record.
   const std::string details = ": the data ends in customer.name at byte 3";
   EXPECT_TRUE(extends(content(saved(summary)), with_first(content(text), details, "")));
@@ -174,7 +179,7 @@ TEST(Storage, Version12HasTheUnselectedTraffic) {
   Incidents incidents;
   ASSERT_TRUE(find_incidents(summary, incidents).ok());
   ASSERT_EQ(incidents.list.size(), 1U);
-  EXPECT_EQ(incidents.list.front().cause, "commits-stalled");
+  EXPECT_EQ(incidents.list.front().cause, "fetch-gap");
 }
 
 // The file is the summary of `kparse report --save FILE` on the packets of b-txn-tv1.pcap that have data.

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Each fault has the line that the definitions give, also in `merge` and `top`, and its harmless likeness is no failure."""
+"""Each fault has the line that the definitions give, also in `merge` and `top`. A harmless likeness is no failure."""
 
 import json
 import struct
