@@ -260,7 +260,7 @@ class Changes(DiffRun):
         """A report of 0.7.0 has causes where a new one has kinds."""
         stored = self.folder / "0.7.0.json"
         stored.write_bytes(gzip.decompress((TESTS / "data/released/0.7.0/stored/report.json.gz").read_bytes()))
-        same = TESTS / "data/captures/real" / json.loads(stored.read_text())["inputs"][0]["name"]
+        same = TESTS / "data/captures/real" / json.loads(stored.read_text())["inputs"][0]["file"]
         self.equal("a report of 0.7.0 and its capture", names(self.diff(stored, same)), [])
         stall = json.loads(self.store(SAMPLE).read_text())
         old = {key: value for key, value in stall.items() if key != "events"}
