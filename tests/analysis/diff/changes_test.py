@@ -275,7 +275,7 @@ class Changes(DiffRun):
         """The capture was made with a "src host" filter, and dropped nothing."""
         capture = TESTS / "data/captures/field/one-way-a.pcap"
         text = " ".join(self.diff_text(capture, capture).stdout.split())
-        self.expect("a missing direction is no dropped packet", "both directions" in text and "dropped" not in text)
+        self.expect("a missing direction is no dropped packet", "one direction" in text and "dropped" not in text)
 
     def damaged_reports(self):
         """Any value may be missing or extreme, and the result is still JSON."""
