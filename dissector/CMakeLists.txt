@@ -48,6 +48,12 @@ endif()
 # What is missing shall show here, not when Wireshark starts.
 kparse_linker_flags(flags LINKER:-z,defs)
 target_link_options(kparse_plugin PRIVATE ${flags})
+# The plugin must load with a libstdc++ that is older than the compiler's. The unwinder in libgcc stays shared, because
+# an exception can pass through libprotobuf.
+if(NOT KPARSE_SANITIZE)
+  kparse_linker_flags(static_runtime -static-libstdc++)
+  target_link_options(kparse_plugin PRIVATE ${static_runtime})
+endif()
 kparse_export_only(kparse_plugin ${CMAKE_CURRENT_SOURCE_DIR}/exports.map "plugin_*")
 
 # With the default prefix: where the Wireshark that was found looks. With another one: at the same place below it.

@@ -17,6 +17,9 @@ function(kparse_library name)
 
   add_library(${name}_shared SHARED $<TARGET_OBJECTS:${name}> ${objects})
   add_dependencies(${name}_shared ${name})
+  if(ARGN AND TARGET kparse_libstdcxx)  # The linker prefers the runtime's symbols to those of another shared library.
+    target_sources(${name}_shared PRIVATE $<TARGET_OBJECTS:kparse_libstdcxx>)
+  endif()
   if(PROJECT_IS_TOP_LEVEL AND NOT KPARSE_SANITIZE)  # Sanitizers leave symbols undefined.
     kparse_linker_flags(flags LINKER:-z,defs LINKER:--as-needed)
     target_link_options(${name}_shared PRIVATE ${flags})

@@ -27,3 +27,7 @@ endif()
 if(KPARSE_TOOLS)
   kparse_platform_library(kparse_platform_process src/platform/process kparse_platform)
 endif()
+
+if(PROJECT_IS_TOP_LEVEL AND CMAKE_EXECUTABLE_FORMAT STREQUAL "ELF")
+  kparse_unit(libstdcxx platform/libstdcxx kparse kparse_protocol)
+endif()

@@ -10,6 +10,18 @@ if(NOT KPARSE_SANITIZE)
     endif()
   endforeach()
 
+  if(CMAKE_EXECUTABLE_FORMAT STREQUAL "ELF" AND NOT KPARSE_STATIC)
+    set(binaries "")
+    foreach(target kparse_command kparse_plugin kparse_c kparse_protocol_shared kparse_shared kparse_tls_shared
+                   kparse_analysis_shared kparse_serde_shared)
+      if(TARGET ${target})
+        list(APPEND binaries $<TARGET_FILE:${target}>)
+      endif()
+    endforeach()
+    add_test(NAME package_runtime COMMAND ${PROJECT_SOURCE_DIR}/tests/project/package/runtime.sh ${binaries})
+    set_tests_properties(package_runtime PROPERTIES SKIP_RETURN_CODE 77)
+  endif()
+
   set(has_isal $<IN_LIST:PkgConfig::ISAL,$<TARGET_PROPERTY:kparse,LINK_LIBRARIES>>)
   add_test(NAME package COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR}/tests/project/package -DBUILD=${PROJECT_BINARY_DIR}
            -DCXX=${CMAKE_CXX_COMPILER} "-DGENERATOR=${CMAKE_GENERATOR}" -DVERSION=${PROJECT_VERSION} -DISAL=${has_isal}
