@@ -283,4 +283,4 @@ class ReportOptions(_CaptureOptions, _ValueOptions, _LintOptions, total=False):
     """With --save, the size limit for the individual events that are saved for --shard and --details (default: 64M). A
     value above the default also saves more samples of offsets, which makes lag more exact."""
     max_lag: _Time | None
-    """Report an incident if a consumer lags by more than this time (default: 1m)."""
+    """A reader that stays behind for this time, without gaining, is an incident (default: 1m)."""
