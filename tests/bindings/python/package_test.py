@@ -209,13 +209,15 @@ class Threads(PythonCase):
             "kparse.report(path)",
             "list(kparse.records(path))",
             "kparse.frames(path).to_parquet(path + '.parquet')",
-            "pyarrow.table(kparse.findings(path))",
+            # Arrow's interface can only fail with an errno. The interrupt follows as soon as Python code runs.
+            "with contextlib.suppress(OSError): pyarrow.table(kparse.findings(path))",
         ):
             with self.subTest(call):
                 os.mkfifo(pipe := self.folder / "pipe")
-                prelude = "import kparse, pyarrow, signal; signal.signal(signal.SIGINT, signal.default_int_handler)"
+                prelude = "import contextlib, kparse, pyarrow, signal"
+                handler = "signal.signal(signal.SIGINT, signal.default_int_handler)"
                 child = subprocess.Popen(
-                    [sys.executable, "-c", f"{prelude}; path = {str(pipe)!r}; {call}"],
+                    [sys.executable, "-c", f"{prelude}; {handler}; path = {str(pipe)!r}\n{call}"],
                     stderr=subprocess.PIPE,
                     text=True,
                 )
