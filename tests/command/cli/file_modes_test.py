@@ -66,7 +66,7 @@ class Modes(KparseCase):
         with zipfile.ZipFile(self.folder / "all.zip", "w") as archive:
             archive.write(CAPTURE, "a.pcap")
         self.run_kparse("report", CAPTURE, "--save", self.put("saved/a.kps", 0o644, ""))
-        calls = [["frames", name] for name in ("days", "days/*.pcap", "d*", "link", "all.zip/a.pcap", "-")]
+        calls = [["frames", name] for name in ("days", "days/*.pcap", "d*/*", "link", "all.zip/a.pcap", "-")]
         calls += [
             ["frames", "days/a.pcap", "--topic-ids", "link"],
             ["report", "--separate", "days"],
