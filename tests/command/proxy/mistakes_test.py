@@ -148,13 +148,14 @@ class Decode(unittest.TestCase):
             self.assertEqual((done.returncode, done.stderr), (0, ""))
             self.assertNotIn("findings", json.loads(done.stdout))
 
-    def test_a_broken_batch_fails_only_on_request(self):
+    def test_a_broken_batch_fails_unless_told_otherwise(self):
         request = produce(bytes([len(RECORD)]) + RECORD)
+        self.assertEqual(run("decode", "--fail-on", "never", request.hex()).returncode, 0)
         done = run("decode", request.hex())
-        self.assertEqual(done.returncode, 0)
+        self.assertEqual(done.returncode, 1)
         self.assertIn("zigzag", done.stderr)
         line = json.dumps({"message": "ProduceRequest", "version": 3, "hex": request[18:].hex()})
-        done = run("decode", "--batch", "--fail-on", "error", stdin=f"{line}\n{line}\n")
+        done = run("decode", "--batch", stdin=f"{line}\n{line}\n")
         self.assertEqual(done.returncode, 1)
         self.assertEqual([answer["findings"][0]["offset"] for answer in lines(done.stdout)], [106 - 18] * 2)
 
