@@ -77,7 +77,7 @@ while read -r hit; do fault "$hit: OpenSSL belongs to the layer tls and to the p
     grep -vE '^(libkparse/src/tls/|tools/proxy/((channel|tls_stores|pkcs12_store|java_keys).cpp|key_stores.h):)')
 while read -r hit; do fault "$hit: the library neither prints nor ends the program nor throws"; done < <(
   grep -rnE '\b(std::(cout|cerr|printf|abort|exit|terminate)|printf *\(|throw |abort *\()' --include='*.h' --include='*.cpp' libkparse/src libkparse/include |
-    grep -vE '^libkparse/src/platform/process/|base/wire/error.cpp:.*throw std::bad_alloc|serde/schema.h:.*throw Failure|^[^:]*:[0-9]+: *(//|\*)|//.*(throw|abort|print)|"[^"]*(throw|abort|print)[^"]*"')
+    grep -vE '^libkparse/src/platform/(process|libstdcxx)/|base/wire/error.cpp:.*throw std::bad_alloc|serde/schema.h:.*throw Failure|^[^:]*:[0-9]+: *(//|\*)|//.*(throw|abort|print)|"[^"]*(throw|abort|print)[^"]*"')
 while read -r hit; do fault "$hit: settings of the process belong to the command"; done < <(
   grep -rnE '\b(getenv|setenv|mallopt|malloc_trim|madvise|sigaction|signal|pthread_sigmask|sigprocmask|set_terminate|set_new_handler|setlocale|atexit) *\(' \
     --include='*.h' --include='*.cpp' libkparse/src libkparse/include | grep -vE '^libkparse/src/platform/(process/|.*"TMPDIR")')

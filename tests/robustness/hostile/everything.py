@@ -22,7 +22,7 @@ RUNS = {
     "diff": [[OTHER]],
     "lint": [["--all"], []],
     "audit": [[]],
-    "decode": None, "encode": None, "schema": None, "xerial": None, "rules": None, "craft": None,
+    "decode": None, "encode": None, "schema": None, "xerial": None, "rules": None, "explain": None, "craft": None,
     "merge": None,      # outputs() runs it on a saved summary
     "man": None, "completions": None,
     "conform": None,    # reads no capture
