@@ -7,3 +7,5 @@ foreach(script simulated real_captures timeline symptoms identities retransmissi
 endforeach()
 kparse_script_test(incidents_browser browser_test.py)
 kparse_test(brokers_test SOURCES brokers_test.cpp USES kparse kparse_private)
+# The optional collection would take too long, so this reads the repository's captures only.
+kparse_script_test(incidents_definitions definitions/definitions_test.py ${PROJECT_SOURCE_DIR}/tests/data/captures)
