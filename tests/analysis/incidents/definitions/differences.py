@@ -23,15 +23,19 @@ DIFFERENCES = [
     ),
     (
         "retransmissions",
-        "kparse begins at the second retransmission of the first segment.",
-        "loss-and-transaction.broker-3.0-30",
+        "kparse begins one retransmission later.",
+        "loss-and-transaction.broker-3.0-30 saturated-link-a-broker",
     ),
     (
         "slow-acks",
         "kparse misses the first slow acknowledgements of the capture.",
         "zone-latency.broker-1.30-60 zone-latency.pay.30-60",
     ),
-    ("no-reply", "The definition does not say which sizes are a consumer's.", "tls-loop.broker-1.20-50"),
+    (
+        "no-reply",
+        "The definition does not say which sizes are a consumer's.",
+        "tls-loop.broker-1.20-50 under-min-isr-a-broker",
+    ),
     (
         "tls-handshake-failed",
         "kparse joins the connections to one address, however they end.",
@@ -52,7 +56,11 @@ DIFFERENCES = [
         "kparse misses some of the requests that TCP never acknowledged.",
         "controller-lost-a-client one-way-a-client",
     ),
-    ("slow-responses", "The definition does not say that kparse estimates this kind under TLS.", "updated-a"),
+    (
+        "slow-responses",
+        "The definition does not say that kparse estimates this kind under TLS.",
+        "updated-a slow-disk-a-broker",
+    ),
     (
         "slow-responses",
         "kparse counts the time of retransmissions at the start of the capture.",
@@ -66,7 +74,7 @@ DIFFERENCES = [
     (
         "fetch-gap",
         "The definition does not say that kparse estimates this kind under TLS.",
-        "tls-loop.broker-1.20-50 tls-loop.jobs.0-30 tls-loop.jobs.20-50",
+        "tls-loop.broker-1.20-50 tls-loop.jobs.0-30 tls-loop.jobs.20-50 controller-lost-a-broker",
     ),
     (
         "short-responses",
@@ -83,12 +91,14 @@ DIFFERENCES = [
     (
         "hot-partition",
         "kparse skips the windows between the hot ones.",
-        "disk-full-a.broker-2.0-45 throttled-follower-a.broker-1.0-35 quota-and-loop.jobs.20-50",
+        "disk-full-a.broker-2.0-45 throttled-follower-a.broker-1.0-35 quota-and-loop.jobs.20-50 "
+        "hanging-txn-a-broker leader-election-a-broker",
     ),
     (
         "hot-partition",
         "The definition does not say where windows begin, or whether each needs most of its records in the partition.",
-        "streams-scale-out-a.stream-1.0-45 quota-and-loop.broker-3.0-30 quota-and-loop.broker-3.20-50 hot-key-a-client",
+        "quota-and-loop.broker-3.0-30 quota-and-loop.broker-3.20-50 hot-key-a-client "
+        "hot-key-a-broker under-min-isr-a-broker",
     ),
 ]
 KNOWN = {(kind, name): reason for kind, reason, names in DIFFERENCES for name in names.split()}

@@ -11,7 +11,7 @@ def spans(capture):
             if run[-1][0] - run[0][0] >= 8:
                 first, last = capture.age(*run[0]), capture.age(*run[-1])
                 grown = last >= first + 5 and (last >= 1.25 * first or last > MAX_LAG)
-                yield Span(client[1], run[0][0], run[-1][0], grown and run[-1][1] - run[0][1] > 100)
+                yield Span(client, run[0][0], run[-1][0], grown and run[-1][1] - run[0][1] > 100)
 
 
 def lines(capture):

@@ -13,7 +13,7 @@ def spans(capture):
         for run in runs(own, lambda r: distance(r) >= 10):
             if (seconds := run[-1].time - run[0].time) >= 10:
                 yield Span(
-                    client[1], run[0].time, run[-1].time, falls_behind(distance(run[0]), distance(run[-1]), seconds)
+                    client, run[0].time, run[-1].time, falls_behind(distance(run[0]), distance(run[-1]), seconds)
                 )
 
 

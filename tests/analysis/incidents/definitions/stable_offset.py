@@ -25,4 +25,4 @@ def spans(capture):
 
 
 def lines(capture):
-    return joined(spans(capture), 5)
+    return joined((s._replace(key=(s.key, s.value)) for s in spans(capture)), 5)

@@ -12,7 +12,9 @@ def ending(c):
     if not sent or c.exchanges and c.exchanges[0].response:
         return None
     if sent[0].head[:2] != HANDSHAKE or sent[0].head[5:6] != b"\1":
-        return "client without TLS" if got and got[0].head[:2] == ALERT and sent[0].head[:2] != DATA else None
+        return (
+            "client without TLS" if got and got[0].head[:2] == ALERT and sent[0].head[:2] not in (ALERT, DATA) else None
+        )
     if not got or got[0].head[:2] not in (ALERT, HANDSHAKE):
         return "server without TLS" if got or c.close.source == c.server else None
     if any(s.head[:2] == ALERT and s.head[3:5] == b"\0\2" for s in sent + got):
