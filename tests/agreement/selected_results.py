@@ -38,10 +38,10 @@ def is_host(name):
 
 
 def named_by(incident, report):
-    """Its members, and the groups and topics that its sentences mention."""
-    names = {(option, incident["culprit"][key]) for key, option in OPTIONS.items() if key in incident["culprit"]}
+    """Its members, and the groups and topics that its sentence mentions."""
+    names = {(option, incident["subject"][key]) for key, option in OPTIONS.items() if key in incident["subject"]}
     names |= {("--client", name) for name in incident["affected"] if not is_host(name)}
-    text = " ".join([incident["summary"], *incident["symptoms"]])
+    text = incident["summary"]
     for group in report["groups"]:
         if re.search(rf"\bgroup {re.escape(group['group'])}[ .,:;]", text, re.IGNORECASE):
             names.add(("--group", group["group"]))
@@ -51,21 +51,16 @@ def named_by(incident, report):
     return sorted(names)
 
 
-def essence(incident):
-    """The rules that it explains are only those of the selected findings."""
-    return {key: value for key, value in incident.items() if key != "findings"}
-
-
 def check_incidents(path):
     report, status = run("report", path)
     for incident in report["incidents"]:
         for option, name in named_by(incident, report):
             selected, selected_status = run("report", path, f"{option}={name}")
             wanted = [incident]
-            if option == "--topic":  # It implies --names all, which shows the detectors more.
+            if option == "--topic":  # It implies --names all, which may name more topics.
                 named = run("report", path, "--names=all")[0]["incidents"]
                 wanted = [other for other in named if other["cause"] == incident["cause"]]
-            found = any(essence(one) == essence(other) for one in wanted for other in selected["incidents"])
+            found = any(one in selected["incidents"] for one in wanted)
             what = f"{path.name}: {incident['cause']} with {option} {name}"
             checks.expect(what, found and selected_status == status, f"status {selected_status}")
     return report

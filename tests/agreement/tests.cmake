@@ -39,6 +39,10 @@ agreement_test(selected_results selected_results.py ${PROJECT_SOURCE_DIR}/tests/
 set(real_captures real incidents outages busy cloud routine encrypted)
 list(TRANSFORM real_captures PREPEND ${shared}/captures/)
 agreement_test(selected_results_real SLOW selected_results.py ${real_captures})
+set(own_captures outages incidents applications busy)
+list(TRANSFORM own_captures PREPEND ${PROJECT_SOURCE_DIR}/tests/data/captures/)
+agreement_test(select_everything select_everything.py ${own_captures})
+agreement_test(select_everything_real SLOW select_everything.py ${real_captures})
 agreement_test(totals totals.py ${sample_captures}/kraft-two-nodes.pcapng ${sample_captures}/otel-traceparent.pcap
   ${sample_captures}/librdkafka-share-group.pcap)
 agreement_test(totals_cluster SLOW totals.py ${PROJECT_SOURCE_DIR}/samples/incidents/broker-stall.pcap.zst)

@@ -16,13 +16,12 @@
 #include "analysis/pipeline/reading.h"
 #include "analysis/render/human.h"
 #include "analysis/report/report_observer.h"
-#include "analysis/timeline/buckets.h"
-#include "analysis/timeline/partition_tracker.h"
 #include "capture/tcp/waits.h"
 #include "kparse/convert.h"
 #include "model/cluster/brokers.h"
 #include "model/cluster/topic_inference.h"
 #include "model/cluster/topics.h"
+#include "model/consumers/offsets.h"
 
 namespace kparse::top {
 namespace {
@@ -76,7 +75,6 @@ struct Monitor::Detectors {
       : cluster(model.cluster()),
         topics(model.part<model::Topics>()),
         report({}, report::no_register(), reading.short_cuts, model.budget()),
-        partitions(model, history),
         incidents(model, false, max_lag_ns, reading.from_ns) {
     model.part<model::TopicInference>();
     model.events().add(to_report);
@@ -86,7 +84,6 @@ struct Monitor::Detectors {
     set_topic_names(cluster, &topics, summary);
     summary.shards.emplace_back();
     report.snapshot(summary);
-    partitions.add_results(summary.timeline.emplace());
     incidents.snapshot(summary);
   }
 
@@ -94,8 +91,6 @@ struct Monitor::Detectors {
   const model::Topics& topics;
   report::ReportObserver report;
   WithoutRecords to_report{report};
-  timeline::Timeline history;
-  timeline::PartitionTracker partitions;
   incidents::IncidentAnalyzer incidents;
 };
 

@@ -33,9 +33,7 @@ Summary merged(const std::string& capture) {
   for (const char* host : hosts) {
     Part& part = all.emplace_back();
     part.split = {.captured_on = {host}, .captured_hosts = {std::begin(hosts), std::end(hosts)}};
-    const Extension sampling = [&part](Model& model, const AnalyzerOptions&, bool) {
-      return std::make_unique<Sampling>(model, part);
-    };
+    const Extension sampling = [&part](Model& model) { return std::make_unique<Sampling>(model, part); };
     EXPECT_TRUE(run_extended({capture}, {.split = part.split}, analyzers(), sampling, part.summary).ok());
   }
   Summary summary;

@@ -75,10 +75,16 @@ Concern::Concern(const RunStats& run, const ClientRelations& relations, TopicNam
   }
   knows_members_ =
       std::ranges::all_of(filter_.groups, [&](const std::string& value) { return each_is_in(value, groups); });
-  if (!filter_.clients.empty()) options_.push_back({Option::Kind::client});
+  // An option that leaves out no request must not hide what belongs to no known client.
+  const auto has_only_selected_apis = [this](const Client& client) {
+    return std::ranges::all_of(client.second.apis, [this](std::int16_t key) { return selects_api(key); });
+  };
+  const bool has_all_apis = !relations.incomplete && std::ranges::all_of(relations.clients, has_only_selected_apis);
+  if (!filter_.clients.empty() && std::ranges::count(filter_.clients, "*") == 0)
+    options_.push_back({Option::Kind::client});
   if (!filter_.groups.empty()) options_.push_back({Option::Kind::group});
   if (!filter_.topics.empty()) options_.push_back({Option::Kind::topic});
-  if (!filter_.apis.empty()) options_.push_back({Option::Kind::api});
+  if (!filter_.apis.empty() && !has_all_apis) options_.push_back({Option::Kind::api});
   for (Option& option : options_) {
     for (const Client& client : relations.clients) {
       const Concerns concerns = of_client(option, client);
@@ -184,29 +190,6 @@ Concerns Concern::of(const Parties& parties) const {
   Concerns concerns = Concerns::yes;
   for (const Option& option : options_) concerns = std::min(concerns, of_parties(option, parties));
   return concerns;
-}
-
-void select_findings(Summary& summary) {
-  // A merge that could not join the details lists the findings that each part has selected.
-  if (summary.unselected.empty() || summary.unselected.front().shards.size() != summary.shards.size()) return;
-  const Concern concern(summary);
-  auto shard = summary.shards.begin();
-  for (const Shard& unselected : summary.unselected.front().shards) {
-    std::optional<Findings>& findings = (shard++)->findings;
-    if (!findings || !unselected.findings) continue;
-    Findings& selected = *findings;
-    const Findings& all = *unselected.findings;
-    selected.findings.clear();
-    selected.undecided.clear();
-    selected.left_out = all.left_out;
-    selected.limits = all.limits;
-    for (const Finding& finding : all.findings) {
-      const Concerns concerns = concern.of(parties_of(finding));
-      if (concerns == Concerns::yes) selected.findings.push_back(finding);
-      if (concerns == Concerns::possibly && finding.severity() > Severity::info) selected.undecided.push_back(finding);
-    }
-    selected.unselected = all.findings.size() - selected.findings.size();
-  }
 }
 
 }  // namespace kparse::analysis

@@ -10,7 +10,7 @@
 //
 // An incident names every party in its episodes, and not only its subject. Findings about the cluster
 // or the capture are always kept, and top always shows all incidents. Processes that use the same client id on the same
-// host count as one client. A group keeps the backlog that all the traffic shows, except with --topic.
+// host count as one client. A group keeps the backlog that all the traffic shows.
 //
 // What only possibly matches, as when its topic has no name, is hidden, and a check is then inconclusive. For lint,
 // that holds only if the finding reaches the severity of --fail-on and is not in the baseline.
@@ -45,6 +45,11 @@ struct Parties {
 };
 
 [[nodiscard]] Parties parties_of(const Finding& finding);
+/// These include the clients that belong to the group, or use the topic.
+[[nodiscard]] inline Parties parties_of_group(const std::string& name) { return {.groups = {name}, .shared = true}; }
+[[nodiscard]] inline Parties parties_of_topic(const std::string& label) {
+  return {.topics = {label}, .only_these_topics = true, .shared = true};
+}
 
 enum class Concerns : std::uint8_t { no, possibly, yes };
 
@@ -58,6 +63,7 @@ class Concern {
 
   /// Every option that was given must match.
   [[nodiscard]] Concerns of(const Parties& parties) const;
+  [[nodiscard]] bool has(const Parties& parties) const { return of(parties) == Concerns::yes; }
 
  private:
   using Client = decltype(ClientRelations::clients)::value_type;
@@ -89,8 +95,5 @@ class Concern {
   bool knows_members_ = false;  ///< Each value of --group has selected a group of which a member was seen.
   std::vector<Option> options_;
 };
-
-/// Gives each shard those findings of Summary::unselected that concern the selection. They keep Finding::order.
-void select_findings(Summary& summary);
 
 }  // namespace kparse::analysis

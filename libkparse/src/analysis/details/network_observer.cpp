@@ -37,7 +37,7 @@ NetworkSide side_of(const model::Flow& flow) noexcept {
 }  // namespace
 
 void NetworkObserver::add(const model::Connection& c, Network& network) const {
-  if (!c.kafka && !c.flows[0].seen && !c.flows[1].seen) return;
+  if (!selection_.has(c) || (!c.kafka && !c.flows[0].seen && !c.flows[1].seen)) return;
   const model::Flow& client = c.flow(Side::client);
   NetworkRow r;
   r.connections = 1;

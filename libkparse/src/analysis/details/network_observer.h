@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "analysis/common/model.h"
+#include "analysis/common/selection.h"
 #include "kparse/analysis/analyzer.h"
 #include "kparse/analysis/details.h"
 
@@ -15,7 +16,8 @@ class NetworkObserver final : public Analyzer {
   /// Silence that is worth a word: middleboxes forget a connection after a minute at the soonest.
   static constexpr std::int64_t idle = 60'000'000'000;
 
-  explicit NetworkObserver(Model& model) : traffic_(model.part<model::Connections>()) {
+  explicit NetworkObserver(Model& model)
+      : traffic_(model.part<model::Connections>()), selection_(model.part<Selection>()) {
     model.listen<&NetworkObserver::on_closed>(this);
   }
 
@@ -29,6 +31,7 @@ class NetworkObserver final : public Analyzer {
   void add(const model::Connection&, Network&) const;
 
   const model::Connections& traffic_;
+  const Selection& selection_;
   Network network_;
 };
 

@@ -44,7 +44,8 @@ std::string what_held(const AcknowledgedRecords& records) {
   text += '.' + harm_to(records) + unknown_of(records);
   if (records.forgotten > 0)
     text += fmt::format(" For lack of room, {} not followed to the end.", count_with_verb(records.forgotten));
-  if (records.filtered) text += " These counts cover only the traffic that the filters select.";
+  if (records.filtered)
+    text += " Filters on clients, groups and topics do not limit these counts, but other filters do.";
   if (records.per_part) text += " Writes and fetches were compared only within each shard or saved summary.";
   return text;
 }

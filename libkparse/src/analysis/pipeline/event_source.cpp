@@ -41,12 +41,11 @@ struct EventSource::Pass {
       : tls(*source.secrets_),
         coverage(selects ? source.as_given() : source.options_, source.cluster_),
         selecting(selects ? std::make_unique<SelectingObservers>(source.options_, source.as_given(), source.cluster_,
-                                                                 observer, source.more_.unselected_observer,
-                                                                 source.more_.unselected_options)
+                                                                 observer, source.more_.later_filter)
                           : nullptr),
         split(selects && source.options_.split.any() ? std::make_unique<ConnectionSplit>(source.options_) : nullptr),
         stages(selects && source.more_.in_stages
-                   ? std::make_unique<LaterStages>(selecting->passes_all() ? source.more_.opens : std::nullopt,
+                   ? std::make_unique<LaterStages>(selecting->filter() == nullptr ? source.more_.opens : std::nullopt,
                                                    source.more_.second_observer != nullptr ? 2 : 1)
                    : nullptr),
         dialogs(make_dialogs(source.options_, tls, coverage,
@@ -189,7 +188,7 @@ RunStats EventSource::finish() {
       diagnostics.warning("", "names longer than " + std::to_string(max_name) +
                                   " bytes may be truncated; kparse dump shows them in full");
     SelectionCheck& selection = pass_->coverage.selection();
-    const Filter* const filter = pass_->selecting->filter();
+    const Filter* const filter = more_.later_filter != nullptr ? more_.later_filter : pass_->selecting->filter();
     const bool none_passed = filter != nullptr ? !filter->passed_any() : more_.chose_any && !more_.chose_any();
     if (stats.unmatched.empty()) stats.unmatched = selection.unmatched(pass_->coverage.kafka_read(), none_passed);
     stats.unmatched_names = selection.unmatched_names();

@@ -20,6 +20,7 @@
 
 namespace kparse::analysis {
 
+class Filter;
 class SecretStore;
 
 struct EventOptions {
@@ -28,9 +29,8 @@ struct EventOptions {
   /// The observer and the Cluster may be used by other threads, one at a time, while the files are read further: see
   /// LaterStages. The observer's wants() must not depend on its events.
   bool in_stages = false;
-  /// An observer to which only the fewer filters of `unselected_options` apply.
-  Observer* unselected_observer = nullptr;
-  const PipelineOptions* unselected_options = nullptr;
+  /// With `as_given`: the filter with those options that is part of the observer, if there is one.
+  Filter* later_filter = nullptr;
   /// With `in_stages`, and without names that are read first: a second observer that wants the same events, and the
   /// Cluster for it. No filter applies to it. The two may run at the same time.
   Observer* second_observer = nullptr;

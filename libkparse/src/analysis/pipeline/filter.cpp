@@ -50,6 +50,7 @@ void Filter::pass_request_of(const ConversationInfo& c, const Response& r) {
 
 void Filter::begin_request(const ConversationInfo& c, const Request& r) {
   passes_ = matcher_.request(c, r);
+  if (!passes_ && later_ != nullptr) (void)later_->request(c, r);
   if (!passes_) return hide(c, r);
   passing_ = r;
   passing_.same_client = false;  // the request before may not have passed
@@ -64,6 +65,7 @@ void Filter::end_request(const ConversationInfo& c, const Request&, const Error&
 
 void Filter::begin_response(const ConversationInfo& c, const Response& r) {
   passes_ = matcher_.response(c, r);
+  if (!passes_ && later_ != nullptr) (void)later_->response(c, r);
   if (!passes_) return;
   pass_request_of(c, r);
   next().begin_response(c, r);

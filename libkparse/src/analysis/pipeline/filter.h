@@ -7,9 +7,9 @@
 #include <type_traits>
 #include <vector>
 
+#include "analysis/pipeline/message_matcher.h"
 #include "kparse/cluster.h"
 #include "stream/session/forwarding_observer.h"
-#include "analysis/pipeline/message_matcher.h"
 
 namespace kparse::analysis {
 
@@ -22,6 +22,11 @@ class Filter final : public ForwardingObserver {
 
   /// Whether any request or response has passed.
   [[nodiscard]] bool passed_any() const noexcept { return matcher_.selected_any(); }
+  /// Whether the current message's records of this topic pass.
+  [[nodiscard]] bool selects(const TopicRef& topic) const { return passes_ && criteria_.topic(topic); }
+  /// `later` is behind this filter, and has all of its options and more. It must match the hidden messages too, because
+  /// it selects a response by its request, which may precede --from.
+  void precede(Filter& later) noexcept { later_ = &later.matcher_; }
 
 #define KPARSE_CONNECTION_EVENT(name, parameters, arguments) void name parameters override;
 #define KPARSE_EVENT(name, parameters, arguments) \
@@ -59,6 +64,7 @@ class Filter final : public ForwardingObserver {
 
   MessageMatcher matcher_;
   const Criteria& criteria_ = matcher_.criteria();
+  MessageMatcher* later_ = nullptr;
   const bool completes_fetches_;
   ConnectionMap<HiddenFetch> hidden_;
   HiddenFetch* hiding_ = nullptr;  ///< The current request.

@@ -3,23 +3,11 @@
 
 namespace kparse::analysis {
 
-void SelectingObservers::KeepsBatches::on_records(const RecordsSeen& seen) {
-  RecordsSeen alone = seen;
-  alone.also = nullptr;
-  next().on_records(alone);
-}
-
 SelectingObservers::SelectingObservers(const PipelineOptions& options, const PipelineOptions& as_given,
-                                       const Cluster& cluster, Observer& observer, Observer* unselected,
-                                       const PipelineOptions* unselected_options)
+                                       const Cluster& cluster, Observer& observer, Filter* later)
     : cluster_(cluster), entry_(&observer) {
-  if (unselected != nullptr) entry_ = &keeps_batches_.emplace(*entry_);
   if (has_filters(options)) entry_ = &filter_.emplace(options, cluster, *entry_, true);
-  if (unselected != nullptr) {
-    if (has_filters(*unselected_options))
-      unselected = &unselected_filter_.emplace(*unselected_options, cluster, *unselected);
-    entry_ = &both_.emplace(std::vector{entry_, unselected});
-  }
+  if (filter_ && later != nullptr) filter_->precede(*later);
   if (as_given.filter.topics.empty()) return;
   entry_ = &unnamed_.emplace(as_given.filter.topics, chosen_, *entry_);
   PipelineOptions others{.filter = as_given.filter, .from_ns = as_given.from_ns, .to_ns = as_given.to_ns};

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "analysis/audit/audit_observer.h"
-#include "analysis/common/concern.h"
+#include "analysis/common/selection.h"
 #include "analysis/common/topic_names.h"
 #include "analysis/details/network_observer.h"
 #include "analysis/findings/findings_out.h"
@@ -27,6 +27,7 @@
 #include "analysis/run/relation_tracker.h"
 #include "analysis/run/row_choice.h"
 #include "analysis/run/selected_findings.h"
+#include "analysis/run/selected_rows.h"
 #include "analysis/timeline/timeline_analyzer.h"
 #include "analysis/trace/trace_observer.h"
 #include "analysis/transactions/txn_observer.h"
@@ -70,10 +71,10 @@ bool lint_runs_apart(const AnalyzerOptions& o, const PipelineOptions& pipeline) 
          !has_filters(pipeline) && !pipeline.names_first;
 }
 
-/// Whether a check needs messages that the filter drops. Lint and the audit judge just the APIs that are selected.
+/// Whether the model needs messages that the filter drops. Lint and the audit judge just the APIs that are selected.
 bool hides_evidence(const AnalyzerOptions& o, const FilterOptions& filter) noexcept {
   const bool by_name = !filter.clients.empty() || !filter.groups.empty() || !filter.topics.empty();
-  return (o.incidents && selects_messages(filter)) || ((o.lint || o.audit) && by_name);
+  return ((o.incidents || o.timeline || o.details) && selects_messages(filter)) || ((o.lint || o.audit) && by_name);
 }
 
 bool chooses_rows(const AnalyzerOptions& o, const PipelineOptions& pipeline) {
@@ -119,21 +120,41 @@ std::string wrong_with(const AnalyzerOptions& options, const FilterOptions& filt
 }
 
 template <class T, class... Arguments>
-T& Analyzers::add(Arguments&&... arguments) {
+T& Analyzers::make(bool unselected, Arguments&&... arguments) {
   auto owned = std::make_unique<T>(std::forward<Arguments>(arguments)...);
   T& analyzer = *owned;
   own_.push_back(std::move(owned));
-  all_.push_back(&analyzer);
+  all_.push_back({&analyzer, unselected});
+  return analyzer;
+}
+
+template <class T, class... Arguments>
+T& Analyzers::add(Arguments&&... arguments) {
+  T& analyzer = make<T>(false, std::forward<Arguments>(arguments)...);
+  model_.events().add(analyzer);
+  return analyzer;
+}
+
+template <class T, class... Arguments>
+T& Analyzers::add_counter(Arguments&&... arguments) {
+  T& analyzer = make<T>(false, std::forward<Arguments>(arguments)...);
   if (choice_ && std::is_same_v<T, report::ReportObserver>) {
-    model_.events().add(choice_->only_records_for(analyzer));
+    selected().add(choice_->only_records_for(analyzer));
   } else {
-    model_.events().add(analyzer);
+    selected().add(analyzer);
   }
   return analyzer;
 }
 
+template <class T, class... Arguments>
+T& Analyzers::add_unselected(Arguments&&... arguments) {
+  T& analyzer = make<T>(filter_.has_value(), std::forward<Arguments>(arguments)...);
+  model_.events().add(analyzer);
+  return analyzer;
+}
+
 Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster,
-                     bool reads_files, const Extension& extension, const std::vector<std::string>& lint_apis)
+                     bool reads_files, const Extension& extension)
     : reading_(pipeline), model_(cluster, model::Budget::of_bytes(pipeline.memory_budget)) {
   model_.expiry().idle_ns = options.expires_after_ns;
   event_options_.as_given = &pipeline;
@@ -141,22 +162,15 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   event_options_.reads_drafts = options.records.draft != nullptr;
   event_options_.in_stages = reads_files && threads_of(pipeline) > 1 && !shares_with_caller(options, pipeline);
   if (!extension && chooses_rows(options, pipeline)) choose_rows(options, pipeline);
+  if (hides_evidence(options, pipeline.filter)) select_after_model(options, pipeline);
 
   // The order matters. Your own observers, linters and trace must know which field the records are in before the
   // report passes on its batches.
-  for (Analyzer* analyzer : options.custom) model_.events().add(*analyzer, model::Stage::caller);
-  for (Observer* observer : options.observers) model_.events().add(*observer, model::Stage::caller);
+  for (Analyzer* analyzer : options.custom) selected().add(*analyzer, model::Stage::caller);
+  for (Observer* observer : options.observers) selected().add(*observer, model::Stage::caller);
   if (options.details) stuck_fetches_.emplace(model_, options.lint.value_or(LintOptions()));
-  if (options.lint || options.incidents) model_.events().add(requests_.emplace(RequestCount()), model::Stage::caller);
-  if (hides_evidence(options, pipeline.filter)) add_unselected(options, reads_files, extension);
-  const bool filters_lint = options.lint && !lint_apis.empty();
-  // Saved parts are made by many runs at once, which leave no processor free. But the details count the records
-  // that were seen again, and a shared model, which infers the names of topics, would count more than lint does.
-  if (options.lint)
-    add_lint(options,
-             filters_lint || (reads_files && (!extension || options.details) && lint_runs_apart(options, pipeline)));
-  if (filters_lint)
-    lint_filter_.emplace(PipelineOptions{.filter = {.apis = lint_apis}}, cluster, lint_model_.value().events());
+  if (options.lint || options.incidents) selected().add(requests_.emplace(RequestCount()), model::Stage::caller);
+  if (options.lint) add_lint(options, pipeline.filter, reads_files);
   if (options.incidents || options.timeline) traffic_ = &model_.part<model::Connections>();
   if (options.lint || options.incidents || options.timeline || options.details)
     model_.part<model::Brokers>().set_given_ports(pipeline.ports.ranges());
@@ -167,6 +181,10 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   }
   if (options.trace) add_trace(options, pipeline.filter);
   if (options.details) add<trace::TraceObserver>(model_, with_limits({.delays_only = true}, options.records));
+  if (filter_) {
+    add_unselected_counters(options, pipeline.filter);
+    model_.events().add(*filter_);
+  }
   if (options.report) add_report(options);
   if (options.groups || options.details) {
     // The ends of a group's partitions are in messages that do not name the group.
@@ -176,77 +194,58 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (options.transactions || options.details) add<txns::TxnObserver>(model_);
   if (stuck_fetches_) add<details::DetailObserver>(model_, &*stuck_fetches_);
   if (options.details || options.timeline) add<details::NetworkObserver>(model_);
-  if (options.audit) add<audit::AuditObserver>(model_);
-  if ((options.lint || options.audit) && !options.report) add<MessageCounter>();
-  if (options.incidents)
-    incidents_ = &add<incidents::IncidentAnalyzer>(
-        model_, selects_messages(reading_.filter) || reading_.split.shards > 1, options.max_lag_ns, reading_.from_ns);
-  if (options.records.open && (options.report || (linter_ && linter_->opens_records())))
+  if (options.audit) add_counter<audit::AuditObserver>(model_);
+  if ((options.lint || options.audit) && !options.report) add_counter<MessageCounter>();
+  if (options.incidents) {
+    incidents_ = &add_unselected<incidents::IncidentAnalyzer>(model_, reading_.split.shards > 1, options.max_lag_ns,
+                                                              reading_.from_ns);
+  }
+  if (options.records.open && ((options.report && !filter_) || (linter_ && linter_->opens_records())))
     event_options_.opens = options.records;
-  if (extension) all_.push_back(own_.emplace_back(extension(model_, options, false)).get());
+  if (extension) all_.push_back({own_.emplace_back(extension(model_)).get(), false});
   if (lint_model_) connect_lint_model();
-  if (unselected_) connect_unselected();
-  all_.insert(all_.end(), options.custom.begin(), options.custom.end());
+  for (Analyzer* analyzer : options.custom) all_.push_back({analyzer, false});
   entry_ = choice_ ? &choice_->in_front_of(model_.events().entry()) : &model_.events().entry();
 }
 
 Analyzers::~Analyzers() = default;
 
-void Analyzers::add_unselected(const AnalyzerOptions& options, bool reads_files, const Extension& extension) {
-  AnalyzerOptions checks{.report = options.report,
-                         .incidents = options.incidents,
-                         .timeline = options.timeline && options.incidents,
-                         .audit = options.audit && (!options.incidents || reading_.filter.apis.empty()),
-                         .lint = options.lint,
-                         .records = options.records,
-                         .headers = options.headers,
-                         .expires_after_ns = options.expires_after_ns,
-                         .max_lag_ns = options.max_lag_ns};
-  if (!options.lint) checks.records.values = nullptr;
-  if (options.finding_listener != nullptr) {
-    selected_findings_ = std::make_unique<SelectedFindings>(reading_, model_.cluster(), *options.finding_listener);
-    checks.finding_listener = selected_findings_.get();
+void Analyzers::select_after_model(const AnalyzerOptions& options, const PipelineOptions& pipeline) {
+  const FilterOptions& filter = pipeline.filter;
+  reading_.filter = {.hosts = filter.hosts, .conversations = filter.conversations};
+  if (options.audit && !options.incidents && !options.timeline && !options.details) reading_.filter.apis = filter.apis;
+  if (!filter.topics.empty()) reading_.names_first = event_options_.needs_names = true;
+  event_options_.later_filter = &filter_.emplace(pipeline, model_.cluster(), selected_, true);
+  model_.part<Selection>().limit_to(selected_);
+  // Other analyzers need its results for their own, so it comes first.
+  const RelationTracker& relations = add_unselected<RelationTracker>(model_);
+  if (options.finding_listener == nullptr) return;
+  selected_findings_ = std::make_unique<SelectedFindings>(pipeline, model_.cluster(), *options.finding_listener);
+  selected_findings_->use(relations);
+}
+
+// A check must know what the whole capture lacks, and an event names brokers that the selection may not use.
+void Analyzers::add_unselected_counters(const AnalyzerOptions& options, const FilterOptions& filter) {
+  if (options.report) {
+    model_.events().add(without_records_.emplace(
+        make<report::ReportObserver>(true, RecordOptions(), report::no_register(), true, model_.budget())));
+  } else if (options.lint || options.audit) {
+    add_unselected<MessageCounter>();
   }
-  unselected_reading_ = reading_;
-  const FilterOptions& filter = reading_.filter;
-  unselected_reading_.filter = {.hosts = filter.hosts, .conversations = filter.conversations};
-  if (checks.audit) unselected_reading_.filter.apis = filter.apis;
-  unselected_reading_.names_first = reading_.names_first || !filter.topics.empty();
-  // A lane of its own would take lint past its filter.
-  if (!event_options_.in_stages || !filter.apis.empty()) unselected_reading_.threads = 1;
-  Extension of_unselected;
-  if (extension && options.incidents)
-    of_unselected = [&](Model& model, const AnalyzerOptions& running, bool) { return extension(model, running, true); };
-  unselected_ = std::make_unique<Analyzers>(checks, unselected_reading_, model_.cluster(), reads_files, of_unselected,
-                                            filter.apis);
-  if (!options.lint && !options.incidents) return;
-  const RelationTracker& relations = unselected_->add<RelationTracker>(unselected_->model_);
-  if (selected_findings_) selected_findings_->use(relations);
+  if (options.audit && reading_.filter.apis == filter.apis) add_unselected<audit::AuditObserver>(model_);
 }
 
-void Analyzers::connect_unselected() {
-  const EventOptions& theirs = unselected_->event_options_;
-  event_options_.unselected_observer = &unselected_->model_.events();
-  event_options_.unselected_options = &unselected_reading_;
-  event_options_.second_observer = theirs.second_observer;
-  event_options_.second_cluster = theirs.second_cluster;
-  if (theirs.opens) event_options_.opens = theirs.opens;
-  Wants& wanted = unselected_->all_wanted_.events;
-  wanted = wanted | model_.events().wants() | unselected_->model_.events().wants();
-}
-
-void Analyzers::add_lint(const AnalyzerOptions& options, bool apart) {
+void Analyzers::add_lint(const AnalyzerOptions& options, const FilterOptions& filter, bool reads_files) {
   only_lints_ = count_analyzers(options) == (options.observers.empty() ? 1 : 2);
   LintOptions rules = options.lint.value();
   rules.records = options.records;
-  if (!unselected_) {
-    linter_.emplace(apart ? add_lint_model(options) : model_, rules, options.finding_listener);
-    return;
-  }
-  // The findings come from all the traffic. Here, only the acknowledged records of the selection are counted.
-  rules.select = {"KP-RECORDS-LOST"};
-  rules.ignore = unselected_->linter_.value().follows_history() ? std::vector<std::string>() : rules.select;
-  linter_.emplace(model_, rules, nullptr);
+  const bool filters_apis = reading_.filter.apis != filter.apis;
+  const bool apart = filters_apis || (reads_files && lint_runs_apart(options, reading_));
+  // A lane of its own would take lint past its filter.
+  Model& model = apart ? add_lint_model(options, event_options_.in_stages && !filters_apis) : model_;
+  linter_.emplace(model, rules, selected_findings_ ? selected_findings_.get() : options.finding_listener);
+  if (filters_apis)
+    lint_filter_.emplace(PipelineOptions{.filter = {.apis = filter.apis}}, model_.cluster(), model.events());
 }
 
 void Analyzers::choose_rows(const AnalyzerOptions& options, const PipelineOptions& pipeline) {
@@ -276,12 +275,11 @@ void Analyzers::add_trace(const AnalyzerOptions& options, const FilterOptions& f
   }
   std::optional<trace::RecordChoice> choice;
   if (choice_) choice.emplace(choice_->chosen(), filter.groups);
-  add<trace::TraceObserver>(model_, what, std::move(choice));
+  add_counter<trace::TraceObserver>(model_, what, std::move(choice));
 }
 
-Model& Analyzers::add_lint_model(const AnalyzerOptions& options) {
-  Model& own =
-      lint_model_.emplace(event_options_.in_stages ? lint_cluster_.emplace() : model_.cluster(), model_.budget());
+Model& Analyzers::add_lint_model(const AnalyzerOptions& options, bool own_lane) {
+  Model& own = lint_model_.emplace(own_lane ? lint_cluster_.emplace() : model_.cluster(), model_.budget());
   own.part<model::Brokers>().set_given_ports(reading_.ports.ranges());
   // These tell the rules which servers there are, and which broker is behind an address.
   own.part<model::Estimates>();
@@ -301,48 +299,36 @@ void Analyzers::connect_lint_model() {
 }
 
 void Analyzers::add_report(const AnalyzerOptions& options) {
-  auto& report = add<report::ReportObserver>(options.records,
-                                             options.headers != nullptr ? *options.headers : report::no_register(),
-                                             reading_.short_cuts, model_.budget());
+  auto& report = add_counter<report::ReportObserver>(
+      options.records, options.headers != nullptr ? *options.headers : report::no_register(), reading_.short_cuts,
+      model_.budget());
   report.match_headers(options.required_headers);
   report.use_round_trips(traffic_);
-  if (RecordListener* const listener =
-          linter_ && !lint_cluster_ && !lint_filter_ ? linter_->record_listener() : nullptr)
+  if (RecordListener* const listener = linter_ && !lint_cluster_ && !filter_ ? linter_->record_listener() : nullptr)
     report.share_records(*listener);
-  if (options.records.values != nullptr) add<report::SchemaAnalyzer>(options.records, model_.budget());
-  if (options.timeline) add<timeline::TimelineAnalyzer>(model_, report.seen());
-  if (options.timeline) add<report::EstimateAnalyzer>(model_);
+  if (options.records.values != nullptr) add_counter<report::SchemaAnalyzer>(options.records, model_.budget());
+  if (options.timeline) add<timeline::TimelineAnalyzer>(model_, selected(), report.seen());
+  if (options.timeline) add_unselected<report::EstimateAnalyzer>(model_);
   if (!options.header_copies) return;
-  const auto selects = [this](const TopicRef& topic) { return !choice_ || choice_->selects(topic); };
+  const auto selects = [this](const TopicRef& topic) {
+    return filter_ ? filter_->selects(topic) : !choice_ || choice_->selects(topic);
+  };
   add<report::CopyAnalyzer>(model_, options.records, selects, reading_.split.shards > 1);
 }
 
-std::vector<model::Placement> Analyzers::placements() {
-  std::vector<model::Placement> all = {model::placement_of(model_)};
-  if (unselected_) all.push_back(model::placement_of(unselected_->model_));
-  return all;
-}
-
-void Analyzers::start_from(std::span<const model::Placement> placements) {
-  if (placements.empty()) return;
-  if (unselected_) unselected_->start_from(placements.subspan(1));
-  if (!placements.front().late) return;
-  model_.part<model::Brokers>().start_from(placements.front());
-  if (lint_model_) lint_model_->part<model::Brokers>().start_from(placements.front());
+void Analyzers::start_from(const model::Placement& placement) {
+  if (!placement.late) return;
+  model_.part<model::Brokers>().start_from(placement);
+  if (lint_model_) lint_model_->part<model::Brokers>().start_from(placement);
 }
 
 void Analyzers::tick(std::int64_t time_ns) {
-  if (unselected_) unselected_->tick(time_ns);
   if (traffic_ != nullptr) traffic_->tick(time_ns);
   if (linter_) linter_->advance(time_ns);
-  for (Analyzer* analyzer : all_) analyzer->on_tick(time_ns);
+  for (const Entry& entry : all_) entry.analyzer->on_tick(time_ns);
 }
 
 void Analyzers::expire(std::int64_t time_ns, EventSource& events) {
-  if (unselected_) {
-    unselected_->expire(time_ns, events);
-    warned_of_expiry_ = warned_of_expiry_ || unselected_->warned_of_expiry_;
-  }
   model::Expiry& expiry = model_.expiry();
   if (!expiry.advance(time_ns)) return;
   events.expire(expiry);
@@ -357,7 +343,6 @@ void Analyzers::expire(std::int64_t time_ns, EventSource& events) {
 }
 
 bool Analyzers::has_full_table() const {
-  if (unselected_) return unselected_->has_full_table();
   if (linter_ && (linter_->findings_left_out() > 0 || !linter_->limits().empty())) return true;
   if (incidents_ == nullptr) return false;
   Summary summary;
@@ -370,10 +355,16 @@ bool Analyzers::has_full_table() const {
 Summary Analyzers::begin_summary(RunStats run) const {
   Summary summary;
   summary.run = std::move(run);
-  if (requests_) summary.run.judged_requests = requests_->count;
   set_topic_names(model_.cluster(), topics_, summary);
   Shard& shard = summary.shards.emplace_back();
   for (const capture::FileInfo& file : summary.run.inputs) shard.captures.push_back(file.name);
+  if (filter_) {
+    Summary all = summary;
+    all.run = unselected_run(std::move(all.run));
+    summary.unselected.push_back(std::move(all));
+    if (linter_) shard.findings.emplace();
+  }
+  if (requests_) summary.run.judged_requests = requests_->count;
   return summary;
 }
 
@@ -387,13 +378,13 @@ void Analyzers::add_findings(const lint::Engine& linter, std::vector<Finding> fi
                         .stored_twice = records.stored_twice,
                         .changed = records.changed,
                         .forgotten = records.forgotten,
-                        .filtered = has_filters(reading_) || !reading_.packet_filter.empty(),
+                        .filtered = has_filters(reading_) || filter_ || !reading_.packet_filter.empty(),
                         .per_part = reading_.split.shards > 1};
-  summary.shards.back().findings = std::move(found);
+  (filter_ ? summary.unselected.front() : summary).shards.back().findings = std::move(found);
 }
 
 RunStats Analyzers::unselected_run(RunStats run) const {
-  run.selected = selected_traffic(unselected_reading_);
+  run.selected = selected_traffic(reading_);
   run.unmatched.clear();
   run.unmatched_names.clear();
   run.skipped_records.clear();
@@ -402,30 +393,35 @@ RunStats Analyzers::unselected_run(RunStats run) const {
   return run;
 }
 
+void Analyzers::end_summary(Summary& summary) const {
+  if (filter_) {
+    // The report reads in them which broker has which address. Without Summary::unselected, they cannot pass a check.
+    summary.observations = summary.unselected.front().observations;
+    if (summary.observations) summary.observations->filtered = true;
+  }
+  select_rows(summary);
+  if (!only_lints_) remove_content(summary);
+  report::forget_filler(summary);
+}
+
 Summary Analyzers::snapshot(RunStats run) const {
   Summary summary = begin_summary(std::move(run));
   if (linter_) add_findings(*linter_, linter_->findings_so_far(), summary);
-  for (const Analyzer* analyzer : all_) analyzer->snapshot(summary);
+  for (const auto& [analyzer, unselected] : all_) analyzer->snapshot(unselected ? summary.unselected.front() : summary);
   if (choice_) choice_->apply(summary);
-  if (unselected_) summary.unselected.push_back(unselected_->snapshot(unselected_run(summary.run)));
-  select_findings(summary);
-  if (!only_lints_) remove_content(summary);
-  report::forget_filler(summary);
+  end_summary(summary);
   return summary;
 }
 
 Summary Analyzers::finish(RunStats run) {
   Summary summary = begin_summary(std::move(run));
   if (linter_) add_findings(*linter_, linter_->finish(last_packet(summary.run)), summary);
-  for (Analyzer* analyzer : all_) analyzer->finish(summary);
+  for (const auto& [analyzer, unselected] : all_) analyzer->finish(unselected ? summary.unselected.front() : summary);
   if (choice_) {
     choice_->apply(summary);
     choice_->warn_if_empty(summary);
   }
-  if (unselected_) summary.unselected.push_back(unselected_->finish(unselected_run(summary.run)));
-  select_findings(summary);
-  if (!only_lints_) remove_content(summary);
-  report::forget_filler(summary);
+  end_summary(summary);
   return summary;
 }
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 // The analyzers that AnalyzerOptions asks for, and how they are wired to each other.
 //
-// With a filter on clients, groups, topics or APIs, one set of analyzers counts the selected messages. A second set
-// runs the trackers and rules on all messages, and fills Summary::unselected. Concern then decides what to show of it.
+// With a filter on clients, groups, topics or APIs, the model still gets every event:
+//
+//     events -> Model -+-> trackers, rules and details -> Concern chooses among their results
+//                      +-> Filter -> counters
 //
 // If histograms are enough, a custom analyzer will do (samples/code/produce_latency.cpp). To add a built-in analyzer:
 // 1. Add its result to Summary if the results of different connections can be added up, and to Shard otherwise. Then
@@ -17,7 +19,6 @@
 #include <functional>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -40,9 +41,8 @@ class SelectedFindings;
 /// Why these analyzers cannot run with this filter. Empty if they can.
 [[nodiscard]] std::string wrong_with(const AnalyzerOptions& options, const FilterOptions& filter);
 
-/// Makes a further analyzer, which adds itself to the model that it is given, beside the analyzers of these options.
-/// `unselected`: that model is the one of Summary::unselected.
-using Extension = std::function<std::unique_ptr<Analyzer>(Model&, const AnalyzerOptions&, bool unselected)>;
+/// Makes a further analyzer, which adds itself to the model that it is given.
+using Extension = std::function<std::unique_ptr<Analyzer>(Model&)>;
 
 /// Pipeline::run() with such an analyzer. Throws std::bad_alloc.
 Status run_extended(const std::vector<std::string>& files, const PipelineOptions& options,
@@ -51,9 +51,8 @@ Status run_extended(const std::vector<std::string>& files, const PipelineOptions
 class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later members are built from earlier ones
  public:
   /// `pipeline` and `cluster` must outlive this object. `reads_files`: the packets are neither live nor fed.
-  /// `lint_apis`: a filter on APIs for lint alone.
   Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster, bool reads_files,
-            const Extension& extension = {}, const std::vector<std::string>& lint_apis = {});
+            const Extension& extension = {});
   Analyzers(const Analyzers&) = delete;
   Analyzers& operator=(const Analyzers&) = delete;
   ~Analyzers();
@@ -63,10 +62,10 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
   [[nodiscard]] const PipelineOptions& pipeline_options() const noexcept { return reading_; }
   [[nodiscard]] const EventOptions& event_options() const noexcept { return event_options_; }
 
-  /// After finish(): what a second reading must know to keep clusters apart. Summary::unselected has the second entry.
-  [[nodiscard]] std::vector<model::Placement> placements();
+  /// After finish(): what a second reading must know to keep clusters apart.
+  [[nodiscard]] model::Placement placement() { return model::placement_of(model_); }
   /// Call it before the first event.
-  void start_from(std::span<const model::Placement> placements);
+  void start_from(const model::Placement& placement);
 
   void tick(std::int64_t time_ns);
   /// Drops what is idle, if that is due. See AnalyzerOptions::expires_after_ns.
@@ -88,12 +87,36 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
     std::uint64_t count = 0;
   };
 
+  /// Keeps the records from a report that is needed only for its brokers and its counts of messages.
+  struct WithoutRecords final : ForwardingObserver {
+    using ForwardingObserver::ForwardingObserver;
+    void on_records(const RecordsSeen& /*seen*/) override {}
+    void on_partition(const PartitionSeen& /*seen*/) override {}
+  };
+
+  struct Entry {
+    Analyzer* analyzer;
+    bool unselected;  ///< Its results go into Summary::unselected.
+  };
+
+  /// The observers of the messages that the filters select.
+  [[nodiscard]] model::ObserverSet& selected() noexcept { return filter_ ? selected_ : model_.events(); }
+  /// Makes an analyzer that is not connected to any events yet.
+  template <class T, class... Arguments>
+  T& make(bool unselected, Arguments&&... arguments);
+  /// For one that gets all messages.
   template <class T, class... Arguments>
   T& add(Arguments&&... arguments);
-  void add_unselected(const AnalyzerOptions& options, bool reads_files, const Extension& extension);
-  void connect_unselected();
-  void add_lint(const AnalyzerOptions& options, bool apart);
-  Model& add_lint_model(const AnalyzerOptions& options);
+  /// For one that gets the selected messages.
+  template <class T, class... Arguments>
+  T& add_counter(Arguments&&... arguments);
+  /// For one that gets all messages, and whose results go into Summary::unselected if there is a selection.
+  template <class T, class... Arguments>
+  T& add_unselected(Arguments&&... arguments);
+  void select_after_model(const AnalyzerOptions& options, const PipelineOptions& pipeline);
+  void add_unselected_counters(const AnalyzerOptions& options, const FilterOptions& filter);
+  void add_lint(const AnalyzerOptions& options, const FilterOptions& filter, bool reads_files);
+  Model& add_lint_model(const AnalyzerOptions& options, bool own_lane);
   void connect_lint_model();
   void choose_rows(const AnalyzerOptions& options, const PipelineOptions& pipeline);
   void add_trace(const AnalyzerOptions& options, const FilterOptions& filter);
@@ -101,12 +124,17 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
   [[nodiscard]] Summary begin_summary(RunStats run) const;
   void add_findings(const lint::Engine& linter, std::vector<Finding> findings, Summary& summary) const;
   [[nodiscard]] RunStats unselected_run(RunStats run) const;
+  void end_summary(Summary& summary) const;
 
   PipelineOptions reading_;
   EventOptions event_options_;
   std::unique_ptr<RowChoice> choice_;  ///< If the filters choose rows of the result, and hide no message.
   Model model_;
   Observer* entry_ = nullptr;
+  model::ObserverSet selected_;
+  std::optional<Filter> filter_;  ///< Between the model and `selected_`.
+  std::optional<WithoutRecords> without_records_;
+  std::unique_ptr<SelectedFindings> selected_findings_;
   std::optional<Cluster> lint_cluster_;  ///< If lint has a lane of its own.
   std::optional<Model> lint_model_;      ///< If it could have one, given more threads.
   std::optional<Filter> lint_filter_;    ///< In front of that model.
@@ -116,13 +144,9 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
   const model::Topics* topics_ = nullptr;  ///< Null unless names are inferred.
   std::optional<lint::StuckFetches> stuck_fetches_;
   std::vector<std::unique_ptr<Analyzer>> own_;
-  std::vector<Analyzer*> all_;
+  std::vector<Entry> all_;
   incidents::IncidentAnalyzer* incidents_ = nullptr;
   std::optional<RequestCount> requests_;
-  /// These make Summary::unselected.
-  PipelineOptions unselected_reading_;
-  std::unique_ptr<SelectedFindings> selected_findings_;
-  std::unique_ptr<Analyzers> unselected_;
   bool warned_of_expiry_ = false;
   bool only_lints_ = false;  ///< Then the summary is no report, and its findings may quote records.
 };

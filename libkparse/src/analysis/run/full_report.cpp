@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/run/full_report.h"
 
+#include "analysis/common/concern.h"
 #include "analysis/common/merge_limits.h"
 #include "analysis/details/everything.h"
 #include "analysis/incidents/context/identities.h"
@@ -15,6 +16,12 @@ namespace kparse::analysis {
 
 FullReport::FullReport(const Summary& of) : summary(of), report(of, incidents::identities::clues(of)) {
   report.consumer_racks = incidents::identities::consumer_racks(summary);
+  if (!summary.unselected.empty() && !report.consumer_racks.empty()) {
+    const Concern concern(summary);
+    std::erase_if(report.consumer_racks, [&concern](const report::ConsumerRack& row) {
+      return !concern.has({.client_ids = {std::string(row.client_id)}, .hosts_of_ids = {std::string(row.host)}});
+    });
+  }
   if (summary.observations) {
     incidents = incidents::list_events(summary);
     report.edges = {.requests = incidents::coverage_count(summary, "requests at the end"),

@@ -90,18 +90,18 @@ class PipelineRun {
     return (options_.stop == nullptr || !*options_.stop) && (options_.output == nullptr || options_.output->wanted());
   }
 
-  Status read(const std::vector<std::string>& files, std::span<const model::Placement> placements, Summary& summary) {
+  Status read(const std::vector<std::string>& files, const model::Placement& placement, Summary& summary) {
     files_ = files;
     if (Status status = start(nullptr); !status.ok()) return status;
-    analyzers_->start_from(placements);
+    analyzers_->start_from(placement);
     events_->read_files();
     return finish(summary);
   }
 
   /// Reads the files again if they have several clusters, and traffic from before a cluster's id.
   Status separate_clusters(Summary& summary) {
-    const std::vector<model::Placement> placements = analyzers_->placements();
-    if (std::ranges::none_of(placements, &model::Placement::late)) return {};
+    const model::Placement placement = analyzers_->placement();
+    if (!placement.late) return {};
     if (!can_read_again()) {
       if (wanted_.groups || wanted_.transactions)
         diagnostics_of(options_).warning("",
@@ -114,7 +114,7 @@ class PipelineRun {
     summary = {};
     PipelineOptions quietly = options_;
     quietly.diagnostics = nullptr;
-    return PipelineRun(std::move(quietly), wanted_, extension_).read(files_, placements, summary);
+    return PipelineRun(std::move(quietly), wanted_, extension_).read(files_, placement, summary);
   }
 
   /// The caller's own code must get each event once.

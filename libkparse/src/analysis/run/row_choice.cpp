@@ -116,11 +116,12 @@ bool RowChoice::has(const txns::Producer& producer, const TopicLabels& labels) c
   return topic && group;
 }
 
-void RowChoice::apply(txns::TxnsSeen& seen) const {
+void keep_producers(txns::TxnsSeen& seen, const std::function<bool(const txns::Producer&)>& has_producer,
+                    const std::function<bool(const txns::Held&)>& has_held) {
   std::vector<txns::Producer> kept;
   std::vector<std::ptrdiff_t> new_index;
   for (txns::Producer& producer : seen.producers) {
-    new_index.push_back(has(producer, seen.topics) ? std::ssize(kept) : -1);
+    new_index.push_back(has_producer(producer) ? std::ssize(kept) : -1);
     if (new_index.back() >= 0) kept.push_back(std::move(producer));
   }
   const auto index_of = [&new_index](txns::Holder holder) {
@@ -129,12 +130,20 @@ void RowChoice::apply(txns::TxnsSeen& seen) const {
   // A partition that an unknown producer holds back stays, because that may be a chosen one.
   std::erase_if(seen.held, [&](const txns::Held& held) {
     const txns::Holder holder = holder_of(held, seen);
-    return !has_topic(held.partition, seen.topics) || held.until.time_ns < options_.from_ns.value_or(INT64_MIN) ||
-           held.since.time_ns > options_.to_ns.value_or(INT64_MAX) || (holder.producer >= 0 && index_of(holder) < 0);
+    return !has_held(held) || (holder.producer >= 0 && index_of(holder) < 0);
   });
   for (auto& entry : seen.first_offsets) entry.second.producer = index_of(entry.second);
   std::erase_if(seen.first_offsets, [](const auto& entry) { return entry.second.producer < 0; });
   seen.producers = std::move(kept);
+}
+
+void RowChoice::apply(txns::TxnsSeen& seen) const {
+  const auto has_held = [&](const txns::Held& held) {
+    return has_topic(held.partition, seen.topics) && held.until.time_ns >= options_.from_ns.value_or(INT64_MIN) &&
+           held.since.time_ns <= options_.to_ns.value_or(INT64_MAX);
+  };
+  keep_producers(
+      seen, [&](const txns::Producer& producer) { return has(producer, seen.topics); }, has_held);
 }
 
 void RowChoice::apply(Summary& summary) const {

@@ -18,6 +18,10 @@ namespace kparse::analysis {
 /// The warning for filters that select messages but no record.
 [[nodiscard]] std::string no_records_match(const PipelineOptions& options);
 
+/// Removes the other producers and held partitions, and the partitions that those producers hold back.
+void keep_producers(txns::TxnsSeen& seen, const std::function<bool(const txns::Producer&)>& has_producer,
+                    const std::function<bool(const txns::Held&)>& has_held);
+
 /// A group or producer is chosen if a selected message refers to it, and its row has the topic and the group.
 class RowChoice final : public Observer {
  public:

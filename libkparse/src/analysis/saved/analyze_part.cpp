@@ -106,10 +106,9 @@ Status analyze_part(const std::vector<std::string>& files, const PipelineOptions
     made.events_complete = made.unselected_events_complete = true;
     Extension recorder;
     if (analyzers.incidents || analyzers.timeline || analyzers.details) {
-      recorder = [&](Model& model, const AnalyzerOptions& running, bool unselected) {
-        return std::make_unique<PartRecorder>(model, running, options.split, max_event_bytes,
-                                              unselected ? made.unselected_events : made.events,
-                                              unselected ? made.unselected_events_complete : made.events_complete);
+      recorder = [&](Model& model) {
+        return std::make_unique<PartRecorder>(model, analyzers, options.split, max_event_bytes, made.events,
+                                              made.events_complete);
       };
     }
     AnalyzerOptions without_expiry = analyzers;

@@ -5,12 +5,12 @@
 
 #include <fmt/format.h>
 
-#include "analysis/common/concern.h"
 #include "analysis/common/merge_limits.h"
 #include "analysis/common/topic_names.h"
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/render/guard.h"
 #include "analysis/render/text.h"
+#include "analysis/run/selected_rows.h"
 #include "analysis/saved/part_sets.h"
 #include "analysis/saved/replay.h"
 #include "analysis/saved/stored.h"
@@ -155,6 +155,7 @@ TopicNames add_topic_names(const std::vector<NamedTopicId>& topic_ids, Summary& 
   return added;
 }
 
+/// Keeps `summary.unselected`, which decides whose lag is shown.
 Status merge_all(std::vector<Part> parts, const std::vector<NamedTopicId>& topic_ids, Summary& summary,
                  const std::atomic<bool>* stop) {
   if (parts.empty()) return {Failure::bad_argument, "there are no saved summaries to merge"};
@@ -187,6 +188,7 @@ Status merge_all(std::vector<Part> parts, const std::vector<NamedTopicId>& topic
   if (std::ranges::count(facts.missing, "missingHosts", &NotSeen::what) == 0)
     parts::judge_shared_traffic(all.run.shared, facts);
   all.run.merged = std::move(facts);
+  all.unselected = std::move(summary.unselected);
   const TopicNames given = add_topic_names(topic_ids, all);
   if (parts.size() > 1 || !given.empty())
     if (Status status = join_shards(all, logs, given, std::move(lacking), stop); !status.ok()) return status;
@@ -205,9 +207,15 @@ std::vector<Part> take_unselected(std::vector<Part>& parts) {
     // The caller may have removed results that it does not want, or changed the budget.
     all.run.memory_budget = part.summary.run.memory_budget;
     if (!part.summary.observations) all.observations.reset();
-    if (!part.summary.timeline) all.timeline.reset();
     if (part.summary.shards.empty() || !part.summary.shards.front().findings)
       for (Shard& shard : all.shards) shard.findings.reset();
+    // Only parts of 0.7.0 and earlier have these, and a second log of events.
+    all.timeline.reset();
+    all.network.reset();
+    if (part.unselected_events.empty() && part.unselected_events_complete) {
+      part.unselected_events = part.events;
+      part.unselected_events_complete = part.events_complete;
+    }
     taken.push_back({.name = part.name,
                      .summary = std::move(all),
                      .split = part.split,
@@ -232,15 +240,16 @@ Status merge_parts_named(std::vector<Part> parts, const std::vector<NamedTopicId
   return guarded([&]() -> Status {
     std::vector<Part> unselected = take_unselected(parts);
     Summary merged;
-    if (Status status = merge_all(std::move(parts), topic_ids, merged, stop); !status.ok()) return status;
     if (!unselected.empty()) {
       Summary& all = merged.unselected.emplace_back();
       if (Status status = merge_all(std::move(unselected), topic_ids, all, stop); !status.ok()) return status;
-      std::vector<std::string>& caveats = merged.run.merged.caveats;
+    }
+    if (Status status = merge_all(std::move(parts), topic_ids, merged, stop); !status.ok()) return status;
+    std::vector<std::string>& caveats = merged.run.merged.caveats;
+    for (const Summary& all : merged.unselected)
       for (const std::string& caveat : all.run.merged.caveats)
         if (std::ranges::count(caveats, caveat) == 0) caveats.push_back(caveat);
-      select_findings(merged);
-    }
+    select_rows(merged);
     summary = std::move(merged);
     return {};
   });

@@ -152,7 +152,7 @@ Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summar
   set_topic_names(a.cluster, &a.model.part<model::Topics>(), summary);
   if (details) finish_details(*details, summary, *whole);
   if (summary.timeline) {
-    partitions.add_results(timeline);
+    partitions.add_results(timeline, summary);
     timeline.limits = limits_of(a.model);
     replace_partitions(*summary.timeline, std::move(timeline), summary.run.memory_budget);
   }

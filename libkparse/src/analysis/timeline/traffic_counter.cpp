@@ -17,9 +17,10 @@ constexpr std::size_t role_count = 4;
 
 }  // namespace
 
-TrafficCounter::TrafficCounter(Model& model, const report::Seen& seen, Timeline& timeline)
+TrafficCounter::TrafficCounter(Model& model, model::ObserverSet& selected, const report::Seen& seen, Timeline& timeline)
     : budget_(model.budget()),
       traffic_(model.part<model::Connections>()),
+      selection_(model.part<Selection>()),
       known_topics_(model.part<model::Topics>()),
       seen_(seen),
       timeline_(timeline),
@@ -28,7 +29,7 @@ TrafficCounter::TrafficCounter(Model& model, const report::Seen& seen, Timeline&
       topics_(model),
       topic_quota_(budget_.rows(report::TopicRow::max_rows)),
       internal_(model) {
-  model.events().add(*this);
+  selected.add(*this);
   model.listen<&TrafficCounter::on_no_response>(this);
 }
 
@@ -183,6 +184,7 @@ void TrafficCounter::on_error(const ErrorSeen& error) {
 
 void TrafficCounter::on_no_response(const model::NoResponse& r) {
   const model::Exchange& request = r.exchange;
+  if (!selection_.has(&request)) return;
   // A request that is retransmitted is still waiting, even if the capture has no packet from the server.
   const model::Flow& sent = r.connection.flow(Side::client);
   if (sent.troubles && sent.troubles->series >= model::Stall::least_retransmissions &&

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "analysis/common/model.h"
+#include "analysis/common/selection.h"
 #include "analysis/timeline/packed_row.h"
 #include "model/cluster/topics.h"
 
@@ -16,7 +17,8 @@ namespace kparse::analysis::timeline {
 /// It must get each event after the analyzer that counts records into `seen`. The model must not expire anything.
 class TrafficCounter final : public Observer {
  public:
-  TrafficCounter(Model& model, const report::Seen& seen, Timeline& timeline);
+  /// It adds itself to `selected`, which gets the messages to count.
+  TrafficCounter(Model& model, model::ObserverSet& selected, const report::Seen& seen, Timeline& timeline);
 
   /// Adds all rows to a copy of the timeline.
   void add_results(Timeline& copy) const;
@@ -61,6 +63,7 @@ class TrafficCounter final : public Observer {
 
   const model::Budget budget_;
   const model::Connections& traffic_;
+  const Selection& selection_;
   model::Topics& known_topics_;
   const report::Seen& seen_;
   Timeline& timeline_;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Counts what the measures had to work with, so that the report can say what it could not measure.
 #include "analysis/common/broker_speed.h"
+#include "analysis/common/selection.h"
 #include "analysis/incidents/tracker.h"
 #include "model/consumers/readers.h"
 
@@ -30,7 +31,7 @@ class Watcher final : public Tracker {
 
  private:
   void on_request(const model::Requested& r) {
-    if (!r.exchange.whole && is_open_and_complete(r.connection)) ++cut_;
+    if (!r.exchange.whole && is_open_and_complete(r.connection) && selection_.has(&r.exchange)) ++cut_;
   }
 
   void on_response(const model::Responded& r) {
@@ -40,11 +41,11 @@ class Watcher final : public Tracker {
     if (r.exchange == nullptr && !c.info->syn_seen && !c.lost[0] && !c.lost[1] && c.requests == c.outstanding.size() &&
         c.responses <= max_in_flight && (c.responses == 1 || c.flow(Side::client).seen))
       ++orphans_;
-    if (!seen_.whole && is_open_and_complete(c)) ++cut_;
+    if (!seen_.whole && is_open_and_complete(c) && selection_.has(r.exchange)) ++cut_;
   }
 
   void on_no_response(const model::NoResponse& r) {
-    if (!r.connection.is_ended() && r.sure && !waited_in_vain(r)) ++in_flight_;
+    if (!r.connection.is_ended() && r.sure && !waited_in_vain(r) && selection_.has(&r.exchange)) ++in_flight_;
   }
 
   void on_missed(const model::BytesMissed& r) {
@@ -68,6 +69,8 @@ class Watcher final : public Tracker {
 
   void on_served(const model::ReaderServed& r) { positions_ += r.reader.follower ? 0 : 1; }
 
+  /// The report subtracts `in_flight_` and `cut_` from its counts, which have only the selected messages.
+  const Selection& selection_ = model_.part<Selection>();
   std::uint64_t positions_ = 0, in_flight_ = 0, orphans_ = 0, cut_ = 0, undelivered_ = 0, unacknowledged_ = 0;
   model::PerConnection<std::array<Gap, 2>> recent_gaps_{model_};
 };
