@@ -155,7 +155,8 @@ def batch_lines(kparse):
     step = next(repeated_in_errors())[0]
     lines = "".join(json.dumps({"message": step["request"] + kind, "version": 1, "json": step[part]}) + "\n"
                     for kind, part in (("Request", "body"), ("Response", "answer")))
-    encoded = subprocess.run([kparse, "encode", "--batch"], input=lines.encode(), capture_output=True, check=True).stdout
+    encode = [kparse, "encode", "--batch", "--defaults"]
+    encoded = subprocess.run(encode, input=lines.encode(), capture_output=True, check=True).stdout
     return subprocess.run([kparse, "decode", "--batch"], input=encoded, capture_output=True, check=True).stdout
 
 
