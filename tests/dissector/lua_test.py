@@ -70,7 +70,7 @@ class Lua(LuaCase):
         self.assertEqual(self.shark.values(capture, "kparse.record.value.text"), ["v"])
 
     def test_configs_are_redacted_as_documented(self):
-        words = re.search(r"whose name contains(.*?), in any case", (ROOT / "docs/security.md").read_text(), re.S)[1]
+        words = re.search(r"whose name contains(.*?), except", (ROOT / "docs/security.md").read_text())[1]
         names = [f"a.{word}" for word in re.findall("`(.*?)`", words)] + ["SSL_KEYSTORE_KEY"]
         configs = [{"name": name, "value": craft.SECRET} for name in names]
         configs += [{"name": "b", "value": craft.SECRET, "isSensitive": True, "synonyms": [{"value": craft.SECRET}]}]
