@@ -125,7 +125,7 @@ void keep_producers(txns::TxnsSeen& seen, const std::function<bool(const txns::P
     if (new_index.back() >= 0) kept.push_back(std::move(producer));
   }
   const auto index_of = [&new_index](txns::Holder holder) {
-    return new_index[static_cast<std::size_t>(holder.producer)];
+    return holder.producer < 0 ? -1 : new_index[static_cast<std::size_t>(holder.producer)];
   };
   // A partition that an unknown producer holds back stays, because that may be a chosen one.
   std::erase_if(seen.held, [&](const txns::Held& held) {
