@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: MIT
-// Records which clients are members of which groups, and when they get records, for the table of readers.
+// Records each client's groups and clusters, and when it gets records.
 #include "analysis/incidents/tracker.h"
+#include "model/cluster/brokers.h"
 #include "model/consumers/assignments.h"
 #include "model/consumers/offsets.h"
 
 namespace kparse::analysis::incidents::activity {
 namespace {
+
+/// For Clusters, which places what names only a client. Subject: client_id, host, cluster.
+constexpr SignalType<Presence> uses{"uses", INT64_MAX};
 
 class Watcher final : public Tracker, public Observer {
  public:
@@ -16,6 +20,18 @@ class Watcher final : public Tracker, public Observer {
   }
 
   [[nodiscard]] Wants wants() const noexcept override { return Wants::share; }
+
+  void add_unfinished(Log& copy) const override {
+    const auto clusters = static_cast<std::uint32_t>(seen_.brokers().cluster_count());
+    seen_.clients().each([&](const Client& client) {
+      for (std::uint32_t cluster = 0; cluster < clusters; ++cluster) {
+        const bool works_there = client.works != UINT64_MAX && (client.works & model::cluster_bit(cluster)) != 0;
+        if (works_there || client.cluster == cluster)
+          copy.extend(uses, {.client_id = client.id, .host = client.host, .cluster = in_cluster(cluster)}, seen_.now,
+                      seen_.now);
+      }
+    });
+  }
 
   void on_share_acquired(const ShareAcquired& acquired) override {
     const model::Origin origin = seen_.origin();

@@ -31,7 +31,7 @@ constexpr SignalType<Standstill> standstills{"commits-stalled", 0, failing_time}
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen<&Watcher::on_lag, &Watcher::on_doubted, &Watcher::on_committed>(this);
+    model.listen<&Watcher::on_lag, &Watcher::on_doubted, &Watcher::on_committed, &Watcher::on_end_moved>(this);
   }
 
   void add_unfinished(Log& copy) const override {
@@ -53,6 +53,22 @@ class Watcher final : public Tracker {
     bool same_members = false;  ///< Since its last advance, until least_time into the standstill.
   };
 
+  /// For each topic of a group whose commits the capture has: when one of them last advanced.
+  using Advances = std::map<model::Ref<model::Topic>, std::int64_t>;
+
+  void on_end_moved(const model::EndMoved& moved) {
+    if (model::SeenOffset& first = first_ends_[moved.partition]; first.offset < 0 || moved.end < first.offset)
+      first = {moved.end, seen_.now};
+  }
+
+  /// Records that were in the log before an offset was first looked up have waited all that time.
+  void begin_earlier(const model::Progress& progress, State& state) const {
+    const model::SeenOffset* const first = first_ends_.find(*progress.partition);
+    if (first == nullptr || first->offset - state.offset < least_lag) return;
+    state.since = first->at;
+    state.first_lag = first->offset - state.offset;
+  }
+
   void on_lag(const model::LagMeasured& m) {
     State& state = states_[m.progress];
     const model::SeenOffset& committed = m.progress.committed;
@@ -62,9 +78,10 @@ class Watcher final : public Tracker {
         state.longest_interval_ns = std::max(state.longest_interval_ns, committed.at.time_ns - state.advanced_ns);
         state.advances = std::min(state.advances + 1, least_advances);
       }
-      state.offset = committed.offset;
+      const bool is_first = std::exchange(state.offset, committed.offset) < 0;
       state.advanced_ns = committed.at.time_ns;
       state.since = {};
+      if (is_first && !m.progress.by_commit) begin_earlier(m.progress, state);
     }
     if (state.shown != committed.at) state.shown_lag = m.lag;
     state.shown = committed.at;
@@ -80,14 +97,17 @@ class Watcher final : public Tracker {
   void on_doubted(const model::OffsetDoubted& doubted) { states_.erase(doubted.progress); }
 
   void on_committed(const model::Committed& c) {
-    commits_here_[*c.progress.group] = true;
+    Advances& advances = commits_here_[*c.progress.group];
+    if (c.commit.answered && c.commit.error == 0 && c.previous >= 0 && c.commit.offset > c.previous)
+      advances[c.progress.partition->topic] = c.at.time_ns;
     State* const state = c.commit.answered && c.commit.error == 0 ? states_.find(c.progress) : nullptr;
     if (state != nullptr && c.commit.offset == c.previous) state->repeated_ns = c.at.time_ns;
   }
 
   void add(Log& log, const model::Progress& progress, const State& state, bool open) const {
     // If the capture lacks the group's commits, only a lookup shows that the offset has not moved.
-    const bool is_watched = commits_here_.find(*progress.group) != nullptr;
+    const Advances* const advances = commits_here_.find(*progress.group);
+    const bool is_watched = advances != nullptr;
     const Stamp& until = is_watched ? seen_.now : state.shown;
     const std::int64_t length_ns = until.time_ns - state.since.time_ns, lag = is_watched ? state.lag : state.shown_lag;
     if (state.since.packet == 0 || length_ns < least_time) return;
@@ -105,12 +125,16 @@ class Watcher final : public Tracker {
                               state.shown.time_ns - state.since.time_ns >= longest_silence;
     const bool was_regular =
         state.advances >= least_advances && length_ns / interval_factor >= state.longest_interval_ns;
-    e.is_overdue = is_confirmed || (was_regular && state.same_members);
+    const auto in_topic = is_watched ? advances->find(progress.partition->topic) : Advances::const_iterator();
+    const bool is_left_out = progress.commits == 0 && progress.group->rebalances == 0 && is_watched &&
+                             in_topic != advances->end() && in_topic->second - state.since.time_ns >= least_time;
+    e.is_overdue = is_confirmed || is_left_out || (was_regular && state.same_members);
   }
 
   const model::Offsets& offsets_ = model_.part<model::Offsets>();
   model::Slot<model::Progress, State> states_{model_};
-  model::Slot<model::Group, bool> commits_here_{model_};
+  model::Slot<model::Group, Advances> commits_here_{model_};
+  model::Slot<model::Partition, model::SeenOffset> first_ends_{model_};
 };
 
 void list(Facts& facts, Lines& lines) {
@@ -121,7 +145,9 @@ void list(Facts& facts, Lines& lines) {
     return row.is_overdue && row.length_ns >= failing_time && row.growth >= least_change && is_readable;
   };
   const auto key = [&](const Row<Standstill>& row) { return std::pair(row.subject->name, is_failure(row)); };
-  for (const auto& rows : fold(facts, facts.rows(standstills), 0, key)) {
+  // One that spans a gap between two capture files has been shortened, and its lag is from after that.
+  const auto is_whole = [](const Row<Standstill>& row) { return row.length_ns == length_ns(row); };
+  for (const auto& rows : fold(facts, facts.rows(standstills, is_whole), 0, key)) {
     const auto& worst = largest(rows, &Standstill::lag);
     const Participants who(facts, rows);
     lines.add(
@@ -137,17 +163,20 @@ void list(Facts& facts, Lines& lines) {
 Definition define() {
   return {fmt::format(
               "A group's offset in a partition, from an accepted commit or from OffsetFetch, does not change for {} "
-              "while the log ends {} offsets or more after it. If the capture has no commit of the group, the time "
-              "counts only until the last OffsetFetch response with that offset. Such times of one group that overlap "
-              "are one line, which has the figures of the partition that is furthest behind.",
+              "while the log ends {} offsets or more after it. If OffsetFetch shows it first, and the first end of the "
+              "log in the capture was already that far, the time begins there. If the capture has no commit of the "
+              "group, the time ends with the last OffsetFetch response with that offset. Such times of one group that "
+              "overlap are one line, with the figures of the partition that is furthest behind. Failures and other "
+              "times are joined separately.",
               threshold_text(least_time), least_lag),
           fmt::format(
-              "{}, in which the log grew by {} offsets and no long transaction held the partition, and one of three "
+              "{}, in which the log grew by {} offsets and no long transaction held the partition, and one of four "
               "signs. The group commits the same offset again after {}. Or OffsetFetch still shows it after {}. Or the "
               "group had advanced there {} times, at intervals of at most a third of that time, and its members did not"
-              " change in the first {}.",
+              " change in the first {}. Or it never commits there and never rebalances, but advances in another "
+              "partition of the topic after {}.",
               threshold_text(failing_time), least_change, threshold_text(least_time), threshold_text(longest_silence),
-              least_advances, threshold_text(least_time))};
+              least_advances, threshold_text(least_time), threshold_text(least_time))};
 }
 
 }  // namespace

@@ -37,7 +37,7 @@ class Watcher final : public Tracker {
         of_group.cluster = in_cluster(c.progress.group->cluster);
         return of_group;
       };
-      state.run.add(log_, runs, subject, c.at, partition.end.offset - c.commit.offset, least_time);
+      state.run.add(log_, runs, subject, c.at, partition.end.offset - c.commit.offset, least_time, c.commit.offset);
     } else if (!trails) {
       state.run.end();
     }
@@ -50,7 +50,7 @@ class Watcher final : public Tracker {
 
 void list(Facts& facts, Lines& lines) {
   const auto is_failure = [&](const Run& run) {
-    return run.has_grown(least_change) || (run.length_ns >= facts.max_lag_ns() && run.at_last >= run.at_first);
+    return run.has_grown(least_change) || run.stays_behind(facts.max_lag_ns());
   };
   list_runs(facts, runs, is_failure, [&](const Participants& who, const Row<Run>& worst, bool failure) {
     lines.add(who, failure,
@@ -63,14 +63,16 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
-              "For {}, a group's accepted commits in a partition advance, but each is {} offsets or more below the end "
-              "that the log had at the commit before. Commits count if they are {} apart. Such times of one group that "
-              "overlap are one line, which has the figures of the partition that is furthest behind.",
-              threshold_text(least_time), least_lag, threshold_text(step_time)),
-          fmt::format(
-              "The distance to the end has grown by a quarter and by {} offsets. Or it has not shrunk after --max-lag.",
-              least_change)};
+  return {
+      fmt::format(
+          "For {}, a group's accepted commits in a partition advance, but each is {} offsets or more below the end "
+          "that the log had at the commit before. Commits count if they are {} apart. Such times of one group that "
+          "overlap are one line, with the figures of the partition that is furthest behind. Failures and other "
+          "times are joined separately.",
+          threshold_text(least_time), least_lag, threshold_text(step_time)),
+      fmt::format("The distance has grown by a quarter and by {} offsets. Or it has shrunk by at most a quarter of the "
+                  "offsets that were read meanwhile, and reading it at that rate would take --max-lag.",
+                  least_change)};
 }
 
 }  // namespace

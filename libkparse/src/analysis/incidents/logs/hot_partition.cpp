@@ -135,6 +135,9 @@ void list(Facts& facts, Lines& lines) {
     return row.windows >= least_windows && length_ns(row) >= least_time && has_most;
   };
   const auto key = [&](const AnyRow& row) { return partition_text(facts, *row.subject); };
+  std::map<std::string, std::set<std::int32_t>> hot;  // A sticky partitioner fills one after the other.
+  for (const AnyRow* row : facts.rows(skewed, lasts))
+    hot[facts.topic(*row->subject).shown()].insert(row->subject->number);
   for (const auto& rows : fold(facts, facts.rows(skewed, lasts), 0, key)) {
     // Writes and high watermarks may show the same records.
     const auto& row =
@@ -148,7 +151,7 @@ void list(Facts& facts, Lines& lines) {
     const bool is_extreme = 100 * records >= failing_percent * static_cast<double>(row.topic_records) &&
                             row.partitions >= failing_partitions && records >= failing_rate * row.length();
     lines
-        .add(who, is_extreme,
+        .add(who, is_extreme && hot[who.topics_text()].size() == 1,
              fmt::format("{} got {} of the {} that were added to the {} of its topic seen here.", who.partitions_text(),
                          human_share(static_cast<std::uint64_t>(row.records), row.topic_records),
                          plural(row.topic_records, "record"), count_text(row.partitions, "partition")),
@@ -163,8 +166,9 @@ Definition define() {
               " at least {} and {} records. In {} windows over {}, a partition gets {} times the mean of the others, "
               "and most of the records of those windows.",
               threshold_text(least_window), least_records, least_windows, threshold_text(least_time), least_skew),
-          fmt::format("It gets {} % of the records of {} or more partitions, and {} records a second.", failing_percent,
-                      failing_partitions, failing_rate)};
+          fmt::format("It gets {} % of the records of {} or more partitions, and {} records a second. No other "
+                      "partition of the topic has such a line.",
+                      failing_percent, failing_partitions, failing_rate)};
 }
 
 }  // namespace

@@ -115,7 +115,8 @@ Definition define() {
       "After a change of leader, a partition's log continues below offsets that were acknowledged or shown to "
       "consumers, or the lint rule KP-RECORDS-LOST proves another loss. Or a consumer continues at a higher "
       "offset after OFFSET_OUT_OF_RANGE. Or its group has offsets for all but the highest partitions of a "
-      "topic, and it begins one of those after the start of the log.",
+      "topic, and it begins one of those after the start of the log. Losses of logs that are at most 30 s apart are "
+      "one line, and so are the jumps of one client and one way within 60 s.",
       "Always."};
 }
 

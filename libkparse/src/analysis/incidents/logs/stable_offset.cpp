@@ -134,7 +134,8 @@ void list(Facts& facts, Lines& lines) {
 Definition define() {
   return {fmt::format(
               "Fetch responses show one last stable offset of a partition, below its high watermark, for {}. The time "
-              "ends with a response that shows another, or else with the last that shows this one. Such times in one "
+              "ends with a response that shows another, or else with the last that shows this one, and has no end if "
+              "that is in the last 5 s of the capture. Such times in one "
               "topic that are at most {} apart are one line.",
               threshold_text(least_hold), threshold_text(least_hold)),
           fmt::format("{}, and {} times as long as any other such time in that partition.",

@@ -16,9 +16,10 @@ constexpr std::int64_t least_reading = 3 * second;  ///< A client that only load
 /// Subject: client_id, host, and the broker id of a follower as number.
 struct Gap {
   std::int64_t length_ns = 0;
+  bool estimated = false;
   bool is_stuck = false;  ///< See the definition of a failure.
 
-  void map(auto as) { as.sum(length_ns).newest(is_stuck); }
+  void map(auto as) { as.sum(length_ns).newest(is_stuck).label(estimated, {"", "estimated"}); }
 };
 constexpr SignalType<Gap> gaps{"fetch-gap", 0, failing_time};
 
@@ -45,7 +46,8 @@ class Watcher final : public Tracker {
     std::int64_t first_records_ns = model::never_ns, records_ns = model::never_ns;
     std::int64_t progress_ns = model::never_ns;  ///< Of its newest higher commit or acknowledgement.
     std::int64_t assigned_ns = model::never_ns;  ///< Of its newest assignment, until least_time into the gap.
-    bool redirected = false;                     ///< By the current response.
+    bool estimated = false;
+    bool redirected = false;  ///< By the current response.
     std::int32_t replica = -1;
   };
 
@@ -93,6 +95,7 @@ class Watcher final : public Tracker {
     fetcher->since = r.at;
     fetcher->connection = r.connection.number;
     fetcher->replica = r.connection.replica_id;
+    fetcher->estimated = r.exchange->estimated;
   }
 
   void on_no_response(const model::NoResponse& r) {
@@ -121,6 +124,7 @@ class Watcher final : public Tracker {
     const bool was_reassigned = since_ns - fetcher.assigned_ns < least_time;
     e.is_stuck =
         was_reading && !was_reassigned && until.time_ns - std::max(since_ns, fetcher.progress_ns) >= failing_time;
+    e.estimated = fetcher.estimated;
     e.open = open;
   }
 
@@ -128,14 +132,15 @@ class Watcher final : public Tracker {
   model::PerConnection<bool> estimated_open_{model_};
 };
 
-bool is_failure(const Gap& gap) { return gap.is_stuck; }
+bool is_failure(const Gap& gap) { return gap.is_stuck && gap.length_ns >= failing_time; }
 
 void list(Facts& facts, Lines& lines) {
   const auto key = [&](const Row<Gap>& row) {
     const std::string group = facts.group_of(*row.subject);
     return std::tuple(is_failure(row), row.subject->number, group, group.empty() ? row.subject->host : "");
   };
-  for (const auto& rows : fold(facts, facts.rows(gaps), failing_time, key)) {
+  const auto lasts = [](const Gap& row) { return row.length_ns >= least_time; };
+  for (const auto& rows : fold(facts, facts.rows(gaps, lasts), failing_time, key)) {
     const auto& longest = largest(rows, &Gap::length_ns);
     Participants who(facts, rows);
     const std::int32_t follower = longest.subject->number;
@@ -147,7 +152,8 @@ void list(Facts& facts, Lines& lines) {
     if (follower >= 0) name += fmt::format(" (replica {})", follower);
     Line& line = lines.add(
         who, is_failure(longest),
-        fmt::format("No Fetch of {} was open here for {}.", name,
+        fmt::format("{} Fetch of {} was open here for {}.",
+                    longest.estimated ? "By the sizes and times of its TLS records, no" : "No", name,
                     rows.size() == 1 ? time_text(longest.length_ns)
                                      : fmt::format("up to {}, {} times", time_text(longest.length_ns), rows.size())),
         "The last Fetch response before it.");
@@ -156,17 +162,18 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
-              "After a Fetch or ShareFetch response without an error, a throttle time or a preferred replica, its "
-              "client has no such request open at any captured address for {}, while that connection stays open. A "
-              "client is a client id on a host, and may be a follower. The gaps of one group or host that are at most "
-              "{} apart are one line.",
-              threshold_text(least_time), threshold_text(failing_time)),
-          fmt::format(
-              "{} of it pass without a new commit or acknowledgement. The client must have got records for {}, the last"
-              " within {} of the gap, and no new assignment within {} of its start.",
-              threshold_text(failing_time), threshold_text(least_reading), threshold_text(least_time),
-              threshold_text(least_time))};
+  return {
+      fmt::format("After a Fetch or ShareFetch response without an error, a throttle time or a preferred replica, its "
+                  "client has no such request open at any captured address for {}, while that connection stays open. A "
+                  "client is a client id on a host, and may be a follower. Under TLS without keys, fetches are "
+                  "estimated. The gaps of one group or host that are at most "
+                  "{} apart are one line.",
+                  threshold_text(least_time), threshold_text(failing_time)),
+      fmt::format(
+          "{} of it pass without a new commit or acknowledgement. The client must have got records for {}, the last"
+          " within {} of the gap, and no new assignment within {} of its start.",
+          threshold_text(failing_time), threshold_text(least_reading), threshold_text(least_time),
+          threshold_text(least_time))};
 }
 
 }  // namespace

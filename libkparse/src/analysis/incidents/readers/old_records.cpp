@@ -2,6 +2,7 @@
 #include "analysis/incidents/lines.h"
 #include "analysis/incidents/readers/runs.h"
 #include "model/consumers/readers.h"
+#include "model/core/partition_map.h"
 
 namespace kparse::analysis::incidents::old_records {
 namespace {
@@ -14,22 +15,41 @@ constexpr std::int64_t least_advance = 100 * millisecond;  ///< Constant timesta
 /// The subject has client_id and host.
 constexpr SignalType<Run> runs{"old-records", 0, least_time};
 
-class Watcher final : public Tracker {
+class Watcher final : public Tracker, public Observer {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_served>(this); }
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen<&Watcher::on_served>(this);
+    model.events().add(*this);
+  }
+
+  [[nodiscard]] Wants wants() const noexcept override { return Wants::batches; }
+
+  void on_batch(const BatchSeen& seen) override {
+    if (seen.via != Via::share_fetch || seen.records_before > 0 || seen.batch.max_timestamp <= 0) return;
+    const model::Partition* const partition = partitions_.of(seen.topic, seen.partition);
+    const Client* const client = seen_.connection->from;
+    if (partition == nullptr || client == nullptr) return;
+    if (RunRecorder* const run = share_runs_.get(*partition, client->number))
+      add(*run, *client, *partition, seen.batch.max_timestamp);
+  }
 
  private:
   void on_served(const model::ReaderServed& r) {
     if (r.timestamp <= 0 || r.reader.follower || r.client == nullptr) return;
-    if (const std::int64_t age_ns = age_at(r.at, r.timestamp); age_ns >= least_age) {
-      const auto subject = [&] { return in_partition(about(*r.client), *r.reader.partition); };
-      runs_[r.reader].add(log_, runs, subject, r.at, age_ns, least_time);
-    } else if (RunRecorder* const run = runs_.find(r.reader)) {
-      run->end();
-    }
+    if (age_at(r.at, r.timestamp) >= least_age || runs_.find(r.reader) != nullptr)
+      add(runs_[r.reader], *r.client, *r.reader.partition, r.timestamp);
   }
 
+  void add(RunRecorder& run, const Client& client, const model::Partition& partition, std::int64_t timestamp_ms) {
+    const std::int64_t age_ns = age_at(seen_.now, timestamp_ms);
+    if (age_ns < least_age) return run.end();
+    run.add(
+        log_, runs, [&] { return in_partition(about(client), partition); }, seen_.now, age_ns, least_time);
+  }
+
+  model::Partitions& partitions_ = model_.part<model::Partitions>();
   model::Slot<model::Reader, RunRecorder> runs_{model_};
+  model::PartitionMap<RunRecorder> share_runs_{model_, "partitions of share consumers"};
 };
 
 void list(Facts& facts, Lines& lines) {
@@ -52,9 +72,9 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {fmt::format(
-              "For {}, whenever a consumer gets records of a partition, the newest timestamp of the first batch is {} "
-              "older than the response. Such times of one client id that overlap are one line, which has the figures of"
-              " the oldest partition.",
+              "For {}, whenever a consumer gets records of a partition by Fetch or ShareFetch, the newest timestamp of "
+              "the first batch is {} older than the response. Such times of one client id that overlap are one line, "
+              "with the figures of the oldest partition. Failures and other times are joined separately.",
               threshold_text(least_time), threshold_text(least_age)),
           fmt::format(
               "The age has grown by {}, and either by a quarter or beyond --max-lag, while the timestamps advanced by "

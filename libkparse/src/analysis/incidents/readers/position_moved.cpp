@@ -16,7 +16,8 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {fmt::format(
-              "A consumer fetches {} offsets beyond those that it was sent, without having looked up an offset. Or it "
+              "A consumer fetches {} offsets beyond those that it was sent, without a ListOffsets or OffsetFetch "
+              "request in between. Or it "
               "continues at a lower offset after OFFSET_OUT_OF_RANGE. Or an accepted commit outside a transaction is {}"
               " below the one before. Jumps of one client and one way that are at most {} apart are one line.",
               jumps::least_jump, jumps::least_jump, threshold_text(jumps::longest_pause)),

@@ -21,8 +21,10 @@ class Watcher final : public Tracker {
   void on_served(const model::ReaderServed& r) {
     const bool is_short = r.reader.end >= 0 && r.next >= 0 && r.reader.end - r.next >= least_lag && seen_.whole;
     if (is_short && r.client != nullptr && r.connection.purpose != Purpose::controller) {
+      // Without records, the offset of a fetch session from before the capture may not be known.
+      if (r.result.record_bytes == 0 && runs_.find(r.reader) == nullptr) return;
       const auto subject = [&] { return in_partition(about(*r.client), *r.reader.partition); };
-      runs_[r.reader].add(log_, runs, subject, r.at, r.reader.end - r.next, least_time);
+      runs_[r.reader].add(log_, runs, subject, r.at, r.reader.end - r.next, least_time, r.next);
     } else if (RunRecorder* const run = runs_.find(r.reader)) {
       run->end();
     }
@@ -33,7 +35,7 @@ class Watcher final : public Tracker {
 
 void list(Facts& facts, Lines& lines) {
   const auto is_failure = [&](const Run& run) {
-    return run.has_grown(least_change) || (run.length_ns >= facts.max_lag_ns() && run.at_last >= run.at_first);
+    return run.has_grown(least_change) || run.stays_behind(facts.max_lag_ns());
   };
   list_runs(facts, runs, is_failure, [&](const Participants& who, const Row<Run>& worst, bool failure) {
     lines.add(
@@ -47,13 +49,16 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
-              "For {}, every Fetch response with a partition leaves its reader {} offsets or more before the high "
-              "watermark, or before the last stable offset if it reads committed records. Such times of one client id "
-              "that overlap are one line, which has the figures of the partition that is furthest behind.",
-              threshold_text(least_time), least_lag),
-          fmt::format("The distance has grown by a quarter and by {} offsets. Or it has not shrunk after --max-lag.",
-                      least_change)};
+  return {
+      fmt::format(
+          "For {}, every Fetch response with a partition leaves its reader {} offsets or more before the high "
+          "watermark, or before the last stable offset if it reads committed records. The first such response of a "
+          "reader must have records. Such times of one client id that overlap are one line, with the figures of the"
+          " partition that is furthest behind. Failures and other times are joined separately.",
+          threshold_text(least_time), least_lag),
+      fmt::format("The distance has grown by a quarter and by {} offsets. Or it has shrunk by at most a quarter of the "
+                  "offsets that were read meanwhile, and reading it at that rate would take --max-lag.",
+                  least_change)};
 }
 
 }  // namespace

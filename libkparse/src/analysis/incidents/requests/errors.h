@@ -32,6 +32,7 @@ namespace kparse::analysis::incidents {
 }
 
 [[nodiscard]] inline bool is_failure(std::int16_t code, std::int16_t key, const model::Producers& producers) {
+  if (code == error_code::concurrent_transactions) return !producers.is_excused(code);
   return !recurs_by_design(code) && severity_of_failure(code, key, producers) != Severity::info;
 }
 

@@ -24,11 +24,12 @@ void list(Facts& facts, Lines& lines) {
 Definition define() {
   return {fmt::format(
               "The oldest request of a connection gets no byte of its response for {} beyond the wait that it allows. "
-              "That is the maximum wait of a fetch, or {} for ListOffsets from version 10 and for admin requests with a"
-              " timeout. The time begins when the request is complete, or after the previous response and its throttle "
-              "time. JoinGroup and SyncGroup do not count, nor does a wait while the client advertises a zero window, "
-              "nor a connection with a malformed request and no response. Waits at one address that are at most {} "
-              "apart are one line.",
+              "That is the maximum wait of a fetch, or the response's own throttle time, or {} for ListOffsets from "
+              "version 10 and for admin requests with a timeout. The time begins when the request is complete, or after"
+              " the previous response and its throttle time. Waits at one address that are at most {} apart are one "
+              "line. These do not count: JoinGroup and SyncGroup; a wait while the client advertises a zero window, or "
+              "after a response whose request was not captured; and a connection that lacks the server's packets, or "
+              "has a malformed request and no response.",
               threshold_text(waits::least_overdue), threshold_text(waits::usual_timeout),
               threshold_text(waits::longest_pause)),
           "Always."};

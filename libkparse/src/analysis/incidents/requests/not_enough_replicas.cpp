@@ -52,9 +52,10 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {fmt::format(
-              "A partition in a response has NOT_ENOUGH_REPLICAS or NOT_ENOUGH_REPLICAS_AFTER_APPEND. A transactional "
-              "write that gets it for less than a second does not count, since brokers ask it to wait in this way. "
-              "Those with one code that are at most {} apart are one line.",
+              "A partition in a response has NOT_ENOUGH_REPLICAS or NOT_ENOUGH_REPLICAS_AFTER_APPEND. Brokers also use "
+              "the first to make a transactional write wait, so there it counts only after a second in which the "
+              "partition got no other result on that connection. Those with one code that are at most {} apart are one "
+              "line.",
               threshold_text(longest_pause)),
           "Always."};
 }

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include <fmt/ranges.h>
+
 #include "analysis/incidents/lines.h"
 #include "analysis/incidents/requests/errors.h"
 #include "checks/lint/errors/error_severity.h"
@@ -31,6 +33,12 @@ bool has_own_kind(std::int16_t code, std::int16_t key) noexcept {
          key == api_key::sasl_handshake || key == api_key::sasl_authenticate;
 }
 
+/// Lint has a notice for INVALID_RECORD_STATE too, but the refused acknowledgement is not sent again.
+bool is_retried(std::int16_t code, Severity severity) noexcept {
+  constexpr std::int16_t invalid_record_state = 121;
+  return severity == Severity::notice && code != invalid_record_state;
+}
+
 class Watcher final : public Tracker {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
@@ -48,7 +56,7 @@ class Watcher final : public Tracker {
     Subject subject = about(*f.client, f.server, f.code);
     subject.name = model::clipped(f.group);
     if (f.topic != nullptr) subject.topic = f.topic->kept();
-    const bool retriable = severity_of_failure(f.code, key, producers_) == Severity::notice || can_be_split(f);
+    const bool retriable = is_retried(f.code, severity_of_failure(f.code, key, producers_)) || can_be_split(f);
     auto e = log_.extend(retriable ? retried : rejected, std::move(subject), f.at, f.at);
     e.responses += is_first ? 1 : 0;
     e.partition = f.partition;
@@ -114,13 +122,23 @@ void list(Facts& facts, Lines& lines) {
   }
 }
 
+std::string codes_text(bool steps) {
+  std::vector<std::string_view> names;
+  for (const lint::ErrorAdvice& error : lint::error_advice()) {
+    const bool is_step = error.severity == Severity::info || recurs_by_design(error.code);
+    if (steps ? is_step : !is_step && is_retried(error.code, error.severity)) names.push_back(error.name);
+  }
+  return fmt::format("{}", fmt::join(names, ", "));
+}
+
 Definition define() {
   return {fmt::format(
               "A response has an error code that is no step of a protocol. Those with one code that are at most {} "
-              "apart are one line. If clients retry the code, they must span {}. The rules KP-ERR-NORMAL and "
-              "KP-ERR-RETRY list the codes that are steps and those that clients retry. MESSAGE_TOO_LARGE counts as "
-              "retried for a batch of several records, which a producer can split.",
-              threshold_text(longest_pause), threshold_text(least_retrying)),
+              "apart are one line, and a line of codes that clients retry must span {}. The steps are {}. Clients retry"
+              " {}, and MESSAGE_TOO_LARGE for a batch of several records. CONCURRENT_TRANSACTIONS counts as retried "
+              "after a second in a row. In a few APIs a code counts differently, as "
+              "the severity of its lint finding shows.",
+              threshold_text(longest_pause), threshold_text(least_retrying), codes_text(true), codes_text(false)),
           fmt::format("One response, or {} over {} if clients retry the code.", failing_responses,
                       threshold_text(failing_time))};
 }

@@ -84,10 +84,13 @@ Definition define() {
               "Of one client's requests of one API to one address, {} over {} take {} or more, at most {} apart, and "
               "they are {} % of all. The time runs until the first byte of the response. It excludes the wait that the "
               "request allows, its time behind earlier requests, retransmissions, and the round trip to a distant "
-              "broker. Only the APIs for writes, fetches, offsets, heartbeats, transactions and lookups count.",
+              "broker. Only the APIs for writes, fetches, offsets, heartbeats, transactions and lookups count, and "
+              "under TLS without keys the estimated writes. A line runs from the first slow response to the last. Those"
+              " that overlap are one line, but failures only if they have one address.",
               least_responses, threshold_text(least_time), threshold_text(levels.line_ns),
               threshold_text(longest_pause), least_percent),
-          fmt::format("The same with {} and {} %.", threshold_text(levels.failure_ns), failing_percent)};
+          fmt::format("The same with {} and {} %. It replaces the line for the lower threshold.",
+                      threshold_text(levels.failure_ns), failing_percent)};
 }
 
 }  // namespace

@@ -48,6 +48,7 @@ class Watcher final : public Tracker, public Observer {
   struct State {
     std::int64_t responses_before = 0;  ///< Of its server, when the oldest request began to wait.
     bool given_up = false;
+    bool may_be_throttled = false;  ///< The previous response lacks its request, so its throttle time is not known.
   };
 
   struct OfServer {
@@ -59,7 +60,9 @@ class Watcher final : public Tracker, public Observer {
   void on_request(const model::Requested& r) {
     if (r.server == nullptr || r.connection.awaited_or_estimated().size() != 1) return;
     OfServer& server = servers_[*r.server];
-    states_[r.connection] = {server.responses};
+    State& state = states_[r.connection];
+    state.responses_before = server.responses;
+    state.given_up = false;
     if (r.exchange.estimated && r.exchange.api_key == api_key::fetch) server.consumers.insert(r.connection.number);
   }
 
@@ -87,7 +90,8 @@ class Watcher final : public Tracker, public Observer {
       add(log_, r.connection, *r.exchange, r.overdue_ns - (r.at.time_ns - r.first.time_ns) - injected_ns, r.first,
           false);
     }
-    states_[r.connection] = {++servers_[*r.server].responses};
+    states_[r.connection] = {.responses_before = ++servers_[*r.server].responses,
+                             .may_be_throttled = r.exchange == nullptr};
   }
 
   // A broker handles the requests of a connection one at a time, so only the oldest one is overdue.
@@ -110,7 +114,7 @@ class Watcher final : public Tracker, public Observer {
     if (c.client_stopped_reading(request.sent_ns)) return;          // The server could not send.
     const State* const state = states_.find(c);
     const OfServer* const server = servers_.find(*c.to);
-    if (server == nullptr) return;
+    if (server == nullptr || (state != nullptr && state->may_be_throttled)) return;
     const std::int64_t others = state != nullptr ? server->responses - state->responses_before : 0;
     const Period wait{request.sent_ns, until.time_ns};
     const Period since_data{c.to->last_data.packet != 0 ? c.to->last_data.time_ns : until.time_ns, until.time_ns};
@@ -139,8 +143,9 @@ class Watcher final : public Tracker, public Observer {
 }  // namespace
 
 std::vector<RowList<Waits>> by_address(Facts& facts, const Signals& signals) {
-  RowList<Waits> rows = facts.rows(signals[0]);
-  std::ranges::copy(facts.rows(signals[1]), std::back_inserter(rows));
+  const auto lasts = [](const Waits& row) { return row.longest_ns >= least_overdue; };
+  RowList<Waits> rows = facts.rows(signals[0], lasts);
+  std::ranges::copy(facts.rows(signals[1], lasts), std::back_inserter(rows));
   return fold(facts, rows, longest_pause,
               [](const AnyRow& row) { return std::pair(row.subject->server, row.subject->number); });
 }

@@ -88,8 +88,9 @@ void list(Facts& facts, Lines& lines) {
 Definition define() {
   return {fmt::format(
               "The first FIN or RST of a connection comes from the Kafka address: while a request waits, within {} of "
-              "the last request, or within {} of the SYN without any response. Under TLS, it does not count if the "
-              "client may have sent close_notify before. Closes at one address that are at most {} apart are one line.",
+              "the last request, or within {} of the SYN without any response. Closes at one address that are at most "
+              "{} apart are one line. These do not count: a reset that both sides ignore, a failed TLS handshake, and a"
+              " TLS connection on which the client may have sent close_notify before.",
               threshold_text(least_idle), threshold_text(least_idle), threshold_text(longest_pause)),
           fmt::format("{} connections of one client over {}.", failing_connections, threshold_text(failing_time))};
 }

@@ -83,10 +83,11 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {fmt::format(
-              "One side of the connections between a client and a server advertises a TCP window of zero for {} in all,"
-              " with pauses of at most {}.",
-              threshold_text(least_time), threshold_text(longest_pause)),
-          fmt::format("{} in all.", threshold_text(failing_time))};
+              "On the connections between one client and one server, one side advertises a TCP window of zero for {} in"
+              " all, with pauses of at most {}. The windows of one client, or of one server, that are at most {} apart "
+              "are one line, which adds up their times.",
+              threshold_text(least_time), threshold_text(longest_pause), threshold_text(longest_pause)),
+          fmt::format("{} in all towards one peer.", threshold_text(failing_time))};
 }
 
 }  // namespace

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/incidents/lines.h"
 #include "model/cluster/brokers.h"
-#include "model/network/tcp.h"
 
 namespace kparse::analysis::incidents::new_connections {
 namespace {
@@ -20,27 +19,30 @@ struct Opened {
 };
 constexpr SignalType<Opened> opened{"new-connections", longest_pause, least_connections};
 
-class Watcher final : public Tracker {
+class Watcher final : public Tracker, public Observer {
  public:
   Watcher(Model& model, Log& log) : Tracker(model, log) {
-    model.listen<&Watcher::on_reply, &Watcher::on_request>(this);
+    model.listen<&Watcher::on_request>(this);
+    model.events().add(*this);
+  }
+
+  void on_other(const ConversationInfo& c, Side /*from*/, std::string_view /*what*/, Stamp /*at*/) override {
+    if (const model::Connection* const on = seen_.find(c.number); on != nullptr && on->tls) add(*on);
   }
 
  private:
-  static Subject subject_of(const model::Connection& c) { return {.host = std::string(host_of(c.info->client))}; }
-
-  void on_reply(const model::ConnectReplied& r) {
-    if (r.side == Side::server && !r.refused && seen_.brokers().is_kafka(r.connection.server()))
-      ++log_.extend(opened, subject_of(r.connection), r.at, r.at)->connections;
-  }
-
   void on_request(const model::Requested& r) {
-    if (r.connection.requests != 1 || !r.connection.any_syn || r.client == nullptr) return;
-    const auto track = log_.track(opened, subject_of(r.connection));
-    if (track.empty()) return;
-    if (auto e = track.newest(); e.first.time_ns - longest_pause <= r.connection.opened.time_ns)
-      e.clients.add(r.client->name());
+    if (r.connection.requests == 1) add(r.connection);
   }
+
+  void add(const model::Connection& c) {
+    if (!c.any_syn || !seen_.brokers().is_kafka(c.server())) return;
+    auto e = log_.extend(opened, {.host = std::string(host_of(c.info->client))}, c.opened, c.opened);
+    e.connections += std::exchange(counted_[c], true) ? 0 : 1;
+    if (c.from != nullptr) e.clients.add(c.from->name());
+  }
+
+  model::PerConnection<bool> counted_{model_};
 };
 
 void list(Facts& facts, Lines& lines) {
@@ -53,13 +55,15 @@ void list(Facts& facts, Lines& lines) {
         who, static_cast<double>(row->connections) >= failing_rate * row->length(),
         fmt::format("Host {} opened {} in {}{}.", who.hosts_text(), plural(row->connections, "connection"),
                     time_text(length_ns(*row)), row->clients.items().empty() ? "" : ", for " + who.clients_text()),
-        "The first of them is accepted.");
+        "The first SYN.");
   }
 }
 
 Definition define() {
-  return {fmt::format("Kafka addresses accept {} connections of one host over {}, at most {} apart.", least_connections,
-                      threshold_text(least_time), threshold_text(longest_pause)),
+  return {fmt::format(
+              "One host opens {} connections to Kafka addresses over {}, at most {} apart. They count if they carry a "
+              "request or TLS.",
+              least_connections, threshold_text(least_time), threshold_text(longest_pause)),
           fmt::format("{} connections a second.", failing_rate)};
 }
 

@@ -71,12 +71,14 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {fmt::format(
-              "One segment at a time of each connection is timed from the capture point until its acknowledgement, "
-              "unless it is retransmitted. Between one host and one server, in one direction, {} such times over {} are"
-              " {} or more, at most {} apart, and {} % of all.",
+              "One segment at a time of each connection is timed from the capture point until a packet without data "
+              "acknowledges it, unless it is retransmitted. Between one host and one server, in one direction, {} such "
+              "times over {} are {} or more, at most {} apart, and {} % of all. Those of one direction that overlap are"
+              " one line.",
               least_samples, threshold_text(least_time), threshold_text(levels.line_ns), threshold_text(longest_pause),
               least_percent),
-          fmt::format("The same with {}.", threshold_text(levels.failure_ns))};
+          fmt::format("The same with {}. It replaces the line for the lower threshold.",
+                      threshold_text(levels.failure_ns))};
 }
 
 }  // namespace

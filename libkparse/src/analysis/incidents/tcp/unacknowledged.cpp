@@ -75,22 +75,21 @@ void list(Facts& facts, Lines& lines) {
       std::string sender = who.hosts_text(), receiver = who.servers_text();
       if (all.subject->number == static_cast<std::int32_t>(Side::server)) std::swap(sender, receiver);
       const bool is_stuck = signal == &stuck;
-      lines.add(
-          who, true,
-          fmt::format("Bytes from {} to {} {} for up to {}, on {}.", sender, receiver,
-                      is_stuck ? "were missing here and unacknowledged" : "were repeated without an acknowledgement",
-                      time_text(all.longest_ns), plural(all.connections, "connection")),
-          is_stuck ? "This packet shows that bytes are missing." : "The first retransmission.");
+      lines.add(who, true,
+                fmt::format("Bytes from {} to {} {} for up to {}, on {}.", sender, receiver,
+                            is_stuck ? "were missing here and unacknowledged" : "were retransmitted again and again",
+                            time_text(all.longest_ns), plural(all.connections, "connection")),
+                is_stuck ? "This packet shows that bytes are missing." : "The first retransmission.");
     }
   }
 }
 
 Definition define() {
   return {fmt::format(
-              "TCP retransmits bytes {} after their first retransmission, with nothing acknowledged in between and the "
-              "window open. Or the capture lacks bytes, and the receiver sends packets but has not acknowledged them "
-              "after {}, when the connection or the capture ends. Those of one server and direction that are at most {}"
-              " apart are one line.",
+              "TCP retransmits bytes {} after the first retransmission of a series, with the window open. A series ends"
+              " when something new is sent or acknowledged. Or the capture lacks bytes, and the receiver sends packets "
+              "but has not acknowledged them after {}, when the connection or the capture ends. Those of one server and"
+              " direction that are at most {} apart are one line.",
               threshold_text(least_wait), threshold_text(model::Stall::lasting_ns), threshold_text(longest_pause)),
           "Always."};
 }
