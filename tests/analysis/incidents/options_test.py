@@ -73,7 +73,7 @@ for name, end, is_incomplete in ("in flight", 30.1, False), ("overdue", 35, True
     first = min(p.time_ns for p in traffic.packets)
     traffic.packets = [p for p in traffic.packets if 10.1 < (p.time_ns - first) / 1e9 < 30.1]
     traffic.link("other", at=29).metadata(end)
-    text = run.run("report", "--no-lint", traffic.write(run.folder / "cut.pcap")).stdout
+    text = run.run("report", "--all", "--no-lint", traffic.write(run.folder / "cut.pcap")).stdout
     said = "without a response" in text, "without a request" in text
     run.equal(f"a request that is {name} at the end", said, (is_incomplete, False))
 run.finish()

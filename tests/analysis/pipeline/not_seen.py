@@ -69,7 +69,7 @@ class NotSeen(unittest.TestCase):
     def test_a_complete_capture_gives_no_message(self):
         noise = [Packet(self.packets[-1].time_ns, data, len(data)) for data in ORDINARY]
         capture = self.write(self.packets + noise)
-        self.assertIn("The capture is complete", self.said("report", capture))
+        self.assertIn("The capture is complete", self.said("report", capture, "--all"))
         for command in COMMANDS[1:]:
             self.assertEqual(self.said(command, capture), "", command)
 

@@ -42,7 +42,7 @@ class Budget(KparseCase):
         self.assertIn("at least 64 clients", text)
         self.assertEqual(text.count("--memory-budget"), 1)
         self.assertNotIn("too many", text)
-        self.assertNotIn("The capture is complete", text)
+        self.assertIn("Incomplete:", text)
 
     def test_fetches_of_clients_that_do_not_fit_count_for_no_other_client(self):
         details = self.document("report", "--details", "--memory-budget", "1M", self.cluster(120))["details"]

@@ -60,7 +60,7 @@ class HeaderReport(KparseCase):
         self.assertIn("old (10.0.0.2) got all its 2 records with Fetch v1", self.run_kparse("headers", capture))
         text = self.run_kparse("report", capture)
         self.assertIn("tenant 100 %", text)
-        self.assertRegex(text, r"produced by shop \(2 records, \d+ B, lz4, acks=1\)")
+        self.assertRegex(self.run_kparse("report", "--all", capture), r" shop +\S+ +2 +\d+ B +lz4 +1\n")
         report = json.loads(self.run_kparse("report", "--format", "json", capture))
         for member in ("topicClients", "clientHeaders", "headerNotes"):
             self.assertEqual(report[member], document[member])

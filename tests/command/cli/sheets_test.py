@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """--table: folders with bad captures, hostile names, and wrong calls. tests/agreement checks the figures."""
 
+import base64
 import csv
 import io
 import unittest
@@ -8,7 +9,7 @@ import unittest
 from kit.craft_steps import commit, connection, produce
 from kit.kparse_case import SAMPLES, KparseCase
 
-TABLES = ("summary", "incidents", "applications", "topics", "brokers", "apis", "errors", "timeline")
+TABLES = ("summary", "incidents", "events", "topics", "brokers", "clients", "apis", "errors", "timeline")
 HEALTHY = SAMPLES / "otel-traceparent.pcap"
 STALL = SAMPLES.parent / "incidents/broker-stall.pcap.zst"
 TLS = SAMPLES.parent / "tls/tls13.pcap"
@@ -88,6 +89,27 @@ class Sheets(KparseCase):
             (row,) = self.rows("groups", "--format", "csv", capture)
             self.assertEqual([row["group"], row["lagOffsets"]], [cell, "2"])
             self.assertEqual(self.rows("top", "--format", "csv", capture)[1]["topic"], cell)
+
+    def test_a_client_has_one_row(self):
+        software = {"clientSoftwareName": "lib", "clientSoftwareVersion": "1.2"}
+        hello = {"request": "ApiVersions", "version": 3, "body": software, "answer": {}}
+        token = base64.b64encode(b"\0ada\0secret").decode()
+        login = [
+            {"request": "SaslHandshake", "version": 1, "body": {"mechanism": "PLAIN"}, "answer": {}},
+            {"request": "SaslAuthenticate", "version": 1, "body": {"authBytes": token}, "answer": {}},
+        ]
+        connections = [
+            connection("app", [hello, *login, produce(1, "a", 1)], client="10.0.0.1:40000"),
+            connection("app", [hello, *login, produce(2, "b", 1)], client="10.0.0.2:40000"),
+            connection("app", [produce(3, "a", 1)], client="10.0.0.1:40001"),
+            connection("reader", [commit(4, "g", "a", 1)], client="10.0.0.3:40000"),
+        ]
+        app, reader = self.rows("report", "--table", "clients", self.craft("x.pcapng", {"connections": connections}))
+        expected = {"clientId": "app", "software": "lib", "softwareVersion": "1.2", "user": "ada", "connections": "3"}
+        expected |= {"hosts": "10.0.0.1, 10.0.0.2", "producedTopics": "a, b", "fetchedTopics": "", "groups": ""}
+        self.assertEqual({name: app[name] for name in expected}, expected)
+        self.assertIn("ApiVersions v3", app["apiVersions"].split(", "))
+        self.assertEqual([reader["groups"], reader["software"], reader["producedTopics"]], ["g", "", ""])
 
     def test_invalid_utf8_is_replaced(self):
         capture = self.file("x.pcap", HEALTHY.read_bytes().replace(b"pay-traced", b"pay\xfftraced"))

@@ -271,7 +271,7 @@ TEST(Decrypt, closed_conversations_are_told) {
 }
 
 TEST(TlsReport, says_what_was_opened) {
-  const Result text = run({"report", "--keylog", key_log, capture});
+  const Result text = run({"report", "--all", "--keylog", key_log, capture});
   EXPECT_NE(text.out.find("TLS 1.3  TLS_AES_256_GCM_SHA384"), std::string::npos) << text.out;
   EXPECT_EQ(text.out.find("Not read as Kafka"), std::string::npos);
   EXPECT_NE(text.out.find("The capture is complete"), std::string::npos) << text.out;

@@ -176,7 +176,7 @@ connections:
   ASSERT_TRUE(has(out, R"("latencyNs":50000000)"));
   EXPECT_LT(out.find("\"Heartbeat\""), out.find(R"("latencyNs":50000000)"));
   EXPECT_HAS(out, R"("client":"[2001:db8::1]:50001")");
-  const std::string report = run({"report", (folder / "x.pcapng").string()}).out;
+  const std::string report = run({"report", "--all", (folder / "x.pcapng").string()}).out;
   EXPECT_HAS(report, "The capture is complete");
 }
 

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: MIT
 // A report as people and scripts read it. Each section is a file of its own, with its fields and its text.
 //
-// Unless it is made with --brief, the report verifies every CRC and reads every record. It shows the first warning or
-// error of each lint rule that no incident explains. With --brief, it does not distinguish lost responses from those
-// still in flight when the capture ends.
+// Unless it is made with --brief, the report verifies every CRC and reads every record. With --brief, it does not
+// distinguish lost responses from those still in flight when the capture ends.
 #pragma once
 
 #include <algorithm>
@@ -95,9 +94,8 @@ struct Report {
   std::optional<Edges> edges;
 
   [[nodiscard]] std::size_t rows_shown(std::size_t usual) const noexcept { return std::max(usual, least_rows); }
-  /// False for the default text, which leaves out tables that repeat others.
+  /// False for the default text, which is meant to fit two screens.
   [[nodiscard]] bool shows_all() const noexcept { return least_rows > 0 || timeline == nullptr; }
-  /// False if the table of applications stands for those of readers, clients, slowest requests and Produce latency.
   /// False if there is traffic between brokers, and it makes way for that of applications.
   [[nodiscard]] bool shows_brokers_traffic() const;
   /// Whether this is a broker's or a controller's own client id. False if the summary has no timeline.

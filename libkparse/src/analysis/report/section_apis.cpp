@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 #include <set>
+#include <span>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,6 +10,7 @@
 #include "analysis/common/broker_speed.h"
 #include "analysis/render/human.h"
 #include "analysis/report/report.h"
+#include "analysis/report/section_rates.h"
 #include "analysis/report/text_parts.h"
 #include "analysis/render/sort_rows.h"
 
@@ -136,24 +138,38 @@ void text_api_table(Page& page, const Report& r, const char* title, std::vector<
   if (rows.empty()) return;
   const bool cut = r.data.seen.cut_bytes > 0;
   sort_rows(rows, [](const ApiRow* a, const ApiRow* b) { return a->requests > b->requests; });
-  const bool silence = std::any_of(rows.begin(), rows.end(), [](const ApiRow* a) { return a->unanswered() > 0; });
-  std::vector<Column> columns = {{title}, {"requests", Align::right}, {"errors", Align::right}, {"p50", Align::right},
-                                             related_column("p99"), related_column("max"), {"bytes", Align::right}, list_column("versions")};
-  if (silence) columns.insert(columns.begin() + 2, {"no response", Align::right});
+  // These counts include steps of a protocol and requests in flight. The default text has events and error codes instead.
+  const bool errors = r.shows_all();
+  const bool silence = errors && std::ranges::any_of(rows, [](const ApiRow* a) { return a->unanswered() > 0; });
+  const Rates rates(r.summary);
+  const bool has_rates = r.timeline != nullptr && rates.known();
+  std::vector<Column> columns = {{title}, {"requests", Align::right}};
+  if (has_rates) columns.push_back(related_column("per s"));
+  if (silence) columns.push_back({"no response", Align::right});
+  if (errors) columns.push_back({"errors", Align::right});
+  columns.insert(columns.end(), {{"p50", Align::right}, related_column("p99"), related_column("max"), {"bytes", Align::right}, list_column("versions")});
   Table table(std::move(columns));
-  for (const ApiRow* a : rows) {
+  const std::size_t most = r.shows_all() ? rows.size() : std::min<std::size_t>(rows.size(), 6);
+  // Produce and Fetch are what most readers look for, also where other requests outnumber them.
+  if (most < rows.size())
+    std::ranges::stable_partition(rows, [](const ApiRow* a) { return a->key == api_key::produce || a->key == api_key::fetch; });
+  for (const ApiRow* a : std::span(rows).first(most)) {
     const std::string star = a->long_polls > 0 && a->own_latency.count() > 0 ? "*" : "";
-    std::vector<std::string> cells = {api_name(a->key), human_count(a->requests), a->failed > 0 ? styled(Style::red, human_count(a->failed)) : std::string(none),
-               brief_percentile(a->own_latency, 50) + star, brief_percentile(a->own_latency, 99), brief_percentile(a->own_latency, 100),
-               human_bytes(a->request_bytes + a->response_bytes), versions_shown(*a)};
-    if (silence) cells.insert(cells.begin() + 2, a->unanswered() > 0 ? styled(Style::yellow, human_count(a->unanswered())) : std::string(none));
+    std::vector<std::string> cells = {api_name(a->key), human_count(a->requests)};
+    if (has_rates) cells.push_back(rates.count(a->requests));
+    if (silence) cells.push_back(brief_count(a->unanswered()));
+    if (errors) cells.push_back(brief_count(a->failed));
+    cells.insert(cells.end(), {brief_percentile(a->own_latency, 50) + star, brief_percentile(a->own_latency, 99),
+                               brief_percentile(a->own_latency, 100), human_bytes(a->request_bytes + a->response_bytes), versions_shown(*a)});
     table.row(std::move(cells));
   }
   page.blank();
   page.table(table, 0);
-  for (const ApiRow* a : rows) {
+  and_more(page, most, rows.size(), "APIs");
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const ApiRow* const a = rows[i];
     const std::vector<std::string> words = remarks(*a, of_clients, cut);
-    if (!words.empty()) page.items(0, api_name(a->key) + ": ", words);
+    if (i < most && !words.empty()) page.items(0, api_name(a->key) + ": ", words);
     if (is_much_queued(*a, r)) page.paragraph(queue_sentence(*a), 0);
   }
 }

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include "analysis/report/section_clients.h"
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -12,6 +14,7 @@
 #include "analysis/report/report.h"
 #include "analysis/report/section_versions.h"
 #include "analysis/report/text_parts.h"
+#include "kparse/api_key.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -119,7 +122,7 @@ void text_client_table(Page& page, const Report& r, const char* title, std::span
       {title}, {"software"}, {"host"}, {"conns", Align::right}, {"requests", Align::right}, list_column("APIs")};
   if (principals) columns.insert(columns.begin() + 2, {"principal"});
   Table table(std::move(columns));
-  const std::size_t most = r.rows_shown(r.shows_all() ? 15 : 6);
+  const std::size_t most = r.rows_shown(15);
   const std::size_t most_hosts = r.least_rows == SIZE_MAX ? 8 : 1;  // every row is padded to the longest list
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const ClientRow& c = rows[i];
@@ -135,7 +138,62 @@ void text_client_table(Page& page, const Report& r, const char* title, std::span
   and_more(page, most, rows.size(), "clients", r.data.clients.left_out > 0);
 }
 
+/// Topics or groups, by client id and host.
+class NamesByClient {
+ public:
+  void add(const ClientName& client, const std::string& host, const std::string& name) {
+    if (!name.empty()) names_[{client, host}].insert(name);
+  }
+  void add(const ClientSet& clients, const std::string& name) {
+    for (const auto& [client, host] : clients.items()) add(client, host, name);
+  }
+  [[nodiscard]] std::vector<std::string> of(const ClientRow& row) const {
+    std::set<std::string> all;
+    for (const std::string& host : row.hosts.items())
+      if (const auto found = names_.find({row.identity.name, host}); found != names_.end())
+        all.insert(found->second.begin(), found->second.end());
+    return {all.begin(), all.end()};
+  }
+
+ private:
+  std::map<std::pair<ClientName, std::string>, std::set<std::string>> names_;
+};
+
 }  // namespace
+
+void describe_folded_clients(Fields& f, const Report& r) {
+  NamesByClient produced, fetched, groups;
+  // A topic's own lists are short, but they also have the clients that got no records.
+  for (const NamedTopic& topic : r.topics) {
+    produced.add(topic.row.produced.clients, topic.label.shown());
+    fetched.add(topic.row.fetched.clients, topic.label.shown());
+  }
+  for (const auto& [name, topic] : r.header_use.topics)
+    for (const ClientUse& use : topic.clients)
+      (use.row.copy == Copy::produced ? produced : fetched).add(use.row.client, use.row.host, name);
+  for (const GroupRow* group : rows_of(r.data.groups)) groups.add(group->clients, group->group);
+
+  f.rows("clients", folded(r.data.clients), [&](const ClientRow& c) {
+    const ClientIdentity& who = c.identity;
+    const auto apis = c.calls.by_api();
+    f.text("clientId", who.name.id, !who.name.null);
+    f.text_or_null("software", who.software);
+    f.text_or_null("softwareVersion", who.software_version);
+    f.text_or_null("user", who.principal);
+    f.text_or_null("mechanism", who.mechanism);
+    f.flag("authenticated", who.authenticated && !who.refused);
+    f.texts("hosts", c.hosts.items());
+    f.texts("proxiedHosts", c.proxied.items());
+    f.count("connections", c.connections);
+    f.count("requests", c.calls.total());
+    f.text("apiVersions", calls_shown(c.calls, SIZE_MAX));
+    // Two programs on one host may share a client id.
+    if (apis.contains(api_key::produce)) f.texts("producedTopics", produced.of(c));
+    if (apis.contains(api_key::fetch) || apis.contains(api_key::share_fetch)) f.texts("fetchedTopics", fetched.of(c));
+    f.texts("groups", groups.of(c));
+    if (r.timeline != nullptr) f.flag("betweenBrokers", is_internal(r, c));
+  });
+}
 
 void describe_clients(Fields& f, const Report& r) {
   f.rows("clients", rows_of(r.data.clients), [&](const ClientRow* c) {
@@ -167,11 +225,12 @@ void describe_hosts(Fields& f, std::string_view name, const ClientSet& clients) 
 }
 
 void text_clients(Page& page, const Report& r) {
+  if (!r.shows_all()) return;
   std::vector<ClientRow> rows = folded(r.data.clients);
   const auto internal =
       std::stable_partition(rows.begin(), rows.end(), [&](const ClientRow& c) { return !is_internal(r, c); });
   text_client_table(page, r, "Client", {rows.begin(), internal});
-  if (r.shows_brokers_traffic()) text_client_table(page, r, "Inter-broker client", {internal, rows.end()});
+  text_client_table(page, r, "Inter-broker client", {internal, rows.end()});
   if (r.least_rows == SIZE_MAX) text_versions(page, r, rows);
 }
 

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "analysis/common/people.h"
+#include "analysis/incidents/requests/errors.h"
 #include "kparse/api_key.h"
 #include "analysis/render/human.h"
 #include "analysis/report/report.h"
@@ -45,6 +46,19 @@ std::string_view normal(std::int16_t api_key, std::int16_t code) {
   return {};
 }
 
+/// Whether it belongs to the ordinary course of a protocol. The default text leaves those out.
+bool is_step(const Report& r, const NamedError& e) {
+  const std::int16_t code = e.row.code;
+  if (incidents::recurs_by_design(code) || severity_of_error(code, name_of_api(e.row.api_key)) == Severity::info)
+    return true;
+  // A broker responds so while it creates a topic. If that goes on, it is an event.
+  const bool may_be_new = e.row.api_key == kparse::api_key::metadata &&
+                          (code == error_code::unknown_topic_or_partition || code == error_code::leader_not_available);
+  const auto use = r.header_use.topics.find(e.topic.shown());
+  return may_be_new && use != r.header_use.topics.end() &&
+         std::ranges::any_of(use->second.clients, [&](const ClientUse& client) { return earlier(e.row.first, client.row.first); });
+}
+
 /// The table of APIs has only the applications' errors.
 bool is_between_brokers(const Report& r, const Kind& k) {
   if (r.timeline == nullptr) return false;
@@ -58,6 +72,7 @@ bool is_between_brokers(const Report& r, const Kind& k) {
 std::vector<Kind> kinds(const Report& r) {
   std::map<std::pair<std::int16_t, std::int16_t>, Kind> by_code;
   for (const NamedError& e : r.errors) {
+    if (!r.shows_all() && is_step(r, e)) continue;
     Kind& k = by_code[{e.row.api_key, e.row.code}];
     k.api_key = e.row.api_key;
     k.code = e.row.code;
@@ -96,7 +111,7 @@ void text_errors(Page& page, const Report& r) {
   if (rows.empty()) return;
   page.blank();
   page.heading(styled(Style::bold, "Error responses") + " " + styled(Style::dim, "(counted for each partition)"));
-  const std::size_t most = r.rows_shown(12);
+  const std::size_t most = r.rows_shown(r.shows_all() ? 12 : 5);
   const std::size_t n = std::min(most, rows.size());
   std::size_t name_width = 0, count_width = 0, api_width = 0;
   for (std::size_t i = 0; i < n; ++i) {
@@ -114,7 +129,7 @@ void text_errors(Page& page, const Report& r) {
     words.push_back("first at " + place(r, k.first->first));
     if (is_between_brokers(r, k)) words.emplace_back("between brokers");
     if (!fine.empty()) words.push_back(styled(Style::dim, fine));
-    const std::string label = styled(fine.empty() ? Style::red : Style::plain, fmt::format("{:<{}}", code_name(k.code), name_width)) +
+    const std::string label = fmt::format("{:<{}}", code_name(k.code), name_width) +
                               fmt::format("  {:>{}}  {:<{}}  ", "×" + human_count(k.count), count_width, api_name(k.api_key), api_width);
     page.items(2, label, words);
   }

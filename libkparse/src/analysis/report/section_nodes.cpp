@@ -114,12 +114,10 @@ void text_brokers(Page& page, const Report& r) {
   std::vector<const Node*> nodes;
   for (const Node& node : r.nodes.all)
     if (node.id || r.nodes.at(node.addresses.front()).traffic != nullptr) nodes.push_back(&node);
-  // The table of latencies has the brokers of a cluster, unless they advertise other addresses.
-  const auto is_plain = [&](const Node* node) {
-    return std::ranges::all_of(node->advertised,
-                               [&](const std::string& name) { return r.nodes.at(name).traffic != nullptr; });
-  };
-  if (nodes.empty() || (!r.details && !r.shows_brokers_traffic() && std::ranges::all_of(nodes, is_plain))) return;
+  // The table of latencies has the brokers. What they advertise matters where clients got no further than Metadata.
+  const bool only_lookups =
+      std::ranges::all_of(r.data.apis, [](const auto& api) { return model::is_preparation(api.first); });
+  if (nodes.empty() || !(r.details || r.shows_all() || only_lookups)) return;
   std::vector<Column> columns{list_column("Broker"),       {"id", Align::right},       {"conns", Align::right},
                               {"requests", Align::right},  {"bytes in", Align::right}, related_column("bytes out"),
                               text_column("advertised as")};

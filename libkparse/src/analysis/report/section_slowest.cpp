@@ -78,6 +78,7 @@ void describe_slowest(Fields& f, const Report& r) {
 }
 
 void text_slowest(Page& page, const Report& r) {
+  if (!r.shows_all()) return;
   const std::vector<SlowExchange> rows = with_unanswered(r);
   if (rows.empty()) return;
   Table table({{"Slowest"},
@@ -88,7 +89,7 @@ void text_slowest(Page& page, const Report& r) {
                {"sent at"},
                text_column("packets"),
                text_column("")});
-  const std::size_t most = r.rows_shown(r.shows_all() ? 6 : 3);
+  const std::size_t most = r.rows_shown(6);
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const SlowExchange& e = rows[i];
     table.row({api_name(e.api_key), fmt::format("v{}", e.version),

@@ -7,6 +7,7 @@
 #include "protocol/dump/payload.h"
 #include "analysis/render/human.h"
 #include "analysis/report/report.h"
+#include "analysis/report/section_rates.h"
 #include "analysis/report/text_parts.h"
 #include "analysis/render/sort_rows.h"
 
@@ -72,14 +73,14 @@ std::vector<std::string> first_of(std::vector<std::string> names, std::size_t mo
 }
 
 /// "ada, grace and 2 more"
-std::string who(const Report& r, const ClientSet& clients) {
+std::string who(const Report& r, const ClientSet& clients, std::size_t most = 3) {
   std::vector<std::string> names;
   for (const auto& [client, host] : clients.items()) {
     if (r.is_internal(client, host)) continue;
     std::string name = shown(client);
     if (names.empty() || names.back() != name) names.push_back(std::move(name));
   }
-  return names.empty() ? std::string() : listed(names, r.rows_shown(3), clients.cut());
+  return names.empty() ? std::string() : listed(names, r.rows_shown(most), clients.cut());
 }
 
 /// With their figures, unless a table of them follows.
@@ -127,6 +128,53 @@ void text_record_totals(Page& page, const Report& r) {
                         static_cast<double>(s.uncompressed_bytes) / static_cast<double>(s.compressed_bytes));
   }
   page.paragraph(text, 2, "Records: ");
+}
+
+void text_if_table_was_full(Page& page, const Report& r) {
+  const auto loses_records = [](const TableLimit& limit) { return limit.name != "groups that read one partition"; };
+  if (r.data.topics.left_out > 0 || (r.timeline != nullptr && std::ranges::any_of(r.timeline->limits, loses_records)))
+    page.line(2, Style::yellow, "A table was full, so a topic had at least these records, and fetched ones may include replicated ones.");
+}
+
+/// The default text has only this table of topics, and so it names their clients there.
+void text_topic_rates(Page& page, const Report& r, const std::vector<const NamedTopic*>& rows,
+                      std::map<std::string, std::uint64_t>& replicated) {
+  const Rates rates(r.summary);
+  if (r.shows_all() && !rates.known()) return;
+  const bool replicas = !replicated.empty() && r.shows_brokers_traffic();
+  std::vector<Column> columns = {{"Records by topic"}};
+  for (const char* const title : {"produced", "fetched", "replicated"}) {
+    if (!replicas && title == std::string_view("replicated")) break;
+    columns.push_back({title, Align::right});
+    if (rates.known()) columns.push_back(related_column("per s"));
+  }
+  if (rates.known()) columns.push_back({"bytes in per s", Align::right});
+  if (!r.shows_all()) columns.insert(columns.end(), {Column{"producers"}, Column{"consumers"}});
+  Table table(std::move(columns));
+  const std::size_t most = r.rows_shown(8);
+  for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
+    const TopicRow& row = rows[i]->row;
+    const std::uint64_t copies = std::min(replicated[rows[i]->label.shown()], row.fetched.records);
+    std::vector<std::string> cells = {name_shown(*rows[i])};
+    const auto add_records = [&](std::uint64_t records) {
+      cells.push_back(brief_count(records));
+      if (rates.known()) cells.push_back(rates.count(records));
+    };
+    add_records(row.produced.records);
+    add_records(row.fetched.records - copies);
+    if (replicas) add_records(copies);
+    if (rates.known()) cells.push_back(rates.bytes(row.produced.bytes));
+    for (const TopicFlow* flow : {&row.produced, &row.fetched}) {
+      const std::string names = who(r, flow->clients, 1);
+      cells.push_back(names.empty() ? std::string(none) : names);
+    }
+    table.row(std::move(cells));
+  }
+  page.section("rates");
+  page.blank();
+  page.table(table, 0);
+  and_more(page, most, rows.size(), "topics", r.data.topics.left_out > 0);
+  page.section("topics");
 }
 
 }  // namespace
@@ -211,8 +259,10 @@ void text_topics(Page& page, const Report& r) {
     return text_record_totals(page, r);
   }
   sort_rows(rows, [](const NamedTopic* a, const NamedTopic* b) { return a->row.records() > b->row.records(); });
-  const std::size_t most = r.rows_shown(15);
   const bool replicas = !replicated.empty() && r.shows_brokers_traffic();
+  if (r.timeline != nullptr) text_topic_rates(page, r, rows, replicated);
+  if (!r.shows_all()) return text_if_table_was_full(page, r);
+  const std::size_t most = r.rows_shown(15);
   std::vector<Column> columns({{"Topic"}, {"partitions", Align::right}, {"produced", Align::right}, {"fetched", Align::right},
                     {"bytes, all copies", Align::right}, list_column("batches"), {"size p50", Align::right}, related_column("p99"), related_column("max"),
                     {"per batch", Align::right}});
@@ -239,8 +289,7 @@ void text_topics(Page& page, const Report& r) {
     if (const std::string to = who(r, row.fetched.clients); !to.empty()) words.push_back("fetched by " + to);
     if (row.null_values > 0)
       words.push_back(plural(row.null_values, "null value") + (row.fetched.records > 0 ? ", counting each copy" : ""));
-    for (const CarrierTally::Agreed& a : looks_like(*rows[i]))
-      if (r.shows_all() || a.carrier != Carrier::traceparent) words.push_back(looks_shown(a));  // Headers has that one
+    for (const CarrierTally::Agreed& a : looks_like(*rows[i])) words.push_back(looks_shown(a));
     if (words.empty()) continue;
     const std::string label = shown(rows[i]->label.shown());
     width = std::max(width, width_of(label));
@@ -248,9 +297,7 @@ void text_topics(Page& page, const Report& r) {
   }
   page.table(table, 0);
   and_more(page, most, rows.size(), "topics", r.data.topics.left_out > 0);
-  const auto loses_records = [](const TableLimit& limit) { return limit.name != "groups that read one partition"; };
-  if (r.data.topics.left_out > 0 || (r.timeline != nullptr && std::ranges::any_of(r.timeline->limits, loses_records)))
-    page.line(2, Style::yellow, "A table was full, so a topic had at least these records, and fetched ones may include replicated ones.");
+  text_if_table_was_full(page, r);
   for (auto& [label, words] : people) {
     label.append(width - width_of(label) + 2, ' ');
     page.items(2, label, words);

@@ -15,12 +15,12 @@ namespace kparse::analysis::report {
 namespace {
 
 /// The messages that lack bytes or their other half, apart from those that the edges of the capture have cut.
-std::vector<std::string> partial_messages(const Seen& s, const Report::Edges& edges) {
+std::vector<std::string> partial_messages(const Seen& s, const Report::Edges& edges, bool with_unfinished = true) {
   std::vector<std::string> out;
-  if (s.incomplete > edges.truncated) out.push_back(plural(s.incomplete - edges.truncated, "truncated message"));
+  if (with_unfinished && s.incomplete > edges.truncated) out.push_back(plural(s.incomplete - edges.truncated, "truncated message"));
   if (s.responses > s.matched + edges.responses)
     out.push_back(plural(s.responses - s.matched - edges.responses, "response") + " without a request");
-  if (s.unanswered() > edges.requests)
+  if (with_unfinished && s.unanswered() > edges.requests)
     out.push_back(plural(s.unanswered() - edges.requests, "request") + " without a response");
   return out;
 }
@@ -28,7 +28,9 @@ std::vector<std::string> partial_messages(const Seen& s, const Report::Edges& ed
 std::vector<std::string> of_the_streams(const Report& r) {
   const Seen& s = r.data.seen;
   std::vector<std::string> out;
-  if (r.edges) out = partial_messages(s, *r.edges);
+  // If no byte is missing, a connection was closed with a message in flight, or the wait for a response is an event.
+  const bool lacks_bytes = s.lost_bytes > 0 || s.one_way > 0;
+  if (r.edges) out = partial_messages(s, *r.edges, lacks_bytes || r.least_rows == SIZE_MAX);
   if (const std::uint64_t resyncs = s.resyncs - std::min(s.resyncs, s.resyncs_at_start); resyncs > 0)
     out.push_back(fmt::format("resynchronized {}", resyncs == 1 ? "once" : human_count(resyncs) + " times"));
   const std::uint64_t broken = s.undecoded - std::min(s.undecoded, s.incomplete + s.unknown_frames);
@@ -40,9 +42,6 @@ std::vector<std::string> of_the_streams(const Report& r) {
   if (s.batches_unread > 0)
     out.push_back(plural(s.batches_unread, "batch", "batches") + " not fully readable" + batch_limit_advice(s.batches_over_limit));
   if (s.unread_snapshot_bytes > 0) out.push_back(fmt::format("{} of metadata snapshots whose beginning is missing", human_bytes(s.unread_snapshot_bytes)));
-  std::uint64_t nameless = 0;
-  for (const NamedTopic& t : r.topics) nameless += t.label.name.empty() && !t.label.id.empty();
-  if (nameless > 0) out.push_back(fmt::format("{} known only by id (--topic-ids FILE gives names)", plural(nameless, "topic")));
   if (s.roles_guessed > 0) out.push_back(fmt::format("client and broker roles guessed for {}", plural(s.roles_guessed, "connection")));
   for (const TableLimit& t : r.full)
     // Lint skips the same batches, and its entry has only one of the two limits.
@@ -79,6 +78,9 @@ std::vector<std::string> strange(const Report& r) {
   if (const auto found = sealed.find(TlsSealed::refused); found != sealed.end())
     out.push_back(plural(found->second, "failed TLS handshake"));
   if (s.proxied > 0) out.push_back(fmt::format("{} with a PROXY protocol header", plural(s.proxied, "connection")));
+  std::uint64_t nameless = 0;
+  for (const NamedTopic& t : r.topics) nameless += t.label.name.empty() && !t.label.id.empty();
+  if (nameless > 0) out.push_back(fmt::format("{} known only by id (--topic-ids FILE gives names)", plural(nameless, "topic")));
   return out;
 }
 
@@ -107,10 +109,11 @@ void text_seen(Page& page, const Report& r) {
   const std::string full = beyond_budget(r.full);
   if (!full.empty()) page.paragraph(full, 2, styled(Style::yellow, "Incomplete:") + " ");
   const std::vector<std::string> partial = partial_messages(r.data.seen, {});
+  const bool is_complete = missing.empty() && incomplete.empty() && full.empty() && r.data.seen.kafka_conversations > 0;
   if (!r.edges && !partial.empty()) {
     page.items(0, "Missing, or in flight at the start or the end: ", partial);
-  } else if (missing.empty() && incomplete.empty() && full.empty() && r.data.seen.kafka_conversations > 0) {
-    page.line(0, Style::green,
+  } else if (is_complete && (!r.edges || r.least_rows == SIZE_MAX)) {
+    page.line(0, Style::plain,
               !partial.empty() || r.data.seen.resyncs > 0
                   ? "The capture is complete, apart from requests in flight at the start or the end."
                   : "The capture is complete: no lost bytes, undecoded messages or missing responses.");

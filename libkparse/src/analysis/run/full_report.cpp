@@ -113,8 +113,8 @@ void compose_footer(Page& page, const FullReport& all) {
   page.blank();
   page.line(0, Style::dim,
             all.report.shows_brokers_traffic()
-                ? "--all adds every row, column and table."
-                : "--all adds the traffic between brokers, and every row, column and table.");
+                ? "--all adds the clients, the slowest requests, and every row, column and table."
+                : "--all adds the clients, the traffic between brokers, and every row, column and table.");
 }
 
 }  // namespace kparse::analysis

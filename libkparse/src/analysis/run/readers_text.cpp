@@ -60,7 +60,7 @@ std::string partitions_text(const ReaderState& state) {
 void compose_readers(Page& page, const FullReport& all, const timeline::View& timeline) {
   const std::vector<ReaderRow> rows = reader_rows(all, timeline);
   if (rows.empty()) return;
-  const std::size_t most = all.report.rows_shown(8);
+  const std::size_t most = all.report.rows_shown(20);
   const std::string none(report::none);
   Table table = table_with_sparklines(timeline,
                                       {{"Group or reader"},

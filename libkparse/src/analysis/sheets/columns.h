@@ -126,6 +126,17 @@ inline constexpr SheetColumn broker_columns[] = {{"brokerId"},
                                                  {"rack"},
                                                  {"clusterId"}};
 
+// Columns (report --table clients): There is one row for each client id, or several if its connections differ in their
+// software or user. `software` and `user` are known only from connections whose start was captured.
+// - `user` is the SASL user, and `authenticated` is false without SASL or if the broker rejected it.
+// - `apiVersions` has each API that it used, with the versions, as in `Produce v9/v13`.
+// - `producedTopics`, `fetchedTopics` and `groups` are those of its client id on its hosts.
+// - `betweenBrokers` marks the clients that brokers and controllers run. It is empty with `--brief`.
+inline constexpr SheetColumn client_columns[] = {
+    {"clientId"},      {"software"},       {"softwareVersion"}, {"user"},        {"mechanism"},
+    {"authenticated"}, {"hosts"},          {"proxiedHosts"},    {"connections"}, {"requests"},
+    {"apiVersions"},   {"producedTopics"}, {"fetchedTopics"},   {"groups"},      {"betweenBrokers"}};
+
 // Columns (report --table apis): A row adds up all traffic of an API. The text report shows the requests of
 // applications apart from those between brokers, so its latencies can differ. The `latency…` columns include long
 // polls: empty responses that came when the request's maximum wait was over. The `ownLatency…` columns and the text

@@ -6,6 +6,8 @@
 #include <set>
 #include <utility>
 
+#include "analysis/report/section_clients.h"
+
 namespace kparse::analysis::sheets {
 namespace {
 
@@ -146,6 +148,16 @@ void add_broker_rows(const RowSource& source) {
     const std::string address = broker["address"].text();
     if (!address.empty() && written.insert(address).second) source.add(listeners[address], broker);
   }
+}
+
+void add_client_rows(const RowSource& source) {
+  // The JSON has a row for each combination of client id, software and user, and so often several for one client.
+  const Description clients = [&source](FieldVisitor& visitor) {
+    const std::vector<std::string> captures;
+    Fields fields(visitor, captures);
+    report::describe_folded_clients(fields, report::Report(source.summary));
+  };
+  source.sheet.read_rows(clients, source.list, source.add);
 }
 
 void add_timeline_rows(const RowSource& source) {

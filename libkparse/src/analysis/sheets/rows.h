@@ -3,10 +3,12 @@
 #pragma once
 
 #include "analysis/sheets/sheet.h"
+#include "kparse/analysis/summary.h"
 
 namespace kparse::analysis::sheets {
 
 struct RowSource {
+  const Summary& summary;
   const Sheet& sheet;
   const Description& describe;
   const FieldTree& json;  ///< The members that the table looks up.
@@ -23,6 +25,7 @@ void add_summary_row(const RowSource& source);
 void add_incident_rows(const RowSource& source);
 void add_topic_rows(const RowSource& source);
 void add_broker_rows(const RowSource& source);
+void add_client_rows(const RowSource& source);
 void add_timeline_rows(const RowSource& source);
 void add_producer_rows(const RowSource& source);
 void add_transaction_rows(const RowSource& source);

@@ -28,6 +28,7 @@ const std::vector<TableKind>& all_tables() {
        add_broker_rows,
        "",
        {"brokers", "nodes.listeners", "brokerLatency.latencyMs"}},
+      {View::report, "clients", client_columns, add_client_rows, "clients"},
       {View::report, "apis", api_columns, add_listed_rows, "apis"},
       {View::report, "errors", error_columns, add_listed_rows, "errors"},
       {View::report, "timeline", timeline_columns, add_timeline_rows, "timeline.series", {}, false},
@@ -103,7 +104,7 @@ Status TableWriter::add(const Summary& summary, std::vector<std::string>& warnin
     sheet_.add_row({&capture, &row, &more}, zeros);
     has_rows = true;
   };
-  kind_.add_rows({sheet_, description, json, kind_.list, add_row});
+  kind_.add_rows({summary, sheet_, description, json, kind_.list, add_row});
   if (separate_ && !has_rows && (coverage.in_doubt || coverage.name == "partial")) add_row({}, {});
   return status;
 }

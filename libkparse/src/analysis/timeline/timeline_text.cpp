@@ -130,8 +130,9 @@ std::string spark(const Values& values, double top) {
 void compose(Page& page, const View& view) {
   if (view.report.shows_brokers_traffic()) compose_roles(page, view);
   compose_brokers(page, view);
+  if (!view.report.shows_all()) return;
   compose_topics(page, view);
-  if (view.report.shows_all()) compose_lag(page, view);
+  compose_lag(page, view);
 }
 
 }  // namespace kparse::analysis::timeline

@@ -140,7 +140,7 @@ void text_headers(Page& page, const Report& r) {
   if (r.headers.empty()) return;
   std::vector<std::pair<const NamedTopic*, const std::vector<NamedHeader>*>> rows;
   std::size_t width = 0;
-  const std::size_t most_topics = r.rows_shown(12), most_words = r.rows_shown(20);
+  const std::size_t most_topics = r.rows_shown(r.shows_all() ? 12 : 6), most_words = r.rows_shown(r.shows_all() ? 20 : 4);
   for (const NamedTopic& t : r.topics) {
     const auto found = r.headers_by_topic.find(t.label.shown());
     if (found != r.headers_by_topic.end()) rows.emplace_back(&t, &found->second);
