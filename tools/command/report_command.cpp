@@ -23,12 +23,12 @@ namespace {
 class ReportCommand final : public Command {
  public:
   CommandInfo info() const override {
-    return {.summary = "Summarise a capture: incidents, latency, errors and clients",
+    return {.summary = "Summarise a capture: events, lag, rates, latency and errors",
             .examples = "  kparse report capture.pcapng\n"
                         "  kparse report --format html -o report.html capture.pcapng\n"
                         "  kparse report --format json *.pcap | jq '.apis[] | [.api, .latencyMs.p99]'\n"
-                        "  kparse report --topic orders --client checkout capture.pcap.gz\n"
-                        "  kparse report --separate --table summary -o nightly.csv captures/\n"
+                        "  kparse report --table clients --topic orders -o clients.csv capture.pcap.gz\n"
+                        "  kparse report --separate --fail-on-incident captures/\n"
                         "  kparse report --separate --format html -o nightly.html captures/\n"
                         "  kparse report --from 08:02:00 --to 08:05:00 --all capture.pcap\n"
                         "To divide a large capture among several runs, use --shard and --save, and then kparse merge.\n",
@@ -104,14 +104,16 @@ class ReportCommand final : public Command {
   }
 
   int run_separately(Context& context) {
-    if (context.options.format == Format::html)
-      return write_overview(context, setup_, [&](const Summary& summary, int of_input) {
+    const Format format = context.options.format;
+    const bool wants_whole_reports = view().all || table_->was_given("--details");
+    if (format == Format::html || (format == Format::text && !wants_whole_reports))
+      return write_overview(context, setup_, format, [&](const Summary& summary, int of_input) {
         return judge(context, summary, of_input);
       });
     int status = status_done;
     // JSON (report): With `--separate`, the document has a list of `reports`.
     JsonRenderer json(context.out);
-    const bool as_json = context.options.format == Format::json;
+    const bool as_json = format == Format::json;
     if (as_json) {
       json.begin_document();
       json.begin("reports", Nesting::list);
@@ -130,7 +132,7 @@ class ReportCommand final : public Command {
         (void)exit_status(describe(summary, view(), json));
         json.end(Nesting::object);
       } else if (has_result(context, summary)) {
-        if (!first && context.options.format == Format::text) context.out.write("\n────────\n\n");
+        if (!first && format == Format::text) context.out.write("\n────────\n\n");
         csv_.show(context, summary, view());
         first = false;
       }

@@ -272,7 +272,7 @@ void add_common_options(OptionTable& table, CommonOptions& options, Takes takes,
   if (takes & (Takes::recording | Takes::captures)) add_recording_options(table, options);
   if (takes & Takes::split) add_split_options(table, options.split);
   if (takes & Takes::separate)
-    add_flag(table, "--separate", options.separate, "Write one report for each capture, or with HTML one page that lists them", reading).command_line_only();
+    add_flag(table, "--separate", options.separate, "Analyse each capture alone. Text and HTML are a digest, with the worst first", reading).command_line_only();
   if (takes & (Takes::limits | Takes::captures)) add_limit_options(table, options);
   if (takes & (Takes::budget | Takes::captures | Takes::recording)) add_budget_option(table, options);
 }

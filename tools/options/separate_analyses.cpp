@@ -8,7 +8,7 @@
 #include <string>
 #include <system_error>
 
-#include "analysis/html/overview.h"
+#include "analysis/html/overview_page.h"
 #include "analysis/pipeline/reading.h"
 #include "analysis/render/human.h"
 #include "options/check_status.h"
@@ -175,9 +175,10 @@ int SeparateAnalyses::take_next(Summary& summary) {
   return job->status;
 }
 
-int write_overview(Context& context, const ReportSetup& setup, const std::function<int(const Summary&, int)>& judge) {
-  html::Overview page(setup.view());
-  for (const auto& [name, why] : context.options.refused_inputs) page.add_unreadable(name, why);
+int write_overview(Context& context, const ReportSetup& setup, Format format,
+                   const std::function<int(const Summary&, int)>& judge) {
+  overview::Overview all(setup.view());
+  for (const auto& [name, why] : context.options.refused_inputs) all.add_unreadable(name, why);
   SeparateAnalyses analyses(context, setup);
   int status = status_done;
   std::size_t left = context.options.captures.size();
@@ -186,12 +187,15 @@ int write_overview(Context& context, const ReportSetup& setup, const std::functi
     const int of_input = analyses.take_next(summary);
     const int of_capture = judge(summary, of_input);
     if (of_capture == status_usage) return status_usage;
-    status = overall_status({status, of_capture, exit_status(page.add(summary))});
+    status = overall_status({status, of_capture, exit_status(all.add(summary))});
     stopped = summary.run.stopped;
   }
-  std::vector<std::string> not_read = context.options.skipped_inputs;
-  if (left > 0) not_read.push_back("The run was stopped with " + plural(left, "capture") + " to go");
-  page.write(context.out, not_read);
+  for (const std::string& sentence : context.options.skipped_inputs) all.add_not_read(sentence);
+  if (left > 0) all.add_not_read("The run was stopped with " + plural(left, "capture") + " to go");
+  if (format == Format::html)
+    html::write_overview(all, context.out);
+  else
+    overview::write_digest(all, context.color(), context.width(), context.out);
   return status;
 }
 

@@ -52,9 +52,9 @@ class SeparateAnalyses {
   bool abandoned_ = false;
 };
 
-/// Writes the page of `report --separate --format html`, and returns the highest ExitStatus. `judge` gets each summary
-/// with the status of its input, and returns the status of that capture.
-[[nodiscard]] int write_overview(Context& context, const ReportSetup& setup,
+/// Writes the digest of `report --separate` as text or HTML, and returns the overall ExitStatus. `judge` gets each
+/// summary with the status of its input, and returns the status of that capture.
+[[nodiscard]] int write_overview(Context& context, const ReportSetup& setup, Format format,
                                  const std::function<int(const Summary&, int)>& judge);
 
 }  // namespace kparse::cli

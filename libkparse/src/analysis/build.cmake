@@ -30,9 +30,10 @@ add_library(kparse_analysis_private INTERFACE)
 target_link_libraries(kparse_analysis_private INTERFACE kparse_analysis kparse_analysis_headers)
 
 # What runs once for each analysis or result is a unit of its own, which tools/cmake/build_time.cmake optimises less.
-set(run_once findings/* html/* report/section_* report/limits report/missing_records report/nodes report/report
-  report/text_parts report/headers/header_use* report/headers/section_* run/analyzers run/full_report run/pipeline
-  run/readers_text run/render run/rows saved/analyze_part saved/merge_parts saved/part_file saved/part_sets saved/replay)
+set(run_once findings/* html/* overview/* report/section_* report/limits report/missing_records report/nodes
+  report/report report/text_parts report/headers/header_use* report/headers/section_* run/analyzers run/full_report
+  run/pipeline run/readers_text run/render run/rows saved/analyze_part saved/merge_parts saved/part_file saved/part_sets
+  saved/replay)
 list(TRANSFORM run_once REPLACE "(.+)" "src/analysis/\\1.cpp")
 file(GLOB run_once CONFIGURE_DEPENDS ${run_once})
 
@@ -48,7 +49,7 @@ endfunction()
 
 # Each folder is compiled as one unit, so that calls within it can be inlined.
 file(GLOB folders CONFIGURE_DEPENDS LIST_DIRECTORIES true ${CMAKE_CURRENT_LIST_DIR}/*)
-list(FILTER folders EXCLUDE REGEX "/([^/]*\\.[^/]*|findings|html|incidents)$")
+list(FILTER folders EXCLUDE REGEX "/([^/]*\\.[^/]*|findings|html|incidents|overview)$")
 foreach(folder ${folders})
   cmake_path(GET folder FILENAME name)
   kparse_analysis_unit(${name} ${folder}/*.cpp ${folder}/*/*.cpp)

@@ -57,14 +57,16 @@ class Browser:
             raise RuntimeError(f"{method}: {message['error']}")
         return message["result"]
 
-    def open(self, path, width, scheme="light", scripts=True):
+    def open(self, path, width, scheme="light", scripts=True, fragment=""):
         self.call("Emulation.setDeviceMetricsOverride", width=width, height=900, deviceScaleFactor=1, mobile=False)
         self.call("Emulation.setEmulatedMedia", features=[{"name": "prefers-color-scheme", "value": scheme}])
         self.call("Emulation.setScriptExecutionDisabled", value=not scripts)
-        self.events = []
-        self.call("Page.navigate", url=path.as_uri())
-        while not self.reported("Page.loadEventFired"):
-            self.receive()
+        # Going to a fragment of the page that is already there would not load it.
+        for url in ["about:blank", path.as_uri() + fragment] if fragment else [path.as_uri()]:
+            self.events = []
+            self.call("Page.navigate", url=url)
+            while not self.reported("Page.loadEventFired"):
+                self.receive()
 
     def reported(self, *methods):
         return [event["params"] for event in self.events if event["method"] in methods]
@@ -74,6 +76,13 @@ class Browser:
         if "exceptionDetails" in result:
             raise RuntimeError(result["exceptionDetails"])
         return result["result"].get("value")
+
+    def press(self, key):
+        """`key` is "Tab", "Shift+Tab" or "Enter"."""
+        name = key.removeprefix("Shift+")
+        event = {"key": name, "windowsVirtualKeyCode": 9 if name == "Tab" else 13, "modifiers": 8 * (name != key)}
+        self.call("Input.dispatchKeyEvent", type="keyDown", text="" if name == "Tab" else "\r", **event)
+        self.call("Input.dispatchKeyEvent", type="keyUp", **event)
 
     def close(self):
         os.close(self.to)

@@ -29,11 +29,12 @@ HOSTILE_NAME = "\"'><img src=x onerror=alert(1)>&amp;.pcapng"
 
 
 def night_of_captures(run):
-    """A folder with incidents, healthy and encrypted traffic, and a file that is no capture."""
+    """A folder with incidents, healthy, truncated and encrypted traffic, and a file that is no capture."""
     folder = run.folder / "night"
     folder.mkdir()
     for path in (SAMPLE, SAMPLE.parents[1] / "captures/otel-traceparent.pcap", SAMPLE.parents[1] / "tls/tls13.pcap"):
         shutil.copy(path, folder)
     hostile_capture(run).rename(folder / HOSTILE_NAME)
+    (folder / "cut.pcap").write_bytes((folder / "otel-traceparent.pcap").read_bytes()[:-5])
     (folder / "notes.pcap").write_text("This is no capture.")
     return folder

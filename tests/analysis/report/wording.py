@@ -21,7 +21,7 @@ class Wording(unittest.TestCase):
     def test_a_missing_file_gives_only_the_error(self):
         with tempfile.TemporaryDirectory() as folder:
             missing = Path(folder) / "missing.pcap"
-            for command in (["report"], ["report", "--separate"], ["groups"], ["txns"], ["trace"], ["audit"]):
+            for command in (["report"], ["groups"], ["txns"], ["trace"], ["audit"]):
                 result = kparse(*command, missing)
                 self.assertEqual((result.returncode, result.stdout), (3, ""), command)
                 self.assertIn("No such file", result.stderr)

@@ -42,6 +42,7 @@ class Separate(KparseCase):
             self.file(f"night/{sample.name}", sample.read_bytes())
         for options in (
             ["--fail-on-incident"],
+            ["--all"],
             ["--format", "json", "--details", "--keylog", TLS / "tls13.keylog.txt"],
             ["--table", "summary", "--topic", "orders", "--from", "+1s", "--verbose"],
             ["--table", "topics", "--brief", "--quiet"],
@@ -49,7 +50,7 @@ class Separate(KparseCase):
         ):
             results = set()
             for threads in "1", "2", "7":
-                status = 2 if "--filter" in options else 3
+                status = 2 if "--filter" in options else 1 if "--fail-on-incident" in options else 3
                 text = self.run_kparse("report", "--separate", "night", *options, "--threads", threads, status=status)
                 results.add((text, self.said))
                 self.assertIn("--filter" if status == 2 else "3-empty.pcap", self.said)

@@ -99,7 +99,7 @@ kparse_result* kparse_separate_html(const char* const* paths, const char* const*
   const Callbacks own(callbacks);
   return entry([&] {
     return run_report(paths, options, own, true, [](const cli::ReportSetup& setup, cli::Context& context) {
-      return cli::write_overview(context, setup, [&](const Summary& summary, int status) {
+      return cli::write_overview(context, setup, Format::html, [&](const Summary& summary, int status) {
         for (const std::string& sentence : summary.run.unmatched) context.diagnostics.warning("", sentence);
         return status;
       });

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
-// The vertical axis of a chart.
+// The axes of a chart.
 #pragma once
 
 #include <cmath>
 #include <string>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -38,6 +39,31 @@ inline constexpr int plot_height = 120;
     const int y = plot_height - half * plot_height / 2;
     svg += fmt::format(R"(<line class="grid" x2="100%" y1="{0}" y2="{0}"/><text class="y" x="-6" y="{1}">{2}</text>)",
                        y, y + 4, durations && half > 0 ? short_duration(value) : short_number(value));
+  }
+  return svg;
+}
+
+struct AxisLabel {
+  double percent;
+  std::string text;
+};
+
+/// As many of the labels, which go from left to right, as fit side by side. Those that need a wide window are marked.
+[[nodiscard]] inline std::string x_axis(const std::vector<AxisLabel>& labels, int y) {
+  // In pixels. The least widths of a plot, and the margin on its right, follow from the style sheet.
+  constexpr double narrow_plot = 240, wide_plot = 800, margin = 30, character = 7, gap = 10;
+  const auto takes_place = [](const AxisLabel& label, double plot, double& free_from) {
+    const double middle = label.percent / 100 * plot, half = character * static_cast<double>(label.text.size()) / 2;
+    if (middle - half < free_from || middle + half > plot + margin) return false;
+    free_from = middle + half + gap;
+    return true;
+  };
+  std::string svg;
+  double free_if_narrow = -2 * margin, free_if_wide = -2 * margin;
+  for (const AxisLabel& label : labels) {
+    if (!takes_place(label, wide_plot, free_if_wide)) continue;
+    svg += fmt::format(R"(<text class="x{}" x="{:.2f}%" y="{}">{}</text>)",
+                       takes_place(label, narrow_plot, free_if_narrow) ? "" : " wide", label.percent, y, label.text);
   }
   return svg;
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <map>
 #include <numeric>
 #include <vector>
 
@@ -27,7 +28,6 @@ using timeline::Values;
 
 /// The style sheet has as many colours.
 constexpr std::size_t max_lines = 8;
-constexpr std::size_t max_marked_incidents = 20;
 
 struct ChartLine {
   std::string name;
@@ -42,8 +42,8 @@ double sum_of_values(const Values& values) {
 
 class Charts {
  public:
-  Charts(const timeline::View& view, const analysis::incidents::Verdict* incidents)
-      : view_(view), incidents_(incidents), step_(static_cast<double>(view.timeline.step_ns()) / 1e9) {
+  Charts(const timeline::View& view, const std::vector<incidents::TimelineEntry>& events)
+      : view_(view), events_(events), step_(static_cast<double>(view.timeline.step_ns()) / 1e9) {
     // Ticks fall on round times of day.
     constexpr std::array<double, 21> steps = {0.125, 0.25, 0.5, 1,     2,     5,     10,     15,     30,     60,    120,
                                               300,   600,  900, 1'800, 3'600, 7'200, 10'800, 21'600, 43'200, 86'400};
@@ -56,29 +56,38 @@ class Charts {
 
   std::string take() { return std::move(out_); }
 
-  /// The strip with incidents, rebalances and leader changes.
+  /// A lane for each kind of event, for rebalances and for leader changes.
   void events() {
     const Timeline& t = view_.timeline;
-    const bool any_incident = incidents_ != nullptr && !incidents_->list.empty();
-    const bool any_event = incidents_ != nullptr && !incidents_->events.empty();
-    if (!any_incident && !any_event && t.rebalances.values.empty() && t.leader_changes.values.empty()) return;
-    out_ += R"(<figure><figcaption><b>Events</b>)";
-    if (any_incident) out_ += R"(<span><i class="band"></i>incident</span>)";
-    if (any_event) out_ += R"(<span><i class="c0"></i>other event</span>)";
-    if (!t.rebalances.values.empty()) out_ += R"(<span><i class="rebalance"></i>rebalance</span>)";
-    if (!t.leader_changes.values.empty()) out_ += R"(<span><i class="leader"></i>leader change</span>)";
-    out_ += R"(</figcaption><svg class="plot" height="44" role="img" aria-label="Events over time">)";
-    bands(44, true);
-    for (std::size_t i = 0; any_event && i < std::min<std::size_t>(incidents_->events.size(), 100); ++i) {
-      const Incident& o = incidents_->events[i];
-      const double from = percent(static_cast<double>(o.start_ns) / 1e9);
-      out_ += fmt::format(
-          R"(<rect class="c0" fill="currentColor" x="{:.2f}%" y="14" width="{:.2f}%" height="5"><title>{}</title></rect>)",
-          from, std::max(percent(static_cast<double>(o.end_ns) / 1e9) - from, 0.3), html_text(o.summary));
+    if (events_.empty() && t.rebalances.values.empty() && t.leader_changes.values.empty()) return;
+    std::string svg;
+    int height = 0;
+    const auto add_lane = [&](std::string_view name) {
+      svg += fmt::format(R"(<rect class="track" y="{}" width="100%" height="8"/><text class="lane" y="{}">{}</text>)",
+                         height + 13, height + 10, html_text(name));
+      return (height += 28) - 15;
+    };
+    std::map<std::string_view, int> lanes;
+    std::string failures;  // They are drawn last, so that no other event covers them.
+    for (std::size_t i = 0; i < events_.size(); ++i) {
+      const auto& [event, failure] = events_[i];
+      const auto [lane, added] = lanes.try_emplace(event->cause);
+      if (added) lane->second = add_lane(event->cause);
+      // The list above has the same events, so the keyboard skips the bars.
+      (failure ? failures : svg) += fmt::format(
+          R"(<a href="#event-{}" tabindex="-1"><rect class="{}" {} y="{}" height="8"><title>{}</title></rect></a>)",
+          i + 1, failure ? "red" : "c7", extent_of(*event), lane->second,
+          incidents::period_text(*event, view_.summary.run));
     }
-    marks(t.rebalances, "rebalance", "rebalance", 24);
-    marks(t.leader_changes, "leader", "leader change", 36);
-    out_ += "</svg></figure>\n";
+    if (!t.rebalances.values.empty()) svg += marks(t.rebalances, "rebalance", add_lane("rebalances") + 4);
+    if (!t.leader_changes.values.empty())
+      svg += marks(t.leader_changes, "leader change", add_lane("leader changes") + 4);
+    out_ += R"(<figure><figcaption><b>Events</b>)";
+    if (!failures.empty())
+      out_ += R"(<span><i class="red"></i>failure</span><span><i class="c7"></i>other event</span>)";
+    begin_plot("Events over time", height);
+    out_ += svg + failures;
+    end_plot(height);
   }
 
   /// `rate`: the values are counts for each bucket, and are shown for each second. `durations`: they are milliseconds.
@@ -111,7 +120,7 @@ class Charts {
                         steps.seconds() < 100 ? short_duration(steps.seconds() * 1000)
                                               : human_duration(std::llround(steps.seconds() * 1e9)));
     begin_plot(title, plot_height);
-    bands(plot_height, false);
+    bands();
     out_ += y_axis(top, durations);
     out_ += fmt::format(R"(<svg height="{0}" viewBox="0 0 {1} {0}" preserveAspectRatio="none">)", plot_height,
                         view_.size());
@@ -179,40 +188,43 @@ class Charts {
       out_ += fmt::format(R"(<line class="grid" x1="{0:.2f}%" x2="{0:.2f}%" y2="{1}"/>)", percent(tick), height + 4);
   }
   void end_plot(int height) {
-    out_ += "<g>";
+    std::vector<AxisLabel> labels;
     for (const double tick : ticks_) {
       std::string label = clock(tick);
       if (!tenths_) label.resize(label.size() - 2);
-      out_ += fmt::format(R"(<text class="x" x="{:.2f}%" y="{}">{}</text>)", percent(tick), height + 16, label);
+      labels.push_back({percent(tick), std::move(label)});
     }
-    out_ += "</g></svg></figure>\n";
+    out_ += x_axis(labels, height + 16) + "</svg></figure>\n";
   }
 
-  /// The group has one opacity, so that overlapping bands do not hide the lines.
-  void bands(int height, bool numbered) {
-    std::string rectangles, numbers;
-    for (std::size_t i = 0; incidents_ != nullptr && i < std::min(incidents_->list.size(), max_marked_incidents); ++i) {
-      const Incident& incident = incidents_->list[i];
-      const double from = percent(static_cast<double>(incident.start_ns) / 1e9);
-      const double to = incident.ongoing ? 100 : percent(static_cast<double>(incident.end_ns) / 1e9);
-      rectangles +=
-          fmt::format(R"(<rect class="band" x="{:.2f}%" width="{:.2f}%" height="{}"><title>{}</title></rect>)", from,
-                      std::max(to - from, 0.3), height, html_text(incident.cause));
-      if (numbered)
-        numbers += fmt::format(
-            R"(<a href="#incident-{0}"><text class="number" x="{1:.2f}%" dx="4" y="13">{0}</text></a>)", i + 1, from);
-    }
-    if (!rectangles.empty()) out_ += R"(<g class="bands">)" + rectangles + "</g>" + numbers;
+  /// The attributes x and width.
+  [[nodiscard]] std::string extent_of(const Incident& event) const {
+    const double from = percent(static_cast<double>(event.start_ns) / 1e9);
+    const double to = event.ongoing ? 100 : percent(static_cast<double>(event.end_ns) / 1e9);
+    return fmt::format(R"(x="{:.2f}%" width="{:.2f}%")", from, std::max(to - from, 0.6));
   }
 
-  void marks(const timeline::Buckets<timeline::Sample>& buckets, std::string_view style, std::string_view what, int y) {
+  /// Shades the failures. The group has one opacity, so that overlapping bands do not hide the lines.
+  void bands() {
+    std::string rectangles;
+    for (const auto& [event, failure] : events_)
+      if (failure)
+        rectangles += fmt::format(R"(<rect class="red" {} height="{}"><title>{}</title></rect>)", extent_of(*event),
+                                  plot_height, html_text(event->cause));
+    if (!rectangles.empty()) out_ += R"(<g class="bands">)" + rectangles + "</g>";
+  }
+
+  [[nodiscard]] std::string marks(const timeline::Buckets<timeline::Sample>& buckets, std::string_view what,
+                                  int y) const {
     const Values counts = view_.counts(buckets);
+    std::string svg;
     for (std::size_t x = 0; x < counts.size(); ++x) {
       if (counts[x].value_or(0) <= 0) continue;
-      out_ += fmt::format(R"(<circle class="{}" cx="{:.2f}%" cy="{}" r="4"><title>{}: {}</title></circle>)", style,
-                          percent_of_bucket(static_cast<double>(x) + 0.5), y, bucket_time(x),
-                          plural(static_cast<std::uint64_t>(std::min(counts[x].value_or(0), 1e18)), what));
+      svg += fmt::format(R"(<circle class="c7" cx="{:.2f}%" cy="{}" r="4"><title>{}: {}</title></circle>)",
+                         percent_of_bucket(static_cast<double>(x) + 0.5), y, bucket_time(x),
+                         plural(static_cast<std::uint64_t>(std::min(counts[x].value_or(0), 1e18)), what));
     }
+    return svg;
   }
 
   /// Where nothing was measured, the line has a gap. A value between two gaps is a dot, thanks to the round line caps.
@@ -234,7 +246,7 @@ class Charts {
   }
 
   const timeline::View& view_;
-  const analysis::incidents::Verdict* incidents_;
+  const std::vector<incidents::TimelineEntry>& events_;
   double step_;  ///< Times are in seconds here.
   std::vector<double> ticks_;
   bool tenths_ = false;
@@ -250,7 +262,7 @@ Values held_until_next(Values values) {
 
 }  // namespace
 
-std::string charts(const timeline::View& view, const analysis::incidents::Verdict* incidents) {
+std::string charts(const timeline::View& view, const std::vector<incidents::TimelineEntry>& events) {
   if (view.size() < 2) return {};
   const auto by_broker = [&view](const auto& values_of) {
     std::vector<ChartLine> lines;
@@ -272,7 +284,7 @@ std::string charts(const timeline::View& view, const analysis::incidents::Verdic
                        return std::optional(static_cast<double>(c.request_bytes + c.response_bytes));
                      })});
   }
-  Charts page(view, incidents);
+  Charts page(view, events);
   page.events();
   page.lines("Responses per second", counts_by_broker(&Counts::responses), true, false);
   page.lines("Highest latency, or age of the oldest waiting request",

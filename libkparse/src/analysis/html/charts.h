@@ -3,14 +3,14 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
-#include "analysis/incidents/verdict.h"
+#include "analysis/incidents/incidents_out.h"
 #include "analysis/timeline/timeline_view.h"
-#include "kparse/analysis/incidents.h"
 
 namespace kparse::analysis::html {
 
-/// Empty if the timeline is. `incidents` may be null.
-[[nodiscard]] std::string charts(const timeline::View& view, const analysis::incidents::Verdict* incidents);
+/// Empty if the timeline is. `events` are those that the page lists.
+[[nodiscard]] std::string charts(const timeline::View& view, const std::vector<incidents::TimelineEntry>& events);
 
 }  // namespace kparse::analysis::html

@@ -90,21 +90,28 @@ std::string page_end() {
 void write_report(const Content& content, Output& out) {
   TextSections text(content.text);
   const std::string inputs = text.take({"inputs"});
-  // These three have their own layout here.
-  (void)text.take({"incidents", "findings", "headers"});
-  std::string verdict = content.incidents != nullptr
-                            ? event_lines(*content.incidents, content.summary, content.report)
-                            : "<p class=\"card summary low\">Events were not looked for.</p>\n";
+  // These have their own layout here.
+  (void)text.take({"incidents", "findings"});
+  const report::HeaderUse& use = content.report.header_use;
+  std::string headers = text.take({"headers"});
+  if (use.has_all_clients && use.has_all_names) headers = header_table(content.report);
+  std::string verdict = "<p class=\"card summary low\">Events were not looked for.</p>\n";
+  std::vector<incidents::TimelineEntry> events;
+  if (content.incidents != nullptr) {
+    verdict = event_lines(*content.incidents, content.summary, content.report, content.options.all);
+    events = listed_events(*content.incidents, content.options.all);
+  }
   verdict += "<div class=\"unseen\">" + text.take({"seen"}) + "</div>\n";
   std::vector<Part> parts = {
       {"verdict", "What happened", std::move(verdict)},
-      {"timeline", "Timeline", content.timeline != nullptr ? charts(*content.timeline, content.incidents) : ""},
-      {"findings", "Findings", findings_table(content.summary, content.options)},
+      {"timeline", "Charts", content.timeline != nullptr ? charts(*content.timeline, events) : ""},
+      {"findings", "Lint", findings_table(content.summary, content.options)},
       {"latency", "Latency", text.take({"broker-latency", "topic-latency", "slowest", "tls-estimates"})},
-      {"topics", "Topics", topic_flows(content.report) + text.take({"topics"}, false) + text.take({"schemas"})},
+      {"topics", "Topics",
+       topic_flows(content.report) + text.take({"rates"}) + text.take({"topics"}, false) + text.take({"schemas"})},
       {"groups", "Groups", text.take({"lag", "groups"})},
       {"requests", "Requests", text.take({"traffic", "apis", "errors"})},
-      {"headers", "Headers", header_table(content.report)},
+      {"headers", "Headers", std::move(headers)},
       {"clients", "Clients and brokers", text.take({"client-hosts", "clients", "brokers", "tls"})}};
   parts.push_back({"details", "Details", text.rest()});
   std::erase_if(parts, [](const Part& part) { return part.html.empty(); });

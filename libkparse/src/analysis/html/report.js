@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Makes the tables sortable. The page is complete without it.
+// Makes the tables sortable, and opens what a link leads to. The page is complete without it.
 "use strict";
 
 const UNITS = {
@@ -16,7 +16,17 @@ function numberIn(cell) {
 
 function compare(a, b) {
   if ("sort" in a.dataset) return a.dataset.sort - b.dataset.sort;
-  return a.classList.contains("n") ? numberIn(a) - numberIn(b) : names.compare(a.textContent, b.textContent);
+  return a.classList.contains("n") ? numberIn(a) - numberIn(b) : names.compare(textIn(a), textIn(b));
+}
+
+// Without its separators, "18,975 – 20,705" sorts after "950 – 961".
+function textIn(cell) {
+  return cell.textContent.replace(/(\d),(?=\d{3})/g, "$1");
+}
+
+// A capture has a <tbody> of its own, so that its details move with it.
+function itemsOf(table) {
+  return [...(table.classList.contains("captures") ? table.tBodies : table.tBodies[0].rows)];
 }
 
 function sortBy(heading) {
@@ -24,21 +34,36 @@ function sortBy(heading) {
   const descending = before ? before === "ascending" : heading.classList.contains("n");
   for (const other of heading.parentNode.cells) other.removeAttribute("aria-sort");
   heading.setAttribute("aria-sort", descending ? "descending" : "ascending");
-  const body = heading.closest("table").tBodies[0];
-  const column = heading.cellIndex;
-  body.append(...[...body.rows].sort((a, b) => (descending ? -1 : 1) * compare(a.cells[column], b.cells[column])));
+  const items = itemsOf(heading.closest("table"));
+  const cellOf = (item) => (item.rows?.[0] ?? item).cells[heading.cellIndex];
+  items.sort((a, b) => (descending ? -1 : 1) * compare(cellOf(a), cellOf(b)));
+  items[0].parentNode.append(...items);
 }
 
 for (const heading of document.querySelectorAll("th")) {
-  if (!heading.textContent || heading.closest("table").tBodies[0].rows.length < 2) continue;
+  if (!heading.textContent || itemsOf(heading.closest("table")).length < 2) continue;
   const button = document.createElement("button");
   button.append(...heading.childNodes);
   button.addEventListener("click", () => sortBy(heading));
   heading.append(button);
 }
 
-// A bar of a chart leads to its capture's row.
-addEventListener("hashchange", () => document.querySelector("tr:target details")?.setAttribute("open", ""));
+function reveal(hash) {
+  const details = /^#(capture|event)-\d+$/.test(hash) && document.querySelector(`${hash} details`);
+  if (!details) return;
+  details.open = true;
+  details.firstChild.focus({ preventScroll: true });
+}
+
+addEventListener("load", () => reveal(location.hash));
+addEventListener("hashchange", () => reveal(location.hash));
+// A second click on the same link does not change the address.
+addEventListener("click", (click) => reveal(click.target.closest("a")?.getAttribute("href")));
+
+// Browsers leave a heading half hidden in a table that scrolls sideways.
+addEventListener("focusin", ({ target }) => {
+  if (target.matches("th :focus-visible")) target.scrollIntoView({ block: "nearest", inline: "nearest" });
+});
 
 addEventListener("beforeprint", () => {
   for (const details of document.querySelectorAll("td > details")) details.open = true;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <vector>
 
 #include <fmt/format.h>
@@ -15,12 +16,13 @@
 #include "analysis/incidents/kinds.h"
 #include "analysis/render/html.h"
 #include "analysis/render/shell.h"
+#include "analysis/render/sort_rows.h"
 #include "analysis/report/text_parts.h"
 
 namespace kparse::analysis::html {
 namespace {
 
-constexpr std::size_t max_cards = 20, max_names = 12, findings_of_a_rule = 40, max_files_named = 4;
+constexpr std::size_t max_other_events = 20, max_names = 12, findings_of_a_rule = 40, max_files_named = 4;
 
 std::string omitted(std::size_t shown, std::size_t all, std::string_view what) {
   return shown >= all
@@ -56,14 +58,14 @@ std::string wireshark_filter(const std::vector<Stamp>& packets, const std::vecto
                      fmt::join(numbers, ", "));
 }
 
-/// `number` is that of a failure, from 1, or 0 for another event.
-std::string line_html(const Incident& event, std::size_t number, const Summary& summary, const report::Report& report) {
+std::string line_html(const incidents::TimelineEntry& entry, std::size_t number, const Summary& summary,
+                      const report::Report& report) {
+  const Incident& event = *entry.event;
   std::string html =
-      fmt::format("<article class=\"card{}><h3>{}{} <time>{}</time></h3>\n<p class=\"summary\">{}</p>",
-                  number > 0 ? fmt::format("\" id=\"incident-{}\"", number) : " event\"",
-                  number > 0 ? fmt::format("<span class=\"number\">{}</span> ", number) : "", html_text(event.cause),
-                  incidents::period_text(event, summary.run), html_text(event.summary));
-  html += "<details><summary>Packets, definition and usual reasons</summary><dl>";
+      fmt::format(R"(<li id="event-{}"{}><details><summary class="line">{}</summary><dl>)", number,
+                  entry.failure ? R"( class="failure")" : "",
+                  event_heading(entry.failure, incidents::period_text(event, summary.run), event.cause, event.summary));
+  if (!event.cluster_id.empty()) html += fmt::format("<dt>Cluster</dt><dd>{}</dd>", html_text(event.cluster_id));
   if (!event.affected.empty())
     html += fmt::format("<dt>Clients</dt><dd>{}</dd>", chips(event.affected, event.more_affected));
   html += "<dt>Packets</dt><dd>";
@@ -79,11 +81,13 @@ std::string line_html(const Incident& event, std::size_t number, const Summary& 
   html += wireshark_filter(packets, captures) + "</dd>";
   const incidents::Kind& kind = *incidents::find_kind(event.cause);
   const incidents::Definition definition = kind.define();
-  html += fmt::format("<dt>Definition</dt><dd>{}</dd><dt>A failure</dt><dd>{}</dd><dt>Usual reasons</dt><dd>",
-                      html_text(definition.line), html_text(definition.failure));
+  html +=
+      fmt::format("<dt>Definition</dt><dd>{}</dd><dt>When it is a failure</dt><dd>{}</dd><dt>Usual reasons</dt><dd>",
+                  html_text(definition.line), html_text(definition.failure));
   for (const incidents::UsualReason& usual : kind.reasons)
-    if (!usual.reason.empty()) html += fmt::format("<p>{} {}</p>", html_text(usual.reason), html_text(usual.check));
-  return html + "</dd></dl></details></article>\n";
+    if (!usual.reason.empty())
+      html += fmt::format("<p><b>{}</b> {}</p>", html_text(usual.reason), html_text(usual.check));
+  return html + "</dd></dl></details></li>\n";
 }
 
 /// The commands repeat the report's options, such as --keylog, but never a schema registry's credentials. After `kparse
@@ -123,6 +127,32 @@ std::string finding_row(const Finding& f, const Found& found, const RunStats& ru
   return html + suggested_commands(f, found, options) + "</details></td></tr>\n";
 }
 
+struct HeaderOfTopic {
+  const report::TopicUse* topic;
+  report::Copy copy;
+  std::string_view name, kind;
+  std::uint64_t records = 0, bytes = 0, nulls = 0, malformed = 0;
+  std::set<std::string> producers = {};
+};
+
+/// Each header counts in the first kind of copy that has it: produced, fetched or replicated.
+std::map<std::string_view, HeaderOfTopic> headers_of_topic(const report::TopicUse& topic) {
+  std::map<std::string_view, HeaderOfTopic> rows;
+  for (const report::ClientUse& client : topic.clients) {
+    const report::Copy copy = client.row.copy;
+    for (const auto& [name, header] : client.headers) {
+      HeaderOfTopic& row = rows.try_emplace(name, HeaderOfTopic{&topic, copy, name, header.kind}).first->second;
+      if (row.copy != copy) continue;
+      row.records += header.records();
+      row.bytes += header.value_bytes;
+      row.nulls += header.nulls;
+      row.malformed += header.malformed;
+      if (copy == report::Copy::produced) row.producers.insert(report::shown(client.row.client));
+    }
+  }
+  return rows;
+}
+
 }  // namespace
 
 std::string capture_words(std::vector<std::string> captures) {
@@ -132,29 +162,41 @@ std::string capture_words(std::vector<std::string> captures) {
   return shell_words(captures);
 }
 
-std::string incident_list(const Incidents& found, const RunStats& run) {
-  std::string html = "<ol class=\"card overview\">\n";
-  for (std::size_t i = 0; i < std::min(found.list.size(), max_cards); ++i) {
-    const Incident& incident = found.list[i];
-    html += fmt::format("<li><time>{}</time> <b>{}</b><p>{}</p></li>\n", incidents::period_text(incident, run),
-                        html_text(incident.cause), html_text(incident.summary));
-  }
-  return html + "</ol>\n" + omitted(max_cards, found.list.size(), "incidents");
+std::vector<incidents::TimelineEntry> listed_events(const Incidents& found, bool all) {
+  std::vector<incidents::TimelineEntry> listed;
+  std::size_t failures = 0, others = 0;
+  for (const incidents::TimelineEntry& entry : incidents::timeline_of(found))
+    if (all || (entry.failure ? ++failures <= max_rows : ++others <= max_other_events)) listed.push_back(entry);
+  return listed;
 }
 
-std::string event_lines(const incidents::Verdict& found, const Summary& summary, const report::Report& report) {
-  std::string html;
-  if (found.list.empty()) {
-    html = fmt::format("<p class=\"card summary {}\">{}{}</p>\n",
-                       incidents::check_of(summary, &found).doubt.empty() ? "event" : "low",
-                       html_text(incidents::no_failure_text(found, summary)),
-                       found.events.empty() ? "" : " These events may be intended:");
-  }
-  std::size_t failures = 0, events = 0;
-  for (const auto& [event, failure] : incidents::timeline_of(found))
-    if (++(failure ? failures : events) <= max_cards)
-      html += line_html(*event, failure ? failures : 0, summary, report);
-  return html + omitted(max_cards, failures, "incidents") + omitted(max_cards, events, "other events");
+std::string event_heading(bool failure, std::string_view period, std::string_view kind, std::string_view sentence) {
+  return fmt::format(R"(<span class="when"><time>{}</time> <b>{}{}</b></span> <span>{}</span>)", html_text(period),
+                     failure ? R"(<span class="mark" role="img" aria-label="failure">!</span> )" : "", html_text(kind),
+                     html_text(sentence));
+}
+
+std::string event_lines(const incidents::Verdict& found, const Summary& summary, const report::Report& report,
+                        bool all) {
+  const bool in_doubt = !incidents::check_of(summary, &found).doubt.empty();
+  std::string sentence = found.list.empty() ? incidents::no_failure_text(found, summary)
+                                            : plural(found.list.size(), "failure was", "failures were") + " measured.";
+  if (!found.events.empty())
+    sentence += found.list.empty() ? " These events may be intended:" : " The other events may be intended.";
+  const bool lacks_traffic = in_doubt || !summary.run.not_seen.empty();
+  std::string html = fmt::format("<p class=\"card summary{}\">{}</p>\n",
+                                 !found.list.empty() ? " failure"
+                                 : lacks_traffic     ? " low"
+                                                     : "",
+                                 html_text(sentence));
+  const std::vector<incidents::TimelineEntry> listed = listed_events(found, all);
+  if (listed.empty()) return html;
+  html += "<ol class=\"events\">\n";
+  for (std::size_t i = 0; i < listed.size(); ++i) html += line_html(listed[i], i + 1, summary, report);
+  html += "</ol>\n<p class=\"unseen\">Open a line for its packets, its definition and its usual reasons.</p>\n";
+  if (all) return html;
+  return html + omitted(max_rows, found.list.size(), "failures") +
+         omitted(max_other_events, found.events.size(), "events");
 }
 
 std::string topic_flows(const report::Report& report) {
@@ -171,36 +213,44 @@ std::string topic_flows(const report::Report& report) {
   for (const std::size_t i :
        most_important(topics, max_rows, [](const report::NamedTopic* t) { return t->row.records(); })) {
     const report::NamedTopic& t = *topics[i];
-    html += fmt::format("<div><div>{}</div><div><b>{}</b></div><div>{}</div></div>\n",
-                        client_chips(report, t.row.produced.clients), html_text(report::shown(t.label.shown(), 80)),
-                        client_chips(report, t.row.fetched.clients));
+    html += fmt::format(
+        "<div><div data-title=\"Producers\">{}</div><div><b>{}</b></div><div data-title=\"Consumers\">{}</div></div>\n",
+        client_chips(report, t.row.produced.clients), html_text(report::shown(t.label.shown(), 80)),
+        client_chips(report, t.row.fetched.clients));
   }
   return html + "</div>\n" + omitted(max_rows, topics.size(), "topics");
 }
 
 std::string header_table(const report::Report& report) {
-  if (report.headers.empty()) return {};
+  std::vector<HeaderOfTopic> rows;
+  for (const auto& [name, topic] : report.header_use.topics)
+    for (auto& [header, row] : headers_of_topic(topic)) rows.push_back(std::move(row));
+  if (rows.empty()) return {};
+  sort_rows(rows, std::greater(), &HeaderOfTopic::records);
   Table table({{"Header"},
+               {"topic"},
                {"convention"},
                {"records", Align::right},
-               {"bytes", Align::right},
+               {"share", Align::right},
+               {"of"},
+               {"bytes of values", Align::right},
                {"null", Align::right},
-               {"invalid", Align::right},
-               {"topics"}});
-  for (const std::size_t i :
-       most_important(report.headers, max_rows, [](const report::NamedHeader& h) { return h.count; })) {
-    const report::NamedHeader& h = report.headers[i];
-    std::vector<std::string> topics;
-    topics.reserve(h.topics.size());
-    for (const std::string& topic : h.topics) topics.push_back(report::shown(topic, 40));
-    table.row({report::shown(h.name) + (h.registered.empty() ? "" : fmt::format(" ({})", report::shown(h.registered))),
-               report::shown(h.kind), human_count(h.records), human_bytes(h.bytes), report::brief_count(h.nulls),
-               report::brief_count(h.invalid), report::listed(topics, 5)});
+               {"malformed", Align::right},
+               {"producers"}});
+  for (const HeaderOfTopic& row : std::span(rows).first(std::min(rows.size(), report.least_rows))) {
+    table.row({row.name.empty() ? "\"\"" : report::shown(row.name), report::shown(row.topic->label.shown(), 80),
+               report::shown(report::kind_title(row.kind)), human_count(row.records),
+               report::share(row.records, row.topic->sum(row.copy).records), std::string(report::name_of(row.copy)),
+               human_bytes(row.bytes), report::brief_count(row.nulls), report::brief_count(row.malformed),
+               row.producers.empty() ? std::string(report::none)
+                                     : report::listed({row.producers.begin(), row.producers.end()}, 5)});
   }
   std::string html;
   HtmlRenderer renderer(html);
-  Page(renderer).table(table);
-  return html + omitted(max_rows, report.headers.size(), "header names");
+  Page page(renderer);
+  page.table(table);
+  report::compose_header_notes(page, report, max_names);
+  return html + omitted(table.size(), rows.size(), "headers");
 }
 
 std::string findings_table(const Summary& summary, const RenderOptions& options) {
@@ -213,7 +263,7 @@ std::string findings_table(const Summary& summary, const RenderOptions& options)
       ++all;
       if (shown >= 3 * max_rows || ++of_rule[finding.rule] > findings_of_a_rule) continue;
       ++shown;
-      const bool is_serious = finding.severity() >= Severity::warning && of_rule[finding.rule] <= 3;
+      const bool is_serious = finding.severity() >= Severity::error && of_rule[finding.rule] <= 3;
       advice_rows += is_serious ? 0 : 1;
       (is_serious ? serious : advice) +=
           finding_row(finding, {shard.findings.value(), shard.captures}, summary.run, options);
@@ -221,7 +271,7 @@ std::string findings_table(const Summary& summary, const RenderOptions& options)
   }
   std::string html = serious.empty() ? "" : table_of_findings(serious);
   if (!advice.empty())
-    html += fmt::format("<details><summary>Repeats, notices and advice ({})</summary>{}</details>\n", advice_rows,
+    html += fmt::format("<details><summary>Warnings, notices and repeats ({})</summary>{}</details>\n", advice_rows,
                         table_of_findings(advice));
   return html + omitted(shown, all, "findings");
 }
