@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/incidents/earlier_releases.h"
+#include "analysis/common/earlier_causes.h"
 #include "analysis/incidents/kinds.h"
 #include "analysis/render/json_renderer.h"
 #include "analysis/render/reflow.h"
@@ -113,7 +113,7 @@ class ExplainCommand final : public Command {
 }  // namespace
 
 std::string unknown_kind(const std::string& word) {
-  if (const auto kinds = incidents::earlier_releases::kinds_for(word); !kinds.empty())
+  if (const auto kinds = analysis::kinds_of_earlier_cause(word); !kinds.empty())
     return fmt::format("'{}' is a cause of earlier releases; its kinds are now {}", word, fmt::join(kinds, ", "));
   std::vector<std::string> ids;
   for (const incidents::Kind* kind : incidents::kinds) ids.emplace_back(kind->id);

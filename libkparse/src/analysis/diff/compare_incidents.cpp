@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "analysis/common/earlier_causes.h"
 #include "analysis/diff/comparer.h"
-#include "analysis/incidents/earlier_releases.h"
 
 namespace kparse::analysis::diff {
 namespace {
@@ -73,7 +73,7 @@ ByKind in_kinds(const Figures& side, const Figures& other) {
   if (side.has_kinds || !other.has_kinds) return side.incidents;
   ByKind converted;
   for (const auto& [cause, list] : side.incidents) {
-    std::vector<std::string_view> kinds = incidents::earlier_releases::kinds_for(cause);
+    std::vector<std::string_view> kinds = kinds_of_earlier_cause(cause);
     const std::string main(kinds.empty() ? cause : kinds.front());
     std::erase_if(kinds, [&](std::string_view kind) { return !other.incidents.contains(std::string(kind)); });
     if (kinds.empty()) kinds.emplace_back(main);
@@ -102,6 +102,8 @@ void compare_incidents(Comparer& c) {
     const bool is_comparable = c.before.has_kinds == c.after.has_kinds ||
                                (c.before.has_kinds ? after : before).empty() ||
                                (c.before.has_kinds ? after : before).contains(kind);
+    // One cause of an earlier release may be several lines now, with other subjects.
+    if (c.before.has_kinds != c.after.has_kinds && before.contains(kind) && after.contains(kind)) continue;
     if (is_comparable && c.before.has_incidents && c.after.has_incidents) {
       compare_kind(c, kind, entry(before, kind), entry(after, kind));
     } else {

@@ -82,7 +82,8 @@ void convert(const Conversion& how, Subject subject, const Episode& old, Signal&
   if (subject.topic != TopicKept()) subject.server.clear();  // The number would be taken for its route.
   const std::int64_t mean_ns =
       old.total / static_cast<std::int64_t>(std::clamp<std::uint64_t>(old.count, 1, INT64_MAX));
-  Converted converted{.length_ns = length, .failure = how.failure, .figures = {}, .clients = {}};
+  const bool is_mean_low = how.figures.contains("{4}") && mean_ns < how.least_peak_ns;
+  Converted converted{.length_ns = length, .failure = how.failure && !is_mean_low, .figures = {}, .clients = {}};
   converted.figures = fmt::format(fmt::runtime(how.figures), human_count(old.count), time_text(old.peak),
                                   time_text(length), old.total, time_text(mean_ns));
   converted.clients.merge(old.clients);
@@ -134,26 +135,6 @@ void add_lines(Facts& facts, std::string_view kind, Lines& lines) {
               fmt::format("An earlier release measured for {}: {}.", fmt::join(names, ", "), longest.figures),
               "It begins.");
   }
-}
-
-std::vector<std::string_view> kinds_for(std::string_view cause) {
-  static const std::map<std::string_view, std::vector<std::string_view>> kinds = {
-      {"broker-down", {"connect-failed", "closed-by-server", "unacknowledged", "no-response"}},
-      {"broker-stall", {"no-response", "no-reply"}},
-      {"connections-rejected", {"closed-by-server", "tls-handshake-failed"}},
-      {"consumer-lag", {"commits-trailing", "short-responses", "old-records", "full-window", "position-moved"}},
-      {"consumer-stopped", {"fetch-gap", "commits-stalled", "refetched", "empty-responses"}},
-      {"mtu-black-hole", {"unacknowledged"}},
-      {"packet-loss", {"retransmissions", "unacknowledged"}},
-      {"rebalance-storm", {"group-changes"}},
-      {"request-storm", {"new-connections", "repeated-requests"}},
-      {"slow-network", {"slow-acks"}},
-      {"slow-replication", {"slow-follower", "slow-responses", "no-response"}},
-      {"slow-requests", {"slow-responses", "no-response", "slow-transfer", "long-join"}},
-      {"unreachable", {"connect-failed", "unacknowledged"}},
-  };
-  const auto found = kinds.find(cause);
-  return found != kinds.end() ? found->second : std::vector<std::string_view>();
 }
 
 }  // namespace kparse::analysis::incidents::earlier_releases

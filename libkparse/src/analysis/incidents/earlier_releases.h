@@ -14,7 +14,4 @@ void migrate(Observations& observations);
 
 void add_lines(Facts& facts, std::string_view kind, Lines& lines);
 
-/// Of the kinds that have replaced a `cause` in the reports of those releases, the main one first. Empty for others.
-[[nodiscard]] std::vector<std::string_view> kinds_for(std::string_view cause);
-
 }  // namespace kparse::analysis::incidents::earlier_releases

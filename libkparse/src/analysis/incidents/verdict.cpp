@@ -16,7 +16,9 @@ namespace {
 
 /// Adds the lines of the cluster that `facts` has selected.
 void add_lines(Facts& facts, std::string_view cluster, bool has_timing, std::vector<Line>& all) {
-  const auto key_of = [](const Line& line) { return std::tuple(line.start_ns, line.cause, line.summary); };
+  const auto key_of = [](const Line& line) {
+    return std::tuple(line.evidence.front().packet.packet, line.cause, line.summary);
+  };
   std::map<decltype(key_of(all.front())), std::size_t> of_other_clusters;
   for (std::size_t i = 0; i < all.size(); ++i) of_other_clusters.emplace(key_of(all[i]), i);
 

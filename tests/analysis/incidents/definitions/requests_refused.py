@@ -4,7 +4,7 @@ from reading.requests import record_count
 
 # The codes of KP-ERR-NORMAL and KP-ERR-RETRY, and the APIs in which a code has another class.
 STEPS = {27, 46, 55, 70, 71, 79, 84, 108, 109}
-STEPS_IN = {(35, "ApiVersions"), (35, "ConsumerGroupDescribe")}
+STEPS_IN = {(54, "DescribeAcls"), (35, "ApiVersions"), (35, "ConsumerGroupDescribe")}
 RETRIED = {3, 5, 6, 9, 11, 13, 14, 15, 16, 22, 25, 36, 41, 51, 52, 59, 74, 75, 77, 78, 85, 88, 94, 98, 99}
 RETRIED |= {100, 102, 103, 106, 107, 110, 113, 117, 121, 122, 123, 124, 129}
 RETRIED_IN = {(69, f"{name}Describe") for name in ("ConsumerGroup", "ShareGroup", "StreamsGroup")}
@@ -29,7 +29,7 @@ def spans(capture):
             if code == CONCURRENT_TRANSACTIONS:
                 concurrent.append(Span(x.connection, x.response.end, x.response.end))
             elif (code, x.api) not in STEPS_IN and not x.api.startswith("Sasl"):
-                yield Span((code, retried(capture, x, code)), x.response.end, x.response.end)
+                yield Span((code, retried(capture, x, code)), x.response.end, x.response.end, (x.client, x.server))
     # This code is a step until retries have got it for a second.
     for chain in chains(concurrent, 0.2):
         yield from (s._replace(key=(CONCURRENT_TRANSACTIONS, True)) for s in chain if length(chain) >= 1)
@@ -41,4 +41,5 @@ def lines(capture):
         if not is_retried:
             yield Line(*bounds(chain), True)
         elif length(chain) >= 1:
-            yield Line(*bounds(chain), len(chain) >= 10 and length(chain) >= 5)
+            of_one_client = chains((s._replace(key=s.value) for s in chain), 12)
+            yield Line(*bounds(chain), any(len(own) >= 10 and length(own) >= 5 for own in of_one_client))

@@ -18,5 +18,5 @@ def samples(capture):
 
 def lines(capture):
     times = list(samples(capture))
-    events, failures = (slow_chains(times, limit, count=4, seconds=4, gap=6, share=0.5) for limit in (0.15, 0.3))
+    events, failures = (slow_chains(times, limit, count=4, seconds=4, gap=6, share=0.1) for limit in (0.15, 0.3))
     return joined(with_marks(events, failures), 0)

@@ -165,7 +165,8 @@ Definition define() {
               "A group's offset in a partition, from an accepted commit or from OffsetFetch, does not change for {} "
               "while the log ends {} offsets or more after it. If OffsetFetch shows it first, and the first end of the "
               "log in the capture was already that far, the time begins there. If the capture has no commit of the "
-              "group, the time ends with the last OffsetFetch response with that offset. Such times of one group that "
+              "group, the time ends with the last OffsetFetch response with that offset. It also ends at "
+              "NOT_COORDINATOR. Such times of one group that "
               "overlap are one line, with the figures of the partition that is furthest behind. Failures and other "
               "times are joined separately.",
               threshold_text(least_time), least_lag),

@@ -66,7 +66,8 @@ Definition define() {
   return {
       fmt::format(
           "For {}, a group's accepted commits in a partition advance, but each is {} offsets or more below the end "
-          "that the log had at the commit before. Commits count if they are {} apart. Such times of one group that "
+          "that the log had at the commit before. Commits count if they change the offset and are {} apart. Such times "
+          "of one group that "
           "overlap are one line, with the figures of the partition that is furthest behind. Failures and other "
           "times are joined separately.",
           threshold_text(least_time), least_lag, threshold_text(step_time)),

@@ -40,14 +40,16 @@ class Watcher final : public Tracker {
     std::int64_t records = 0;          ///< In the current window.
     model::Ref<Client> producer = {};  ///< The one with most of the records, if any has (Boyer-Moore majority vote).
     std::int64_t lead = 0;
-    Stamp first = {};  ///< Of its first record in the current window.
+    std::int64_t total = 0;
+    std::int64_t total_when_hot = 0, topic_total_when_hot = 0;  ///< At the end of its newest hot window.
+    Stamp first = {};                                           ///< Of its first record in the current window.
   };
   struct Topic {
     std::map<std::int32_t, Partition> partitions;
     std::vector<Partition*> active;  ///< In the current window.
     Stamp window;
     std::int64_t newest_ns = 0;
-    std::int64_t records = 0;
+    std::int64_t records = 0, total = 0;  ///< In the current window, and in all.
     TopicKept name;
   };
 
@@ -89,6 +91,8 @@ class Watcher final : public Tracker {
     }
     p.records = saturated_sum(p.records, records);
     topic.records = saturated_sum(topic.records, records);
+    p.total = saturated_sum(p.total, records);
+    topic.total = saturated_sum(topic.total, records);
     if (producer == nullptr) return;
     p.lead += p.producer == producer ? records : -records;
     if (p.lead >= 0) return;
@@ -111,13 +115,17 @@ class Watcher final : public Tracker {
     for (std::size_t i = 0; i < hot; ++i) add_window(topic, *topic.active[i], source);
   }
 
-  void add_window(const Topic& topic, const Partition& top, std::string_view source) {
+  void add_window(const Topic& topic, Partition& top, std::string_view source) {
     auto e =
         log_.extend(skewed, {.name = std::string(source), .topic = topic.name, .number = top.number, .cluster = here()},
                     topic.window, seen_.now);
-    if (e.topic_records == 0) e.first = top.first;  // The window may have begun seconds before the skew.
-    e.records = saturated_sum(e.records, top.records);
-    e.topic_records += static_cast<std::uint64_t>(topic.records);
+    const bool is_first = e.topic_records == 0;
+    if (is_first) e.first = top.first;  // The window may have begun seconds before the skew.
+    // The figures include the windows between the hot ones.
+    e.records = saturated_sum(e.records, is_first ? top.records : top.total - top.total_when_hot);
+    e.topic_records += static_cast<std::uint64_t>(is_first ? topic.records : topic.total - top.topic_total_when_hot);
+    top.total_when_hot = top.total;
+    top.topic_total_when_hot = topic.total;
     e.partitions = static_cast<std::int64_t>(topic.partitions.size());
     e.windows.raise(e.windows + 1, seen_.now);
     if (top.producer == nullptr) return;
@@ -161,14 +169,16 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
-              "The records that are written to a topic, or the growth of its high watermarks, are counted in windows of"
-              " at least {} and {} records. In {} windows over {}, a partition gets {} times the mean of the others, "
-              "and most of the records of those windows.",
-              threshold_text(least_window), least_records, least_windows, threshold_text(least_time), least_skew),
-          fmt::format("It gets {} % of the records of {} or more partitions, and {} records a second. No other "
-                      "partition of the topic has such a line.",
-                      failing_percent, failing_partitions, failing_rate)};
+  return {
+      fmt::format("The records that are written to a topic, or else the growth of its high watermarks, are counted in "
+                  "windows of at least {} and {} records. In {} windows over {}, at most {} apart, a partition gets {} "
+                  "times the mean of the others. It gets most of the records of that whole time.",
+                  threshold_text(least_window), least_records, least_windows, threshold_text(least_time),
+                  threshold_text(skewed.join_ns), least_skew),
+      fmt::format(
+          "It gets {} % of the records of {} or more partitions, and {} records a second. No other partition of the"
+          " topic has such a line.",
+          failing_percent, failing_partitions, failing_rate)};
 }
 
 }  // namespace

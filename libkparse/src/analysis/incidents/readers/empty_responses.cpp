@@ -24,7 +24,8 @@ void list(Facts& facts, Lines& lines) {
 Definition define() {
   return {fmt::format(
               "A consumer keeps fetching a partition at one offset, and gets no records of it for {}, while "
-              "acknowledged writes or a high watermark show later offsets. Responses that other partitions fill or that"
+              "acknowledged writes or a high watermark show later offsets. That takes at least five responses or "
+              "writes. Responses that other partitions fill or that"
               " are throttled do not count, nor does a wait for an open transaction. Such times at one address that "
               "overlap are one line.",
               threshold_text(readers::least_starvation)),

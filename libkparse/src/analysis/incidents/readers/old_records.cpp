@@ -73,7 +73,7 @@ void list(Facts& facts, Lines& lines) {
 Definition define() {
   return {fmt::format(
               "For {}, whenever a consumer gets records of a partition by Fetch or ShareFetch, the newest timestamp of "
-              "the first batch is {} older than the response. Such times of one client id that overlap are one line, "
+              "the first batch is {} older than the response. Such times of one client that overlap are one line, "
               "with the figures of the oldest partition. Failures and other times are joined separately.",
               threshold_text(least_time), threshold_text(least_age)),
           fmt::format(

@@ -23,7 +23,8 @@ void list(Facts& facts, Lines& lines) {
 Definition define() {
   return {fmt::format(
               "A consumer fetches an offset although it was sent a batch that reaches beyond it, and goes back to that "
-              "same offset {} times over {}. Those of one client that are at most {} apart are one line.",
+              "same offset {} times over {}. An offset that ListOffsets has just given it does not count. Those of one "
+              "client that are at most {} apart are one line.",
               readers::least_steps, threshold_text(readers::least_wait), threshold_text(longest_pause)),
           "Always."};
 }

@@ -13,9 +13,12 @@ struct Run {
   static constexpr int quarters = 4;
   std::int64_t at_first = 0, at_last = 0;  ///< How far it was behind, in the unit of its kind.
   std::int64_t length_ns = 0;
-  Peak advance;  ///< The offsets that it has passed meanwhile.
+  Peak advance;            ///< The offsets that it has passed meanwhile.
+  bool caught_up = false;  ///< The next sample has ended the run by reaching the end.
 
-  void map(auto as) { as.counter(at_first).newest(at_last).sum(length_ns).maximum(advance); }
+  void map(auto as) {
+    as.counter(at_first).newest(at_last).sum(length_ns).maximum(advance).label(caught_up, {"", "caught up"});
+  }
   /// Whether it has grown by a quarter, and by at least `least`.
   [[nodiscard]] bool has_grown(std::int64_t least) const noexcept {
     return saturated_difference(at_last, at_first) >= std::max(least, at_first / quarters);
@@ -47,6 +50,11 @@ class RunRecorder {
     e.length_ns = at.time_ns - first_.time_ns;
   }
   void end() noexcept { first_ = {}; }
+  void end_caught_up() {
+    if (first_.packet != 0 && track_ && !track_.empty() && track_.track->episodes.back().first.packet == first_.packet)
+      track_.newest()->caught_up = true;
+    end();
+  }
 
  private:
   TrackOf<Run> track_;

@@ -26,7 +26,7 @@ class Watcher final : public Tracker {
       const auto subject = [&] { return in_partition(about(*r.client), *r.reader.partition); };
       runs_[r.reader].add(log_, runs, subject, r.at, r.reader.end - r.next, least_time, r.next);
     } else if (RunRecorder* const run = runs_.find(r.reader)) {
-      run->end();
+      r.reader.end >= 0 && r.next >= 0 && seen_.whole ? run->end_caught_up() : run->end();
     }
   }
 
@@ -35,7 +35,7 @@ class Watcher final : public Tracker {
 
 void list(Facts& facts, Lines& lines) {
   const auto is_failure = [&](const Run& run) {
-    return run.has_grown(least_change) || run.stays_behind(facts.max_lag_ns());
+    return !run.caught_up && (run.has_grown(least_change) || run.stays_behind(facts.max_lag_ns()));
   };
   list_runs(facts, runs, is_failure, [&](const Participants& who, const Row<Run>& worst, bool failure) {
     lines.add(
@@ -57,7 +57,8 @@ Definition define() {
           " partition that is furthest behind. Failures and other times are joined separately.",
           threshold_text(least_time), least_lag),
       fmt::format("The distance has grown by a quarter and by {} offsets. Or it has shrunk by at most a quarter of the "
-                  "offsets that were read meanwhile, and reading it at that rate would take --max-lag.",
+                  "offsets that were read meanwhile, and reading it at that rate would take --max-lag. In both cases, "
+                  "the next response does not reach the end.",
                   least_change)};
 }
 

@@ -10,7 +10,7 @@ namespace {
 constexpr std::int64_t longest_pause = 6 * second;
 constexpr int least_fetches = 4;
 constexpr std::int64_t least_time = 4 * second;  ///< One garbage collection or flush is shorter.
-constexpr double least_percent = 50;
+constexpr double least_percent = 10;             ///< After each pause, it catches up with several quick fetches.
 
 /// Subject: as signals::following. A healthy follower appends and fetches again within milliseconds.
 constexpr Levels<> levels{{"slow-follower-150ms", longest_pause, 100},

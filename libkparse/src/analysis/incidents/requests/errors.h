@@ -18,6 +18,9 @@ namespace kparse::analysis::incidents {
   const Severity severity = severity_of_error(code, api);
   // In Metadata, this only says that a follower is offline.
   if (code == error_code::replica_not_available && key == api_key::metadata) return Severity::info;
+  // MirrorMaker and admin tools ask for ACLs to see whether the cluster has any.
+  constexpr std::int16_t security_disabled = 54;
+  if (code == security_disabled && key == api_key::describe_acls) return Severity::info;
   if (severity > Severity::notice) return producers.is_excused(code) ? Severity::info : severity;
   // Tools describe a group or a user to see whether it exists.
   const bool probe = api.find("Describe") != std::string_view::npos && severity_of_error(code, "") > severity;

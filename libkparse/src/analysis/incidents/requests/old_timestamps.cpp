@@ -39,8 +39,8 @@ void list(Facts& facts, Lines& lines) {
     const Participants who(facts, rows);
     lines.add(who, false,
               fmt::format("The timestamps in {} of {} were {} or more older than their Produce request, up to {}.",
-                          fmt::format("{} of {}", all.hits, plural(all.samples, "batch", "batches")),
-                          who.clients_text(), threshold_text(least_age), time_text(all.longest_ns)),
+                          plural(static_cast<std::uint64_t>(all.hits), "batch", "batches"), who.clients_text(),
+                          threshold_text(least_age), time_text(all.longest_ns)),
               "The first of these requests.");
   }
 }

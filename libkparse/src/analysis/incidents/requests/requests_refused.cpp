@@ -112,7 +112,9 @@ void list(Facts& facts, Lines& lines) {
       if (signal == &retried && length_ns(all) < least_retrying) continue;
       const auto code = static_cast<std::int16_t>(all.subject->number);
       const Participants who(facts, rows);
-      const bool lasts = all.responses >= failing_responses && length_ns(all) >= failing_time;
+      const bool lasts = std::ranges::any_of(rows, [](const Row<Refusals>* row) {
+        return row->responses >= failing_responses && length_ns(*row) >= failing_time;
+      });
       lines.add(who, signal == &rejected || lasts,
                 fmt::format("{} ({}) from {} to {} had {}{}.{}", plural(all.responses, "response"),
                             apis_text(distinct(rows, &Refusals::apis)), who.servers_text(), who.clients_text(),
@@ -132,15 +134,18 @@ std::string codes_text(bool steps) {
 }
 
 Definition define() {
-  return {fmt::format(
-              "A response has an error code that is no step of a protocol. Those with one code that are at most {} "
-              "apart are one line, and a line of codes that clients retry must span {}. The steps are {}. Clients retry"
-              " {}, and MESSAGE_TOO_LARGE for a batch of several records. CONCURRENT_TRANSACTIONS counts as retried "
-              "after a second in a row. In a few APIs a code counts differently, as "
-              "the severity of its lint finding shows.",
-              threshold_text(longest_pause), threshold_text(least_retrying), codes_text(true), codes_text(false)),
-          fmt::format("One response, or {} over {} if clients retry the code.", failing_responses,
-                      threshold_text(failing_time))};
+  return {
+      fmt::format(
+          "A response has an error code that is no step of a protocol. Those with one code that are at most {} "
+          "apart are one line, and a line of codes that clients retry must span {}. The steps are {}, and "
+          "SECURITY_DISABLED in DescribeAcls. Clients retry"
+          " {}, and MESSAGE_TOO_LARGE for a batch of several records. CONCURRENT_TRANSACTIONS counts as retried "
+          "after a second in a row. In a few APIs a code counts differently, as "
+          "the severity of its lint finding shows.",
+          threshold_text(longest_pause), threshold_text(least_retrying), codes_text(true), codes_text(false)),
+      fmt::format(
+          "One response. If clients retry the code, {} over {} from one address to one client, for one topic or group.",
+          failing_responses, threshold_text(failing_time))};
 }
 
 }  // namespace

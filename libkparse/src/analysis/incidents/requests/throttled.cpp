@@ -31,7 +31,8 @@ class Watcher final : public Tracker {
 
   void on_response(const model::Responded& r) {
     const model::Topic* const topic = std::exchange(topic_, nullptr);
-    if (r.throttle_ms <= 0 || r.client == nullptr) return;
+    // After a gap, what is taken for the start of a message may be none.
+    if (r.throttle_ms <= 0 || r.client == nullptr || !seen_.whole) return;
     if ((notes_.of_packet(r.first).kinds & model::ProxyEffects::throttle) != 0) return;
     Subject subject = about(*r.client);
     subject.name = model::clipped(r.connection.user, max_user_length);
@@ -64,11 +65,10 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {
-      fmt::format(
-          "A response has a throttle time. Those for one client id and user that are at most {} apart are one line.",
-          threshold_text(longest_pause)),
-      fmt::format("{} in all.", threshold_text(failing_time))};
+  return {fmt::format("A completely captured response has a throttle time. Those for one client id and user that are "
+                      "at most {} apart are one line.",
+                      threshold_text(longest_pause)),
+          fmt::format("{} in all.", threshold_text(failing_time))};
 }
 
 }  // namespace

@@ -23,8 +23,9 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {fmt::format(
-              "On a TLS connection to a broker that is not decrypted, the client sends a record, and the server sends "
-              "none for {}. If the sizes and times of the connection are those of a consumer, the time begins after its"
+              "On a TLS connection to a broker that is not decrypted, the server sends no record for {} after the "
+              "newest one of the client. If the sizes and times of the connection are those of a consumer, the time "
+              "begins after its"
               " usual long poll, and counts only until the end of the connection or of a silence of the whole address. "
               "Waits at one address that are at most {} apart are one line.",
               threshold_text(waits::least_overdue), threshold_text(waits::longest_pause)),

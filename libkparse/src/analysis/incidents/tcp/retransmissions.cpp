@@ -67,7 +67,8 @@ Definition define() {
               "TCP recovers {} segments of Kafka connections. A segment counts if it is retransmitted to a live "
               "receiver after 150 ms without progress or after two duplicate ACKs, or if it arrives at least 1 ms after"
               " later bytes. Recoveries between one host and one server that are at most {} apart count if they are {} "
-              "% of the segments. Those that overlap are one line.",
+              "% of the segments. Those that overlap are one line. A connection that is older than the capture counts "
+              "once its messages are recognised.",
               least_losses, threshold_text(longest_pause), least_percent),
           fmt::format("{} segments and {} %.", failing_losses, failing_percent)};
 }

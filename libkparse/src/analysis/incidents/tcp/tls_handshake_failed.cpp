@@ -9,12 +9,11 @@ namespace {
 constexpr std::int64_t longest_pause = 35 * second;
 constexpr int failing_connections = 3;  ///< A scanner or a health check tries less often.
 
-/// Subject: server, host.
+/// Subject: server, host, and the ending as name.
 struct Handshakes {
   std::uint64_t connections = 0;
-  Labels endings;
 
-  void map(auto as) { as.ranked_counter(connections).labels(endings); }
+  void map(auto as) { as.ranked_counter(connections); }
 };
 constexpr SignalType<Handshakes> handshakes{"tls-handshake-failed", longest_pause, failing_connections};
 
@@ -41,22 +40,20 @@ class Watcher final : public Tracker {
     if (c.closer < 0 || c.lost[0] || c.lost[1]) return;
     const std::string ending = ending_of(c);
     if (ending.empty() || !seen_.brokers().is_kafka(c.server())) return;
-    auto e = log_.extend(handshakes, about(c), c.opened, c.ended[c.closer]);
-    ++e.connections;
-    e.endings.add(ending);
+    Subject subject = about(c);
+    subject.name = ending;
+    ++log_.extend(handshakes, std::move(subject), c.opened, c.ended[c.closer])->connections;
   }
 };
 
 void list(Facts& facts, Lines& lines) {
-  const auto by_ending = [](const Row<Handshakes>& row) { return row.endings.newest; };
-  for (const auto& rows : fold(facts, facts.rows(handshakes), longest_pause, by_ending)) {
+  for (const auto& rows : fold(facts, facts.rows(handshakes), longest_pause, by_name)) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
-    lines.add(
-        who, all.connections >= failing_connections,
-        fmt::format("{} from {} to {} ended in the TLS handshake. In the last one, {}.",
-                    plural(all.connections, "connection"), who.hosts_text(), who.servers_text(), all.endings.newest),
-        "The first of these connections.");
+    lines.add(who, all.connections >= failing_connections,
+              fmt::format("{} from {} to {} ended in the TLS handshake: {}.", plural(all.connections, "connection"),
+                          who.hosts_text(), who.servers_text(), all.subject->name),
+              "The first of these connections.");
   }
 }
 
