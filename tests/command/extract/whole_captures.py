@@ -58,7 +58,7 @@ def contents(capture):
     """Keys, values and header values, decompressed."""
     layout = capture.name.partition(".")[0]  # The samples of a draft are named after its layout.
     options = ["--draft-headers", layout] if layout.startswith("kip82-") else []
-    for record in rows("records", "--bytes", "base64", *options, capture):
+    for record in rows("records", "--secrets", "show", "--bytes", "base64", *options, capture):
         for value in (record.get("key"), record.get("value"), *(header[1] for header in record.get("headers") or [])):
             if value and not record.get("control"):
                 yield base64.b64decode(value) if isinstance(value, str) else as_bytes(value)
