@@ -84,6 +84,7 @@ SECTIONS = {
     "schema": ("schema --format json",),
     "schema NAME": ("schema Fetch --format json", "schema OffsetCommitValue 3 --format json"),
     "rules": ("rules --format json",),
+    "explain": ("explain --format json",),
     "headers without a capture": ("headers --format json", "headers --register --format json"),
     "--version": ("--version --format json",),
 }

@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "analysis/common/merge_limits.h"
+#include "analysis/common/model.h"
 #include "analysis/common/phrases.h"
 #include "analysis/common/topic_names.h"
 #include "analysis/incidents/context/identities.h"
@@ -133,6 +135,10 @@ void Monitor::refresh() {
   ++renewals_;
   renewed_ns_ = expiry.before_ns();
   left_out_at_renewal_ = left_out_;
+  // The model may have refused more since the last sample.
+  std::vector<TableLimit> limits;
+  merge_limits(limits, limits_of(model_));
+  for (const TableLimit& limit : limits) left_out_at_renewal_[limit.name] = limit.left_out;
 }
 
 void Monitor::add_limits(const std::vector<TableLimit>& limits, Sample& sample) {

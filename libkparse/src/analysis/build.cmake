@@ -62,7 +62,7 @@ kparse_analysis_unit(once ${run_once})
 
 target_link_libraries(kparse_analysis_saved PRIVATE PkgConfig::ZSTD)
 target_link_libraries(kparse_analysis_render PRIVATE PkgConfig::UTF8PROC)
-# gcc 12 warns about the parser in date.h. With options of its own, the file is also compiled alone.
+# gcc warns about the parser in date.h. With options of its own, the file is also compiled alone.
 set_source_files_properties(src/analysis/render/time_format.cpp PROPERTIES
   COMPILE_OPTIONS "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
 

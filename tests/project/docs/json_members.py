@@ -26,8 +26,8 @@ READERS = {
     "audit --format json": ["audit"],
     "groups --format json": ["groups"],
     **{
-        f"top --interval 1m --by {by} --format ndjson": ["top", "application object"]
-        for by in ("topic", "client", "broker", "group", "application")
+        f"top --interval 1m --by {by} --format ndjson": ["top"]
+        for by in ("topic", "client", "broker", "group")
     },
     "txns --format json": ["txns"],
     "trace --format json": ["trace"],

@@ -72,9 +72,10 @@ void compose_line(Page& page, const TimelineEntry& entry, const Verdict& found, 
       std::ranges::find(event.evidence, event.start_ns, [](const Evidence& e) { return e.packet.time_ns; });
   std::string place = packet_text(report, (begins != event.evidence.end() ? *begins : event.evidence.front()).packet);
   if (found.several_clusters && !event.cluster_id.empty()) place += ", cluster " + report::shown(event.cluster_id);
-  page.heading(fmt::format("{} {}  {}  {}", entry.failure ? styled(Style::red, "!") : " ",
-                           period_text(event, summary.run),
-                           styled(entry.failure ? Style::red : Style::bold, event.cause), styled(Style::dim, place)));
+  page.heading(
+      fmt::format("{}{}  {}  {}", entry.failure ? styled(Style::red, "!") + " " : "", period_text(event, summary.run),
+                  styled(entry.failure ? Style::red : Style::bold, event.cause), styled(Style::dim, place)),
+      entry.failure ? 0 : 2);
   page.paragraph(printable(event.summary), 4);
 }
 
