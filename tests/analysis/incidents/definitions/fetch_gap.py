@@ -2,9 +2,11 @@
 from itertools import pairwise
 
 from reading.groups import HEARTBEATS, group_of
-from reading.lines import Span, grouped, joined
+from reading.lines import Span, chains, grouped, joined
 from reading.logs import commits
 from reading.requests import has_records
+from reading.tcp import host_of
+from reading.tls import estimates
 
 
 def is_plain(capture, x):
@@ -47,5 +49,16 @@ def spans(capture):
             last = max(last, x or last, key=done)
 
 
+def estimated_spans(capture):
+    consumers = (e for e in estimates(capture) if e.long_poll)
+    for host, own in grouped(consumers, lambda e: host_of(e.connection.client)).items():
+        fetches = [Span(host, w.first, w.end, e.connection) for e in own for w in e.waits]
+        for busy, following in pairwise([*chains(fetches, 0), None]):
+            last = max(busy, key=lambda s: s.end)
+            end = min(following[0].start if following else capture.end, capture.end_of(last.value))
+            if end - last.end >= 5:
+                yield Span(host, last.end, end, False)
+
+
 def lines(capture):
-    return joined(spans(capture), 15)
+    return joined([*spans(capture), *estimated_spans(capture)], 15)

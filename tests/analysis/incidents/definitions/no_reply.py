@@ -1,38 +1,19 @@
 # SPDX-License-Identifier: MIT
 from itertools import pairwise
-from statistics import median
 
 from reading.lines import Span, grouped, joined
-
-
-def waits(capture, c):
-    """The times of the client's first and last record, and of the reply."""
-    sent = []
-    for s in sorted(c.sent(c.client) + c.sent(c.server), key=lambda s: s.time):
-        if s.source == c.client:
-            sent.append(s.time)
-        elif sent:
-            yield sent[0], sent[-1], s.time
-            sent = []
-    if sent:
-        yield sent[0], sent[-1], capture.end_of(c)
+from reading.tls import estimates
 
 
 def spans(capture):
-    for server, connections in grouped(capture.connections, lambda c: c.server).items():
-        times = [0, *sorted(s.time for c in connections for s in c.sent(server)), capture.end]
-        silences = [(a, b) for a, b in pairwise(times) if b - a >= 2]
-        for c in connections:
-            if c.exchanges or not any(s.head[:3] == b"\x17\3\3" for s in c.segments):
-                continue
-            # The definition gives no sizes. A producer sends much more than it gets, and a consumer does not.
-            up, down = (sum(s.size for s in c.sent(side)) for side in (c.client, c.server))
-            own, producer = list(waits(capture, c)), up > 2 * down and len(c.sent(c.server)) >= 10
-            poll = median(end - last for _, last, end in own) if len(own) >= 5 and not producer else 0
-            for first, last, end in own:
-                silent = any(min(end, b) - max(last, a) >= 2 for a, b in silences)
-                if end - last - poll >= 2 and (producer or silent or end == capture.end_of(c)):
-                    yield Span(server, first, end, (silent, producer))
+    for server, own in grouped(estimates(capture), lambda e: e.connection.server).items():
+        times = sorted(s.time for c in capture.connections if c.server == server for s in c.sent(server))
+        silences = [(a, b) for a, b in pairwise([0, *times, capture.end]) if b - a >= 2]
+        for e in own:
+            for w in e.waits:
+                silent = any(min(w.end, b) - max(w.last, a) >= 2 for a, b in silences)
+                if w.end - w.last - e.long_poll >= 2 and (not e.long_poll or silent or not w.answered):
+                    yield Span(server, w.first, w.end, (silent, e.is_producer))
 
 
 def lines(capture):
