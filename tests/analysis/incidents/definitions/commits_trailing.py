@@ -16,7 +16,8 @@ def spans(capture):
             ends = run[0][1], run[-1][1]
             if (seconds := ends[1].time - ends[0].time) >= 8:
                 first, last = (log_end(capture, partition, c.time) - c.offset for c in ends)
-                yield Span(group, ends[0].time, ends[1].time, falls_behind(first, last, seconds))
+                failure = falls_behind(first, last, ends[1].offset - ends[0].offset, seconds)
+                yield Span(group, ends[0].time, ends[1].time, failure)
 
 
 def lines(capture):

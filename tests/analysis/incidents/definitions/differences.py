@@ -8,48 +8,34 @@ Remove an entry by correcting kparse or the definition, and then the module.
 DIFFERENCES = [
     (
         "unacknowledged",
-        "kparse stops following a connection some seconds after a reset, although its repeats go on.",
+        "kparse ends the line at packet 1416, although the repeats go on until packet 2382. Each gets a reset.",
         "leak-and-address.jobs.10-40",
     ),
     (
-        "unacknowledged",
-        "kparse begins at the second retransmission if new bytes follow the first.",
-        "idle-dropped-a-client",
-    ),
-    (
         "retransmissions",
-        "kparse misses the first exchanges of a connection that is older than the capture.",
+        "The definition does not say when messages are recognised. kparse takes more than one exchange.",
         "packet-loss-a-client-late loss-and-transaction.jobs.20-50 loss-and-transaction.broker-3.20-50",
     ),
     (
-        "retransmissions",
-        "kparse begins one retransmission later.",
-        "loss-and-transaction.broker-3.0-30 saturated-link-a-broker",
+        "slow-acks",
+        "kparse also times acknowledgements that carry data.",
+        "saturated-link-a-client zone-latency.broker-1.30-60",
     ),
     (
         "slow-acks",
-        "kparse misses the first slow acknowledgements of the capture.",
-        "zone-latency.broker-1.30-60 zone-latency.pay.30-60",
+        "kparse misses the first slow acknowledgements of connections that are older than the capture.",
+        "zone-latency.pay.30-60",
     ),
-    (
-        "no-reply",
-        "The definition does not say which sizes are a consumer's.",
-        "tls-loop.broker-1.20-50 under-min-isr-a-broker",
-    ),
+    ("no-reply", "The definition does not say which sizes are a producer's.", "under-min-isr-a-broker"),
     (
         "tls-handshake-failed",
-        "kparse joins the connections to one address, however they end.",
+        "kparse counts clients that close before the server's first flight, as in packet 1857.",
         "tls-expired.jobs.0-30",
     ),
     (
         "not-enough-replicas",
-        "kparse has no line, although a transactional batch is refused for more than a second.",
-        "rolling-restart.jobs.70-100",
-    ),
-    (
-        "no-response",
-        "kparse counts the throttle time of a response whose request was not captured.",
-        "quota-a-client-late",
+        "kparse has no line, although a transactional write gets only this code for more than a second.",
+        "rolling-restart.jobs.70-100 rolling-restart.broker-2.70-100",
     ),
     (
         "no-response",
@@ -58,12 +44,12 @@ DIFFERENCES = [
     ),
     (
         "slow-responses",
-        "The definition does not say that kparse estimates this kind under TLS.",
+        "The definition does not say how writes are estimated under TLS.",
         "updated-a slow-disk-a-broker",
     ),
     (
         "slow-responses",
-        "kparse counts the time of retransmissions at the start of the capture.",
+        "kparse counts the time until the retransmission in packet 183.",
         "loss-and-transaction.jobs.20-50",
     ),
     (
@@ -73,32 +59,39 @@ DIFFERENCES = [
     ),
     (
         "fetch-gap",
-        "The definition does not say that kparse estimates this kind under TLS.",
-        "tls-loop.broker-1.20-50 tls-loop.jobs.0-30 tls-loop.jobs.20-50 controller-lost-a-broker",
-    ),
-    (
-        "short-responses",
-        "kparse takes the first high watermark for the offset of a reader whose offset is unknown.",
-        "flat-lag-a.jobs.0-35 throttled-follower-a.broker-1.0-35",
+        "The definition does not say how fetches are estimated under TLS.",
+        "tls-loop.broker-1.20-50 tls-loop.jobs.20-50",
     ),
     (
         "empty-responses",
-        "kparse has no line for three empty responses over 10.0 s, seven offsets behind.",
+        "kparse has no line for three empty responses and nine writes over 10.01 s.",
         "zombie-leader.broker-2.0-30",
     ),
-    ("old-records", "kparse ends the line after the last complete response.", "slow-reader-a-client"),
+    (
+        "old-records",
+        "kparse dates a response that is cut off by the end of the capture, not by its last packet.",
+        "slow-reader-a-client",
+    ),
     ("commits-trailing", "kparse has no line for these transactional commits.", "exactly-once-progress-a"),
     (
-        "hot-partition",
-        "kparse skips the windows between the hot ones.",
-        "disk-full-a.broker-2.0-45 throttled-follower-a.broker-1.0-35 quota-and-loop.jobs.20-50 "
-        "hanging-txn-a-broker leader-election-a-broker",
+        "stable-offset",
+        "The definition does not say that failures and other times are joined separately.",
+        "under-min-isr-a-broker",
     ),
     (
         "hot-partition",
-        "The definition does not say where windows begin, or whether each needs most of its records in the partition.",
-        "quota-and-loop.broker-3.0-30 quota-and-loop.broker-3.20-50 hot-key-a-client "
-        "hot-key-a-broker under-min-isr-a-broker",
+        "kparse counts high watermarks, although the capture has writes to one partition of the topic.",
+        "disk-full-a.broker-2.0-45",
+    ),
+    (
+        "hot-partition",
+        "The definition does not say where windows begin.",
+        "quota-and-loop.broker-3.0-30 quota-and-loop.broker-3.20-50 hot-key-a-broker under-min-isr-a-broker",
+    ),
+    (
+        "hot-partition",
+        "kparse leaves out the first hot window, in which the partition has a third of the records.",
+        "hot-key-a-client",
     ),
 ]
 KNOWN = {(kind, name): reason for kind, reason, names in DIFFERENCES for name in names.split()}

@@ -2,7 +2,7 @@
 from itertools import groupby
 
 from reading.lines import Span, always, joined, runs
-from reading.logs import consumers, log_ends
+from reading.logs import consumers, log_ends, writes
 from reading.requests import batches, has_records
 
 
@@ -20,8 +20,10 @@ def spans(capture):
                 since = next((t for t, end in log_ends(capture)[partition] if end > offset), capture.end)
                 run = [r for r in run if r.time >= since and not r.exchange.throttle]
                 run = [r for r in run if not has_records(capture, r.exchange)]
-                if run and run[-1].time - run[0].time >= 10:
-                    yield Span(run[0].exchange.server, run[0].time, run[-1].time)
+                if run and (end := run[-1].time) - (start := run[0].time) >= 10:
+                    written = sum(p == partition and start <= x.response.end <= end for x, p, _, _ in writes(capture))
+                    if len(run) + written >= 5:
+                        yield Span(run[0].exchange.server, start, end)
 
 
 def lines(capture):

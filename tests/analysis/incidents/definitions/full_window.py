@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-from reading.lines import Span, bounds, chains, length, overlapping
+from reading.lines import Span, bounds, chains, grouped, joined, length
 from reading.tcp import host_of, zero_windows
 
 
@@ -13,8 +13,12 @@ def spans(capture):
     for chain in chains(times, 5):
         host, server, is_servers = chain[0].key
         if (total := sum(map(length, chains(chain, 0)))) >= 2:
-            yield Span(server if is_servers else host, *bounds(chain), total >= 10)
+            yield Span(server if is_servers else host, *bounds(chain), (chain[0].key, total))
+
+
+def failure(chain):
+    return any(sum(s.value[1] for s in own) >= 10 for own in grouped(chain, lambda s: s.value[0]).values())
 
 
 def lines(capture):
-    return overlapping(spans(capture))
+    return joined(spans(capture), 5, failure)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 from collections import Counter
 
-from reading.lines import Span, grouped, joined, runs
+from reading.lines import Line, Span, bounds, chains, grouped
 from reading.logs import reads, writes
 
 
@@ -22,22 +22,23 @@ def windows(counts):
             start, window = time, Counter()
 
 
-def hot_times(topic, counts):
+def hot_times(counts):
     indexes = {partition[1] for partition, _, _ in counts}
     found = list(windows(counts)) if len(indexes) > 1 else []
     for index in indexes:
-
-        def is_hot(w, index=index):
-            return w.value[index] * (len(indexes) - 1) >= 4 * (w.value.total() - w.value[index])
-
-        for run in runs(found, is_hot):
-            own, total = sum(w.value[index] for w in run), sum(w.value.total() for w in run)
-            if len(run) >= 4 and (seconds := run[-1].end - run[0].start) >= 8 and 2 * own > total:
-                failure = own >= 0.9 * total and len(indexes) >= 4 and own >= 20 * seconds
-                yield Span((topic, index), run[0].start, run[-1].end, failure)
+        hot = (w for w in found if w.value[index] * (len(indexes) - 1) >= 4 * (w.value.total() - w.value[index]))
+        for chain in chains(hot, 3):
+            start, end = bounds(chain)
+            records = sum((w.value for w in found if start <= w.start < end), Counter())
+            own, total = records[index], records.total()
+            if len(chain) >= 4 and end - start >= 8 and 2 * own > total:
+                yield Span(index, start, end, own >= 0.9 * total and len(indexes) >= 4 and own >= 20 * (end - start))
 
 
 def lines(capture):
     written = [(key, x.response.end, count) for x, key, _, count in writes(capture)]
     topics = grouped(growth(capture), lambda c: c[0][0]) | grouped(written, lambda c: c[0][0])
-    return joined((s for topic, counts in topics.items() for s in hot_times(topic, counts)), 0)
+    for counts in topics.values():
+        times = list(hot_times(counts))
+        for s in times:
+            yield Line(s.start, s.end, s.value and all(other.key == s.key for other in times))

@@ -8,7 +8,8 @@ def counts(capture, x, start, end):
     c = x.connection
     if x.api in ("JoinGroup", "SyncGroup") or all(s.source == c.client for s in c.segments):
         return False
-    if any(orphan.end == start for orphan in c.orphans):  # Its throttle time is unknown.
+    before = [other.response.end for other in c.exchanges if other.response and other.response.end <= start]
+    if any(max(before, default=0) <= orphan.end <= start for orphan in c.orphans):
         return False
     return not any(a < end and start < b for a, b in zero_windows(c, c.client, capture.end))
 

@@ -1,16 +1,23 @@
 # SPDX-License-Identifier: MIT
-from reading.lines import Span, always, chains, joined, length
+from reading.lines import Span, always, grouped, joined, runs
 
-CODES = {19, 20}
+NOT_ENOUGH_REPLICAS, AFTER_APPEND = 19, 20
+
+
+def spans(capture):
+    transactional = []
+    for x in capture.answered():
+        time = x.response.end
+        for code in x.errors & {NOT_ENOUGH_REPLICAS, AFTER_APPEND}:
+            if code == AFTER_APPEND or not x.request.body.get("transactionalId"):
+                yield Span(code, time, time)
+        if x.api == "Produce" and x.request.body.get("transactionalId"):
+            for partition, p in capture.partitions(x.response.body.get("responses")):
+                transactional.append(Span((x.connection, partition), time, time, p["errorCode"]))
+    for own in grouped(transactional, lambda s: s.key).values():
+        for run in runs(own, lambda s: s.value == NOT_ENOUGH_REPLICAS):
+            yield from (s._replace(key=s.value) for s in run if s.start - run[0].start >= 1)
 
 
 def lines(capture):
-    plain, transactional = [], []
-    for x in capture.answered():
-        for code in x.errors & CODES:
-            if x.request.body.get("transactionalId"):
-                transactional.append(Span((code, x.client), x.response.end, x.response.end))
-            else:
-                plain.append(Span(code, x.response.end, x.response.end))
-    plain += (s._replace(key=s.key[0]) for chain in chains(transactional, 1) if length(chain) >= 1 for s in chain)
-    return joined(plain, 10, always)
+    return joined(spans(capture), 10, always)

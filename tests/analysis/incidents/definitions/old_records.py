@@ -1,12 +1,19 @@
 # SPDX-License-Identifier: MIT
-from reading.lines import Span, overlapping, runs
-from reading.logs import MAX_LAG, consumers
-from reading.requests import batches, newest_timestamp
+from reading.lines import Span, grouped, overlapping, runs
+from reading.logs import MAX_LAG
+from reading.requests import batches, is_follower, newest_timestamp
+
+
+def deliveries(capture):
+    for x in capture.answered("Fetch", "ShareFetch"):
+        for partition, p in capture.partitions(x.response.body.get("responses")):
+            if batches(p) and not is_follower(x):
+                yield (x.client, partition), (x.response.end, newest_timestamp(batches(p)[0]))
 
 
 def spans(capture):
-    for (client, _), own in consumers(capture).items():
-        stamps = [(r.time, newest_timestamp(batches(r.fields)[0])) for r in own if batches(r.fields)]
+    for (client, _), own in grouped(deliveries(capture), lambda item: item[0]).items():
+        stamps = [stamp for _, stamp in own]
         for run in runs((s for s in stamps if s[1] > 0), lambda s: capture.age(*s) >= 5):
             if run[-1][0] - run[0][0] >= 8:
                 first, last = capture.age(*run[0]), capture.age(*run[-1])

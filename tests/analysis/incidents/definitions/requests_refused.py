@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: MIT
+from reading.capture import error_codes
 from reading.lines import Line, Span, bounds, chains, length
 from reading.requests import record_count
 
-# The codes of KP-ERR-NORMAL and KP-ERR-RETRY, and the APIs in which a code has another class.
-STEPS = {27, 46, 55, 70, 71, 79, 84, 108, 109}
+STEPS = {27, 36, 46, 55, 70, 71, 79, 84, 88, 108, 109, 113}
+RETRIED = {3, 5, 6, 9, 11, 13, 14, 15, 16, 22, 25, 41, 52, 59, 74, 75, 77, 78, 85, 94, 98, 99}
+RETRIED |= {100, 102, 103, 106, 107, 110, 117, 122, 123, 124, 129}
+# The APIs in which a code counts differently.
 STEPS_IN = {(54, "DescribeAcls"), (35, "ApiVersions"), (35, "ConsumerGroupDescribe")}
-RETRIED = {3, 5, 6, 9, 11, 13, 14, 15, 16, 22, 25, 36, 41, 51, 52, 59, 74, 75, 77, 78, 85, 88, 94, 98, 99}
-RETRIED |= {100, 102, 103, 106, 107, 110, 113, 117, 121, 122, 123, 124, 129}
 RETRIED_IN = {(69, f"{name}Describe") for name in ("ConsumerGroup", "ShareGroup", "StreamsGroup")}
 RETRIED_IN |= {(69, "DescribeGroups"), (1, "OffsetForLeaderEpoch"), (91, "DescribeUserScramCredentials")}
 FINAL_IN = {(3, "DeleteTopics"), (3, "CreatePartitions"), (3, "DescribeConfigs"), (22, "TxnOffsetCommit")}
@@ -22,14 +23,23 @@ def retried(capture, x, code):
     return (code in RETRIED or (code, x.api) in RETRIED_IN) and (code, x.api) not in FINAL_IN
 
 
+def subjects(capture, x, code):
+    """The topics for which a response has this code, or else its group."""
+    body = x.response.body
+    topics = body.get("responses") or body.get("topics") or ()
+    names = {t.get("name") or t.get("topic") or t.get("topicId") for t in topics if code in error_codes(t)}
+    return {capture.topic_names.get(name, name) for name in names} or {x.request.body.get("groupId")}
+
+
 def spans(capture):
     concurrent = []
     for x in capture.answered():
         for code in x.errors - STEPS - NOT_ENOUGH_REPLICAS:
+            time, targets = x.response.end, [(x.client, x.server, name) for name in subjects(capture, x, code)]
             if code == CONCURRENT_TRANSACTIONS:
-                concurrent.append(Span(x.connection, x.response.end, x.response.end))
+                concurrent.append(Span(x.connection, time, time, targets))
             elif (code, x.api) not in STEPS_IN and not x.api.startswith("Sasl"):
-                yield Span((code, retried(capture, x, code)), x.response.end, x.response.end, (x.client, x.server))
+                yield Span((code, retried(capture, x, code)), time, time, targets)
     # This code is a step until retries have got it for a second.
     for chain in chains(concurrent, 0.2):
         yield from (s._replace(key=(CONCURRENT_TRANSACTIONS, True)) for s in chain if length(chain) >= 1)
@@ -41,5 +51,5 @@ def lines(capture):
         if not is_retried:
             yield Line(*bounds(chain), True)
         elif length(chain) >= 1:
-            of_one_client = chains((s._replace(key=s.value) for s in chain), 12)
+            of_one_client = chains((s._replace(key=target) for s in chain for target in s.value), 12)
             yield Line(*bounds(chain), any(len(own) >= 10 and length(own) >= 5 for own in of_one_client))

@@ -1,14 +1,11 @@
 # SPDX-License-Identifier: MIT
 from reading.lines import Span, overlapping, slow_chains, with_marks
-from reading.tcp import ACK, acknowledgement_times, host_of
+from reading.tcp import acknowledgement_times, host_of
 
 
 def samples(capture):
     for c in capture.connections:
-        for sender, receiver in c.directions():
-            # A capture without bare acknowledgements shows only when the receiver next had data to send.
-            if not any(s.source == receiver and s.flags == ACK and not s.size and s.ack > 1 for s in c.segments):
-                continue
+        for sender, _ in c.directions():
             for time, duration in acknowledgement_times(c, sender):
                 yield Span((host_of(c.client), sender == c.server, c.server), time, time, duration)
 
@@ -16,4 +13,4 @@ def samples(capture):
 def lines(capture):
     times = list(samples(capture))
     events, failures = (slow_chains(times, limit, count=6, seconds=5, gap=6, share=0.9) for limit in (0.075, 0.3))
-    return overlapping(s._replace(key=s.key[:2]) for s in with_marks(events, failures))
+    return overlapping(s._replace(key=s.key[1]) for s in with_marks(events, failures))

@@ -16,7 +16,12 @@ def samples(capture):
                     yield Span((x.client, x.server), start, end, end - start)
 
 
+def series(times, limit):
+    """The 4 s lie between the late requests. The line begins earlier, at the response before the first."""
+    chains = slow_chains(times, limit, count=4, seconds=4, gap=6, share=0.1)
+    return (chain for chain in chains if chain[-1].end - chain[0].end >= 4)
+
+
 def lines(capture):
     times = list(samples(capture))
-    events, failures = (slow_chains(times, limit, count=4, seconds=4, gap=6, share=0.1) for limit in (0.15, 0.3))
-    return joined(with_marks(events, failures), 0)
+    return joined(with_marks(series(times, 0.15), series(times, 0.3)), 0)

@@ -2,7 +2,8 @@
 from reading.groups import HEARTBEATS
 from reading.lines import Span, overlapping, slow_chains, with_marks
 from reading.requests import allowed_wait, turns
-from reading.tcp import acknowledgement_times
+from reading.tcp import acknowledgement_times, host_of
+from reading.tls import estimates
 
 APIS = {"Produce", "Fetch", "ShareFetch", "ShareAcknowledge", "OffsetCommit", "OffsetFetch", "ListOffsets", "Heartbeat"}
 APIS |= {
@@ -36,8 +37,14 @@ def samples(capture):
             yield Span((x.client, x.api, x.server), end, end, time)
 
 
+def estimated_writes(capture):
+    for e in estimates(capture):
+        key = host_of(e.connection.client), "encrypted", e.connection.server
+        yield from (Span(key, w.end, w.end, w.end - w.last) for w in e.waits if e.is_producer and w.answered)
+
+
 def lines(capture):
-    times = list(samples(capture))
+    times = [*samples(capture), *estimated_writes(capture)]
     events = slow_chains(times, 0.1, count=6, seconds=8, gap=6, share=0.25)
     failures = slow_chains(times, 0.2, count=6, seconds=8, gap=6, share=0.5)
     return overlapping(s._replace(key=s.value and s.key[2]) for s in with_marks(events, failures))

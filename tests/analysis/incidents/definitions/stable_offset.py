@@ -14,7 +14,8 @@ def standstills(capture):
             below = [r for r in same if r.fields["lastStableOffset"] < r.fields["highWatermark"]]
             end = following[0].time if following else same[-1].time
             if below and end - below[0].time >= 5:
-                yield Span(partition, below[0].time, end if following else capture.end, end - below[0].time)
+                is_open = not following and capture.end - end <= 5
+                yield Span(partition, below[0].time, capture.end if is_open else end, end - below[0].time)
 
 
 def spans(capture):
@@ -25,4 +26,4 @@ def spans(capture):
 
 
 def lines(capture):
-    return joined((s._replace(key=(s.key, s.value)) for s in spans(capture)), 5)
+    return joined(spans(capture), 5)

@@ -14,6 +14,9 @@ def retransmitted(c, sender):
         elif s.source == sender and s.size:
             if s.seq < sent and is_open:
                 repeats.append(s.time)
+            elif s.seq >= sent:
+                yield repeats
+                repeats = []
             sent = max(sent, s.seq + s.size)
     yield repeats
 

@@ -18,6 +18,7 @@ class Message:
     start: float
     end: float
     body: dict
+    is_cut: bool
 
 
 @dataclass(eq=False)
@@ -99,7 +100,8 @@ class Capture:
         connections, waiting = grouped(self.connections, lambda c: (c.client, c.server)), {}
         for row in rows:
             first, last = sorted(self.times[row[name] - 1] for name in ("packet", "lastPacket"))
-            message, key = Message(first, last, row.get("body") or {}), (row["conversation"], row.get("correlationId"))
+            message = Message(first, last, row.get("body") or {}, row.get("error", {}).get("code") == "cut")
+            key = row["conversation"], row.get("correlationId")
             if row["kind"] == "response" and key in waiting:
                 waiting.pop(key).response = message
                 continue

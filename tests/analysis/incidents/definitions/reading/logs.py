@@ -129,6 +129,8 @@ def fetched_offsets(capture):
                     yield Offset(x, name, key, x.response.end, p["committedOffset"])
 
 
-def falls_behind(first, last, seconds):
-    """The mark of the kinds that measure a distance to the end of a log."""
-    return (last >= 1.25 * first and last >= first + 20) or (last >= first and seconds >= MAX_LAG)
+def falls_behind(first, last, offsets_read, seconds):
+    """The mark of the kinds that measure a distance to the end of a log, from its first and last value."""
+    if last >= 1.25 * first and last >= first + 20:
+        return True
+    return first - last <= offsets_read / 4 and last * seconds >= MAX_LAG * offsets_read

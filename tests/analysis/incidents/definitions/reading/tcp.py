@@ -138,12 +138,13 @@ def zero_windows(connection, side, end):
 
 
 def acknowledgement_times(connection, sender):
-    """(end, duration) for one segment at a time, until its acknowledgement, unless it is retransmitted."""
+    """(end, duration) for one segment at a time, until a packet without data acknowledges it."""
     timed, sent = None, -(2**31)
     for s in connection.segments:
         if s.source == sender and s.size:
             timed = None if s.seq < sent else timed or s
             sent = max(sent, s.seq + s.size)
         elif s.source != sender and timed and s.ack is not None and s.ack >= timed.seq + timed.size:
-            yield s.time, s.time - timed.time
+            if not s.size:
+                yield s.time, s.time - timed.time
             timed = None
