@@ -5,13 +5,13 @@
 
 #include <fmt/format.h>
 
+#include "analysis/common/failures.h"
 #include "analysis/common/people.h"
-#include "analysis/incidents/requests/errors.h"
-#include "kparse/api_key.h"
 #include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
 #include "analysis/report/report.h"
 #include "analysis/report/text_parts.h"
-#include "analysis/render/sort_rows.h"
+#include "kparse/api_key.h"
 #include "model/error_code.h"
 
 namespace kparse::analysis::report {
@@ -26,7 +26,7 @@ std::string code_name(std::int16_t code) {
 struct Kind {
   std::int16_t api_key = -1, code = 0;
   std::uint64_t count = 0;
-  std::vector<std::string> where;   ///< "orders-2", "group x"
+  std::vector<std::string> where;  ///< "orders-2", "group x"
   std::set<ClientName> clients;
   bool clients_cut = false;
   const ErrorRow* first = nullptr;
@@ -41,7 +41,8 @@ std::string where(const NamedError& e) {
 /// What is part of a healthy protocol run.
 std::string_view normal(std::int16_t api_key, std::int16_t code) {
   if (code == error_code::member_id_required) return "a normal step of joining";
-  if (api_key == kparse::api_key::api_versions && code == error_code::unsupported_version) return "normal: the client retries with an older version";
+  if (api_key == kparse::api_key::api_versions && code == error_code::unsupported_version)
+    return "normal: the client retries with an older version";
   if (code == error_code::concurrent_transactions) return "normal if brief: the client retries";
   return {};
 }
@@ -49,14 +50,14 @@ std::string_view normal(std::int16_t api_key, std::int16_t code) {
 /// Whether it belongs to the ordinary course of a protocol. The default text leaves those out.
 bool is_step(const Report& r, const NamedError& e) {
   const std::int16_t code = e.row.code;
-  if (incidents::recurs_by_design(code) || severity_of_error(code, name_of_api(e.row.api_key)) == Severity::info)
-    return true;
+  if (recurs_by_design(code) || severity_of_error(code, name_of_api(e.row.api_key)) == Severity::info) return true;
   // A broker responds so while it creates a topic. If that goes on, it is an event.
   const bool may_be_new = e.row.api_key == kparse::api_key::metadata &&
                           (code == error_code::unknown_topic_or_partition || code == error_code::leader_not_available);
   const auto use = r.header_use.topics.find(e.topic.shown());
   return may_be_new && use != r.header_use.topics.end() &&
-         std::ranges::any_of(use->second.clients, [&](const ClientUse& client) { return earlier(e.row.first, client.row.first); });
+         std::ranges::any_of(use->second.clients,
+                             [&](const ClientUse& client) { return earlier(e.row.first, client.row.first); });
 }
 
 /// The table of APIs has only the applications' errors.
@@ -129,8 +130,9 @@ void text_errors(Page& page, const Report& r) {
     words.push_back("first at " + place(r, k.first->first));
     if (is_between_brokers(r, k)) words.emplace_back("between brokers");
     if (!fine.empty()) words.push_back(styled(Style::dim, fine));
-    const std::string label = fmt::format("{:<{}}", code_name(k.code), name_width) +
-                              fmt::format("  {:>{}}  {:<{}}  ", "×" + human_count(k.count), count_width, api_name(k.api_key), api_width);
+    const std::string label =
+        fmt::format("{:<{}}", code_name(k.code), name_width) +
+        fmt::format("  {:>{}}  {:<{}}  ", "×" + human_count(k.count), count_width, api_name(k.api_key), api_width);
     page.items(2, label, words);
   }
   and_more(page, most, rows.size(), "error codes", r.data.errors.left_out > 0);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include "analysis/common/failures.h"
 #include "analysis/incidents/lines.h"
-#include "analysis/incidents/requests/errors.h"
 #include "protocol/schema/enums.h"
 
 namespace kparse::analysis::incidents::not_enough_replicas {

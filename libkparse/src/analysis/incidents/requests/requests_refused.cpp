@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <fmt/ranges.h>
 
+#include "analysis/common/failures.h"
 #include "analysis/incidents/lines.h"
-#include "analysis/incidents/requests/errors.h"
 #include "checks/lint/errors/error_severity.h"
 #include "model/cluster/topics.h"
 #include "protocol/schema/enums.h"

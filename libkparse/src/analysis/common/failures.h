@@ -9,7 +9,7 @@
 #include "model/network/proxy_notes.h"
 #include "model/producers/producers.h"
 
-namespace kparse::analysis::incidents {
+namespace kparse::analysis {
 
 /// Severity::info if the error of the current response is no failure, and Severity::notice if a retry usually cures it.
 [[nodiscard]] inline Severity severity_of_failure(std::int16_t code, std::int16_t key,
@@ -44,4 +44,4 @@ namespace kparse::analysis::incidents {
   return notes.any() && std::ranges::count(notes.of_packet(first).errors, code) > 0;
 }
 
-}  // namespace kparse::analysis::incidents
+}  // namespace kparse::analysis
