@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <sstream>
 
-
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/incidents/kinds.h"
 #include "base/support/ascii.h"
@@ -19,9 +18,9 @@ constexpr const char* only_failures = "failures";
 
 void IncidentGate::declare(OptionTable& table) {
   const OptionText text{"--fail-on-incident", "",
-                            "Exit with status 1 if there is an incident, and otherwise 3 if too little was seen. With "
-                            "--fail-on-incident=KIND,..., every event of those kinds counts too",
-                            option_group::output};
+                        "Exit with status 1 if there is an incident, and otherwise 3 if too little was seen. With "
+                        "--fail-on-incident=KIND,..., every event of those kinds counts too",
+                        option_group::output};
   Option& gate = add_value(table, text, [this](const std::string& value) {
     given_ = true;
     kinds_.clear();

@@ -113,7 +113,9 @@ class Results(KparseCase):
             "tls": EMBEDDED,
             "summary": self.folder / "summary",
             "hex": self.file("hex", REQUEST),
-            "hex lines": self.file("lines", json.dumps({"message": "ApiVersionsRequest", "version": 0, "hex": ""}) + "\n"),
+            "hex lines": self.file(
+                "lines", json.dumps({"message": "ApiVersionsRequest", "version": 0, "hex": ""}) + "\n"
+            ),
             "json": self.file("json", '{"clientSoftwareName": "a", "clientSoftwareVersion": "1"}'),
             "snappy": self.file("snappy", b"\x05\x10hello"),
             "script": self.file("script", "steps: [{request: ApiVersions, version: 0}]"),

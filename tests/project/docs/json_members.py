@@ -25,10 +25,7 @@ READERS = {
     "lint --format ndjson": ["lint"],
     "audit --format json": ["audit"],
     "groups --format json": ["groups"],
-    **{
-        f"top --interval 1m --by {by} --format ndjson": ["top"]
-        for by in ("topic", "client", "broker", "group")
-    },
+    **{f"top --interval 1m --by {by} --format ndjson": ["top"] for by in ("topic", "client", "broker", "group")},
     "txns --format json": ["txns"],
     "trace --format json": ["trace"],
     "trace --by key --format json": ["trace"],
