@@ -64,7 +64,13 @@ int IncidentGate::status_for(Context& context, const Summary& summary, int statu
     };
     const auto is_named = [this](const Incident& event) { return kinds_.contains(event.cause); };
     const incidents::Verdict found = incidents::list_events(summary);
-    check.failed = std::ranges::any_of(found.list, counts) || std::ranges::any_of(found.events, is_named);
+    check.failed = std::ranges::any_of(found.list, counts);
+    // The report may say that no failure was measured.
+    if (const auto named = std::ranges::find_if(found.events, is_named); !check.failed && named != found.events.end()) {
+      check.failed = true;
+      context.diagnostics.error(check.file,
+                                fmt::format("--fail-on-incident: there is an event of the kind {}", named->cause));
+    }
     check.doubt = incidents::check_of(summary, &found).doubt;
   }
   return check_status(context, check, status);

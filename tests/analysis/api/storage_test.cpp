@@ -176,10 +176,8 @@ TEST(Storage, Version11HasClusterIds) {
 TEST(Storage, Version12HasTheUnselectedTraffic) {
   const Summary summary = restored(read_file(KPARSE_SOURCE_DIR "/tests/analysis/api/summary-v12.json"));
   EXPECT_EQ(summary.run.selected.filter.groups, std::vector<std::string>{"ledger"});
-  Incidents incidents;
-  ASSERT_TRUE(find_incidents(summary, incidents).ok());
-  ASSERT_EQ(incidents.list.size(), 1U);
-  EXPECT_EQ(incidents.list.front().cause, "fetch-gap");
+  ASSERT_EQ(summary.unselected.size(), 1U);
+  EXPECT_TRUE(summary.unselected.front().observations.has_value());
 }
 
 // The file is the summary of `kparse report --save FILE` on the packets of b-txn-tv1.pcap that have data.

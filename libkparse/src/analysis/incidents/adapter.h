@@ -29,8 +29,6 @@ struct Peak {
 struct Names : SmallSet<std::string> {
   Names() noexcept : SmallSet(Episode::max_clients) {}
   explicit Names(std::size_t limit) : SmallSet(limit) {}
-  /// Also true if the set is too full to tell.
-  [[nodiscard]] bool may_contain(const std::string& name) const { return cut() || items().contains(name); }
 };
 
 /// The newest of several texts, such as the names of APIs, and the set of all of them.

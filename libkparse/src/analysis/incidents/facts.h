@@ -27,7 +27,7 @@ struct ReaderState {
   std::uint64_t measured = 0, partitions = 0;  ///< Of a group: those with a known lag, and all with an offset.
   std::optional<std::int64_t> behind_ns;
   bool behind_at_least = false;  ///< Only the wait during the capture is known.
-  bool lag_uncertain = false;    ///< The capture may lack commits, so the lag may be too high.
+  bool lag_by_fetches = false;   ///< `measured` and `partitions` are then those of the commits, which show less.
   bool has_backlog = false;      ///< Records wait or are old, whether or not it is known for how long.
   bool reaches_end = false;      ///< It keeps up with the partitions that were measured, which may not be all.
   std::string_view trend;        ///< "losing", "steady" or "gaining".

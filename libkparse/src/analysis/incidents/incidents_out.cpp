@@ -65,6 +65,15 @@ std::string doubt_of(const Summary& summary) {
   return blind_spot(summary, undelivered_bytes(judged));
 }
 
+/// The kind wrong-crc takes its lines from lint, which may not have run.
+bool has_unlisted_wrong_crc(const Summary& summary) {
+  if (!summary.traffic || summary.traffic->seen.crc_bad == 0) return false;
+  return std::ranges::none_of(summary.shards, [](const Shard& shard) {
+    return shard.findings && std::ranges::any_of(shard.findings->findings,
+                                                 [](const Finding& finding) { return finding.rule->id == "KP-CRC"; });
+  });
+}
+
 void compose_line(Page& page, const TimelineEntry& entry, const Verdict& found, const Summary& summary,
                   const report::Report& report) {
   const Incident& event = *entry.event;
@@ -106,6 +115,8 @@ CheckResult check_of(const Summary& summary, const Verdict* found, bool limited)
                        .nothing = found != nullptr ? "noIncident" : CheckResult::inconclusive,
                        .doubt = doubt_of(summary),
                        .limited = limited};
+  if (found != nullptr && outcome.doubt.empty() && has_unlisted_wrong_crc(judged_summary(summary)))
+    outcome.doubt = "a batch has a wrong CRC, and the lint rule KP-CRC did not list it";
   if (const auto& judged = judged_summary(summary).observations; judged && judged->filtered) {
     outcome.selection_doubt = "only the selected messages were analysed";
   } else if (found != nullptr && found->possibly_selected > 0) {

@@ -32,7 +32,9 @@ Participants::Participants(const Facts& known, const AnyRows& rows) : facts(know
 }
 
 Participants::Participants(const Facts& known, const Finding& finding)
-    : facts(known), first(finding.places.front()), last(finding.places.back()) {
+    : facts(known),
+      first(finding.places.front()),
+      last(finding.count > finding.places.size() ? first : finding.places.back()) {
   const std::string host(host_of(finding.proxied.empty() ? finding.client : finding.proxied));
   if (!host.empty()) {
     hosts.insert(host);
@@ -46,9 +48,10 @@ Participants::Participants(const Facts& known, const Finding& finding)
 std::string Participants::clients_text() const {
   if (clients.empty()) return "a client";
   // A broker uses its number as a client id.
-  if (const std::string id = only(clients); !id.empty() && id.find_first_not_of("0123456789") == std::string::npos)
-    return "client id " + id;
-  return more_clients ? fmt::format("more than {} clients", clients.size()) : names_text(clients, "client");
+  std::set<std::string> names;
+  for (const std::string& id : clients)
+    names.insert(id.find_first_not_of("0123456789") == std::string::npos ? "client id " + id : id);
+  return more_clients ? fmt::format("more than {} clients", clients.size()) : names_text(names, "client");
 }
 
 std::string Participants::servers_text() const {

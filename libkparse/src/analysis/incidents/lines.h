@@ -21,7 +21,7 @@ namespace kparse::analysis::incidents {
 struct Participants {
   /// `rows` must not be empty.
   Participants(const Facts& known, const AnyRows& rows);
-  /// The times are those of the packets that the finding lists.
+  /// A finding lists only its first packets. If it has more, its end is not known, and `last` is `first`.
   Participants(const Facts& known, const Finding& finding);
 
   [[nodiscard]] std::string clients_text() const;

@@ -16,11 +16,15 @@ struct Share {
   [[nodiscard]] bool reaches(double percent) const noexcept {
     return 100 * static_cast<double>(hits) >= percent * static_cast<double>(samples);
   }
-  /// "18 of 19 responses"
-  [[nodiscard]] std::string text(std::string_view noun) const {
-    return fmt::format("{} of {}", human_count(static_cast<std::uint64_t>(hits)), plural(samples, noun));
-  }
 };
+
+/// "18 of 19 responses". Several episodes have different periods, so their samples have no sum: "18 responses".
+template <class T>
+[[nodiscard]] std::string hits_text(const RowList<T>& rows, std::string_view noun) {
+  const auto all = joined(rows);
+  if (rows.size() > 1) return count_text(all.hits, noun);
+  return fmt::format("{} of {}", human_count(static_cast<std::uint64_t>(all.hits)), plural(all.samples, noun));
+}
 
 /// `T` is Share, or derived from it.
 template <class T = Share>

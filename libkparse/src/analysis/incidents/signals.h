@@ -56,13 +56,11 @@ inline constexpr SignalType<Presence> receiving{"receiving", 5 * second};
 /// producer's client_id, host and transactional id as name.
 struct HeldOffset {
   static constexpr bool numbered_by_partition = true;
-  std::uint64_t starts_seen = 0;  ///< 0 if the hold began before the capture.
   std::int64_t held_ns = 0, offset = -1, waiting_records = 0;
-  Stamp last_shown;
   std::string topic_name;  ///< As the producer gave it.
   Names clients;           ///< The consumers with read_committed that were shown the offset.
   void map(auto as) {
-    as.counter(starts_seen).sum(held_ns).newest(offset).maximum(waiting_records).packet(last_shown);
+    as.sum(held_ns).newest(offset).maximum(waiting_records);
     as.label(topic_name).names(clients);
   }
 };

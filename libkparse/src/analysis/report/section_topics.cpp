@@ -4,12 +4,12 @@
 #include <fmt/format.h>
 
 #include "analysis/common/topic_index.h"
-#include "protocol/dump/payload.h"
 #include "analysis/render/human.h"
+#include "analysis/render/sort_rows.h"
 #include "analysis/report/report.h"
 #include "analysis/report/section_rates.h"
 #include "analysis/report/text_parts.h"
-#include "analysis/render/sort_rows.h"
+#include "protocol/dump/payload.h"
 
 namespace kparse::analysis::report {
 namespace {
@@ -133,7 +133,8 @@ void text_record_totals(Page& page, const Report& r) {
 void text_if_table_was_full(Page& page, const Report& r) {
   const auto loses_records = [](const TableLimit& limit) { return limit.name != "groups that read one partition"; };
   if (r.data.topics.left_out > 0 || (r.timeline != nullptr && std::ranges::any_of(r.timeline->limits, loses_records)))
-    page.line(2, Style::yellow, "A table was full, so a topic had at least these records, and fetched ones may include replicated ones.");
+    page.line(2, Style::yellow,
+              "A table was full, so a topic had at least these records, and fetched ones may include replicated ones.");
 }
 
 /// The default text has only this table of topics, and so it names their clients there.
@@ -170,7 +171,7 @@ void text_topic_rates(Page& page, const Report& r, const std::vector<const Named
     }
     table.row(std::move(cells));
   }
-  page.section("rates");
+  page.section(r.shows_all() ? "rates" : "topics");  // By default, this is the only table of topics.
   page.blank();
   page.table(table, 0);
   and_more(page, most, rows.size(), "topics", r.data.topics.left_out > 0);
@@ -263,9 +264,16 @@ void text_topics(Page& page, const Report& r) {
   if (r.timeline != nullptr) text_topic_rates(page, r, rows, replicated);
   if (!r.shows_all()) return text_if_table_was_full(page, r);
   const std::size_t most = r.rows_shown(15);
-  std::vector<Column> columns({{"Topic"}, {"partitions", Align::right}, {"produced", Align::right}, {"fetched", Align::right},
-                    {"bytes, all copies", Align::right}, list_column("batches"), {"size p50", Align::right}, related_column("p99"), related_column("max"),
-                    {"per batch", Align::right}});
+  std::vector<Column> columns({{"Topic"},
+                               {"partitions", Align::right},
+                               {"produced", Align::right},
+                               {"fetched", Align::right},
+                               {"bytes, all copies", Align::right},
+                               list_column("batches"),
+                               {"size p50", Align::right},
+                               related_column("p99"),
+                               related_column("max"),
+                               {"per batch", Align::right}});
   if (replicas) columns.insert(columns.begin() + 4, {"replicated", Align::right});
   Table table(std::move(columns));
   page.blank();
@@ -276,13 +284,15 @@ void text_topics(Page& page, const Report& r) {
     const std::string name = name_shown(*rows[i]);
     const auto size = [&](unsigned percent) {
       const Histogram& h = row.record_bytes;
-      return h.count() == 0 ? std::string(none) : human_bytes(static_cast<std::uint64_t>(percent == 100 ? h.max() : h.percentile(percent)));
+      return h.count() == 0 ? std::string(none)
+                            : human_bytes(static_cast<std::uint64_t>(percent == 100 ? h.max() : h.percentile(percent)));
     };
     const std::uint64_t copies = std::min(replicated[rows[i]->label.shown()], row.fetched.records);
-    std::vector<std::string> cells({name, brief_count(row.partitions.count()) + (row.partitions.cut() ? "+" : ""),
-               brief_count(row.produced.records), brief_count(row.fetched.records - copies),
-               bytes_or_none(row.produced.bytes + row.fetched.bytes), codecs_shown(row), size(50), size(99), size(100),
-               row.records_per_batch.count() == 0 ? std::string(none) : fmt::format("{:.1f}", row.records_per_batch.mean())});
+    std::vector<std::string> cells(
+        {name, brief_count(row.partitions.count()) + (row.partitions.cut() ? "+" : ""),
+         brief_count(row.produced.records), brief_count(row.fetched.records - copies),
+         bytes_or_none(row.produced.bytes + row.fetched.bytes), codecs_shown(row), size(50), size(99), size(100),
+         row.records_per_batch.count() == 0 ? std::string(none) : fmt::format("{:.1f}", row.records_per_batch.mean())});
     if (replicas) cells.insert(cells.begin() + 4, brief_count(copies));
     table.row(std::move(cells));
     std::vector<std::string> words = producers_shown(r, *rows[i]);

@@ -50,7 +50,7 @@ std::string lag_text(const ReaderState& state) {
 }
 
 std::string partitions_text(const ReaderState& state) {
-  if (state.partitions == 0) return std::string(report::none);
+  if (state.partitions == 0 || state.lag_by_fetches) return std::string(report::none);
   const bool may_be_more = state.partial && state.measured == state.partitions;
   return fmt::format("{} of {}{}", state.measured, may_be_more ? "≥ " : "", state.partitions);
 }
@@ -68,7 +68,7 @@ void compose_readers(Page& page, const FullReport& all, const timeline::View& ti
                                        {"partitions", Align::right},
                                        {"behind", Align::right},
                                        {"trend"},
-                                       {"peak lag", Align::right}},
+                                       {"peak seen", Align::right}},
                                       {"lag over time"});
   for (std::size_t i = 0; i < std::min(most, rows.size()); ++i) {
     const auto& [name, state, history] = rows[i];
@@ -95,7 +95,7 @@ void compose_readers(Page& page, const FullReport& all, const timeline::View& ti
   sort_rows(repeating, std::greater(), [](const ReaderRow* row) { return row->state.sent_again; });
   const std::size_t most_repeating = std::min(repeating.size(), all.report.rows_shown(3));
   for (std::size_t i = 0; i < most_repeating; ++i)
-    page.line(2, "{} fetched {} more than once.", repeating[i]->name, plural(repeating[i]->state.sent_again, "record"));
+    page.line(2, "{} fetched a record again {}.", repeating[i]->name, plural(repeating[i]->state.sent_again, "time"));
   report::and_more(page, most_repeating, repeating.size(), "readers that did so");
 }
 

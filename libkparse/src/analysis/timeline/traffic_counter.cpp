@@ -191,7 +191,12 @@ void TrafficCounter::on_no_response(const model::NoResponse& r) {
       sent.acknowledged_ns < request.sent_ns && request.sent_ns < sent.troubles->series_last_ns)
     add_wait(r.server, request.sent_ns, sent.troubles->series_last_ns);
   if (!counts_as_latency(r, traffic_.defects)) return;
-  const std::int64_t waited_ns = r.connection.waited_until_ns(r.at.time_ns) - request.sent_ns;
+  // A client that has closed its connection waits no longer.
+  const model::Connection& on = r.connection;
+  const bool gave_up = on.how_ended(Side::client) != model::End::open;
+  const std::int64_t until_ns = gave_up ? on.ended[on.direction_of(Side::client)].time_ns : r.at.time_ns;
+  const std::int64_t waited_ns = on.waited_until_ns(until_ns) - request.sent_ns;
+  if (waited_ns <= request.wait_ns) return;
   add_latency(kind_of(request.api_key, request.purpose).row, waited_ns);
   add_latency(row_of(r.server), waited_ns);
   add_to_heat_map(waited_ns);

@@ -69,27 +69,15 @@ void Routing::on_coordinator(const CoordinatorTold& coordinator) {
   if (known.broker != coordinator.node || known.group != kept_name(coordinator.key))
     known = {std::string(kept_name(coordinator.key)), coordinator.node};
   known.seen_ns = traffic_.now.time_ns;
-  known.tried = false;
 }
 
 void Routing::on_group_answer(const GroupCall& call, const GroupAnswer& answer) {
   const Connection& on = *traffic_.connection;
-  Coordinator* const known = on.from != nullptr ? coordinators_.find(*on.from) : nullptr;
+  const Coordinator* const known = on.from != nullptr ? coordinators_.find(*on.from) : nullptr;
   if (known == nullptr || known->group != call.group || on.from->several_clusters) return;
   const std::int64_t age_ns = call.first.time_ns - known->seen_ns;
-  if (known->denials > 0 && (answer.error == 0 || answer.error == error_code::coordinator_load_in_progress)) {
-    if (known->denied_on == on.number)
-      emit(CoordinatorDenied{traffic_.origin(), known->broker, known->denials, known->first_denial, true});
-    known->denials = 0;
-  }
   if (age_ns < 0 || age_ns > own_response_ns) return;
   if (answer.error == 0 && needs_route(on)) traffic_.set_broker(known->broker);
-  if (answer.error != error_code::not_coordinator || std::exchange(known->tried, true) ||
-      traffic_.brokers().is_another_broker(known->broker, on.server()))
-    return;
-  known->denied_on = on.number;
-  if (++known->denials == 1) known->first_denial = traffic_.first;
-  emit(CoordinatorDenied{traffic_.origin(), known->broker, known->denials, known->first_denial});
 }
 
 }  // namespace kparse::model

@@ -9,18 +9,7 @@
 
 namespace kparse::model {
 
-class Routing;
-
-/// A server has refused a group's request, although FindCoordinator has just sent the client to it.
-struct CoordinatorDenied : Origin {
-  using Source = Routing;
-  std::int32_t broker;
-  std::uint64_t times;  ///< In a row, for this broker.
-  Stamp first;
-  bool took_over = false;  ///< Instead, the connection of the last refusal now serves the group.
-};
-
-class Routing final : public Part, public Channels<CoordinatorDenied> {
+class Routing final : public Part {
  public:
   explicit Routing(Model& model);
 
@@ -37,9 +26,6 @@ class Routing final : public Part, public Channels<CoordinatorDenied> {
     std::string group;
     std::int32_t broker = -1;
     std::int64_t seen_ns = 0;
-    std::uint64_t denials = 0, denied_on = 0;
-    Stamp first_denial = {};
-    bool tried = false;  ///< Since `seen_ns`.
   };
 
   void on_leader_seen(const LeaderSeen& seen);

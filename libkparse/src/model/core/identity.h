@@ -62,9 +62,7 @@ struct Server : Entity {
   bool serves_clients = false, serves_replication = false;
   std::uint32_t newest_cluster = 0;  ///< Another than `cluster`, if several have used this address.
 
-  Stamp last_data;                  ///< Its newest packet with data, a FIN or a RST.
-  std::int64_t doubt_until_ns = 0;  ///< See ServerReached.
-  bool in_doubt = true;
+  Stamp last_data;  ///< Its newest packet with data, a FIN or a RST.
 
   [[nodiscard]] bool was_misplaced() const noexcept { return worked_unplaced && cluster != 0; }
   /// The broker id that tells it from the other Servers of its address, or -1.

@@ -261,13 +261,6 @@ struct Tcp::Step {
   Side side;
 
   [[nodiscard]] TcpChange change() const noexcept { return {{on, on.from, on.to, now}, side, s.at}; }
-  /// See ServerReached.
-  void doubt_server() const {
-    Server* const server = on.listener != nullptr ? &servers.edit(*on.listener) : servers.find(on.server());
-    if (server == nullptr) return;
-    server->in_doubt = true;
-    server->doubt_until_ns = now.time_ns + 1'000'000'000;
-  }
 };
 
 Wants Tcp::wants() const noexcept { return is_wanted(*this) ? Wants::segments : Wants::basics; }
@@ -310,13 +303,11 @@ void Tcp::follow_flags(const Step& step) const {
     if (theirs.connecting && theirs.attempts == 1) on.handshake_ns = theirs.round_trip_ns;
     mine.connecting = attempt && mine.segments == 0;
     if (mine.connecting && s.again) {
-      step.doubt_server();
       report_retransmission(step, true);
     }
   }
   if (!s.duplicate && std::exchange(theirs.connecting, false) && (syn || rst) && theirs.segments == 0) {
     on.refused = on.refused || rst;
-    if (rst) step.doubt_server();
     emit(ConnectReplied{step.change(), rst});
   }
   if (!is_closing(s) || on.end[s.direction] != End::open) return;
@@ -331,7 +322,6 @@ void Tcp::follow_flags(const Step& step) const {
   const bool first = was_acknowledged || (!on.is_ended() && !on.may_lack_earlier_close());
   on.end[s.direction] = rst ? End::rst : End::fin;
   on.ended[s.direction] = s.at;
-  if (first && side == Side::server && on.followed) step.doubt_server();
   emit(SideClosed{step.change(), first});
 }
 
@@ -348,10 +338,6 @@ void Tcp::follow_flags(const Step& step) const {
   if (on.listener == nullptr) return;
   // Any data counts, so that a large response on a slow link is no silence.
   if (has_data(s) || is_closing(s)) server_sent(on, now, servers);
-  if (!on.listener->in_doubt) return;
-  const bool data = has_data(s) && !s.again;
-  servers.edit(*on.listener).in_doubt = !data || now.time_ns <= on.listener->doubt_until_ns;
-  emit(ServerReached{step.change(), data});
 }
 
 void Tcp::server_sent(const Connection& on, const Stamp& now, Table<Server>& servers) const {
@@ -425,7 +411,6 @@ void Tcp::follow_disorder(const Step& step) const {
   mine.timed_end = 0;  // An acknowledgement may now be for either copy (RFC 6298, section 3).
   if (s.again) {
     count_retransmission(mine, theirs, s, now);
-    if (side == Side::client && on.followed) step.doubt_server();
     report_retransmission(step, false);
   }
   if (!s.placed) return;

@@ -61,12 +61,6 @@ struct SideClosed : TcpChange {
   bool first;  ///< The other side has not closed yet, not even by a packet that the capture lacks so far.
 };
 
-/// A packet from an address that may have been down: it is new, or it has closed a connection, or a client has
-/// retransmitted to it. These records stop when it sends data a second later.
-struct ServerReached : TcpChange {
-  bool data;  ///< It has new bytes.
-};
-
 /// A server sends again after at least Tcp::least_silence_ns. Server::last_data is still from before the silence.
 struct SilenceEnded {
   using Source = Tcp;
@@ -75,7 +69,7 @@ struct SilenceEnded {
 
 class Tcp final : public Part,
                   public Channels<ConnectReplied, Retransmitted, RoundTrip, SegmentLost, DataSent, WindowChanged,
-                                  SenderPaused, SideClosed, ServerReached, SilenceEnded> {
+                                  SenderPaused, SideClosed, SilenceEnded> {
  public:
   static constexpr std::int64_t least_silence_ns = 400'000'000;
 

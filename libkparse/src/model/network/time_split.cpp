@@ -130,23 +130,4 @@ TimeSplit split_time(const Connection& on, const Exchange& request, const Arriva
   return split;
 }
 
-TimeSplit split_wait(const Connection& on, const Exchange& request, std::int64_t due_ns,
-                     std::int64_t until_ns) noexcept {
-  const Flow &sent = on.flow(Side::client), &received = on.flow(Side::server);
-  const std::int64_t waited_ns = std::max<std::int64_t>(0, until_ns - due_ns);
-  const bool retransmitting = sent.troubles && sent.troubles->series > 1 && sent.acknowledged < sent.next &&
-                              sent.troubles->series_first.time_ns >= sent.acknowledged_ns && !received.window_closed;
-  TimeSplit split;
-  split.may_wait = on.allowed_wait_ms(request) > 0;
-  if (retransmitting || received.stuck_ns(until_ns) > waited_ns / 2) {
-    split.way_ns = waited_ns;
-    return split;
-  }
-  split.response = transfer_of(on, Side::server, 0, due_ns, std::min(received.sent.time_ns, until_ns));
-  split.way_ns = std::min(way_time_ns(on, request, until_ns), waited_ns - split.response.time_ns);
-  split.broker_ns = waited_ns - split.response.time_ns - split.way_ns;
-  charge_full_window(on, until_ns, split);
-  return split;
-}
-
 }  // namespace kparse::model

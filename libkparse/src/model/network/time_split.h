@@ -83,8 +83,4 @@ struct TimeSplit {
 /// For the newest response of the connection.
 [[nodiscard]] TimeSplit split_time(const Connection& on, const Exchange& request, const Arrival& response) noexcept;
 
-/// For a request that has been due since `due_ns`, and has no complete response at `until_ns`.
-[[nodiscard]] TimeSplit split_wait(const Connection& on, const Exchange& request, std::int64_t due_ns,
-                                   std::int64_t until_ns) noexcept;
-
 }  // namespace kparse::model

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include <fmt/ranges.h>
+
 #include "analysis/incidents/lines.h"
 #include "model/consumers/groups.h"
 #include "model/error_code.h"
@@ -32,7 +34,9 @@ class Watcher final : public Tracker {
   void on_request(const model::GroupRequest& r) {
     const GroupCall& call = r.call;
     if (model::leaves(call) || model::joins(call) || call.kind == GroupCall::Kind::sync) mark_rebalance(r.group, r.at);
-    if (model::leaves(call))
+    // An administrator removes static members by their instance ids alone.
+    const bool is_removal = !call.members.empty() && call.members.front().member.empty();
+    if (model::leaves(call) && !is_removal)
       add_departure(r, r.group, call.members.empty() ? call.reason : call.members.front().reason);
   }
 
@@ -70,11 +74,14 @@ void list(Facts& facts, Lines& lines) {
     const auto all = joined(rows);
     if (all.departures < least_departures && all.rebalances < least_rebalances) continue;
     const Participants who(facts, rows);
-    std::string summary = fmt::format("In {}, {} {} captured here", who.groups_text(),
-                                      plural(all.rebalances, "rebalance"), all.rebalances == 1 ? "was" : "were");
+    std::vector<std::string> parts;
+    if (all.rebalances > 0)
+      parts.push_back(fmt::format("{} {} captured here", plural(all.rebalances, "rebalance"),
+                                  all.rebalances == 1 ? "was" : "were"));
     if (all.departures > 0)
-      summary +=
-          fmt::format(", and {} left or had been removed {}", who.clients_text(), count_text(all.departures, "time"));
+      parts.push_back(
+          fmt::format("{} left or had been removed {}", who.clients_text(), count_text(all.departures, "time")));
+    const std::string summary = fmt::format("In {}, {}", who.groups_text(), fmt::join(parts, ", and "));
     Line& line = lines.add(who, largest(rows, &Changes::departures).departures >= failing_departures, summary + '.',
                            "The first of these changes.");
     if (!all.reason.empty())
@@ -85,7 +92,8 @@ void list(Facts& facts, Lines& lines) {
 Definition define() {
   return {fmt::format(
               "A group has {} departures or {} rebalances, with at most {} between two such changes. A member departs "
-              "when it leaves, or first learns by UNKNOWN_MEMBER_ID or FENCED_MEMBER_EPOCH that it was removed. A "
+              "when it leaves under its member id, or first learns by UNKNOWN_MEMBER_ID or FENCED_MEMBER_EPOCH that it "
+              "was removed. A "
               "rebalance is a new generation, or a new highest member epoch.",
               least_departures, least_rebalances, threshold_text(longest_pause)),
           fmt::format("One client id on one host departs {} times.", failing_departures)};

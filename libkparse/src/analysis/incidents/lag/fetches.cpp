@@ -165,6 +165,16 @@ class FetchWatcher final : public Tracker {
     if (!at_end || states_.find(reader) != nullptr) add_sample(r, sample, fetcher);
   }
 
+  /// The timestamp is that of the response's first batch. The records that remain are younger, at an even rate.
+  static std::int64_t age_of_rest(const model::ReaderServed& r, const Backlog::Sample& sample) noexcept {
+    const auto rest = static_cast<double>(saturated_difference(sample.end, sample.position)),
+               all = static_cast<double>(saturated_difference(sample.end, r.position));
+    const std::int64_t age_ns = age_at(r.at, r.timestamp);
+    return rest < all
+               ? static_cast<std::int64_t>(static_cast<double>(age_ns) * std::max(rest, 0.0) / std::max(all, 1.0))
+               : age_ns;
+  }
+
   void add_sample(const model::ReaderServed& r, const Backlog::Sample& sample, Fetcher& fetcher) {
     State& state = states_[r.reader];
     if (state.fetcher == nullptr) {
@@ -175,7 +185,7 @@ class FetchWatcher final : public Tracker {
     }
     // The reader's position moved back. Restart the measurement, so that the jump does not count as new lag.
     if (r.repeated == 0 && r.position <= state.place.position - least_lag) state.place.position = -1;
-    if (r.timestamp > 0 && r.repeated == 0) state.age_ns = age_at(r.at, r.timestamp);
+    if (r.timestamp > 0 && r.repeated == 0) state.age_ns = age_of_rest(r, sample);
     state.fetcher->backlog.add(log_, state.place, sample);
     state.cut = is_cut(r);
     // A consumer has no standstill here, since other partitions may fill its responses. See StarvationWatcher.
@@ -198,7 +208,6 @@ class FetchWatcher final : public Tracker {
     auto e = log_.extend(returning, subject_of(r.reader), returns.first, r.at);
     e.times = returns.count;
     e.offset = returns.offset;
-    e.from_session = !r.named;
     e.waiting_records.raise(r.reader.end - r.position, r.at);
   }
 

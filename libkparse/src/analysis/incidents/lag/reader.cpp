@@ -30,8 +30,6 @@ struct Reader {
   RowList<Unread> unread;
   RowList<Presence> heartbeats;
   bool all_commits_seen = false;  ///< The capture was taken on its coordinator.
-  bool rebalanced = false;
-  bool member_seen = false;  ///< The capture has heartbeats or commits of the group.
 
   std::vector<RowList<LagChange>> setbacks;  ///< The periods in which it lost ground or left a partition unread.
   RowList<LateRead> longer_waits;   ///< Late reads, each later than the one before, up to the end. Mostly empty.
@@ -174,6 +172,7 @@ void add_backlog(Reader& reader) {
   if (known > 0 && (!reader.state.lag || whole(current.fetches) > *reader.state.lag)) {
     reader.state.lag = known;
     reader.state.partial = true;
+    reader.state.lag_by_fetches = current.fetches > current.commits;
   }
   for (const auto* row : reader.backlogs) {
     if (row->length() < seconds(step_time)) continue;
@@ -217,7 +216,7 @@ void add_withheld(const Facts& facts, Reader& reader) {
   for (const auto& partition : waiting) sum = saturated_sum(sum, partition.second);
   if (sum <= reader.state.lag.value_or(0)) return;
   reader.state.lag = sum;
-  reader.state.partial = true;
+  reader.state.partial = reader.state.lag_by_fetches = true;
 }
 
 using NameSet = std::set<std::string_view>;
@@ -270,14 +269,10 @@ void add_state(const Facts& facts, Reader& reader) {
     state.partitions = static_cast<std::uint64_t>(std::max<std::int64_t>(lag.partitions, 0));
     // Without Metadata, members on other hosts may have partitions that the capture never mentions.
     const bool all_known = std::cmp_greater_equal(lag.listed, lag.measured) || reader.all_commits_seen;
-    // After a lookup of its offsets or a rebalance, a group may go on to commit out of sight.
-    const bool commits_seen = reader.member_seen || lag.evidence == GroupLag::committing || !reader.unread.empty();
-    const bool commits_in_sight = reader.all_commits_seen || (commits_seen && !reader.rebalanced);
     // Summaries up to 0.6.0 do not say which offsets the capture may have missed.
     const bool doubts_unknown =
         (facts.drops_packets() || facts.cuts_packets()) &&
         coverage_count(facts.summary(), "summaries with missed offsets") < coverage_count(facts.summary(), "summaries");
-    state.lag_uncertain = lag.records > 0 && (!commits_in_sight || doubts_unknown);
     state.partial =
         state.measured < state.partitions || !all_known || lag.evidence == GroupLag::stale || doubts_unknown;
     if (lag.measured > 0) state.lag = std::max<std::int64_t>(lag.records, 0);
@@ -293,11 +288,13 @@ void add_state(const Facts& facts, Reader& reader) {
     if (const std::int64_t length = whole(1e9 * row->length()); length > state.behind_ns)
       std::tie(state.behind_ns, state.behind_at_least) = std::pair(length, true);
   // A late read counts until the next one is due, but not alone: that may be an error of the producer's clock.
-  for (const auto* row : reader.late_reads)
-    if (facts.end_ns() - row->last.time_ns - step_time <= row->wait_ns &&
-        joined(AnyRows{reader.late_reads.front(), row}).length() >= seconds(least_wait) &&
-        row->wait_ns.amount > state.behind_ns)
-      state.behind_ns = row->wait_ns.amount;
+  // A newer one replaces it, since the first reads of a new group are as late as its topic is old.
+  if (!reader.late_reads.empty()) {
+    const auto& row = largest(reader.late_reads, [](const AnyRow* read) { return read->last.time_ns; });
+    if (facts.end_ns() - row.last.time_ns - step_time <= row.wait_ns &&
+        joined(AnyRows(reader.late_reads)).length() >= seconds(least_wait) && row.wait_ns.amount > state.behind_ns)
+      std::tie(state.behind_ns, state.behind_at_least) = std::pair(row.wait_ns.amount, false);
+  }
 
   const auto is_open = [](const auto* row) { return row->open; };
   if (!reader.longer_waits.empty() ||
@@ -395,11 +392,6 @@ std::vector<ReaderState> measure(Facts& facts) {
   };
   add(facts.rows(signals::heartbeats, has_unread), &Reader::heartbeats, nowhere);
 
-  NameSet with_members, rebalanced;
-  for (const auto* row : facts.rows(signals::rebalancing)) rebalanced.insert(row->subject->name);
-  for (const auto& type : {signals::heartbeats, signals::committing})
-    for (const auto* row : facts.rows(type)) with_members.insert(row->subject->name);
-
   std::vector<ReaderState> all;
   all.reserve(by_name.size());
   for (auto& entry : by_name) {
@@ -425,8 +417,6 @@ std::vector<ReaderState> measure(Facts& facts) {
              is_being_read(facts, reader, *row);
     });
     reader.all_commits_seen = with_all_members.contains(reader.state.who.group);
-    reader.member_seen = with_members.contains(model::name_in_label(reader.state.who.group));
-    reader.rebalanced = rebalanced.contains(model::name_in_label(reader.state.who.group));
     add_state(facts, reader);
     const ReaderState& state = reader.state;
     if (state.lag || state.behind_ns || state.partitions > 0 || state.sent_again > 0 || state.has_backlog)

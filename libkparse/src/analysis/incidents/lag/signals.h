@@ -133,11 +133,8 @@ struct Rereading {
   static constexpr bool numbered_by_partition = true;
   std::uint64_t times = 0;
   std::int64_t offset = -1;
-  bool from_session = false;  ///< Its requests did not name the partition.
   Peak waiting_records;
-  void map(auto as) {
-    as.ranked_counter(times).newest(offset).maximum(waiting_records).label(from_session, {"", "session"});
-  }
+  void map(auto as) { as.ranked_counter(times).newest(offset).maximum(waiting_records); }
 };
 inline constexpr SignalType<Rereading> returning{"returning", 0, 3};
 

@@ -170,7 +170,8 @@ void list(Facts& facts, Lines& lines) {
 
 Definition define() {
   return {
-      fmt::format("The records that are written to a topic, or else the growth of its high watermarks, are counted in "
+      fmt::format("The records that are written to a topic, and apart from them the growth of its high watermarks, are "
+                  "counted in "
                   "windows of at least {} and {} records. In {} windows over {}, at most {} apart, a partition gets {} "
                   "times the mean of the others. It gets most of the records of that whole time.",
                   threshold_text(least_window), least_records, least_windows, threshold_text(least_time),

@@ -79,10 +79,8 @@ class Watcher final : public Tracker {
     e.last = is_held ? hold.shown : hold.until;
     e.held_ns = e.last.time_ns - e.first.time_ns;
     if (e.held_ns < least_hold) return;
-    e.starts_seen = hold.begin_seen ? 1 : 0;
     e.offset = hold.offset;
     e.waiting_records = hold.most;
-    e.last_shown = hold.shown;
     if (const Names* const waiting = waiting_.find(hold)) e.clients = *waiting;
     Subject subject;
     if (const Write holder = holder_of(hold); holder.id != nullptr) {
@@ -136,7 +134,7 @@ Definition define() {
               "Fetch responses show one last stable offset of a partition, below its high watermark, for {}. The time "
               "ends with a response that shows another, or else with the last that shows this one, and has no end if "
               "that is in the last 5 s of the capture. Such times in one "
-              "topic that are at most {} apart are one line.",
+              "topic that are at most {} apart are one line. Failures and other times are joined separately.",
               threshold_text(least_hold), threshold_text(least_hold)),
           fmt::format("{}, and {} times as long as any other such time in that partition.",
                       threshold_text(failing_time), contrast)};

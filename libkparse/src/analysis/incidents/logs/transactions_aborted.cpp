@@ -120,11 +120,16 @@ void list(Facts& facts, Lines& lines) {
     Participants who(facts, rows);
     who.servers.clear();
     const bool is_most = 2 * static_cast<double>(fullest.aborts) >= static_cast<double>(fullest.transactions);
+    // Markers show only the transactions that wrote to their partitions.
+    const Subject& source = *fullest.subject;
+    const std::string scope = !source.host.empty()          ? ""
+                              : source.topic == TopicKept() ? " whose markers one connection carried"
+                                                            : " that wrote to " + partition_text(facts, source);
     Line& line = lines.add(
         who, is_most && length_ns(fullest) >= failing_time,
-        fmt::format("{} of {} of {}{} were aborted.", fullest.aborts, plural(fullest.transactions, "transaction"),
+        fmt::format("{} of {} of {}{}{} were aborted.", fullest.aborts, plural(fullest.transactions, "transaction"),
                     id.empty() ? fmt::format("producer {}", fullest.producer_id) : "the transactional id " + id,
-                    who.clients.empty() ? "" : fmt::format(" ({})", who.clients_text())),
+                    who.clients.empty() ? "" : fmt::format(" ({})", who.clients_text()), scope),
         "The first abort.");
     line.subject.transactional_id = id;
   }

@@ -77,7 +77,7 @@ void list(Facts& facts, Lines& lines) {
         Line& line =
             lines.add(who, failure,
                       fmt::format("{} of broker {} to {} came {} or more after the previous response, up to {}.",
-                                  all.text("Fetch request"), all.subject->number, who.servers_text(),
+                                  hits_text(rows, "Fetch request"), all.subject->number, who.servers_text(),
                                   threshold_text(least_ns), time_text(all.longest_ns)),
                       "The first of these requests.");
         line.subject = facts.broker(all.subject->number, all.subject->host);

@@ -19,21 +19,32 @@ constexpr SignalType<FailedWrites> rejecting{"too-few-replicas", longest_pause, 
 
 class Watcher final : public Tracker {
  public:
-  Watcher(Model& model, Log& log) : Tracker(model, log) { model.listen<&Watcher::on_failed>(this); }
-
-  void on_failed(const model::Failed& f) {
-    if (f.code != error_code::not_enough_replicas && f.code != error_code::not_enough_replicas_after_append) return;
-    if (producers_.is_excused(f.code) || is_injected(notes_, seen_.first, f.code)) return;
-    auto e = log_.extend(
-        rejecting,
-        {.name = error_text(f.code), .topic = f.topic != nullptr ? f.topic->kept() : TopicKept(), .cluster = here()},
-        f.at, f.at);
-    ++e.writes;
-    e.error = error_text(f.code);
-    if (f.client != nullptr) e.clients.add(f.client->name());
+  Watcher(Model& model, Log& log) : Tracker(model, log) {
+    model.listen<&Watcher::on_appended, &Watcher::on_failed>(this);
   }
 
  private:
+  // Failed comes before the model knows how long the partition has been refused.
+  void on_appended(const model::Appended& a) {
+    if (a.exchange != nullptr) add(a, a.error, a.partition.topic);
+  }
+
+  void on_failed(const model::Failed& f) {
+    if (f.exchange == nullptr || f.exchange->api_key != api_key::produce) add(f, f.code, f.topic);
+  }
+
+  void add(const model::Origin& r, std::int16_t code, const model::Topic* topic) {
+    if (code != error_code::not_enough_replicas && code != error_code::not_enough_replicas_after_append) return;
+    if (producers_.is_excused(code) || is_injected(notes_, seen_.first, code)) return;
+    auto e = log_.extend(
+        rejecting,
+        {.name = error_text(code), .topic = topic != nullptr ? topic->kept() : TopicKept(), .cluster = here()}, r.at,
+        r.at);
+    ++e.writes;
+    e.error = error_text(code);
+    if (r.client != nullptr) e.clients.add(r.client->name());
+  }
+
   const model::Producers& producers_ = model_.part<model::Producers>();
   const model::ProxyNotes& notes_ = model_.part<model::ProxyNotes>();
 };

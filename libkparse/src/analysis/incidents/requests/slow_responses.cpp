@@ -67,7 +67,7 @@ void list(Facts& facts, Lines& lines) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     Line& line = lines.add(who, failure,
-                           fmt::format("{} ({}) from {} to {} took {} or more, up to {}.", all.text("response"),
+                           fmt::format("{} ({}) from {} to {} took {} or more, up to {}.", hits_text(rows, "response"),
                                        apis_text(distinct(rows, &Subject::name)), who.servers_text(),
                                        who.clients_text(), threshold_text(least_ns), time_text(all.longest_ns)),
                            "The first slow response.");

@@ -8,8 +8,9 @@ void list(Facts& facts, Lines& lines) {
   for (const Finding* finding : facts.errors_of("KP-CRC")) {
     const Participants who(facts, *finding);
     lines.add(who, true,
-              fmt::format("{} between {} and {} had a wrong checksum here.", plural(finding->count, "batch", "batches"),
-                          who.clients_text(), who.servers_text()),
+              fmt::format("{} between {} and {} had a wrong checksum here{}.",
+                          plural(finding->count, "batch", "batches"), who.clients_text(), who.servers_text(),
+                          finding->count > finding->places.size() ? ", from this time on" : ""),
               "The first of these messages.");
   }
 }
@@ -17,7 +18,8 @@ void list(Facts& facts, Lines& lines) {
 Definition define() {
   return {
       "A record batch in a message that was captured whole has a checksum that does not match its bytes. There "
-      "is one line for each error of the lint rule KP-CRC, from its first packet to its fifth at most.",
+      "is one line for each error of the lint rule KP-CRC, so that rule must run. A line for more than five batches "
+      "has only the time of the first.",
       "Always."};
 }
 

@@ -80,7 +80,8 @@ void list(Facts& facts, Lines& lines) {
     std::string summary =
         fmt::format("{} of {} {} closed first from the address of {}.", plural(all.connections, "connection"),
                     who.clients_text(), all.connections == 1 ? "was" : "were", who.servers_text());
-    if (all.unanswered > 0) summary += fmt::format(" On {} of them, a response was still to come.", all.unanswered);
+    if (all.unanswered > 0)
+      summary += fmt::format(" {} of them ended with a request unanswered, or before any response.", all.unanswered);
     lines.add(who, std::ranges::any_of(rows, repeats), std::move(summary), "The first FIN or RST.");
   }
 }

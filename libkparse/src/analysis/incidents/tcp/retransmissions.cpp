@@ -56,7 +56,7 @@ void list(Facts& facts, Lines& lines) {
     if (all.hits < least_losses) continue;
     const Participants who(facts, rows);
     lines.add(who, all.hits >= failing_losses && all.reaches(failing_percent),
-              fmt::format("TCP had to recover {} between {} and {}.", all.text("segment"), who.hosts_text(),
+              fmt::format("TCP had to recover {} between {} and {}.", hits_text(rows, "segment"), who.hosts_text(),
                           who.servers_text()),
               "The first recovery.");
   }

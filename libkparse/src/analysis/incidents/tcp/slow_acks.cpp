@@ -62,10 +62,11 @@ void list(Facts& facts, Lines& lines) {
         const Participants who(facts, rows);
         std::string sender = who.hosts_text(), receiver = who.servers_text();
         if (all.subject->number == static_cast<std::int32_t>(Side::server)) std::swap(sender, receiver);
-        lines.add(who, failure,
-                  fmt::format("{} from {} to {} took {} or more, up to {}.", all.text("timed TCP acknowledgement"),
-                              sender, receiver, threshold_text(least_ns), time_text(all.longest_ns)),
-                  "The first slow acknowledgement.");
+        lines.add(
+            who, failure,
+            fmt::format("{} from {} to {} took {} or more, up to {}.", hits_text(rows, "timed TCP acknowledgement"),
+                        sender, receiver, threshold_text(least_ns), time_text(all.longest_ns)),
+            "The first slow acknowledgement.");
       });
 }
 
