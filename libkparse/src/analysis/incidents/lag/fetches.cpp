@@ -197,6 +197,8 @@ class FetchWatcher final : public Tracker {
     const std::int64_t wait_ns = r.pause_ns >= 0                ? std::min(r.pause_ns, age_ns)
                                  : age_ns <= oldest_unconfirmed ? age_ns
                                                                 : 0;
+    // Whoever begins to read a log gets records as old as the log.
+    if (r.pause_ns < 0 && r.position <= std::max<std::int64_t>(r.result.log_start_offset, 0)) return;
     if (wait_ns < late_read || r.next - r.position < least_lag) return;
     add_late_read(log_, about(*r.reader.client), r.at, wait_ns);
   }
