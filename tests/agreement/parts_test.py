@@ -5,7 +5,7 @@ import random
 import sys
 import unittest
 
-from kit.parts_case import PLACES, SHARED, PartsCase, causes, split_by_host
+from kit.parts_case import PLACES, SHARED, PartsCase, causes, causes_by_host, split_by_host
 
 # A request without a response has waited until the last packet of its own host, not the last of all.
 WAITING = 0.01
@@ -32,7 +32,7 @@ class RealCaptures(PartsCase):
             with self.subTest(capture.name, split="hosts"):
                 files = split_by_host(capture, self.folder)
                 merged = self.merged(*self.hosts(files))
-                self.assertEqual(causes(merged), causes(single))
+                self.assertEqual(causes_by_host(merged), causes_by_host(single))
                 single = self.report(*files)
                 self.assert_same(merged, single, PLACES, tolerance=WAITING)
 

@@ -35,6 +35,12 @@ SENSITIVE = re.compile(
     r"password|secret|jaas|credential|token|private|keystore\.key|truststore\.certificates"
     r"|user\.info|account\.key|connection\.string"
 )
+# Kafka's own configs with such names whose type is not PASSWORD.
+HARMLESS = re.compile(r"password\.encoder\.(?!secret|old\.secret)|delegation\.token\..*\.ms$")
+
+
+def is_sensitive(config):
+    return SENSITIVE.search(config) and not HARMLESS.match(config)
 
 
 def is_secret(key, struct, name):
@@ -42,7 +48,7 @@ def is_secret(key, struct, name):
         (key, name) in SECRETS
         or key in CONFIGS
         and name == "value"
-        and bool(struct.get("isSensitive") or SENSITIVE.search(struct.get("name") or ""))
+        and bool(struct.get("isSensitive") or is_sensitive(struct.get("name") or ""))
     )
 
 

@@ -45,8 +45,14 @@ def differences(a, b, tolerance, path=""):
 
 
 def causes(report):
-    """The failures come first."""
-    return [(line["cause"], line["subject"]) for line in report["incidents"] + report["events"]]
+    """The failures come first. Lint finds some lost records by comparing connections, which one part cannot do."""
+    lines = report["incidents"] + report["events"]
+    return [(line["cause"], line["subject"]) for line in lines if line["cause"] != "records-lost"]
+
+
+def causes_by_host(report):
+    """Leaves out the kinds that the summaries of different brokers measure apart."""
+    return [cause for cause in causes(report) if cause[0] not in ("fetch-gap", "stable-offset")]
 
 
 def split_by_host(capture, folder, hosts=BROKERS):

@@ -18,8 +18,9 @@ class DiffRun(Run):
     def diff(self, *arguments):
         done = self.diff_text("--format", "json", *arguments)
         result = json.loads(done.stdout)
-        otherwise = 3 if result["verdict"]["result"] == "inconclusive" else 0
-        assert done.returncode == (1 if result["diff"] else otherwise), done.stderr
+        verdict = result["verdict"]["result"]
+        assert done.returncode == {"same": 0, "different": 1, "inconclusive": 3}[verdict], done.stderr
+        assert verdict == "inconclusive" or bool(result["diff"]) == (verdict == "different"), result
         return result
 
     def store(self, capture, *options):

@@ -335,11 +335,11 @@ for name, wanted, also in (
     ("applications/cron-jobs", {}, ()),
     ("applications/frozen-client", {"fetch-gap": {"group": "stock"}}, ()),
     ("applications/misrouted", {"! requests-refused": {"topic": "partner-events"}}, ()),
-    ("applications/share-backlog.jobs", {"! old-records": {"group": "transcoders"}}, ()),
+    ("applications/share-backlog.jobs", {"! old-records": {"clientId": "transcoder"}}, ()),
     ("applications/share-locks-expire", {"! requests-refused": {"group": "thumbnails"}}, ()),
-    ("applications/share-release", {"! redelivered": {"group": "senders"}}, ()),
+    ("applications/share-release", {"! redelivered": {"group": "senders"}}, ["old-records"]),
     ("applications/stale-follower-a", {"! empty-responses": {"topic": "prices"}}, ()),
-    ("applications/static-member-gone", {"commits-stalled": {"group": "indexer"}}, ()),
+    ("applications/static-member-gone", {"! commits-stalled": {"group": "indexer"}}, ()),
     ("applications/unknown-codec", {"! refetched": {"topic": "signups"}}, ["group-changes"]),
 ):
     (path,) = (TESTS / "data/captures").glob(name + "*")

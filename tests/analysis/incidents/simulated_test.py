@@ -116,7 +116,7 @@ def check_failover():
 
     terms = [heartbeats(b, *term) for b in (1, 2) for term in ((1, 0, 11), (2, 14, 30))]
     report = report_of(run.craft("failover", {"start": START, "connections": terms}))
-    expect("failover", report, [("controller-failover", {"address": "172.16.9.2:9093"}, 10, 14)])
+    expect("failover", report, [("controller-failover", {"address": "172.16.9.2:9093"}, 14, 14)])
     clusters = [heartbeats(1, 1, 0, 11), heartbeats(2, 2, 14, 30)]
     run.equal("two clusters", lines_of(report_of(run.craft("clusters", {"start": START, "connections": clusters}))), {})
 

@@ -2,13 +2,15 @@
 """Writes Kafka traffic with the timing of TCP, as a capture beside the clients has it.
 
 Craft scripts have no round trip after the handshake, and would be too large for thousands of groups. Times are in
-seconds since the start. Batches have no valid CRC, so read these captures without lint.
+seconds since the start.
 """
 
+import functools
 import ipaddress
 import struct
 
 from cluster import START, host_of
+from kit.encoding import crc32c
 from kit.incident_run import instant
 
 from kit.packets import ACK, ETHERNET, FIN, RST, SYN, Packet, ethernet, write_pcap  # isort: skip
@@ -26,9 +28,15 @@ def partition_of(topic, partition):
     return struct.pack(">i", 1) + text(topic) + struct.pack(">ii", 1, partition)
 
 
+@functools.cache
+def batch_body(offsets):
+    checked = struct.pack(">hiqqqhii", 0, offsets - 1, 0, 0, -1, -1, -1, 1) + b"\x0e\0\0\0\x01\x02v\0"
+    return struct.pack(">ibI", 0, 2, crc32c(checked)) + checked
+
+
 def batch(base, offsets):
     """One record that stands for a range of offsets, as after compaction."""
-    body = struct.pack(">ibIhiqqqhii", 0, 2, 0, 0, offsets - 1, 0, 0, -1, -1, -1, 1) + b"\x0e\0\0\0\x01\x02v\0"
+    body = batch_body(offsets)
     return struct.pack(">iqi", len(body) + 12, base, len(body)) + body if offsets > 0 else bytes(4)
 
 

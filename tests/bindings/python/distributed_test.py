@@ -22,7 +22,7 @@ import kparse.distributed
 from kparse.distributed._cluster import connected
 from kparse.distributed._plan import Capture, Task
 from kparse.distributed._worker import summarize
-from python_case import CLUSTER, PLACES, SAMPLES, SHARED, PythonCase, causes, split_by_host
+from python_case import CLUSTER, PLACES, SAMPLES, SHARED, PythonCase, causes, causes_by_host, split_by_host
 
 KEY = 'client, server, via, topic, partition, "offset", time_ns, key, value'
 PATIENCE_S = 120
@@ -221,7 +221,7 @@ class Distributed(PythonCase):
             with self.subTest(capture.name):
                 merged = kparse.distributed.report(split_by_host(capture, self.captures), self.client)
                 self.assertGreaterEqual(merged["merged"]["parts"], 3)
-                self.assertEqual(causes(merged), causes(kparse.report(capture)))
+                self.assertEqual(causes_by_host(merged), causes_by_host(kparse.report(capture)))
 
 
 if __name__ == "__main__":

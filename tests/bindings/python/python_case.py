@@ -4,9 +4,9 @@
 import warnings
 
 import kparse
-from kit.parts_case import CLUSTER, PLACES, SAMPLES, SHARED, PartsCase, causes, split_by_host
+from kit.parts_case import CLUSTER, PLACES, SAMPLES, SHARED, PartsCase, causes, causes_by_host, split_by_host
 
-__all__ = ["CLUSTER", "JAVA", "PLACES", "SAMPLES", "SHARED", "PythonCase", "causes", "split_by_host"]
+__all__ = ["CLUSTER", "JAVA", "PLACES", "SAMPLES", "SHARED", "PythonCase", "causes", "causes_by_host", "split_by_host"]
 
 JAVA = SAMPLES / "java-4.3-headers-lz4.pcap"
 

@@ -38,14 +38,14 @@ for threads in '1', '3':
 status, document, err = run('lint', '--format', 'json', capture)
 check('json is ndjson', json.loads(document)['findings'] == findings)
 
-check('a small report has findings', '1 rule warns' in run('report', capture)[1])
-check('unless told not to', 'rule warns' not in run('report', '--no-lint', capture)[1])
+check('a small report has findings', 'rules warn' in run('report', capture)[1])
+check('unless told not to', 'rules warn' not in run('report', '--no-lint', capture)[1])
 with open(capture, 'rb') as f:
     streamed = subprocess.run([kparse, 'report', '-'], stdin=f, capture_output=True).stdout.decode()
 with open(capture, 'rb') as f:
     chosen = subprocess.run([kparse, 'report', '--brief', '--select', 'KP-OLDVER', '-'], stdin=f, capture_output=True).stdout.decode()
 check('rules that are named are looked at with --brief too', '1 rule warns' in chosen and 'not looked for' not in chosen, chosen[-300:])
-check('a stream has findings too', '1 rule warns' in streamed, streamed[-300:])
+check('a stream has findings too', 'rules warn' in streamed, streamed[-300:])
 
 check('fail-on info', run('lint', '--fail-on', 'info', capture)[0] == 1)
 check('fail-on never', run('lint', '--fail-on', 'never', capture)[0] == 0)

@@ -93,6 +93,7 @@ ARGUMENTS = {
     "merge": ["summary.kps"],
     "proxy": ["{closed}", "--", "true"],
     "rules": [],
+    "explain": [],
     "schema": [],
     "xerial": ["encode", "empty"],
 }

@@ -65,7 +65,7 @@ FROM_FILES = [
     Writer("xerial decode IN -o OUT", reads="snappy"),
     Writer("craft IN -o OUT", reads="script"),
     Writer("craft IN OUT", "RESULT", "script"),
-    *(Writer(f"{call} -o OUT", reads="") for call in ("rules", "schema", "man", "completions bash")),
+    *(Writer(f"{call} -o OUT", reads="") for call in ("rules", "explain", "schema", "man", "completions bash")),
 ]
 OF_CAPTURES = [writer for writer in FROM_FILES if writer.reads in ("capture", "tls")]
 PROXY = [

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/support/saturate.h"
 #include "kparse/analysis/incidents.h"
 
 namespace kparse::analysis::incidents {
@@ -50,6 +51,13 @@ struct Adapter {
   Adapter& counter(auto& number) { return move(number, episode.count); }
   /// A second such number. It also ranks the episodes of a full track: see SignalType::notable.
   Adapter& sum(std::int64_t& number) { return move(number, episode.total); }
+  /// In place of sum(): a time within the episode. Episodes that overlap, as from two hosts, do not add up.
+  Adapter& length(std::int64_t& ns) {
+    sum(ns);
+    if constexpr (direction == Direction::load)
+      ns = std::min(ns, saturated_difference(episode.last.time_ns, episode.first.time_ns));
+    return *this;
+  }
   /// In place of both: a counter that ranks the episodes itself.
   Adapter& ranked_counter(std::uint64_t& number) {
     if constexpr (direction == Direction::store) move(number, episode.total);

@@ -60,7 +60,7 @@ struct HeldOffset {
   std::string topic_name;  ///< As the producer gave it.
   Names clients;           ///< The consumers with read_committed that were shown the offset.
   void map(auto as) {
-    as.sum(held_ns).newest(offset).maximum(waiting_records);
+    as.length(held_ns).newest(offset).maximum(waiting_records);
     as.label(topic_name).names(clients);
   }
 };

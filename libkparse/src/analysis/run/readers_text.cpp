@@ -95,7 +95,8 @@ void compose_readers(Page& page, const FullReport& all, const timeline::View& ti
   sort_rows(repeating, std::greater(), [](const ReaderRow* row) { return row->state.sent_again; });
   const std::size_t most_repeating = std::min(repeating.size(), all.report.rows_shown(3));
   for (std::size_t i = 0; i < most_repeating; ++i)
-    page.line(2, "{} fetched a record again {}.", repeating[i]->name, plural(repeating[i]->state.sent_again, "time"));
+    page.line(2, "{}: a client fetched a record again that it had already got, {}.", repeating[i]->name,
+              plural(repeating[i]->state.sent_again, "time"));
   report::and_more(page, most_repeating, repeating.size(), "readers that did so");
 }
 

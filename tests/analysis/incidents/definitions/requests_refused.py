@@ -12,7 +12,7 @@ RETRIED_IN = {(69, f"{name}Describe") for name in ("ConsumerGroup", "ShareGroup"
 RETRIED_IN |= {(69, "DescribeGroups"), (1, "OffsetForLeaderEpoch"), (91, "DescribeUserScramCredentials")}
 FINAL_IN = {(3, "DeleteTopics"), (3, "CreatePartitions"), (3, "DescribeConfigs"), (22, "TxnOffsetCommit")}
 FINAL_IN |= {(25, "TxnOffsetCommit"), (59, "AddPartitionsToTxn"), (59, "AddOffsetsToTxn"), (59, "EndTxn")}
-MESSAGE_TOO_LARGE, CONCURRENT_TRANSACTIONS, NOT_ENOUGH_REPLICAS = 10, 51, {19, 20}
+NOT_LEADER, MESSAGE_TOO_LARGE, CONCURRENT_TRANSACTIONS, NOT_ENOUGH_REPLICAS = 6, 10, 51, {19, 20}
 
 
 def retried(capture, x, code):
@@ -52,4 +52,5 @@ def lines(capture):
             yield Line(*bounds(chain), True)
         elif length(chain) >= 1:
             of_one_client = chains((s._replace(key=target) for s in chain for target in s.value), 12)
-            yield Line(*bounds(chain), any(len(own) >= 10 and length(own) >= 5 for own in of_one_client))
+            counted = of_one_client if chain[0].key[0] == NOT_LEADER else [chain]
+            yield Line(*bounds(chain), any(len(own) >= 10 and length(own) >= 5 for own in counted))

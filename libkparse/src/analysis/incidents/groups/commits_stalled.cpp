@@ -23,7 +23,7 @@ struct Standstill {
   bool is_overdue = false;  ///< The capture shows that the group's commits are missing, and not just rare or elsewhere.
 
   void map(auto as) {
-    as.counter(growth).sum(length_ns).newest(offset).maximum(lag).label(is_overdue, {"", "overdue"});
+    as.counter(growth).length(length_ns).newest(offset).maximum(lag).label(is_overdue, {"", "overdue"});
   }
 };
 constexpr SignalType<Standstill> standstills{"commits-stalled", 0, failing_time};

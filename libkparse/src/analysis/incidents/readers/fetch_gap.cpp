@@ -19,7 +19,7 @@ struct Gap {
   bool estimated = false;
   bool is_stuck = false;  ///< See the definition of a failure.
 
-  void map(auto as) { as.sum(length_ns).newest(is_stuck).label(estimated, {"", "estimated"}); }
+  void map(auto as) { as.length(length_ns).newest(is_stuck).label(estimated, {"", "estimated"}); }
 };
 constexpr SignalType<Gap> gaps{"fetch-gap", 0, failing_time};
 
@@ -67,7 +67,9 @@ class Watcher final : public Tracker {
   }
 
   void on_fetched(const model::Fetched& f) {
-    if (f.result.preferred_read_replica >= 0 && f.client != nullptr) fetchers_[*f.client].redirected = true;
+    if (f.client == nullptr) return;
+    if (f.result.preferred_read_replica >= 0) fetchers_[*f.client].redirected = true;
+    got_records_ = got_records_ || f.result.record_bytes > 0;
   }
 
   void on_committed(const model::Committed& c) {
@@ -83,12 +85,13 @@ class Watcher final : public Tracker {
   }
 
   void on_response(const model::Responded& r) {
+    const bool has_records = std::exchange(got_records_, false) || r.has_records;
     if (r.api_key == api_key::share_acknowledge && r.client != nullptr) fetchers_[*r.client].progress_ns = r.at.time_ns;
     Fetcher* const fetcher = of(r, r.exchange);
     if (fetcher == nullptr) return;
     if (r.exchange->estimated) estimated_open_[r.connection] = false;
-    if (r.has_records) fetcher->records_ns = r.at.time_ns;
-    if (r.has_records && fetcher->first_records_ns == model::never_ns) fetcher->first_records_ns = r.at.time_ns;
+    if (has_records) fetcher->records_ns = r.at.time_ns;
+    if (has_records && fetcher->first_records_ns == model::never_ns) fetcher->first_records_ns = r.at.time_ns;
     fetcher->open = std::max<std::int64_t>(fetcher->open - 1, 0);
     const bool is_sent_away = std::exchange(fetcher->redirected, false) || r.error != 0 || r.throttle_ms > 0;
     if (fetcher->open > 0 || is_sent_away || r.connection.is_ended()) return;
@@ -130,6 +133,7 @@ class Watcher final : public Tracker {
 
   model::Slot<Client, Fetcher> fetchers_{model_};
   model::PerConnection<bool> estimated_open_{model_};
+  bool got_records_ = false;  ///< In the current response. Saved events lack Outcome::has_records.
 };
 
 bool is_failure(const Gap& gap) { return gap.is_stuck && gap.length_ns >= failing_time; }

@@ -17,7 +17,7 @@ struct Run {
   bool caught_up = false;  ///< The next sample has ended the run by reaching the end.
 
   void map(auto as) {
-    as.counter(at_first).newest(at_last).sum(length_ns).maximum(advance).label(caught_up, {"", "caught up"});
+    as.counter(at_first).newest(at_last).length(length_ns).maximum(advance).label(caught_up, {"", "caught up"});
   }
   /// Whether it has grown by a quarter, and by at least `least`.
   [[nodiscard]] bool has_grown(std::int64_t least) const noexcept {
@@ -51,7 +51,7 @@ class RunRecorder {
   }
   void end() noexcept { first_ = {}; }
   void end_caught_up() {
-    if (first_.packet != 0 && track_ && !track_.empty() && track_.track->episodes.back().first.packet == first_.packet)
+    if (first_.packet != 0 && track_ && !track_.empty() && track_.newest().first.packet == first_.packet)
       track_.newest()->caught_up = true;
     end();
   }

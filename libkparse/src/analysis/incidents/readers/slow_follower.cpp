@@ -11,6 +11,7 @@ constexpr std::int64_t longest_pause = 6 * second;
 constexpr int least_fetches = 4;
 constexpr std::int64_t least_time = 4 * second;  ///< One garbage collection or flush is shorter.
 constexpr double least_percent = 10;             ///< After each pause, it catches up with several quick fetches.
+constexpr double least_percent_with_drops = 50;  ///< A long poll that the capture lacks looks like a pause.
 
 /// Subject: as signals::following. A healthy follower appends and fetches again within milliseconds.
 constexpr Levels<> levels{{"slow-follower-150ms", longest_pause, 100},
@@ -66,8 +67,9 @@ class Watcher final : public Tracker {
 };
 
 void list(Facts& facts, Lines& lines) {
-  const auto lasts = [](const Row<Share>& row) {
-    return row.hits >= least_fetches && length_ns(row) >= least_time && row.reaches(least_percent);
+  const double percent = facts.drops_packets() ? least_percent_with_drops : least_percent;
+  const auto lasts = [percent](const Row<Share>& row) {
+    return row.hits >= least_fetches && length_ns(row) >= least_time && row.reaches(percent);
   };
   const auto by_follower = [](const AnyRow& row, bool /*failure*/) { return row.subject->number; };
   list_levels(
@@ -88,9 +90,10 @@ Definition define() {
   return {fmt::format(
               "A follower sends its next Fetch {} or more after a response without an error, on the same connection. "
               "Responses count only if they have no partition, or one in which it had reached the high watermark. That "
-              "happens {} times over {}, at most {} apart, and for {} % of these fetches.",
+              "happens {} times over {}, at most {} apart, and for {} % of these fetches, or {} % if the capture has "
+              "dropped packets.",
               threshold_text(levels.line_ns), least_fetches, threshold_text(least_time), threshold_text(longest_pause),
-              least_percent),
+              least_percent, least_percent_with_drops),
           fmt::format("The same with {}.", threshold_text(levels.failure_ns))};
 }
 

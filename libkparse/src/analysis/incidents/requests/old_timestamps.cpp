@@ -10,7 +10,7 @@ constexpr std::int64_t longest_pause = 20 * second;
 constexpr int least_batches = 2;
 constexpr double least_percent = 25;  ///< Fewer are retries.
 
-/// Subject: client_id, host.
+/// Subject: server, client_id, host. Each connection counts apart, so that shards give the same result.
 constexpr SignalType<Share> old_batches{"old-timestamps", longest_pause, 100};
 
 class Watcher final : public Tracker {
@@ -22,14 +22,14 @@ class Watcher final : public Tracker {
     if (sent.client == nullptr) return;
     const std::int64_t age_ns = age_at(sent.at, sent.batch.max_timestamp);
     if (age_ns >= least_age) {
-      counters_[*sent.client].add_hit(
-          log_, old_batches, [&] { return about(*sent.client); }, sent.at, age_ns, nullptr);
-    } else if (ShareCounter<>* const counter = counters_.find(*sent.client)) {
+      counters_[sent.connection].add_hit(
+          log_, old_batches, [&] { return about(*sent.client, sent.server); }, sent.at, age_ns, nullptr);
+    } else if (ShareCounter<>* const counter = counters_.find(sent.connection)) {
       counter->add_miss();
     }
   }
 
-  model::Slot<Client, ShareCounter<>> counters_{model_};
+  model::PerConnection<ShareCounter<>> counters_{model_};
 };
 
 void list(Facts& facts, Lines& lines) {
@@ -46,13 +46,14 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
-              "The newest timestamp of a batch is {} older than the packet that completes its Produce request. One "
-              "client sends {} such batches at most {} apart, and they are {} % of its batches. Those that are at most "
-              "{} apart are one line.",
-              threshold_text(least_age), least_batches, threshold_text(longest_pause), least_percent,
-              threshold_text(longest_pause)),
-          "Never."};
+  return {
+      fmt::format("The newest timestamp of a batch is {} older than the packet that completes its Produce request. One "
+                  "client sends {} such batches to one address at most {} apart, and they are {} % of its batches "
+                  "there. Those that are at most "
+                  "{} apart are one line.",
+                  threshold_text(least_age), least_batches, threshold_text(longest_pause), least_percent,
+                  threshold_text(longest_pause)),
+      "Never."};
 }
 
 }  // namespace

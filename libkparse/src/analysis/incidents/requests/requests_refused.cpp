@@ -112,9 +112,12 @@ void list(Facts& facts, Lines& lines) {
       if (signal == &retried && length_ns(all) < least_retrying) continue;
       const auto code = static_cast<std::int16_t>(all.subject->number);
       const Participants who(facts, rows);
-      const bool lasts = std::ranges::any_of(rows, [](const Row<Refusals>* row) {
+      const auto persists = [](const Row<Refusals>* row) {
         return row->responses >= failing_responses && length_ns(*row) >= failing_time;
-      });
+      };
+      // A planned move of many leaders refuses each client a few times at each address.
+      const bool lasts =
+          code == error_code::not_leader_or_follower ? std::ranges::any_of(rows, persists) : persists(&all);
       lines.add(who, signal == &rejected || lasts,
                 fmt::format("{} ({}) from {} to {} had {}{}.{}", plural(all.responses, "response"),
                             apis_text(distinct(rows, &Refusals::apis)), who.servers_text(), who.clients_text(),
@@ -134,18 +137,17 @@ std::string codes_text(bool steps) {
 }
 
 Definition define() {
-  return {
-      fmt::format(
-          "A response has an error code that is no step of a protocol. Those with one code that are at most {} "
-          "apart are one line, and a line of codes that clients retry must span {}. The steps are {}, and "
-          "SECURITY_DISABLED in DescribeAcls. Clients retry"
-          " {}, and MESSAGE_TOO_LARGE for a batch of several records. CONCURRENT_TRANSACTIONS counts as retried "
-          "after a second in a row. In a few APIs a code counts differently, as "
-          "the severity of its lint finding shows.",
-          threshold_text(longest_pause), threshold_text(least_retrying), codes_text(true), codes_text(false)),
-      fmt::format(
-          "One response. If clients retry the code, {} over {} from one address to one client, for one topic or group.",
-          failing_responses, threshold_text(failing_time))};
+  return {fmt::format(
+              "A response has an error code that is no step of a protocol. Those with one code that are at most {} "
+              "apart are one line, and a line of codes that clients retry must span {}. The steps are {}, and "
+              "SECURITY_DISABLED in DescribeAcls. Clients retry"
+              " {}, and MESSAGE_TOO_LARGE for a batch of several records. CONCURRENT_TRANSACTIONS counts as retried "
+              "after a second in a row. In a few APIs a code counts differently, as "
+              "the severity of its lint finding shows.",
+              threshold_text(longest_pause), threshold_text(least_retrying), codes_text(true), codes_text(false)),
+          fmt::format("One response. If clients retry the code, {} over {}. For NOT_LEADER_OR_FOLLOWER, they must come "
+                      "from one address to one client, for one topic.",
+                      failing_responses, threshold_text(failing_time))};
 }
 
 }  // namespace
