@@ -11,7 +11,7 @@ from kit.tally import conclude_with_problems
 
 MOST_WORDS = 30_000
 BUDGETS = {
-    "CHANGELOG.md": 4250,
+    "CHANGELOG.md": 4400,
     "README.md": 550,
     "docs/README.md": 250,
     "docs/capturing.md": 1100,
@@ -25,7 +25,7 @@ BUDGETS = {
     "docs/development/contributing.md": 850,
     "docs/guarantees.md": 400,
     "docs/guide.md": 2200,
-    "docs/incidents.md": 900,
+    "docs/incidents.md": 750,
     "docs/installing.md": 1000,
     "docs/kip82.md": 400,
     "docs/large-captures.md": 600,

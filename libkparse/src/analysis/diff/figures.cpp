@@ -137,6 +137,8 @@ class FigureReader {
     out_.has_kinds = member(report_, "events").IsArray();
     out_.has_readers = member(report_, "readers").IsArray();
     out_.not_judged = text_at(report_, "notJudged");
+    if (out_.not_judged.empty() && !out_.has_kinds && !member(report_, "operations").IsArray())
+      out_.not_judged = "Its release knew few causes of incidents.";
     add_counts(out_.seen, member(report_, "seen"));
     for (const Json& row : elements(member(report_, "tls"))) out_.encrypted_bytes += number_at(row, "sealedBytes");
     for (const Json& row : elements(member(report_, "headers")))

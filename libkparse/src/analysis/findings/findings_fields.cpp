@@ -20,7 +20,7 @@ std::vector<Stamp> packets_of(const Finding& f) {
 // has no column. `injected` is true or false, never null.
 // JSON (finding object): `severity` is `"error"`, `"warning"`, `"notice"` or `"info"`, and `packets` are the first five
 // places where the finding occurred. `injected` marks the effect of a fault that `kparse proxy` injected.
-// In a report, `message` quotes no bytes of records, and a mistake has only `**` in `excerpt` and an empty `expected`.
+// In a report, `message` quotes no bytes of records, and a mistake has only `**` as its excerpt, and no expected bytes.
 void describe(Fields& f, const Finding& finding, bool every_member) {
   const Stamp& first = finding.places.front();
   f.text("rule", finding.rule->id);

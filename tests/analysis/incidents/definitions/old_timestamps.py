@@ -8,7 +8,9 @@ def ages(capture):
         for _, p in capture.partitions(x.request.body.get("topicData")):
             for b in batches(p):
                 if (timestamp := newest_timestamp(b)) > 0:
-                    yield Span((x.client, x.server), x.request.end, x.request.end, capture.age(x.request.end, timestamp))
+                    yield Span(
+                        (x.client, x.server), x.request.end, x.request.end, capture.age(x.request.end, timestamp)
+                    )
 
 
 def lines(capture):
