@@ -33,7 +33,7 @@ def each(start, option, values):
     return [f"{start} {option} {value}" for value in values.split()]
 
 
-REPORT_TABLES = "summary incidents events topics brokers apis errors timeline"
+REPORT_TABLES = "summary incidents events clients topics brokers apis errors timeline"
 FOR_CAPTURES = [
     *each("report", "--format", "text json html csv"),
     *each("report --lint --details", "--format", "text json html"),
@@ -102,6 +102,7 @@ def cases_without_captures(commands):
         *map(Line, ["--help", "--version", "man", "completions bash", "completions zsh", "completions fish"]),
         *(Line(f"{command} --help") for command in commands),
         *(Line(f"man {command}") for command in commands),
+        *map(Line, each("explain", "--format", "text json")),
         *map(Line, each("rules", "--format", "text json markdown") + each("rules KP-CRC", "--format", "text json")),
         *map(Line, each("schema", "--format", "text json") + each("schema Fetch", "--format", "text json")),
         *map(Line, ["schema FetchResponse 12", "headers", "headers --register"]),

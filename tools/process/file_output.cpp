@@ -72,7 +72,7 @@ void FileOutput::set_readers(platform::Readers readers) {
   if (before == readers_) return;
   if (!before && (is_new_ || !temporary_.empty())) {
     can_rename_ = platform::grant_permissions(fd_, target_, readers);
-  } else if (!platform::restrict_permissions(fd_, *readers_)) {
+  } else if (!platform::restrict_permissions(fd_, readers_.value())) {
     fail("cannot be made private", errno);
   } else if (readers.are_restricted()) {
     can_rename_ = true;  // A copy would have the permissions of the former file.

@@ -54,7 +54,7 @@ bool saw_only_tls(const sheets::FieldTree& totals) {
 
 }  // namespace
 
-CsvLog::CsvLog(Output& out, By by) : by_(by), csv_(out), sheet_(sheet_by(by, csv_)) {}
+CsvLog::CsvLog(Output& out, By by) : csv_(out), sheet_(sheet_by(by, csv_)) {}
 
 void CsvLog::add(const sheets::Description& rows) {
   const auto as_list = [&rows](FieldVisitor& visitor) {

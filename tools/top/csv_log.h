@@ -19,7 +19,6 @@ class CsvLog {
   void add(const sheets::Description& rows);
 
  private:
-  const By by_;
   CsvRenderer csv_;
   sheets::Sheet sheet_;
 };

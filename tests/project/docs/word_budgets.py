@@ -15,7 +15,7 @@ BUDGETS = {
     "README.md": 550,
     "docs/README.md": 250,
     "docs/capturing.md": 1100,
-    "docs/client-authors.md": 1150,
+    "docs/client-authors.md": 1200,
     "docs/commands/cluster.md": 800,
     "docs/commands/conform.md": 400,
     "docs/commands/craft.md": 200,

@@ -45,7 +45,8 @@ MINGW = Path("/usr/lib/gcc/x86_64-w64-mingw32")
 def windows_unit() -> Unit | None:
     """For the folders named windows, which no build for Linux compiles. None without MinGW."""
     for headers in MINGW.glob("*-posix/include/c++"):
-        includes = ("-isystem", str(headers), "-isystem", str(headers / MINGW.name), f"-I{ROOT}/libkparse/src")
+        includes = ["-isystem", str(headers), "-isystem", str(headers / MINGW.name), f"-I{ROOT}/libkparse/src"]
+        includes += ["-idirafter", "/usr/include"]  # for libraries that are only headers
         return Unit("windows", (*PUBLIC_FLAGS, f"--target={MINGW.name}", "-DWIN32_LEAN_AND_MEAN", *includes))
     return None
 

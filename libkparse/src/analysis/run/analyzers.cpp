@@ -183,7 +183,7 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
   if (options.details) add<trace::TraceObserver>(model_, with_limits({.delays_only = true}, options.records));
   if (filter_) {
     add_unselected_counters(options, pipeline.filter);
-    model_.events().add(*filter_);
+    model_.events().add(filter_.value());
   }
   if (options.report) add_report(options);
   if (options.groups || options.details) {

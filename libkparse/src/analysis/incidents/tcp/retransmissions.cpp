@@ -55,13 +55,12 @@ void list(Facts& facts, Lines& lines) {
     const auto all = joined(rows);
     if (all.hits < least_losses) continue;
     const Participants who(facts, rows);
-    lines.add(
-        who, all.hits >= failing_losses && all.reaches(failing_percent),
-        fmt::format(
-            "TCP had to recover {} between {} and {}, about {:.2g} % of those sent.", count_text(all.hits, "segment"),
-            who.hosts_text(), who.servers_text(),
-            std::min(100 * static_cast<double>(all.hits) / std::max(static_cast<double>(all.samples), 1.0), 99.0)),
-        "The first recovery.");
+    lines.add(who, all.hits >= failing_losses && all.reaches(failing_percent),
+              fmt::format(
+                  "TCP had to recover {} between {} and {}, about {:.0f} % of those sent.",
+                  count_text(all.hits, "segment"), who.hosts_text(), who.servers_text(),
+                  std::max(100 * static_cast<double>(all.hits) / std::max(static_cast<double>(all.samples), 1.0), 1.0)),
+              "The first recovery.");
   }
 }
 
