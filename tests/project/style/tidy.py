@@ -121,7 +121,8 @@ class Tidy:
         source = self.work / f"UnifiedSource-{name}.cpp"
         source.write_text(text)
 
-        listed = subprocess.run(["clang++", "-M", "-w", *unit.flags, source], capture_output=True, text=True)
+        flags = [*unit.flags, f"-I{self.work.parent}/libkparse/generated/include"]  # PUBLIC_FLAGS know no build
+        listed = subprocess.run(["clang++", "-M", "-w", *flags, source], capture_output=True, text=True)
         read = {Path(word).resolve() for word in shlex.split(listed.stdout.replace("\\\n", " "))[1:]}
         key = hashlib.sha256(self.version.encode())
         for path in [ROOT / ".clang-tidy", *sorted(read)]:
@@ -132,7 +133,7 @@ class Tidy:
             if cached_key == key.hexdigest():
                 return output, read
 
-        command = [*self.command, str(source), "--", *unit.flags]
+        command = [*self.command, str(source), "--", *flags]
         done = subprocess.run(command, capture_output=True, text=True, timeout=self.timeout_s)
         if done.returncode < 0 or (done.returncode and not DIAGNOSTIC.search(done.stdout)):
             raise RuntimeError(f"clang-tidy failed on {source}:\n{done.stdout}{done.stderr}")

@@ -12,6 +12,7 @@
 template void std::string::_M_replace_cold(char*, size_type, const char*, size_type, size_type);
 
 /// The compiler calls this when an exception leaves a noexcept function.
+// NOLINTNEXTLINE(bugprone-reserved-identifier): the ABI gives the name.
 extern "C" [[noreturn, gnu::weak]] void __cxa_call_terminate(void* exception) noexcept {
   // The terminate handler prints the exception only if it counts as caught.
   if (exception != nullptr) abi::__cxa_begin_catch(exception);
