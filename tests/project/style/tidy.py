@@ -59,7 +59,7 @@ def clang_flags(command: str) -> tuple[str, ...]:
         if word in FLAGS_WITH_VALUE:
             flags += [word, next(words)]
         elif word.startswith(("-D", "-U", "-I", "-std=", "-W")) and not re.match("-W(no-)?error|-Winvalid-pch", word):
-            flags.append(word)
+            flags.append(word.replace("++23", "++2b"))  # clang 14 knows only the older name
     return tuple(flags)
 
 
