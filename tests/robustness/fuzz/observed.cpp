@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "observed.h"
 
-#include "analysis/pipeline/dialog.h"
+#include "analysis/pipeline/tcp_connection.h"
 
 namespace kparse::fuzz {
 namespace {
@@ -13,13 +13,13 @@ struct NoSecrets final : analysis::TlsShared {
 };
 
 struct EndsWaits final : capture::Waits::Owner {
-  void end_wait(void* subject, bool /*early*/) override { static_cast<analysis::Dialog*>(subject)->end_wait(); }
+  void end_wait(void* subject, bool /*early*/) override { static_cast<analysis::TcpConnection*>(subject)->end_wait(); }
 };
 
-void release_events(analysis::DialogShared& shared) {
-  while (shared.deliver_next(shared.waits->horizon()) || shared.waits->end_oldest(false)) {
+void release_events(analysis::Dispatcher& dispatcher) {
+  while (dispatcher.deliver_next(dispatcher.waits().horizon()) || dispatcher.waits().end_oldest(false)) {
   }
-  shared.waits->finish_packet();
+  dispatcher.waits().finish_packet();
 }
 
 }  // namespace
@@ -33,41 +33,39 @@ void observe(const Talk& talk, Cluster& cluster, Observer& observer, bool short_
   capture::Waits waits(now);
   EndsWaits owner;
   analysis::StreamFacts facts;
-  analysis::DialogShared shared(coverage, facts);
-  shared.waits = &waits;
-  shared.owner = &owner;
+  analysis::Dispatcher dispatcher(facts, coverage.selection().criteria(), nullptr);
+  dispatcher.start(waits, [](const analysis::Route&) {});
   analysis::LaneEnd lane{cluster, observer, programs};
-  analysis::Dialog dialog(0, 0, "192.0.2.1:40000", "192.0.2.2:9092",
-                     {.trust_port = talk.trust_port, .short_cut = short_cuts}, tls, {&lane, 1},
-                     {.short_cut = short_cuts}, shared);
+  const analysis::ConnectionContext context{{.trust_port = talk.trust_port, .short_cut = short_cuts}, {.short_cut = short_cuts}, {&lane, 1}, tls, coverage, dispatcher, owner};
+  analysis::TcpConnection connection(0, 0, {"192.0.2.1:40000", "192.0.2.2:9092"}, context);
   std::uint64_t offset[2] = {};
-  dialog.set_higher_port(0);
-  if (talk.syn) dialog.syn_from(0);
+  connection.set_higher_port(0);
+  if (talk.syn) connection.syn_from(0);
   for (const Step& step : talk.steps) {
     now.time_ns += 1'000'000;
     ++now.packet;
     std::uint64_t& at = offset[step.direction];
     switch (step.kind) {
       case Step::Kind::data:
-        dialog.data(step.direction, at, {reinterpret_cast<const std::uint8_t*>(step.bytes.data()), step.bytes.size()}, now, now);
+        connection.data(step.direction, at, {reinterpret_cast<const std::uint8_t*>(step.bytes.data()), step.bytes.size()}, now, now);
         at += step.bytes.size();
         break;
       case Step::Kind::gap:
       case Step::Kind::cut:
-        dialog.gap(step.direction, at, step.size, step.kind == Step::Kind::cut, now, now);
+        connection.gap(step.direction, at, step.size, step.kind == Step::Kind::cut, now, now);
         at += step.size;
         break;
       case Step::Kind::end:
-        dialog.end(step.direction, now);
+        connection.end(step.direction, now);
         break;
       case Step::Kind::settle:
         now.time_ns += capture::Waits::longest_ns;
         break;
     }
-    release_events(shared);
+    release_events(dispatcher);
     if (halfway && &step == &talk.steps[talk.steps.size() / 2]) halfway();
   }
-  if (!dialog.close({now, true}, capture::Conn())) release_events(shared);
+  if (!connection.close({now, true}, capture::Conn())) release_events(dispatcher);
 }
 
 }  // namespace kparse::fuzz

@@ -7,7 +7,7 @@
 #include <sstream>
 
 #include "stream/frame/frame_memory.h"
-#include "stream/frame/tracker.h"
+#include "stream/frame/request_matcher.h"
 #include "support.h"
 
 namespace kparse::test {
@@ -122,13 +122,13 @@ TEST(Routine, GoesOnAfterBurstsWhoseMemoryWasGivenBack) {
 }
 
 TEST(Routine, IsWhatFollowsItsLike) {
-  Tracker tracker(16);
+  frame::RequestMatcher matcher({.max_pending = 16});
   Minutes heard;
   const auto view = [](const std::string& s) {
     return Bytes(reinterpret_cast<const std::uint8_t*>(s.data()), s.size());
   };
   const auto taken = [&](Side from, const std::string& s) {
-    return tracker.take_routine({from, true, 1000, 0, view(s), Stamp{}, Stamp{}, Stamp{}}, heard);
+    return matcher.take_repeated({from, true, 1000, 0, view(s), Stamp{}, Stamp{}, Stamp{}}, heard);
   };
   const std::string first = heartbeat(1);
   EXPECT_EQ(taken(Side::client, first), 0u);
@@ -137,7 +137,7 @@ TEST(Routine, IsWhatFollowsItsLike) {
   f.size = static_cast<std::uint32_t>(f.data.size());
   Request r;
   SaslToken token;
-  ASSERT_EQ(tracker.client(f, r, token), Tracker::Got::message);
+  ASSERT_EQ(matcher.read_client_frame(f, r, token), frame::RequestMatcher::Kind::message);
   heard.on_request(r);
   EXPECT_EQ(taken(Side::client, heartbeat(2) + heartbeat(3) + metadata(4)), 2 * first.size());
   EXPECT_EQ(taken(Side::server, heartbeat_answer(1) + heartbeat_answer(3)), heartbeat_answer(1).size());

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "analysis/pipeline/event_queue.h"
+#include "analysis/pipeline/event_order.h"
 #include "analysis/render/human.h"
 #include "analysis/render/text.h"
 #include "capture/elapsed.h"

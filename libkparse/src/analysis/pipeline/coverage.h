@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-// Counts what could not be read of the connections, the same way for every command. Dialog calls it directly: as an
-// Observer it would switch off the fast paths of the command's own observer.
+// Counts what could not be read of the connections, the same way for every command. TcpConnection calls it directly:
+// as an Observer it would switch off the fast paths of the command's own observer.
 #pragma once
 
 #include <cstdint>

@@ -7,15 +7,14 @@
 #include <memory>
 #include <span>
 #include <utility>
-#include <variant>
 #include <vector>
 
-#include "analysis/pipeline/delayed_info.h"
-#include "analysis/pipeline/event_copier.h"
-#include "analysis/pipeline/event_queue.h"
+#include "analysis/pipeline/connection_event.h"
 #include "stream/frame/frame_memory.h"
 
 namespace kparse::analysis {
+
+struct Route;
 
 /// Owns the bytes that its events refer to, and keeps its memory from one use to the next. Not thread-safe.
 class EventList {
@@ -27,11 +26,9 @@ class EventList {
 
   struct Entry {
     template <class E>
-    Entry(Dialog& of, const E& what) : dialog(&of), event(what) {}
-    Dialog* dialog;
-    std::variant<Request, Response, SaslToken, Gap, OtherProtocol, NotAFrame, Unanswered, Resync, SegmentSeen,
-                 TlsRecordSeen, CommentSeen, Closed, DelayedInfo::Change>
-        event;
+    Entry(Route& of, const E& what) : route(&of), event(what) {}
+    Route* route;
+    ConnectionEvent event;
   };
 
   /// Reserved pages take no memory until they are used, and growing would leave the smaller buffers on the heap.
@@ -42,12 +39,12 @@ class EventList {
 
   /// False: there is no room for it.
   template <class E>
-  [[nodiscard]] bool add(Dialog& dialog, const E& event) {
+  [[nodiscard]] bool add(Route& route, const E& event) {
     if (entries_.size() == max_entries) return false;
     bool frame_stays = false;
     if constexpr (requires { event.frame; }) frame_stays = keep(event.frame.data);
     if (EventCopier::room_for(event, frame_stays) > max_copied - copies_.size()) return false;
-    EventCopier(copies_, frame_stays)(std::get<E>(entries_.emplace_back(dialog, event).event));
+    EventCopier(copies_, frame_stays)(std::get<E>(entries_.emplace_back(route, event).event));
     return true;
   }
   void clear() noexcept {

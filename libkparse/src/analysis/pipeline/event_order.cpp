@@ -39,6 +39,7 @@ struct EventOrder::Placer {
   std::uint64_t operator()(const TlsRecordSeen& r) const { return waits.position(r.at); }
   std::uint64_t operator()(const CommentSeen& c) const { return waits.position(c.at); }
   std::uint64_t operator()(const Closed& c) const { return std::max(order.last_, waits.position(c.at)); }
+  std::uint64_t operator()(const DelayedInfo::Change& /*change*/) const { return order.last_; }
 
   [[nodiscard]] std::uint64_t frame(const Frame& f, std::uint64_t least) const {
     if (order.ending_ && !f.whole()) least = std::max(least, order.last_);
@@ -54,7 +55,7 @@ struct EventOrder::Placer {
   }
 };
 
-std::uint64_t EventOrder::place(const Event& event, const capture::Waits& waits) {
+std::uint64_t EventOrder::place(const ConnectionEvent& event, const capture::Waits& waits) {
   const std::uint64_t position = std::visit(Placer{*this, waits}, event);
   last_ = std::max(last_, position);
   return position;

@@ -2,19 +2,26 @@
 // Where in the capture each event of one connection belongs.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 
-#include "analysis/pipeline/event_queue.h"
+#include "analysis/pipeline/connection_event.h"
 #include "capture/tcp/waits.h"
 
 namespace kparse::analysis {
+
+/// Messages that wait for another connection's earlier ones may take this much memory. Past it, waits are ended.
+inline constexpr std::size_t most_queued_bytes = 8U << 20;
+/// Ending waits turns held segments into further messages. Past this size they are emitted without regard to order.
+/// That happens briefly when a busy capture begins with 4,000 open connections.
+inline constexpr std::size_t most_queued_bytes_ever = 96U << 20;
 
 /// An event belongs at the packet that completed it, but never before what it depends on: the earlier events of its
 /// side, or the request of a response.
 class EventOrder {
  public:
-  /// The event's position for EventQueue. Call in the order in which the connection emits its events.
-  [[nodiscard]] std::uint64_t place(const Event&, const capture::Waits&);
+  /// The event's position in the Dispatcher's queue. Call in the order in which the connection emits its events.
+  [[nodiscard]] std::uint64_t place(const ConnectionEvent&, const capture::Waits&);
   /// While true, a stream is being ended. Truncated frames and unanswered requests then follow the FIN or RST.
   void set_ending(bool ending) noexcept { ending_ = ending; }
 

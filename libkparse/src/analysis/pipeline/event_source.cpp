@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/pipeline/connection_table.h"
 #include "analysis/pipeline/coverage.h"
-#include "analysis/pipeline/dialogs.h"
 #include "analysis/pipeline/later_stages.h"
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/pipeline/reading.h"
@@ -48,11 +48,10 @@ struct EventSource::Pass {
                    ? std::make_unique<LaterStages>(selecting->filter() == nullptr ? source.more_.opens : std::nullopt,
                                                    source.more_.second_observer != nullptr ? 2 : 1)
                    : nullptr),
-        dialogs(make_dialogs(source.options_, tls, coverage,
-                             lanes_of(source, selecting ? selecting->entry() : observer), facts,
-                             selects && source.can_read_twice() ? nullptr : source.options_.streams, split.get(),
-                             stages.get(), source.more_.reads_drafts)),
-        reading(source.options_, source.files_, *dialogs, tls, stages.get()) {
+        connections(source.options_, tls, coverage, lanes_of(source, selecting ? selecting->entry() : observer), facts,
+                    selects && source.can_read_twice() ? nullptr : source.options_.streams, split.get(), stages.get(),
+                    source.more_.reads_drafts),
+        reading(source.options_, source.files_, connections, tls, stages.get()) {
     if (stages) coverage.selection().before_lookups = [this] { stages->catch_up(); };
     if (split && split->by_host()) reading.keep_only([this](const capture::Segment& s) { return split->keeps(s); });
   }
@@ -71,7 +70,7 @@ struct EventSource::Pass {
   std::unique_ptr<SelectingObservers> selecting;
   std::unique_ptr<ConnectionSplit> split;
   std::unique_ptr<LaterStages> stages;
-  std::unique_ptr<Dialogs> dialogs;
+  ConnectionTable connections;
   Reading reading;
 };
 
@@ -159,7 +158,7 @@ void EventSource::complete(RunStats& stats) const {
   stats.unreadable = stats.unreadable || !secrets_->error().empty();
   stats.connections = pass_->coverage.counts();
   if (more_.reads_drafts) stats.connections.draft_messages = false;
-  pass_->dialogs->count_open(stats.connections);
+  pass_->connections.count_open(stats.connections);
   explain(stats);
 }
 
@@ -170,7 +169,7 @@ RunStats EventSource::snapshot() const {
   return stats;
 }
 
-bool EventSource::holds_events() const noexcept { return pass_ && pass_->dialogs->holds_events(); }
+bool EventSource::holds_events() const noexcept { return pass_ && pass_->connections.holds_events(); }
 
 bool EventSource::reports_progress() const noexcept { return pass_ && pass_->reading.reports_progress(); }
 

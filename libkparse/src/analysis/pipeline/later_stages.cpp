@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/pipeline/dialog.h"
+#include "analysis/pipeline/tcp_connection.h"
 #include "kparse/api_key.h"
 #include "kparse/prefetch.h"
 #include "kparse/record_walk.h"
@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::size_t memory_of_all_threads = 32U << 20;  // if they are more than two
 constexpr std::size_t memory_of_thread = 3U << 19;        // its piece of the file, its codecs and its spare buffers
-constexpr std::size_t max_retired = 256;                  // dialogs in one job, of a few kilobytes each
+constexpr std::size_t max_retired = 256;                  // connections in one job, of a few kilobytes each
 constexpr std::size_t entries_ahead = 4;  // of the analysis, to prefetch: another processor may have written them
 
 /// Reads the headers of a record set's batches, and decompresses those of magic 2.
@@ -49,14 +49,14 @@ bool read_records_body(const EventList::Entry& entry, RoutineBody& body) noexcep
 struct alignas(64) LaterStages::Job {
   explicit Job(const RecordOptions& options)
       : ahead({.max_out = options.max_batch, .max_ratio = options.max_ratio}, options.lz4_header) {
-    retired.reserve(max_retired);  // so that retire() cannot fail to keep a dialog that a list points to
+    retired.reserve(max_retired);  // so that retire() cannot fail to keep a connection that a list points to
   }
 
   std::uint64_t turn = 0;  ///< guarded by the mutex
   bool ready = false;      ///< for the analysis; guarded by the mutex
   EventList list;
   DecompressedAhead ahead;
-  std::vector<std::unique_ptr<Dialog>> retired;
+  std::vector<std::unique_ptr<TcpConnection>> retired;
   RoutineBody body;
   Scratch unused;  ///< read_records() needs one
 };
@@ -64,9 +64,9 @@ struct alignas(64) LaterStages::Job {
 LaterStages::LaterStages(const std::optional<RecordOptions>& opens, unsigned lanes) : opens_(opens), lanes_(lanes) {}
 LaterStages::~LaterStages() = default;
 
-void LaterStages::retire(std::unique_ptr<Dialog> dialog) {
+void LaterStages::retire(std::unique_ptr<TcpConnection> connection) {
   if (job_ == nullptr) return;
-  job_->retired.push_back(std::move(dialog));
+  job_->retired.push_back(std::move(connection));
   if (job_->retired.size() == max_retired) catch_up();
 }
 
@@ -186,7 +186,8 @@ void LaterStages::analyse(Job& job, unsigned lane, std::unique_lock<std::mutex>&
     const std::span entries = job.list.entries();
     for (std::size_t i = 0; i < entries.size(); ++i) {
       if (i + entries_ahead < entries.size()) prefetch_object(&entries[i + entries_ahead]);
-      entries[i].dialog->analyse_listed(entries[i], lane);
+      Route& route = *entries[i].route;
+      std::visit(lane == 0 ? route.first_lane : *route.second_lane, entries[i].event);
     }
   } catch (...) {
     failure = std::current_exception();

@@ -27,6 +27,8 @@
 
 namespace kparse::analysis {
 
+class TcpConnection;
+
 /// Apart from work(), its functions are for the thread whose turn it is, or for the time before and after all turns.
 class LaterStages final : public capture::SideWork {
  public:
@@ -39,14 +41,14 @@ class LaterStages final : public capture::SideWork {
   /// False: all earlier events have been analysed, and the caller must analyse this one now. That is so for an event
   /// too large for a list, and outside of turns.
   template <class E>
-  [[nodiscard]] bool add(Dialog& dialog, const E& event) {
+  [[nodiscard]] bool add(Route& route, const E& event) {
     if (list_ == nullptr) return false;
-    if (list_->add(dialog, event)) return true;
+    if (list_->add(route, event)) return true;
     catch_up();
-    return list_->add(dialog, event);
+    return list_->add(route, event);
   }
-  /// Destroys a dialog once its events have been analysed. It may call catch_up().
-  void retire(std::unique_ptr<Dialog> dialog);
+  /// Destroys a connection once its events have been analysed. It may call catch_up().
+  void retire(std::unique_ptr<TcpConnection> connection);
   /// Analyses all events so far. Until the next add(), the caller may use the observer and the Cluster.
   void catch_up();
   /// After the last turn and its work. It analyses what is left.

@@ -7,7 +7,7 @@
 
 #include "analysis/common/bounded_table.h"
 #include "capture/tcp/tcp.h"
-#include "analysis/pipeline/event_queue.h"
+#include "analysis/pipeline/event_order.h"
 #include "analysis/render/human.h"
 #include "analysis/report/headers/headers.h"
 #include "analysis/report/report.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "kparse/api_key.h"
-#include "stream/frame/tracker.h"
+#include "kparse/connection.h"
 
 namespace kparse {
 

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+// Keeps the first bytes of a connection in a Prelude until it is clear whether they are Kafka, and who the client is.
+// Then it passes them, and all later ones, to a KafkaStream.
 #include "kparse/connection.h"
 
 #include <algorithm>
@@ -6,14 +8,14 @@
 #include <optional>
 #include <utility>
 
-#include "stream/frame/dialogue.h"
+#include "stream/frame/kafka_stream.h"
 #include "stream/frame/prelude.h"
 #include "stream/frame/detect.h"
 #include "kparse/prefetch.h"
 
 namespace kparse {
 
-using frame::Dialogue;
+using frame::KafkaStream;
 using frame::Prelude;
 
 struct Connection::Impl {
@@ -26,7 +28,7 @@ struct Connection::Impl {
   Phase phase = Phase::undecided;
   int client = 0;
   std::unique_ptr<Prelude> prelude;  // from when it is needed until decided
-  std::optional<Dialogue> dialogue;  // afterwards
+  std::unique_ptr<KafkaStream> stream;  // afterwards
   bool told[2] = {false, false};     // other: how this direction begins
   bool ended[2] = {false, false};    // undecided: what comes after is no part of the stream
   int syn_from = -1, higher_port = -1;
@@ -49,7 +51,7 @@ struct Connection::Impl {
   [[gnu::cold]] void fail() noexcept {
     phase = Phase::failed;
     prelude.reset();
-    dialogue.reset();
+    stream.reset();
     handler.on_failure({.code = Code::noMemory});
   }
 
@@ -87,9 +89,9 @@ struct Connection::Impl {
     phase = Phase::kafka;
     const std::unique_ptr<Prelude> p = std::move(prelude);
     const auto start = [&p](int direction) {
-      return Dialogue::Start{p->first_offset(direction) + p->proxy_length(direction), p->place_known(direction)};
+      return frame::StreamStart{p->first_offset(direction) + p->proxy_length(direction), p->place_known(direction)};
     };
-    dialogue.emplace(options, handler, start(client), start(1 - client));
+    stream = std::make_unique<KafkaStream>(options, handler, start(client), start(1 - client));
     if (p->proxy_length(client) > 0 && !p->proxied().empty()) handler.on_proxied(p->proxied(), now);
     for (const Prelude::Piece& x : p->pieces()) replay(*p, x);
   }
@@ -120,15 +122,15 @@ struct Connection::Impl {
   void replay(const Prelude& p, const Prelude::Piece& x) {
     switch (x.kind) {
       case Prelude::Piece::Kind::data:
-        dialogue->data(side(x.direction), x.offset, p.bytes(x), x.carried, x.now);
+        stream->data(side(x.direction), x.offset, p.bytes(x), x.carried, x.now);
         break;
       case Prelude::Piece::Kind::lost:
       case Prelude::Piece::Kind::cut:
-        dialogue->missing(side(x.direction),
+        stream->missing(side(x.direction),
                           {x.offset, x.bytes, x.extent, x.wire, x.kind == Prelude::Piece::Kind::cut, x.carried}, x.now);
         break;
       case Prelude::Piece::Kind::end:
-        dialogue->end(side(x.direction), x.now);
+        stream->end(side(x.direction), x.now);
         break;
     }
   }
@@ -147,7 +149,7 @@ void Connection::syn_from(int direction) noexcept { impl_->syn_from = direction;
 void Connection::begin_missed(int direction) noexcept try {
   Impl& i = *impl_;
   if (i.phase == Impl::Phase::undecided) i.undecided().begin_missed(direction);
-  if (i.phase == Impl::Phase::kafka) i.dialogue->begin_missed(i.side(direction));
+  if (i.phase == Impl::Phase::kafka) i.stream->begin_missed(i.side(direction));
 } catch (const std::bad_alloc&) {
   impl_->fail();
 }
@@ -159,14 +161,14 @@ void Connection::set_kafka_port(int direction) noexcept { impl_->to_kafka_port[d
 const Stamp* Connection::held_since() const noexcept {
   const Impl& i = *impl_;
   if (i.phase == Impl::Phase::kafka) [[likely]]
-    return i.dialogue->held_since();
+    return i.stream->held_since();
   return i.phase == Impl::Phase::undecided && i.undecided_since ? &*i.undecided_since : nullptr;
 }
 
 void Connection::stop_waiting(Stamp now) noexcept try {
   Impl& i = *impl_;
   if (held_since() == nullptr) return;
-  i.phase == Impl::Phase::kafka ? i.dialogue->stop_waiting(now) : i.decide_early(now);
+  i.phase == Impl::Phase::kafka ? i.stream->stop_waiting(now) : i.decide_early(now);
 } catch (const std::bad_alloc&) {
   impl_->fail();
 }
@@ -176,22 +178,22 @@ Error Connection::error() const noexcept {
 }
 
 std::uint64_t Connection::unplaced_bytes() const noexcept {
-  return impl_->dialogue ? impl_->dialogue->unplaced_bytes() : 0;
+  return impl_->stream ? impl_->stream->unplaced_bytes() : 0;
 }
 
 void Connection::data(int direction, std::uint64_t offset, Bytes b, const Stamp& carried, const Stamp& now) noexcept try {
   Impl& i = *impl_;
   if (i.phase != Impl::Phase::kafka) [[unlikely]]
     return i.unknown_data(direction, offset, b, carried, now);
-  i.dialogue->data(i.side(direction), offset, b, carried, now);
+  i.stream->data(i.side(direction), offset, b, carried, now);
 } catch (const std::bad_alloc&) {
   impl_->fail();
 }
 
 [[gnu::flatten]] void Connection::prefetch(int direction, int step) const noexcept {
   const Impl& i = *impl_;
-  if (step == 0) return prefetch_bytes<160>(&i);  // as far as a Dialogue is needed while all is in order
-  if (i.phase == Impl::Phase::kafka) i.dialogue->prefetch(i.side(direction), step - 1);
+  if (step == 0) return prefetch_object(&i);
+  if (i.phase == Impl::Phase::kafka) i.stream->prefetch(i.side(direction), step - 1);
 }
 
 void Connection::gap(int direction, std::uint64_t offset, std::uint64_t bytes, bool cut, Stamp shown,
@@ -202,7 +204,7 @@ void Connection::gap(int direction, std::uint64_t offset, std::uint64_t bytes, b
 void Connection::missing(int direction, const Missing& m, Stamp now) noexcept try {
   Impl& i = *impl_;
   if (i.phase == Impl::Phase::kafka) {
-    i.dialogue->missing(i.side(direction), m, now);
+    i.stream->missing(i.side(direction), m, now);
   } else if (i.phase == Impl::Phase::undecided && !i.ended[direction]) {
     i.undecided().missing(direction, m, now);
     i.decide(false, now);
@@ -214,7 +216,7 @@ void Connection::missing(int direction, const Missing& m, Stamp now) noexcept tr
 void Connection::end(int direction, Stamp now) noexcept try {
   Impl& i = *impl_;
   if (i.phase == Impl::Phase::kafka) {
-    i.dialogue->end(i.side(direction), now);
+    i.stream->end(i.side(direction), now);
   } else if (i.phase == Impl::Phase::undecided) {
     i.ended[direction] = true;
     i.undecided().end(direction, now);
@@ -227,7 +229,7 @@ void Connection::end(int direction, Stamp now) noexcept try {
 void Connection::settle(Stamp now) noexcept try {
   Impl& i = *impl_;
   if (i.phase == Impl::Phase::undecided) i.decide(true, now);
-  if (i.phase == Impl::Phase::kafka) i.dialogue->settle(now);
+  if (i.phase == Impl::Phase::kafka) i.stream->settle(now);
 } catch (const std::bad_alloc&) {
   impl_->fail();
 }
@@ -235,7 +237,7 @@ void Connection::settle(Stamp now) noexcept try {
 void Connection::finish(Stamp now) noexcept try {
   Impl& i = *impl_;
   if (i.phase == Impl::Phase::undecided) i.decide(true, now);
-  if (i.phase == Impl::Phase::kafka) i.dialogue->finish(now);
+  if (i.phase == Impl::Phase::kafka) i.stream->finish(now);
   if (i.phase != Impl::Phase::failed) i.phase = Impl::Phase::other;
 } catch (const std::bad_alloc&) {
   impl_->fail();

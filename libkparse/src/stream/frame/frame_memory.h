@@ -18,7 +18,7 @@ struct FrameMemory {
 };
 
 /// While a handler is told of a frame, on that thread. No owner where `part` isn't of that frame, or the frame has no
-/// buffer to give away (it is short, came in one piece, or isn't routine: tracker.h): copy it then.
+/// buffer to give away (it is short, came in one piece, or isn't routine: request_matcher.h): copy it then.
 [[nodiscard]] FrameMemory keep_frame(Bytes part) noexcept;
 
 }  // namespace kparse

@@ -8,10 +8,15 @@
 #include <cstdint>
 #include <string_view>
 
-#include "stream/frame/framer.h"
-#include "stream/frame/tracker.h"
+#include "stream/frame/request_matcher.h"
 
 namespace kparse::frame {
+
+/// The result of a search for the next frame.
+struct Sought {
+  std::size_t drop = 0;  ///< So many bytes at the front of the window are no longer needed.
+  bool found = false;    ///< A frame begins after them.
+};
 
 /// Bounds the work on candidates that fail: bytes looked at may not exceed what came by more than this factor.
 class Budget {
@@ -43,7 +48,7 @@ enum class Evidence : std::uint8_t { none, weak, strong };
 /// client id must be followed by another.
 class RequestSeeker {
  public:
-  /// `client_id`: known from before, "" none. Answers as FramerHost::seek does. What can't begin a frame is dropped; a
+  /// `client_id`: known from before, "" none. The other arguments are those of KafkaStream::search(). What can't begin a frame is dropped; a
   /// candidate that isn't whole yet stays at the front of the window.
   Sought seek(Bytes window, bool last, std::string_view client_id);
   /// Of what was found last.
@@ -67,12 +72,12 @@ class ResponseSeeker {
   /// Packets mostly begin with a frame, so that one right there needs less.
   enum class Edge : std::uint8_t { none, first, gap };
   /// `alone`: no client has been heard, so that three frames in a row must do.
-  Sought seek(Bytes window, bool last, const Tracker&, bool alone, Edge);
+  Sought seek(Bytes window, bool last, RequestMatcher&, bool alone, Edge);
   /// Does a whole answer to an awaited request begin inside a frame that nobody asked for?
-  [[nodiscard]] bool holds_answer(Bytes frame, const Tracker&);
+  [[nodiscard]] bool holds_answer(Bytes frame, RequestMatcher&);
 
  private:
-  Verdict judge(Bytes from, bool last, const Tracker&, Edge);
+  Verdict judge(Bytes from, bool last, RequestMatcher&, Edge);
   Verdict chain(Bytes from, bool last) noexcept;
   [[nodiscard]] bool tiled(Bytes window, std::int32_t newest_id) const noexcept;
   [[nodiscard]] bool unrequested_responses(Bytes window) const;
@@ -81,7 +86,7 @@ class ResponseSeeker {
   std::size_t scanned_ = 0;  ///< bytes at the front of the window at which no frame begins, as far as is known
   std::size_t need_ = 0;     ///< window size that the candidate at scanned_ waits for
   std::size_t seen_ = 0;
-  std::uint64_t requests_ = 0;  ///< Tracker::requests() at the last scan
+  std::uint64_t requests_ = 0;  ///< RequestMatcher::requests() at the last scan
   Budget budget_;
 };
 

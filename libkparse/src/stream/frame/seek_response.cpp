@@ -42,13 +42,13 @@ bool is_record_data(Bytes from) noexcept {
 }
 
 /// Does a whole answer to an awaited request begin anywhere in `b`?
-bool holds_response(Bytes b, const Tracker& tracker, Budget& budget) {
+bool holds_response(Bytes b, RequestMatcher& matcher, Budget& budget) {
   for (std::size_t at = 0; at + least_response <= b.size(); ++at) {
     const Bytes from = b.subspan(at);
-    if (!begins_response(from.data()) || !tracker.awaits(id_of(from))) continue;
+    if (!begins_response(from.data()) || !matcher.awaits(id_of(from))) continue;
     const auto size = load_be<std::uint32_t>(from.data());
     if (size > from.size() - 4 || size < 32 || !budget.spend(size)) continue;
-    if (tracker.fits(id_of(from), from.subspan(least_response, size - 4), size - 4) == Tracker::Fits::exactly)
+    if (matcher.fits(id_of(from), from.subspan(least_response, size - 4), size - 4) == RequestMatcher::Fits::exactly)
       return true;
   }
   return false;
@@ -81,59 +81,59 @@ bool plausible_beginning(Bytes rest, std::int32_t id) noexcept {
 
 }  // namespace
 
-Verdict ResponseSeeker::judge(Bytes b, bool last, const Tracker& tracker, Edge edge) {
+Verdict ResponseSeeker::judge(Bytes b, bool last, RequestMatcher& matcher, Edge edge) {
   const auto size = load_be<std::uint32_t>(b.data());
   const std::size_t full = 4 + static_cast<std::size_t>(size);
   const std::int32_t id = id_of(b);
   const Bytes after_id = b.subspan(least_response, std::min<std::size_t>(b.size(), full) - least_response);
   if (!budget_.spend(64 + after_id.size())) return Verdict::no;
   std::size_t sound = 0;
-  const Tracker::Fits fits = tracker.fits(id, after_id, size - 4, &sound);
+  const RequestMatcher::Fits fits = matcher.fits(id, after_id, size - 4, &sound);
   if (b.size() < full) {
-    if (fits == Tracker::Fits::no) return Verdict::no;
+    if (fits == RequestMatcher::Fits::no) return Verdict::no;
     if (last) {
       // Numbers inside a lost answer look like this, zeros above all: a size that leads far would swallow what comes after.
       const std::size_t missing = full - b.size();
       const bool near = missing <= (edge == Edge::gap ? far_behind_gap : far) || sound >= sound_enough;
-      const bool vouched = fits == Tracker::Fits::so_far && near &&
+      const bool vouched = fits == RequestMatcher::Fits::so_far && near &&
                            (edge == Edge::gap ? sound >= 8 && after_id.size() >= 16 : sound >= 24 && after_id.size() >= 64);
-      return vouched && !holds_response(after_id, tracker, budget_) ? Verdict::yes : Verdict::no;
+      return vouched && !holds_response(after_id, matcher, budget_) ? Verdict::yes : Verdict::no;
     }
     need_ = next_look(b.size(), full);
     return Verdict::wait;
   }
-  if (fits == Tracker::Fits::exactly && size >= 32) return Verdict::yes;
+  if (fits == RequestMatcher::Fits::exactly && size >= 32) return Verdict::yes;
   const Bytes rest = b.subspan(full);
   // A response with the awaited id that fills everything from the edge on is one, whatever is wrong inside it. Zeros are
   // too common in record data to count as an id.
-  const bool fills_window = rest.empty() && (id != 0 || fits != Tracker::Fits::no);
+  const bool fills_window = rest.empty() && (id != 0 || fits != RequestMatcher::Fits::no);
   if (fills_window && edge != Edge::none) return Verdict::yes;
-  if (fills_window && last && id != 0 && fits == Tracker::Fits::roughly) return Verdict::yes;
-  const bool sure = fits == Tracker::Fits::exactly && edge != Edge::none;  // needn't wait for the next one
+  if (fills_window && last && id != 0 && fits == RequestMatcher::Fits::roughly) return Verdict::yes;
+  const bool sure = fits == RequestMatcher::Fits::exactly && edge != Edge::none;  // needn't wait for the next one
   if (rest.size() < least_response && !last && !sure) {
     need_ = full + least_response;
     return Verdict::wait;
   }
   const bool followed = rest.size() >= least_response && begins_response(rest.data());
-  if (fits == Tracker::Fits::exactly)
-    return plausible_beginning(rest, id) || (followed && tracker.awaits(id_of(rest))) ? Verdict::yes : Verdict::no;
+  if (fits == RequestMatcher::Fits::exactly)
+    return plausible_beginning(rest, id) || (followed && matcher.awaits(id_of(rest))) ? Verdict::yes : Verdict::no;
   // A rough fit counts if another fit follows.
-  if (fits == Tracker::Fits::no || !followed || id_of(rest) == id || !tracker.awaits(id_of(rest))) return Verdict::no;
+  if (fits == RequestMatcher::Fits::no || !followed || id_of(rest) == id || !matcher.awaits(id_of(rest))) return Verdict::no;
   const std::size_t next = 4 + static_cast<std::size_t>(load_be<std::uint32_t>(rest.data()));
   if (rest.size() < next) {
     if (last || full + next > window_limit / 2) return Verdict::no;
     need_ = full + next;
     return Verdict::wait;
   }
-  return tracker.fits(id_of(rest), rest.subspan(least_response, next - least_response), next - least_response) >=
-                 Tracker::Fits::roughly
+  return matcher.fits(id_of(rest), rest.subspan(least_response, next - least_response), next - least_response) >=
+                 RequestMatcher::Fits::roughly
              ? Verdict::yes
              : Verdict::no;
 }
 
-bool ResponseSeeker::holds_answer(Bytes frame, const Tracker& tracker) {
+bool ResponseSeeker::holds_answer(Bytes frame, RequestMatcher& matcher) {
   budget_.earn(frame.size());
-  return holds_response(frame, tracker, budget_);
+  return holds_response(frame, matcher, budget_);
 }
 
 Verdict ResponseSeeker::chain(Bytes b, bool last) noexcept {
@@ -201,11 +201,11 @@ Sought ResponseSeeker::found(Bytes window, std::size_t at) noexcept {
   return {begin, true};
 }
 
-Sought ResponseSeeker::seek(Bytes window, bool last, const Tracker& tracker, bool alone, Edge edge) {
+Sought ResponseSeeker::seek(Bytes window, bool last, RequestMatcher& matcher, bool alone, Edge edge) {
   budget_.earn(window.size() > seen_ ? window.size() - seen_ : 0);
   seen_ = window.size();
-  if (requests_ != tracker.requests()) {
-    requests_ = tracker.requests();
+  if (requests_ != matcher.requests()) {
+    requests_ = matcher.requests();
     if (scanned_ > 0 && budget_.spend(scanned_)) {
       scanned_ = 0;
       need_ = 0;
@@ -213,7 +213,7 @@ Sought ResponseSeeker::seek(Bytes window, bool last, const Tracker& tracker, boo
   }
   if (need_ > window.size() && !last) return {};
   need_ = 0;
-  if (last && edge == Edge::gap && tracker.requests() > 0 && tiled(window, tracker.newest_id())) return found(window, 0);
+  if (last && edge == Edge::gap && matcher.requests() > 0 && tiled(window, matcher.newest_id())) return found(window, 0);
   if (last && edge == Edge::first && unrequested_responses(window)) return found(window, 0);
   // No later message can confirm a first response that is about to be dropped.
   if ((last || window.size() > window_limit) && edge == Edge::first && begins_fetch_response(window))
@@ -222,7 +222,7 @@ Sought ResponseSeeker::seek(Bytes window, bool last, const Tracker& tracker, boo
     const std::uint8_t* p = window.data() + scanned_;
     if (!begins_response(p)) continue;
     const Bytes from = window.subspan(scanned_);
-    Verdict v = tracker.awaits(id_of(from)) ? judge(from, last, tracker, scanned_ == 0 ? edge : Edge::none) : Verdict::no;
+    Verdict v = matcher.awaits(id_of(from)) ? judge(from, last, matcher, scanned_ == 0 ? edge : Edge::none) : Verdict::no;
     if (v == Verdict::no && alone) v = budget_.spend(32) ? chain(from, last) : Verdict::no;
     if (v == Verdict::yes) return found(window, scanned_);
     if (v == Verdict::wait) {

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: MIT
-// The end of a connection's way to an observer. See LaterStages for why there may be two.
+// Where the events of one connection go: to an Interpreter for each observer, which decodes the bodies of messages
+// (stream/session/interpreter.cpp). See LaterStages for why there may be two observers.
 #pragma once
 
 #include <memory>
+#include <span>
 
-#include "analysis/pipeline/delayed_info.h"
-#include "analysis/pipeline/event_queue.h"
+#include "analysis/pipeline/connection_event.h"
+#include "analysis/pipeline/event_order.h"
+#include "analysis/pipeline/path_finder.h"
 #include "kparse/interpreter.h"
 
 namespace kparse::analysis {
@@ -49,6 +52,29 @@ class Lane {
   const ConversationInfo& info_;
   Observer& observer_;
   Interpreter interpreter_;
+};
+
+/// What the Dispatcher needs of a connection. The lanes come first, so that they share no cache line with what the
+/// reading thread writes for each message.
+struct Route {
+  /// `is_delayed`: the lanes may run on other threads, and so have their own copies of `info`.
+  Route(const ConversationInfo& first_info, std::span<LaneEnd> ends, const InterpreterOptions& options, bool is_delayed)
+      : second_lane(ends.size() > 1 ? std::make_unique<Lane>(nullptr, ends[1], options) : nullptr),
+        first_lane(is_delayed ? nullptr : &info, ends[0], options),
+        info(first_info) {}
+
+  void analyse(const auto& event) {
+    first_lane(event);
+    if (second_lane) [[unlikely]]
+      (*second_lane)(event);
+  }
+
+  std::unique_ptr<Lane> second_lane;
+  Lane first_lane;
+  ConversationInfo info;
+  bool has_message = false;  ///< One has been delivered.
+  PathFinder::Leg leg;
+  EventOrder order;
 };
 
 }  // namespace kparse::analysis

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Makes an event independent of the buffers that it was decoded from.
+// What a TcpConnection yields, and how to copy it so that it outlives the packet.
 #pragma once
 
 #include <cstddef>
@@ -7,11 +7,37 @@
 #include <functional>
 #include <string_view>
 #include <type_traits>
+#include <variant>
 #include <vector>
 
-#include "analysis/pipeline/event_queue.h"
+#include "analysis/pipeline/delayed_info.h"
+#include "kparse/connection.h"
+#include "kparse/transport_events.h"
 
 namespace kparse::analysis {
+
+// These have the arguments of ConnectionHandler's functions.
+struct OtherProtocol {
+  Side from;
+  std::string_view what;
+  Stamp at;
+};
+struct Unanswered {
+  std::uint64_t serial;
+};
+struct Resync {
+  Side from;
+  std::uint64_t skipped;
+  Stamp at;
+};
+/// The last event of a connection.
+struct Closed {
+  Stamp at;
+  bool capture_end;
+};
+
+using ConnectionEvent = std::variant<Request, Response, SaslToken, Gap, OtherProtocol, NotAFrame, Unanswered, Resync,
+                                     SegmentSeen, TlsRecordSeen, CommentSeen, Closed, DelayedInfo::Change>;
 
 /// Appends the bytes that an event's views refer to, and points the views at the copy.
 class EventCopier {
@@ -63,7 +89,7 @@ class EventCopier {
   std::string_view copy_text(std::string_view value) {
     const Bytes data(reinterpret_cast<const std::uint8_t*>(value.data()), value.size());
     const Bytes in_frame = in_copy(data);
-    return text(in_frame.size() == data.size() ? in_frame : append(data));
+    return kparse::text(in_frame.size() == data.size() ? in_frame : append(data));
   }
   /// The same part of the frame's copy; empty if it is no part of the original.
   [[nodiscard]] Bytes in_copy(Bytes part) const {
