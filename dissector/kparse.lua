@@ -546,12 +546,12 @@ local function read_header_tags(message, tree, version)
 end
 
 -- `message.at` is where the tagged fields of the header would be. All functions need a known `message.api`.
--- A cut body fits if its captured part does.
-function body.fits(message, version)
+-- A cut body fits if its captured part does. `most_surplus` bytes may follow the last field.
+function body.fits(message, version, most_surplus)
   if bytes.try(read_header_tags, message, nil, version) then return false end
   for _, layout in ipairs(layouts.of(message.api, message.is_request, version)) do
-    local is_exact, failure = fits(message, layout)
-    if is_exact or (failure and failure.kind == "limit") then return true end
+    local _, failure, surplus = fits(message, layout)
+    if failure and failure.kind == "limit" or not failure and surplus <= (most_surplus or 0) then return true end
   end
   return false
 end
@@ -629,6 +629,8 @@ local LARGEST_REQUEST, LARGEST_RESPONSE = 104857600, 268435456
 local PRODUCE, CONTROLLED_SHUTDOWN, API_VERSIONS = 0, 7, 18
 -- How many candidates one search may decode.
 local MOST_TRIALS = 32
+-- Some brokers, such as the mock of librdkafka, send a few bytes after the last field.
+local MOST_SURPLUS = 4
 
 -- Returns the API or nil, the version, the client id, and the position after it. `data` has 12 bytes from `at` on.
 function boundaries.request_header(data, at)
@@ -653,6 +655,12 @@ local function has_records(data, at, stop, version)
   if not is_sound then return false end
   if #sets == 0 then return version >= 3 and read.awaits_records end
   return batches.has_header(data, sets[1].at, sets[1].stop) or batches.is_old_message(data, sets[1].at, sets[1].stop)
+end
+
+-- `data` has 4 bytes from `at` on.
+function boundaries.has_request_size(data, at)
+  local size = int32(data, at)
+  return size >= 8 and size <= LARGEST_REQUEST
 end
 
 -- Whether a request begins at `at`. If it is `expected` there, it may be malformed or of a newer version. Otherwise the
@@ -731,16 +739,26 @@ function boundaries.is_response(data, at, connection, after_message, lacks_reque
   return last and id > last and id <= last + (after_message and 1000 or 1) and id > (after_message and 0 or 255)
 end
 
+-- Whether a response from `at` to `stop` decodes as the response to this request, or its layout is unknown.
+function boundaries.may_respond_to(request, data, at, stop)
+  local api, version = request.api, request.version
+  if not api or version < 0 or version > api.last then return true end
+  return body.fits(trial(data, at + 8, stop, api, false), version, MOST_SURPLUS)
+end
+
 -- These two return the next position after `at` where a message certainly begins, or else the end of `data`.
-function boundaries.next_request(data, at)
+-- A request must also be at a position that `may_begin` accepts.
+function boundaries.next_request(data, at, may_begin)
   local trials = 0
   while trials < MOST_TRIALS do
     local found = data:find("[\0-\6]...\0.\0", at + 2)
     if not found then break end
     at = found - 1
-    local is_request, decoded = boundaries.is_request(data, at, false)
-    if is_request then return at end
-    trials = trials + (decoded and 1 or 0)
+    if may_begin(at) then
+      local is_request, decoded = boundaries.is_request(data, at, false)
+      if is_request then return at end
+      trials = trials + (decoded and 1 or 0)
+    end
   end
   return #data
 end
@@ -987,9 +1005,11 @@ end
 function modules.connections()
 -- The Kafka connections of a capture, and which end of each is the broker.
 --
--- A connection has two `sides`, the client's under the key true. A side has the `first` packet that was dissected,
--- the `rest` of its bytes that waits for more, and is `in_step` after a message.
+-- A connection has two `sides`, the client's under the key true. It `has_start` if its SYN was captured, and
+-- remembers the `client_id` and `last_request_id` of its latest request. A side has the `first` packet that was
+-- dissected, the `rest` of its bytes that waits for more, and is `in_step` after a message.
 local boundaries = require("boundaries")
+local greetings = require("greetings")
 local pairing = require("pairing")
 local ports = require("ports")
 local connections = {}
@@ -1051,7 +1071,9 @@ function connections.is_other_protocol(data, packet)
     return false
   end
   local there, back = keys_of(packet)
-  if is_reached((by_key[there] or by_key[back] or {}).first_request, packet) then return false end
+  local connection = by_key[there] or by_key[back]
+  if is_reached(connection and connection.first_request, packet) then return false end
+  if greetings.is_http_tunnel(start, connection) then return false end
   if not packet.visited then other_protocols[there], other_protocols[back] = true, true end
   return true
 end
@@ -1878,6 +1900,14 @@ function directions.forget(packet)
   return side
 end
 
+-- Whether a connection between the packet's ports has been captured from its start.
+function directions.has_syn(packet)
+  for _, direction in pairs(known[packet.pair] or {}) do
+    if direction.syn or direction.back.syn then return true end
+  end
+  return false
+end
+
 local function new_direction(pair, addresses)
   known[pair] = known[pair] or {}
   detach(known[pair][addresses])
@@ -2276,9 +2306,11 @@ function modules.framing()
 -- Decides what the next bytes of a connection are.
 local boundaries = require("boundaries")
 local bytes = require("bytes")
+local greetings = require("greetings")
+local guesses = require("guesses")
 local framing = {}
 
-local LARGEST_TOKEN, LARGEST_UNCERTAIN, MOST_SEARCHED = 65536, 262144, 16
+local LARGEST_TOKEN, LARGEST_UNCERTAIN, MOST_SEARCHED, WAITING_BYTES = 65536, 262144, 16, 16
 
 -- After SaslHandshake v0, and for Kerberos in Kafka 0.9, tokens have a size but no header.
 local function is_token(data, at, connection, from_client)
@@ -2292,27 +2324,42 @@ local function is_token(data, at, connection, from_client)
   return connection.sasl
 end
 
--- A step has the `kind` of a message, or asks for `more` bytes, or has a number of bytes to `skip`.
-local function decide(data, at, side, can_wait)
+local function find_message(data, at, side)
+  if not side.is_client then return boundaries.next_response(data, at, side.connection) end
+  return boundaries.next_request(data, at, guesses.request_filter(data, side.connection))
+end
+
+local function is_request(data, at, side)
+  local connection, in_step = side.connection, side.in_step
+  return boundaries.is_request(data, at, at == 0 or in_step, connection.client_id)
+    and (in_step or side.found == at or guesses.request_filter(data, connection)(at))
+end
+
+-- A step has the `kind` of a message, or asks for `more` bytes, or has a number of bytes to `skip`. `is_placed` says
+-- that a message ends at `at`, and no packet can be missing in between.
+local function decide(data, at, side, can_wait, is_placed)
   local left, in_step, connection, from_client = #data - at, side.in_step, side.connection, side.is_client
+  if not (from_client or connection.is_confirmed) then guesses.confirm_port(connection) end
   local size = left >= 4 and bytes.int32(data, at) or math.huge
   if left < math.min(4 + size, from_client and 15 or 8) and (left < 4 or size < 2 ^ 28) then
     return can_wait and { more = DESEGMENT_ONE_MORE_SEGMENT } or { skip = left }
   end
   local kind = is_token(data, at, connection, from_client) and "token"
   if not kind and from_client then
-    kind = boundaries.is_request(data, at, at == 0 or in_step, connection.client_id) and "request"
+    kind = is_request(data, at, side) and "request"
   elseif not kind then
     kind = (boundaries.is_response(data, at, connection, in_step, side.lacks_requests)
       or at == 0 and boundaries.is_fetch_response(data)) and "response"
   end
   kind = kind or (at > 0 and not in_step and side.found == at and (from_client and "request" or "response"))
+  if kind == "request" then guesses.add_request(side, data, at, is_placed) end
+  if not kind then guesses.end_chain(side, is_placed) end
   side.in_step, side.found = kind and true, nil
   -- Without its request, only its end shows that a response begins here. A new request means that it did not.
   local may_be_response = not from_client and at == 0 and #connection.pending == 0 and size <= LARGEST_UNCERTAIN
   if not kind and may_be_response and left < 4 + size and can_wait then return { more = DESEGMENT_ONE_MORE_SEGMENT } end
   if not kind then
-    side.found = (from_client and boundaries.next_request or boundaries.next_response)(data, at, connection)
+    side.found = find_message(data, at, side)
     return { skip = side.found - at }
   end
   return 4 + size > left and can_wait and { more = 4 + size - left }
@@ -2320,11 +2367,14 @@ local function decide(data, at, side, can_wait)
 end
 
 -- If the message at `at` is one of those that were shown before its neighbours arrived, returns a step that passes it.
-local function repetition(shown, data, at, side)
+local function repetition(shown, data, at, side, is_placed)
   local size = next(shown) and at + 4 <= #data and bytes.int32(data, at) or -1
   local key = size >= 0 and data:sub(at + 1, at + 4 + size)
-  local earlier = shown[key] and table.remove(shown[key])
-  if not earlier then return nil end
+  local earlier = shown[key] and shown[key][#shown[key]]
+  if not earlier or earlier.kind == "request" and not guesses.add_again(side, earlier, data, at, is_placed) then
+    return nil
+  end
+  table.remove(shown[key])
   if #shown[key] == 0 then shown[key] = nil end
   side.in_step, earlier.is_withdrawn = true, false
   return { repeats = earlier }
@@ -2341,8 +2391,16 @@ local function shorten_skip(step, shown, data, at)
 end
 
 -- Returns the step for the bytes from `at` on. `shown` may have the messages that must not be shown again.
-function framing.next_step(data, at, side, can_wait, shown)
-  local step = shown and repetition(shown, data, at, side) or decide(data, at, side, can_wait)
+-- `is_first` says that the packet has had no step yet. A side remembers the first bytes that are `waiting` for more.
+function framing.next_step(data, at, side, can_wait, shown, is_first)
+  local waiting = side.waiting
+  local is_placed = side.in_step and (not is_first or waiting and data:sub(1, #waiting) == waiting)
+  if side.chain and not is_placed then
+    if side.in_step and not waiting then guesses.confirm_chain(side) else guesses.end_chain(side, false) end
+  end
+  local step = shown and repetition(shown, data, at, side, is_placed)
+    or greetings.next_step(data, at, side, can_wait) or decide(data, at, side, can_wait, is_placed)
+  side.waiting = step.more and data:sub(at + 1, at + WAITING_BYTES)
   if shown and step.skip then shorten_skip(step, shown, data, at) end
   return step
 end
@@ -2407,6 +2465,221 @@ function framing_items.add(message, batch, tree)
 end
 
 return framing_items
+end
+
+function modules.greetings()
+-- Finds the messages with which a client and a proxy open a tunnel: SOCKS5 (RFC 1928 and 1929) and HTTP CONNECT
+-- (RFC 9110, 9.3.6). Their content is never shown, because it may have a password.
+--
+-- A connection has the name of its `greeting`, and each side the function that reads its `next_greeting`. Such a
+-- function returns the position after the message, which may lie beyond `data`, and the function for the next one.
+local greetings = {}
+
+local LONGEST_HEAD, MOST_METHODS, PASSWORD = 16384, 16, 2
+local IPV4, DOMAIN_NAME, IPV6 = 1, 3, 4
+
+-- The position after a length of one byte and so many bytes.
+local function after_counted(data, at)
+  return at + 1 + (data:byte(at + 1) or 0)
+end
+
+local function socks_endpoint(data, at)
+  if data:byte(at + 1) ~= 5 then return nil end
+  local kind = data:byte(at + 4) or IPV4
+  if kind == DOMAIN_NAME then return after_counted(data, at + 4) + 2 end
+  return kind == IPV4 and at + 10 or kind == IPV6 and at + 22 or nil
+end
+
+local function socks_password(data, at)
+  if data:byte(at + 1) ~= 1 then return socks_endpoint(data, at) end
+  return after_counted(data, after_counted(data, at + 1)), socks_endpoint
+end
+
+local function socks_methods(data, at)
+  return after_counted(data, at + 1), socks_password
+end
+
+local function socks_status(_, at)
+  return at + 2, socks_endpoint
+end
+
+local function socks_choice(data, at)
+  if data:byte(at + 1) ~= 5 then return nil end
+  return at + 2, data:byte(at + 2) == PASSWORD and socks_status or socks_endpoint
+end
+
+local function http_head(data, at)
+  local _, stop = data:find("\r\n\r\n", at + 1, true)
+  return stop or #data - at < LONGEST_HEAD and #data + 1 or nil
+end
+
+local function http_reply(data, at)
+  return ("HTTP/1."):find(data:sub(at + 1, at + 7), 1, true) == 1 and http_head(data, at) or nil
+end
+
+local function is_socks(data)
+  local methods = data:byte(1) == 5 and data:byte(2)
+  if not methods or methods == 0 or methods > MOST_METHODS then return false end
+  return #data <= 2 + methods or data:find("^[\1\5]", 3 + methods)
+end
+
+-- Whether these bytes, which look like HTTP, ask for a tunnel or grant it.
+function greetings.is_http_tunnel(data, connection)
+  return data:find("^CONNECT ") or connection and connection.greeting == "HTTP CONNECT" and data:find("^HTTP/1%.. 2")
+end
+
+-- Returns a step if a message of a greeting begins at `at`.
+function greetings.next_step(data, at, side, can_wait)
+  local connection = side.connection
+  if at == 0 and side.is_client and not (connection.greeting or connection.first_request) then
+    local is_http = data:find("^CONNECT [^{]")
+    if not (is_http or is_socks(data)) then return nil end
+    connection.greeting = is_http and "HTTP CONNECT" or "SOCKS5"
+    side.next_greeting = is_http and http_head or socks_methods
+    connection.sides[false].next_greeting = is_http and http_reply or socks_choice
+  end
+  if not side.next_greeting then return nil end
+  local stop, following = side.next_greeting(data, at)
+  if stop and stop > #data and can_wait then return { more = DESEGMENT_ONE_MORE_SEGMENT } end
+  side.next_greeting = following
+  if not stop then return nil end
+  side.in_step = stop <= #data
+  return { skip = math.min(stop, #data) - at, greeting = connection.greeting }
+end
+
+return greetings
+end
+
+function modules.guesses()
+-- Checks two guesses against the rest of the connection: that a request begins where a search has found one, and that a
+-- connection is Kafka because of its port. A record's value may hold whole requests, and other protocols use the ports.
+--
+-- The first pass cannot wait for later packets. So it refuses what one packet refutes, and shows the other requests.
+-- Later passes omit those that were withdrawn in the meantime.
+local boundaries = require("boundaries")
+local bytes = require("bytes")
+local int32 = bytes.int32
+local guesses = {}
+
+local LARGEST_ID_STEP, HEADER_SIZE = 4096, 15
+-- Clients count from 0 or 1, and Java's keep the last ids for SASL.
+local FIRST_IDS, SASL_IDS = 16777216, 2147483640
+local MOST_UNDECODED, SECONDS_TO_CLOSE = 3, 1
+
+local function set_withdrawn(steps, is_withdrawn)
+  for _, step in ipairs(steps) do step.is_withdrawn = is_withdrawn end
+end
+
+local function client_id_at(data, at)
+  return bytes.clean(select(3, boundaries.request_header(data, at)) or "")
+end
+
+-- Whether the request at `at` has the connection's client id, and a correlation id that follows the last one closely.
+local function continues(connection, data, at)
+  local step = connection.client_id and int32(data, at + 8) - connection.last_request_id
+  return step and step >= 0 and step <= LARGEST_ID_STEP and client_id_at(data, at) == connection.client_id
+end
+
+-- Follows the size fields from `at` on. Returns where they leave `data`, or nil if they lead to bytes that are no
+-- request. `refuted` collects the positions that did so, which keeps a search linear.
+local function follow_sizes(data, at, refuted)
+  local client_id, passed = select(3, boundaries.request_header(data, at)), {}
+  repeat
+    passed[#passed + 1], at = at, at + 4 + int32(data, at)
+    if at + 4 > #data or at + HEADER_SIZE > #data and boundaries.has_request_size(data, at) then return at end
+  until refuted[at] or not boundaries.is_request(data, at, true, client_id)
+  for _, position in ipairs(passed) do refuted[position] = true end
+end
+
+-- Returns a function that says whether a request may begin at a position of `data` that no message leads to.
+function guesses.request_filter(data, connection)
+  local refuted = {}
+  return function(at)
+    if at + 12 > #data or refuted[at] or not boundaries.has_request_size(data, at) then return false end
+    local is_first = at == 0 and connection.has_start and not connection.first_request
+    if is_first or continues(connection, data, at) then return true end
+    if not connection.client_id or client_id_at(data, at) == connection.client_id then
+      return follow_sizes(data, at, refuted) ~= nil
+    end
+    -- Proxies send several client ids on one connection. Such a request must begin a packet, and fill it.
+    return at == 0 and (4 + int32(data, 0) > #data or follow_sizes(data, 0, refuted) == #data)
+  end
+end
+
+-- Notes a request. Unless it `is_placed` by the size of the message before it, it may begin a `chain` of provisional
+-- requests. The chain remembers what was known before.
+function guesses.add_request(side, data, at, is_placed)
+  local connection = side.connection
+  if is_placed or side.chain or at == 0 and connection.has_start and not connection.first_request then return end
+  -- TCP does not say whether it has lost the packet before this one.
+  local is_usual = side.in_step and (not connection.client_id or client_id_at(data, at) == connection.client_id)
+  if is_usual or continues(connection, data, at) then return end
+  side.chain = { client_id = connection.client_id, last_request_id = connection.last_request_id }
+end
+
+local function add_to_chain(side, step)
+  if side.chain then side.chain[#side.chain + 1], step.chain = step, side.chain end
+end
+
+-- Judges a request that was shown before more was known of the gaps around it. Returns whether it still counts.
+function guesses.add_again(side, step, data, at, is_placed)
+  if not (side.in_step or guesses.request_filter(data, side.connection)(at)) then
+    set_withdrawn(step.chain or { step }, true)
+    return false
+  end
+  guesses.add_request(side, data, at, is_placed)
+  add_to_chain(side, step)
+  return true
+end
+
+-- The sizes have led to the end of a packet, or a response has decoded.
+function guesses.confirm_chain(side)
+  side.chain = nil
+end
+
+-- The chain `is_refuted` if its sizes have led to bytes that are no request. Otherwise a gap has ended it.
+function guesses.end_chain(side, is_refuted)
+  local chain, connection = side.chain, side.connection
+  if not chain then return end
+  side.chain, connection.client_id, connection.last_request_id = nil, chain.client_id, chain.last_request_id
+  if is_refuted then set_withdrawn(chain, true) end
+end
+
+-- Whether more than a port suggests that these bytes are a request.
+local function suggests_kafka(data, at)
+  local api, version, client_id = boundaries.request_header(data, at)
+  local id, is_named = int32(data, at + 8), client_id and client_id ~= "" and bytes.is_text(client_id)
+  local is_early = id >= 0 and id < FIRST_IDS or id >= SASL_IDS
+  if is_named and (api or is_early) or is_early and api and version >= 0 and version <= api.last then return true end
+  return boundaries.is_request(data, at, false)
+end
+
+-- More than the port has shown that the connection is Kafka.
+function guesses.confirm_port(connection)
+  if connection.undecoded then set_withdrawn(connection.undecoded, false) end
+  connection.is_confirmed, connection.undecoded = true, nil
+end
+
+-- Notes the step of a whole request. A broker responds to frames that do not decode, or closes the connection. A server
+-- that takes three in silence has a one-way protocol.
+function guesses.add_step(side, step, data, at)
+  local connection = side.connection
+  add_to_chain(side, step)
+  if connection.is_confirmed then return end
+  if suggests_kafka(data, at) then return guesses.confirm_port(connection) end
+  local undecoded = connection.undecoded or {}
+  connection.undecoded, undecoded[#undecoded + 1] = undecoded, step
+  if #undecoded == MOST_UNDECODED then set_withdrawn(undecoded, true) end
+  step.is_withdrawn = #undecoded >= MOST_UNDECODED
+end
+
+-- The server is the first to close the connection.
+function guesses.note_close(connection, packet)
+  local first = connection.undecoded and connection.undecoded[1].exchange
+  if first and packet.pinfo.rel_ts - first.time <= SECONDS_TO_CLOSE then guesses.confirm_port(connection) end
+end
+
+return guesses
 end
 
 function modules.gzip()
@@ -5428,8 +5701,20 @@ function pairing.is_awaited(connection, id)
   return index_of(connection, id) or connection.passed[id]
 end
 
--- Sets `step.exchange`, which has no `key` if the request is unknown.
-function pairing.add_response(connection, step, id, packet)
+-- Returns the request that a response with this id would get, if the id does not prove that it is the right one. The
+-- true request may be missing, and have the same id. That is likely if ids repeat, and for the first response.
+function pairing.doubtful_request(connection, id)
+  local is_first = not (connection.has_start or connection.last_response_id)
+  if not (is_first or connection.repeats_ids and (connection.has_gaps or not connection.has_start)) then return nil end
+  return connection.pending[index_of(connection, id) or 0] or connection.passed[id]
+end
+
+-- Sets `step.exchange`, which has no `key` if the request is unknown, or if the response `is_refuted` as its own.
+function pairing.add_response(connection, step, id, packet, is_refuted)
+  if is_refuted then
+    step.exchange, connection.last_response_id = { response_packet = packet.number }, id
+    return
+  end
   local index = index_of(connection, id)
   -- A broker responds in order, so the requests before this one can get only a late response.
   for _ = 2, index or 0 do
@@ -5469,6 +5754,11 @@ function pairing.add_request(connection, step, packet, is_late)
   local last = connection.pending[#connection.pending]
   local is_restart = last and exchange.id <= last.id and exchange.time - last.time >= 1
   if is_restart and not is_late then pairing.clear(connection) end
+  local last_id = connection.last_request_id or -math.huge
+  if exchange.id == last_id or exchange.id < last_id and index_of(connection, exchange.id) then
+    connection.repeats_ids = true
+  end
+  connection.last_request_id = exchange.id
   if exchange.no_acks then return end
   table.insert(connection.pending, exchange)
   if #connection.pending > MOST_PENDING then table.remove(connection.pending, 1) end
@@ -5680,6 +5970,7 @@ function modules.reassembly()
 local boundaries = require("boundaries")
 local connections = require("connections")
 local directions = require("directions")
+local guesses = require("guesses")
 local ports = require("ports")
 local runs = require("runs")
 local segments = require("segments")
@@ -5708,6 +5999,7 @@ local function add_gap(segment, direction, gap)
   if not gap then return end
   gap.direction, direction.has_gaps, segment.gaps = direction, true, segment.gaps or {}
   table.insert(segment.gaps, gap)
+  if direction.side then direction.side.connection.has_gaps = true end
 end
 
 -- Whether a gap is from before its direction's segments were added again.
@@ -5721,6 +6013,8 @@ local function note_sent(segment, direction, seq)
   if not (last and position and position > last.next + 1) then return end -- A FIN counts as a byte.
   direction.sent = math.max(position, direction.sent)
   if direction.has_messages then direction.side.uses_chunks = true end
+  -- The capture lacks a response.
+  if direction.side and not direction.side.is_client then guesses.confirm_port(direction.side.connection) end
   if direction.last_gap then return end
   direction.last_gap = {}
   add_gap(segment, direction, direction.last_gap)
@@ -5822,7 +6116,7 @@ local function reconcile(packet, segment, outcome)
   local list, from = segment.direction.runs, segment.position + segment.size - outcome.size
   for _, entry in ipairs(outcome) do
     local is_duplicate = runs.has(list, from + entry.offset, entry.stop - entry.at)
-    entry.step.is_withdrawn = entry.step.skip or is_duplicate
+    entry.step.is_withdrawn = entry.step.is_withdrawn or entry.step.skip or is_duplicate
     if not is_duplicate then runs.note_shown(list, entry) end
     if segment.is_late and not is_duplicate then stream.note_late(outcome.side.connection, entry.step, packet) end
   end
@@ -5912,6 +6206,9 @@ function reassembly.add(frame, packet, root, segment, outcome)
   local direction, position, last = directions.of(packet, segment)
   segment.direction, segment.position, direction.packets = direction, position, direction.packets + 1
   segment.is_late = segment.size > 0 and last and (position < last.next or position < direction.sent)
+  if segment.is_last and direction.side and not (direction.side.is_client or direction.back.has_ended) then
+    guesses.note_close(direction.side.connection, packet)
+  end
   if segment.is_reset then return true end
   local is_first = segment.size > 0 and position == direction.syn
   if (outcome or segment.is_late or is_first) and not identify(frame, packet, segment, outcome) then return false end
@@ -7512,9 +7809,11 @@ local boundaries = require("boundaries")
 local budgets = require("budgets")
 local bytes = require("bytes")
 local connections = require("connections")
+local directions = require("directions")
 local early_responses = require("early_responses")
 local fields = require("fields")
 local framing = require("framing")
+local guesses = require("guesses")
 local items = require("items")
 local json_values = require("json_values")
 local messages = require("message")
@@ -7585,7 +7884,10 @@ end
 local function show_message(reading, step, message, tree)
   local packet, connection = reading.packet, reading.side and reading.side.connection
   if connection and step.kind == "response" then
-    pairing.add_response(connection, step, bytes.int32(message.data, message.start + 4), packet)
+    local id = bytes.int32(message.data, message.start + 4)
+    local request = pairing.doubtful_request(connection, id)
+    local is_refuted = request and not boundaries.may_respond_to(request, message.data, message.start, message.stop)
+    pairing.add_response(connection, step, id, packet, is_refuted)
     -- TCP passes a reassembled message without the rest of its packet.
     step.precedes_fetch = not step.exchange.key and (message.stop < #message.data or message.tvb:offset() == 0)
       and boundaries.awaits_records(connection) or nil
@@ -7614,6 +7916,8 @@ local function show_message(reading, step, message, tree)
   elseif exchange.key and message.records == 0 and (reading.follows_gap or not message.is_sound) then
     pairing.allow_another_response(connection, exchange)
   end
+  local chain = step.kind == "response" and message.is_sound and exchange.step and exchange.step.chain
+  if chain and chain == connection.sides[true].chain then guesses.confirm_chain(connection.sides[true]) end
   return info
 end
 
@@ -7626,21 +7930,29 @@ end
 
 local function show(reading, source, step, at, stop)
   local packet, data = reading.packet, source.data
-  if step.skip and not packet.visited then
+  if step.skip and not (packet.visited or step.greeting) then
     notices.defer(packet.number, function() return not step.is_withdrawn and SKIPPED end)
   end
+  if reading.side and step.kind == "request" then guesses.add_step(reading.side, step, data, at) end
   -- Skipped bytes are decoded when the gap before them closes.
-  if step.repeats or step.is_withdrawn or step.skip and reading.follows_gap then return end
+  if step.repeats or step.is_withdrawn and not reading.side or step.skip and reading.follows_gap then return end
   source.tvb = source.tvb or source.at and source.frame(source.at, #data):tvb()
     or ByteArray.new(data, true):tvb("Reassembled Kafka")
   local tvb, infos = source.tvb, reading.infos
+  if step.kind then step.has_end = stop <= source.wire and at < (reading.earlier_from or stop) end
+  if step.is_withdrawn then -- A response may yet bring it back.
+    local message = new_message(packet, nil, tvb, data, at, stop, reading.budget)
+    return items.without_tree(function(tree) show_message(reading, step, message, tree) end)
+  end
   local tree = reading.root:add(reading.proto, tvb(at, math.min(stop, #data) - at))
   items.hidden(tree, fields.kafka, tvb, at, 0)
   reading.tree, reading.tvb = tree, tvb
   if step.kind then
-    step.has_end = stop <= source.wire and at < (reading.earlier_from or stop)
     local message = new_message(packet, step, tvb, data, at, stop, reading.budget)
     infos[#infos + 1] = show_message(reading, step, message, tree)
+  elseif step.greeting then
+    infos[#infos + 1] = ("[%s greeting]"):format(step.greeting)
+    tree:append_text(", " .. infos[#infos])
   else
     infos[#infos + 1] = show_skip(packet, step, tree, tvb, at)
   end
@@ -7655,7 +7967,8 @@ local function split(reading, source)
   local number = packet.number
   while at < #data do
     local key = offset and ("%d %d "):format(number, offset + at) .. data:sub(at + 1, at + 12) or at
-    local step = side and framing.next_step(data, at, side, source.can_wait, reading.shown) or kept[key] or END
+    local step = side and framing.next_step(data, at, side, source.can_wait, reading.shown, at + outcome.size == 0)
+      or kept[key] or END
     if side then
       kept[key], step.from_client = step, side.is_client
       if not side.in_step then outcome.was_out_of_step = true end
@@ -7771,8 +8084,9 @@ end
 
 -- A side whose changes are discarded.
 local function copy_of(side)
-  return { connection = setmetatable({}, { __index = side.connection }), is_client = side.is_client,
-    in_step = side.in_step }
+  local connection = setmetatable({ sides = { [true] = {}, [false] = {} } }, { __index = side.connection })
+  return { connection = connection, is_client = side.is_client, in_step = side.in_step,
+    next_greeting = side.next_greeting }
 end
 
 -- While a side `uses_chunks`, its messages come in chunks. TCP is still told where they end, because only its
@@ -7780,6 +8094,7 @@ end
 function stream.dissect(proto, tvb, data, packet, root)
   local pinfo, number, side = packet.pinfo, packet.number, not packet.visited and connections.sender_of(packet, data)
   if side then
+    if not side.first and directions.has_syn(packet) then side.connection.has_start = true end
     dissected[number], replaced[number], side.first = true, side.uses_chunks or nil, side.first or number
   end
   local offset = tvb:offset()

@@ -136,12 +136,12 @@ local function read_header_tags(message, tree, version)
 end
 
 -- `message.at` is where the tagged fields of the header would be. All functions need a known `message.api`.
--- A cut body fits if its captured part does.
-function body.fits(message, version)
+-- A cut body fits if its captured part does. `most_surplus` bytes may follow the last field.
+function body.fits(message, version, most_surplus)
   if bytes.try(read_header_tags, message, nil, version) then return false end
   for _, layout in ipairs(layouts.of(message.api, message.is_request, version)) do
-    local is_exact, failure = fits(message, layout)
-    if is_exact or (failure and failure.kind == "limit") then return true end
+    local _, failure, surplus = fits(message, layout)
+    if failure and failure.kind == "limit" or not failure and surplus <= (most_surplus or 0) then return true end
   end
   return false
 end

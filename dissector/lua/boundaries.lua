@@ -13,6 +13,8 @@ local LARGEST_REQUEST, LARGEST_RESPONSE = 104857600, 268435456
 local PRODUCE, CONTROLLED_SHUTDOWN, API_VERSIONS = 0, 7, 18
 -- How many candidates one search may decode.
 local MOST_TRIALS = 32
+-- Some brokers, such as the mock of librdkafka, send a few bytes after the last field.
+local MOST_SURPLUS = 4
 
 -- Returns the API or nil, the version, the client id, and the position after it. `data` has 12 bytes from `at` on.
 function boundaries.request_header(data, at)
@@ -37,6 +39,12 @@ local function has_records(data, at, stop, version)
   if not is_sound then return false end
   if #sets == 0 then return version >= 3 and read.awaits_records end
   return batches.has_header(data, sets[1].at, sets[1].stop) or batches.is_old_message(data, sets[1].at, sets[1].stop)
+end
+
+-- `data` has 4 bytes from `at` on.
+function boundaries.has_request_size(data, at)
+  local size = int32(data, at)
+  return size >= 8 and size <= LARGEST_REQUEST
 end
 
 -- Whether a request begins at `at`. If it is `expected` there, it may be malformed or of a newer version. Otherwise the
@@ -115,16 +123,26 @@ function boundaries.is_response(data, at, connection, after_message, lacks_reque
   return last and id > last and id <= last + (after_message and 1000 or 1) and id > (after_message and 0 or 255)
 end
 
+-- Whether a response from `at` to `stop` decodes as the response to this request, or its layout is unknown.
+function boundaries.may_respond_to(request, data, at, stop)
+  local api, version = request.api, request.version
+  if not api or version < 0 or version > api.last then return true end
+  return body.fits(trial(data, at + 8, stop, api, false), version, MOST_SURPLUS)
+end
+
 -- These two return the next position after `at` where a message certainly begins, or else the end of `data`.
-function boundaries.next_request(data, at)
+-- A request must also be at a position that `may_begin` accepts.
+function boundaries.next_request(data, at, may_begin)
   local trials = 0
   while trials < MOST_TRIALS do
     local found = data:find("[\0-\6]...\0.\0", at + 2)
     if not found then break end
     at = found - 1
-    local is_request, decoded = boundaries.is_request(data, at, false)
-    if is_request then return at end
-    trials = trials + (decoded and 1 or 0)
+    if may_begin(at) then
+      local is_request, decoded = boundaries.is_request(data, at, false)
+      if is_request then return at end
+      trials = trials + (decoded and 1 or 0)
+    end
   end
   return #data
 end

@@ -1,9 +1,11 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- The Kafka connections of a capture, and which end of each is the broker.
 --
--- A connection has two `sides`, the client's under the key true. A side has the `first` packet that was dissected,
--- the `rest` of its bytes that waits for more, and is `in_step` after a message.
+-- A connection has two `sides`, the client's under the key true. It `has_start` if its SYN was captured, and
+-- remembers the `client_id` and `last_request_id` of its latest request. A side has the `first` packet that was
+-- dissected, the `rest` of its bytes that waits for more, and is `in_step` after a message.
 local boundaries = require("boundaries")
+local greetings = require("greetings")
 local pairing = require("pairing")
 local ports = require("ports")
 local connections = {}
@@ -65,7 +67,9 @@ function connections.is_other_protocol(data, packet)
     return false
   end
   local there, back = keys_of(packet)
-  if is_reached((by_key[there] or by_key[back] or {}).first_request, packet) then return false end
+  local connection = by_key[there] or by_key[back]
+  if is_reached(connection and connection.first_request, packet) then return false end
+  if greetings.is_http_tunnel(start, connection) then return false end
   if not packet.visited then other_protocols[there], other_protocols[back] = true, true end
   return true
 end

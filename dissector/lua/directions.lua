@@ -35,6 +35,14 @@ function directions.forget(packet)
   return side
 end
 
+-- Whether a connection between the packet's ports has been captured from its start.
+function directions.has_syn(packet)
+  for _, direction in pairs(known[packet.pair] or {}) do
+    if direction.syn or direction.back.syn then return true end
+  end
+  return false
+end
+
 local function new_direction(pair, addresses)
   known[pair] = known[pair] or {}
   detach(known[pair][addresses])

@@ -28,8 +28,20 @@ function pairing.is_awaited(connection, id)
   return index_of(connection, id) or connection.passed[id]
 end
 
--- Sets `step.exchange`, which has no `key` if the request is unknown.
-function pairing.add_response(connection, step, id, packet)
+-- Returns the request that a response with this id would get, if the id does not prove that it is the right one. The
+-- true request may be missing, and have the same id. That is likely if ids repeat, and for the first response.
+function pairing.doubtful_request(connection, id)
+  local is_first = not (connection.has_start or connection.last_response_id)
+  if not (is_first or connection.repeats_ids and (connection.has_gaps or not connection.has_start)) then return nil end
+  return connection.pending[index_of(connection, id) or 0] or connection.passed[id]
+end
+
+-- Sets `step.exchange`, which has no `key` if the request is unknown, or if the response `is_refuted` as its own.
+function pairing.add_response(connection, step, id, packet, is_refuted)
+  if is_refuted then
+    step.exchange, connection.last_response_id = { response_packet = packet.number }, id
+    return
+  end
   local index = index_of(connection, id)
   -- A broker responds in order, so the requests before this one can get only a late response.
   for _ = 2, index or 0 do
@@ -69,6 +81,11 @@ function pairing.add_request(connection, step, packet, is_late)
   local last = connection.pending[#connection.pending]
   local is_restart = last and exchange.id <= last.id and exchange.time - last.time >= 1
   if is_restart and not is_late then pairing.clear(connection) end
+  local last_id = connection.last_request_id or -math.huge
+  if exchange.id == last_id or exchange.id < last_id and index_of(connection, exchange.id) then
+    connection.repeats_ids = true
+  end
+  connection.last_request_id = exchange.id
   if exchange.no_acks then return end
   table.insert(connection.pending, exchange)
   if #connection.pending > MOST_PENDING then table.remove(connection.pending, 1) end

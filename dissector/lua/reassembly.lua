@@ -7,6 +7,7 @@
 local boundaries = require("boundaries")
 local connections = require("connections")
 local directions = require("directions")
+local guesses = require("guesses")
 local ports = require("ports")
 local runs = require("runs")
 local segments = require("segments")
@@ -35,6 +36,7 @@ local function add_gap(segment, direction, gap)
   if not gap then return end
   gap.direction, direction.has_gaps, segment.gaps = direction, true, segment.gaps or {}
   table.insert(segment.gaps, gap)
+  if direction.side then direction.side.connection.has_gaps = true end
 end
 
 -- Whether a gap is from before its direction's segments were added again.
@@ -48,6 +50,8 @@ local function note_sent(segment, direction, seq)
   if not (last and position and position > last.next + 1) then return end -- A FIN counts as a byte.
   direction.sent = math.max(position, direction.sent)
   if direction.has_messages then direction.side.uses_chunks = true end
+  -- The capture lacks a response.
+  if direction.side and not direction.side.is_client then guesses.confirm_port(direction.side.connection) end
   if direction.last_gap then return end
   direction.last_gap = {}
   add_gap(segment, direction, direction.last_gap)
@@ -149,7 +153,7 @@ local function reconcile(packet, segment, outcome)
   local list, from = segment.direction.runs, segment.position + segment.size - outcome.size
   for _, entry in ipairs(outcome) do
     local is_duplicate = runs.has(list, from + entry.offset, entry.stop - entry.at)
-    entry.step.is_withdrawn = entry.step.skip or is_duplicate
+    entry.step.is_withdrawn = entry.step.is_withdrawn or entry.step.skip or is_duplicate
     if not is_duplicate then runs.note_shown(list, entry) end
     if segment.is_late and not is_duplicate then stream.note_late(outcome.side.connection, entry.step, packet) end
   end
@@ -239,6 +243,9 @@ function reassembly.add(frame, packet, root, segment, outcome)
   local direction, position, last = directions.of(packet, segment)
   segment.direction, segment.position, direction.packets = direction, position, direction.packets + 1
   segment.is_late = segment.size > 0 and last and (position < last.next or position < direction.sent)
+  if segment.is_last and direction.side and not (direction.side.is_client or direction.back.has_ended) then
+    guesses.note_close(direction.side.connection, packet)
+  end
   if segment.is_reset then return true end
   local is_first = segment.size > 0 and position == direction.syn
   if (outcome or segment.is_late or is_first) and not identify(frame, packet, segment, outcome) then return false end

@@ -10,9 +10,11 @@ local boundaries = require("boundaries")
 local budgets = require("budgets")
 local bytes = require("bytes")
 local connections = require("connections")
+local directions = require("directions")
 local early_responses = require("early_responses")
 local fields = require("fields")
 local framing = require("framing")
+local guesses = require("guesses")
 local items = require("items")
 local json_values = require("json_values")
 local messages = require("message")
@@ -83,7 +85,10 @@ end
 local function show_message(reading, step, message, tree)
   local packet, connection = reading.packet, reading.side and reading.side.connection
   if connection and step.kind == "response" then
-    pairing.add_response(connection, step, bytes.int32(message.data, message.start + 4), packet)
+    local id = bytes.int32(message.data, message.start + 4)
+    local request = pairing.doubtful_request(connection, id)
+    local is_refuted = request and not boundaries.may_respond_to(request, message.data, message.start, message.stop)
+    pairing.add_response(connection, step, id, packet, is_refuted)
     -- TCP passes a reassembled message without the rest of its packet.
     step.precedes_fetch = not step.exchange.key and (message.stop < #message.data or message.tvb:offset() == 0)
       and boundaries.awaits_records(connection) or nil
@@ -112,6 +117,8 @@ local function show_message(reading, step, message, tree)
   elseif exchange.key and message.records == 0 and (reading.follows_gap or not message.is_sound) then
     pairing.allow_another_response(connection, exchange)
   end
+  local chain = step.kind == "response" and message.is_sound and exchange.step and exchange.step.chain
+  if chain and chain == connection.sides[true].chain then guesses.confirm_chain(connection.sides[true]) end
   return info
 end
 
@@ -124,21 +131,29 @@ end
 
 local function show(reading, source, step, at, stop)
   local packet, data = reading.packet, source.data
-  if step.skip and not packet.visited then
+  if step.skip and not (packet.visited or step.greeting) then
     notices.defer(packet.number, function() return not step.is_withdrawn and SKIPPED end)
   end
+  if reading.side and step.kind == "request" then guesses.add_step(reading.side, step, data, at) end
   -- Skipped bytes are decoded when the gap before them closes.
-  if step.repeats or step.is_withdrawn or step.skip and reading.follows_gap then return end
+  if step.repeats or step.is_withdrawn and not reading.side or step.skip and reading.follows_gap then return end
   source.tvb = source.tvb or source.at and source.frame(source.at, #data):tvb()
     or ByteArray.new(data, true):tvb("Reassembled Kafka")
   local tvb, infos = source.tvb, reading.infos
+  if step.kind then step.has_end = stop <= source.wire and at < (reading.earlier_from or stop) end
+  if step.is_withdrawn then -- A response may yet bring it back.
+    local message = new_message(packet, nil, tvb, data, at, stop, reading.budget)
+    return items.without_tree(function(tree) show_message(reading, step, message, tree) end)
+  end
   local tree = reading.root:add(reading.proto, tvb(at, math.min(stop, #data) - at))
   items.hidden(tree, fields.kafka, tvb, at, 0)
   reading.tree, reading.tvb = tree, tvb
   if step.kind then
-    step.has_end = stop <= source.wire and at < (reading.earlier_from or stop)
     local message = new_message(packet, step, tvb, data, at, stop, reading.budget)
     infos[#infos + 1] = show_message(reading, step, message, tree)
+  elseif step.greeting then
+    infos[#infos + 1] = ("[%s greeting]"):format(step.greeting)
+    tree:append_text(", " .. infos[#infos])
   else
     infos[#infos + 1] = show_skip(packet, step, tree, tvb, at)
   end
@@ -153,7 +168,8 @@ local function split(reading, source)
   local number = packet.number
   while at < #data do
     local key = offset and ("%d %d "):format(number, offset + at) .. data:sub(at + 1, at + 12) or at
-    local step = side and framing.next_step(data, at, side, source.can_wait, reading.shown) or kept[key] or END
+    local step = side and framing.next_step(data, at, side, source.can_wait, reading.shown, at + outcome.size == 0)
+      or kept[key] or END
     if side then
       kept[key], step.from_client = step, side.is_client
       if not side.in_step then outcome.was_out_of_step = true end
@@ -269,8 +285,9 @@ end
 
 -- A side whose changes are discarded.
 local function copy_of(side)
-  return { connection = setmetatable({}, { __index = side.connection }), is_client = side.is_client,
-    in_step = side.in_step }
+  local connection = setmetatable({ sides = { [true] = {}, [false] = {} } }, { __index = side.connection })
+  return { connection = connection, is_client = side.is_client, in_step = side.in_step,
+    next_greeting = side.next_greeting }
 end
 
 -- While a side `uses_chunks`, its messages come in chunks. TCP is still told where they end, because only its
@@ -278,6 +295,7 @@ end
 function stream.dissect(proto, tvb, data, packet, root)
   local pinfo, number, side = packet.pinfo, packet.number, not packet.visited and connections.sender_of(packet, data)
   if side then
+    if not side.first and directions.has_syn(packet) then side.connection.has_start = true end
     dissected[number], replaced[number], side.first = true, side.uses_chunks or nil, side.first or number
   end
   local offset = tvb:offset()
