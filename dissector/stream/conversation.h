@@ -33,6 +33,7 @@ struct Shown {
     early,    ///< came before what goes before them
     old,      ///< were there already
     skipped,  ///< waited, and were then passed over
+    greeting,  ///< waited, and were for a proxy: its greeting, or a PROXY header
   };
 
   std::uint32_t packet = 0, key = 0;  ///< the call

@@ -14,6 +14,7 @@ namespace kparse::dissector {
 /// Everything before the frame's end belongs to what has been shown. Earlier packets learn what became of their bytes.
 void Conversation::claim(const Pdu& pdu) {
   Direction& d = directions_[direction_of(pdu.from)];
+  const bool follows_greeting = saw_handshake && d.done == 0 && !d.disturbed;
   d.done = std::max(d.done, pdu.offset + 4 + pdu.size);
   for (const Arrived& a : d.arrived) {
     if (a.offset >= d.done) break;
@@ -26,7 +27,7 @@ void Conversation::claim(const Pdu& pdu) {
       s.completed_in = pdu.packet;
       s.at_end = !now_;
     } else if (s.rest == Shown::Rest::waiting) {
-      s.rest = Shown::Rest::skipped;
+      s.rest = follows_greeting ? Shown::Rest::greeting : Shown::Rest::skipped;
     }
   }
   std::erase_if(d.arrived, [&](const Arrived& a) { return a.offset + a.bytes <= d.done; });

@@ -363,6 +363,8 @@ const char* rest_of(const PacketContent& content, packet_info* pinfo) {
       return wmem_strdup_printf(pinfo->pool, "[Out-of-order segment: %u bytes of a message%s]", s.rest_bytes, where);
     case Shown::Rest::skipped:
       return wmem_strdup_printf(pinfo->pool, "[%u bytes of a message whose start is not in the capture]", s.rest_bytes);
+    case Shown::Rest::greeting:
+      return wmem_strdup_printf(pinfo->pool, "[%u bytes of a proxy's greeting]", s.rest_bytes);
     case Shown::Rest::waiting:
       return wmem_strdup_printf(pinfo->pool, "[%u bytes of a message%s]", s.rest_bytes, where);
   }
@@ -380,7 +382,8 @@ void show_rest(const PacketContent& content, bool alone, tvbuff_t* tvb, packet_i
   const bool part = !s.tells && !content.not_kafka;
   const int size = part ? std::min(static_cast<int>(s.rest_bytes), length) : length;
   proto_item* const item = proto_tree_add_protocol_format(tree, proto_kparse, tvb, length - size, size, "Kafka (kparse), %s", what);
-  if (alone && content.sender == Side::client && s.completed_in == 0 && !s.malformed) add_mistake_in_size(s.begins_stream, tvb, pinfo, item);
+  const bool is_unexplained = s.completed_in == 0 && !s.malformed && s.rest != Shown::Rest::greeting;
+  if (alone && content.sender == Side::client && is_unexplained) add_mistake_in_size(s.begins_stream, tvb, pinfo, item);
   if (!part) return;
   proto_tree* const sub = proto_item_add_subtree(item, subtrees.frame);
   // tshark marks dependencies on its first pass only, which did not see this frame.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
-// The parts of `kparse extract --redact` that read bytes: padding, PROXY and TLS headers, packets and comments.
+// The parts of `kparse extract --redact` that read bytes: padding, PROXY and TLS headers, greetings, packets and
+// comments.
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -10,6 +11,7 @@
 #include "rewrite/extract/envelope.h"
 #include "rewrite/extract/packet_redactor.h"
 #include "rewrite/extract/padding.h"
+#include "stream/frame/greeting.h"
 #include "targets.h"
 
 namespace kparse::fuzz {
@@ -52,6 +54,20 @@ void envelopes_stay_in_their_stream(Input in) {
   }
 }
 
+/// Every start of a whole greeting is a cut one, and letters in its private parts leave it whole.
+void greetings_keep_their_outline(Bytes bytes) {
+  for (const auto read : {read_greeting, read_greeting_reply}) {
+    const Greeting greeting = read(bytes);
+    KPARSE_HOLDS(greeting.length <= bytes.size());
+    if (greeting.state != Greeting::State::whole) continue;
+    KPARSE_HOLDS(read(Copy(bytes.first(bytes.back() % greeting.length))).state == Greeting::State::cut);
+    std::vector<std::uint8_t> copy(bytes.begin(), bytes.end());
+    for (const auto [at, size] : greeting.private_parts) std::fill_n(copy.data() + at, size, cli::filling);
+    const Greeting outline = read(copy);
+    KPARSE_HOLDS(outline.state == Greeting::State::whole && outline.length == greeting.length);
+  }
+}
+
 void packets_keep_their_segment(Input in) {
   constexpr std::uint16_t link_types[] = {0, 1, 9, 101, 108, 113, 228, 276};
   const std::uint8_t flags = in.u8();
@@ -79,6 +95,7 @@ void packets_keep_their_segment(Input in) {
 }  // namespace
 
 void redaction(Bytes bytes) {
+  greetings_keep_their_outline(bytes);
   Input in(bytes);
   const int part = in.u8() % 3;
   if (part == 0) padded_data_decompresses(in);

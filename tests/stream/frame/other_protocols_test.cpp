@@ -215,7 +215,7 @@ TEST(OtherProtocols, AreNotKafkaInOneDirection) {
 }
 
 TEST(OtherProtocols, AreNotKafkaOnItsPorts) {
-  // Nothing shows that a silent server on such a port is no broker.
+  // Fewer than three frames to a silent server on such a port may be a broken client's.
   expect_none_is_kafka({.kafka_port = true}, "Thrift oneway");
   // Some of its replies are valid Kafka responses to the last byte.
   expect_none_is_kafka({.first_turn = 40, .kafka_port = true}, "ZooKeeper");
@@ -229,6 +229,37 @@ TEST(OtherProtocols, ABrokenClientIsKafkaIfTheServerRespondsOrCloses) {
     // Neither needs the end of the capture.
     for (const Talk* talk : {&answered, &closed}) EXPECT_NE(talk->heard.all().find("request "), std::string::npos);
   }
+}
+
+/// Sends one-way Thrift to a Kafka port. With `pauses`, the caller stops waiting after each frame.
+void send_one_way_thrift(Talk& talk, int frames, bool pauses) {
+  talk.connection.set_kafka_port(0);
+  for (int n = 0; n < frames; ++n) {
+    talk.c(old_thrift("Log", true)(n, "a line").request);
+    if (pauses) talk.connection.stop_waiting(talk.now);
+  }
+}
+
+TEST(OtherProtocols, ThreeFramesToASilentServerAreNotKafka) {
+  for (const bool pauses : {false, true}) {
+    for (const bool closes : {false, true}) {
+      Talk talk;
+      send_one_way_thrift(talk, 3, pauses);
+      if (closes) talk.end(0).end(1);
+      EXPECT_EQ(talk.finish().find("request "), std::string::npos) << pauses << closes;
+    }
+  }
+}
+
+TEST(OtherProtocols, ThePortCountsIfTheServerClosesOrHasHadFewFrames) {
+  Talk one, pipelined, silent;
+  send_one_way_thrift(one, 1, true);
+  send_one_way_thrift(pipelined, 3, false);
+  send_one_way_thrift(silent, 2, true);
+  one.end(1);
+  pipelined.end(1);
+  silent.finish();
+  for (const Talk* talk : {&one, &pipelined, &silent}) EXPECT_NE(talk->heard.all().find("request "), std::string::npos);
 }
 
 TEST(OtherProtocols, UnknownVersionsInMidStreamAreKafkaByTheirCorrelationIds) {

@@ -8,6 +8,7 @@
 
 #include "kparse/writer.h"
 #include "stream/frame/detect.h"
+#include "stream/frame/greeting.h"
 
 namespace kparse::cli {
 namespace {
@@ -47,6 +48,12 @@ std::string redact_proxy_binary(Bytes header, Pseudonyms* names) {
     std::copy_n(names->address(address).ip.begin(), width, &copy[at]);
   }
   return copy;
+}
+
+/// Reads the greeting of a client or of a proxy.
+Greeting read_either_greeting(Bytes start) {
+  const Greeting request = read_greeting(start), reply = read_greeting_reply(start);
+  return request.state == Greeting::State::none || reply.state == Greeting::State::whole ? reply : request;
 }
 
 /// The start of a hello that fills a record of `size` bytes (RFC 8446, 4.1). The filler that follows breaks the list of
@@ -98,7 +105,8 @@ void EnvelopeReader::data(std::uint64_t offset, Bytes bytes) {
 void EnvelopeReader::read_start(Bytes bytes) {
   start_.insert(start_.end(), bytes.begin(), bytes.end());
   const ProxyHeader proxy = read_proxy_header(start_);
-  if (proxy.state == ProxyHeader::State::cut) return;
+  const Greeting greeting = read_either_greeting(start_);
+  if (proxy.state == ProxyHeader::State::cut || greeting.state == Greeting::State::cut) return;
   at_start_ = false;
   const std::vector<std::uint8_t> start = std::exchange(start_, {});
   if (proxy.state == ProxyHeader::State::whole) {
@@ -107,6 +115,11 @@ void EnvelopeReader::read_start(Bytes bytes) {
         start[0] == 'P' ? redact_proxy_text(text(header), names_) : redact_proxy_binary(header, names_);
     keep_(0, {reinterpret_cast<const std::uint8_t*>(copy.data()), copy.size()});
     next_record_ = proxy.length;
+  } else if (greeting.state == Greeting::State::whole) {
+    std::vector<std::uint8_t> copy(start.data(), start.data() + greeting.length);
+    for (const auto [at, size] : greeting.private_parts) std::fill_n(copy.data() + at, size, filling);
+    keep_(0, copy);
+    next_record_ = greeting.length;
   }
   read_records(0, start);
 }

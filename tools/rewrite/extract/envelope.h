@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
-// What may stay of the protocols around Kafka's messages: a PROXY header, and the headers of TLS records.
+// What may stay of the protocols around Kafka's messages: a PROXY header, the outline of a SOCKS5 or HTTP CONNECT
+// greeting, and the headers of TLS records.
 #pragma once
 
 #include <array>
@@ -45,7 +46,7 @@ class EnvelopeReader {
   Pseudonyms* names_;
   Keep keep_;
   bool at_start_ = true;
-  std::vector<std::uint8_t> start_;  ///< What may be a PROXY header.
+  std::vector<std::uint8_t> start_;  ///< What may be a PROXY header or a greeting.
   std::uint64_t end_ = 0;            ///< Of the bytes so far.
   std::uint64_t next_record_ = 0;
   std::array<std::uint8_t, 5> header_{};  ///< The last bytes outside a record.

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "stream/frame/detect.h"
+#include "stream/frame/greeting.h"
 #include "model/network/ports.h"
 
 namespace kparse::analysis {
@@ -89,13 +90,40 @@ void TlsGate::data(int direction, std::uint64_t offset, Bytes b, Stamp carried, 
   if (b.empty()) return;
   // Nearly always the first segment tells, and needs no copy.
   if (held_.empty() && tls_start(b) == TlsStart::no && read_proxy_header(b).state == ProxyHeader::State::none &&
-      !may_be_mid_stream(b)) {
+      read_greeting(b).state == Greeting::State::none && !may_be_mid_stream(b)) {
     plain_ = true;
     return inner_.inner_data(direction, offset, b, carried, now);
   }
   held_.push_back({Piece::Kind::data, direction, offset, b.size(), false, {b.begin(), b.end()}, carried, now});
   first_[direction].insert(first_[direction].end(), b.begin(), b.end());
-  decide(direction);
+  if (!decide_behind_greeting()) decide(direction);
+}
+
+/// Returns false if the connection does not begin with a SOCKS5 or HTTP CONNECT greeting.
+bool TlsGate::decide_behind_greeting() {
+  using State = Greeting::State;
+  const auto first = std::ranges::find(held_, Piece::Kind::data, &Piece::kind);
+  const int client = first->direction;
+  const Greeting request = read_greeting(first_[client]), reply = read_greeting_reply(first_[1 - client]);
+  if (request.state == State::none || reply.state == State::none) return false;
+  const Bytes tunnelled = Bytes(first_[client]).subspan(request.length);
+  const TlsStart start = tunnelled.empty() ? TlsStart::maybe : tls_start(tunnelled);
+  const bool may_be_tls = start != TlsStart::no && reply.state != State::refused;
+  const bool enough = held_.size() >= most_pieces || first_[0].size() + first_[1].size() >= most_held;
+  if (may_be_tls && !enough && (start == TlsStart::maybe || reply.state == State::cut)) return true;
+  if (may_be_tls && start == TlsStart::yes) {
+    proxy_[client] = first->offset + request.length;
+    proxy_[1 - client] = reply.length;
+    // The handshake's duration must not include the greeting.
+    std::erase_if(held_, [this](const Piece& p) {
+      return p.kind == Piece::Kind::data && p.offset + p.bytes <= proxy_[p.direction];
+    });
+    open();
+  } else {
+    plain_ = true;
+  }
+  replay();
+  return true;
 }
 
 void TlsGate::decide(int direction) {

@@ -47,7 +47,7 @@ class InnerStreams {
 [[nodiscard]] int likely_client(const capture::Conn&, const PortSet& given_ports = {});
 
 /// Looks at the first bytes of a connection. Memory until they are clear: these bytes, at most 70 KiB with a PROXY
-/// header or with what may be the middle of a TLS record, else 11; afterwards that of a TlsDecryptor, or none.
+/// header, a greeting or what may be the middle of a TLS record, else 11; afterwards that of a TlsDecryptor, or none.
 class TlsGate final : TlsHandler {
  public:
   /// `likely_client`: a direction, for a connection without a hello.
@@ -86,6 +86,7 @@ class TlsGate final : TlsHandler {
   };
 
   void decide(int direction);
+  [[nodiscard]] bool decide_behind_greeting();
   [[nodiscard]] bool may_be_mid_stream(Bytes first) const noexcept;
   void open();
   void probe(Piece);
@@ -111,7 +112,7 @@ class TlsGate final : TlsHandler {
   std::size_t probed_ = 0;  ///< bytes
   std::vector<Piece> held_;
   std::vector<std::uint8_t> first_[2];  ///< bytes of each direction so far
-  std::uint64_t proxy_[2] = {0, 0};     ///< length of a PROXY header in front of TLS
+  std::uint64_t proxy_[2] = {0, 0};     ///< length of a PROXY header or a greeting in front of TLS
   Stamp begun_;
   std::unique_ptr<TlsDecryptor> tls_;
 };

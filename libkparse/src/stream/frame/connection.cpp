@@ -65,6 +65,7 @@ struct Connection::Impl {
     undecided_since.reset();
     --waits_left;
     Prelude trial = undecided();
+    trial.more_may_follow = true;
     const Prelude::Decision d = trial.decide(true);
     if (d.what != Prelude::Decision::What::kafka || d.guessed) return;
     if (syn_from < 0 && higher_port == 1 - d.client) return;

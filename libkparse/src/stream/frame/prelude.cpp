@@ -323,7 +323,34 @@ bool Prelude::believes_header(int client, bool last) const noexcept {
   if (to_kafka_port[client] && is_typical(h)) return true;
   if (h.api == nullptr && early_id && has_short_name(h)) return true;  // No body can confirm an unknown API.
   const bool no_response_follows = last || side_[1 - client].broken;
-  return no_response_follows && (to_kafka_port[client] || (early_id && (h.known || has_short_name(h))));
+  const bool suggests_kafka = early_id && (h.known || has_short_name(h));
+  return no_response_follows && (suggests_kafka || believes_port(client));
+}
+
+/// Whether the port alone makes frames that do not decode, and got no response, a broken Kafka client's.
+/// A broker responds or closes the connection. A server that takes three in silence has a one-way protocol.
+bool Prelude::believes_port(int client) const noexcept {
+  constexpr int too_many = 3;
+  if (!to_kafka_port[client]) return false;
+  const bool response_may_be_lost = side_[1 - client].first_run != whole;
+  if (response_may_be_lost || server_closed_at_once(client)) return true;
+  int frames = 0;
+  for (Bytes b = beginning(client); frames < too_many && b.size() >= 4; ++frames) {
+    const auto size = load_be<std::uint32_t>(b.data());
+    if (size > b.size() - 4) break;
+    b = b.subspan(4 + std::size_t{size});
+  }
+  // A broker also stays silent while it waits for the rest of the first frame.
+  return frames == 0 || (frames < too_many && !more_may_follow);
+}
+
+/// Whether the server was the first to close, soon after the client's first bytes.
+bool Prelude::server_closed_at_once(int client) const noexcept {
+  constexpr std::int64_t soon_ns = 1'000'000'000;
+  const auto first = std::ranges::find(pieces_, Piece::Kind::data, &Piece::kind);
+  const auto end = std::ranges::find(pieces_, Piece::Kind::end, &Piece::kind);
+  if (first == pieces_.end() || end == pieces_.end() || end->direction == client) return false;
+  return end->now.time_ns - first->now.time_ns <= soon_ns;
 }
 
 /// Whether the client has sent a request header with this correlation id and a client id, of whatever version.
@@ -428,6 +455,7 @@ Prelude::Decision Prelude::unoriented(bool last) {
 Prelude::Decision Prelude::decide(bool last) {
   const bool full =
       side_[0].bytes.size() > most_kept || side_[1].bytes.size() > most_kept || pieces_.size() > most_pieces;
+  if (const std::optional<Decision> d = remove_greeting(last || full)) return *d;
   Decision d = syn_from >= 0 ? oriented(syn_from, last || full) : unoriented(last || full);
   if (d.what != Decision::What::wait) return d;
   const std::uint64_t most = std::max(side_[0].total, side_[1].total);

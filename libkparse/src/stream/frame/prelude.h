@@ -4,12 +4,16 @@
 // Many other protocols also begin their frames with a size. So a connection needs a well-formed request, or a request
 // header with a known API and a client id. Any other header counts only if the server responds with its correlation id,
 // or does not respond at all. If no request was captured, the responses must be well-formed, except on a Kafka port.
-// On such a port, a malformed first message counts too, provided that its size is plausible.
+// On such a port, a malformed first message counts too, provided that its size is plausible, and that the client does
+// not go on sending such frames to a silent server.
+//
+// A SOCKS5 or HTTP CONNECT greeting is removed first. If the proxy refuses it, the connection is not Kafka.
 #pragma once
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -50,6 +54,7 @@ class Prelude {
   int syn_from = -1;  ///< -1: not seen
   int higher_port = -1;
   bool to_kafka_port[2] = {false, false};  ///< the receiver of this direction is known to be a Kafka listener
+  bool more_may_follow = false;            ///< decide(true) is asked because of a pause, not at the end
 
   void begin_missed(int direction) noexcept { side_[direction].missed = true; }
   void data(int direction, std::uint64_t offset, Bytes, Stamp carried, Stamp now);
@@ -115,6 +120,9 @@ class Prelude {
   [[nodiscard]] Start starts_request(SideState&, bool last) const;
   SideState& touch(int direction, std::uint64_t offset, std::uint64_t bytes);
   [[nodiscard]] bool read_proxy(int direction, bool last);
+  /// Returns a decision while a greeting is incomplete, and if it has failed.
+  [[nodiscard]] std::optional<Decision> remove_greeting(bool last);
+  void remove_front(int direction, std::size_t size);
   /// Headers that stand where the sizes of those before say, from the first byte on; none where one doesn't.
   struct Chain {
     int headers = 0;
@@ -135,6 +143,8 @@ class Prelude {
   [[nodiscard]] bool known_answer(int direction, bool needs_kind) const;
   [[nodiscard]] Echo echo(int client) const noexcept;
   [[nodiscard]] bool believes_header(int client, bool last) const noexcept;
+  [[nodiscard]] bool believes_port(int client) const noexcept;
+  [[nodiscard]] bool server_closed_at_once(int client) const noexcept;
   [[nodiscard]] bool has_named_request(int client, std::int32_t id) const noexcept;
   [[nodiscard]] bool shows_broker(int direction) const;
   [[nodiscard]] Decision oriented(int client, bool last);
@@ -146,6 +156,7 @@ class Prelude {
   SideState side_[2];
   std::vector<Piece> pieces_;
   std::string proxied_;
+  bool may_have_greeting_ = true;
 };
 
 }  // namespace kparse::frame
