@@ -5,15 +5,17 @@
 usage: two_clusters.py KPARSE [FOLDER_OF_CAPTURES]
 """
 
+import csv
 import json
 import re
 import subprocess
 from dataclasses import replace
 
 from kit.incident_run import Run, brief
-from kit.packets import renumbered, segment_of
+from kit.packets import read_pcap, renumbered, segment_of
 from kit.paths import TESTS
 from kit.results import without_places
+from kit.rewrite import Capture
 
 OWN = ["incidents/healthy-a", "incidents/open-transaction-a", "incidents/broker-stall-a"]
 OTHERS = ["healthy-a", "broker-down-a", "consumer-stopped-a", "hot-partition-a", "rebalance-storm-a", "throttled-a"]
@@ -64,10 +66,55 @@ def compare(name, cluster, results, members):
             run.equal(f"{name}: {member} of {own_id}", rows_of(own_id, both[member]), want)
 
 
+def compare_topics(name, cluster, reports, members):
+    """A report of one cluster does not repeat its id in these rows."""
+    *alone, both = reports
+    for member in members:
+        rows = [row for row in both[member] if row["topic"] or row["topicId"]]
+        labels = [row.get("topicLabel") for row in rows]
+        run.equal(f"{name}: labels of {member}", 2 * labels.count(None), len(rows))
+        rows = [{k: v for k, v in row.items() if k != "topicLabel"} for row in rows]
+        for own_id, own in zip((cluster, other_id(cluster)), alone, strict=True):
+            want = [row for row in own[member] if row["topic"] or row["topicId"]]
+            run.expect(f"{name}: {member} of one cluster", not any("clusterId" in row for row in want))
+            got = [{k: v for k, v in row.items() if k != "clusterId"} for row in rows if row["clusterId"] == own_id]
+            run.equal(f"{name}: {member} of {own_id}", without_places(got), without_places(want))
+
+
+def check_topics(name, cluster, files, reports):
+    members = ["topics", "topicTraffic", "topicClients", "clientHeaders"]
+    compare_topics(name, cluster, reports, members)
+    compare_topics(f"{name}, headers", cluster, [run.json("headers", file) for file in files], members[2:])
+    saved = [run.folder / f"{n}.kps" for n in range(2)]
+    # Captures with equal times and sizes would be refused as one and the same.
+    copy = Capture(*read_pcap(files[1]), frozenset())
+    later = copy.having(replace(p, time_ns=p.time_ns + 1000) for p in copy.packets).write(run.folder / "later.pcap")
+    for file, summary in zip((files[0], later), saved, strict=True):
+        run.run("report", "--no-lint", "--save", summary, file)
+    for order in (saved, saved[::-1]):
+        compare_topics(f"{name}, merged", cluster, [*reports[:2], run.json("merge", *order)], members)
+
+    produced = {t.get("topicLabel", t["topic"]): t["produced"]["records"] for t in reports[2]["topics"] if t["topic"]}
+    table = csv.DictReader(run.run("report", "--table", "topics", "--format", "csv", files[2]).stdout.splitlines())
+    run.equal(f"{name}: CSV", {row["topic"]: int(row["producedRecords"]) for row in table if row["topic"]}, produced)
+    label = max((label for label in produced if label.endswith("(cluster 2)")), key=produced.get)
+    for command in (["report"], ["report", "--format", "html"], ["headers", "--format", "csv"], ["top", "--plain"]):
+        run.expect(f"{name}: {command} has {label}", label in run.run(*command, files[2]).stdout)
+
+
 def changes(before, after):
     result = subprocess.run([run.kparse, "diff", "--format", "json", before, after], capture_output=True, check=False)
     rows = json.loads(result.stdout)["diff"]
     return {(r["what"], r["path"]): (r["old"], r["new"]) for r in rows if r["what"] in ("incident", "lag")}
+
+
+def check_new_cluster(name, cluster, files):
+    """The topics of the cluster that both sides have did not change, although their namesakes are new."""
+    result = subprocess.run(
+        [run.kparse, "diff", "--format", "json", files[0], files[2]], capture_output=True, check=False
+    )
+    paths = [row["path"] for row in json.loads(result.stdout)["diff"] if row["path"].startswith("records.produced.")]
+    run.expect(f"{name}: diff", paths and all(p.endswith(f" (cluster {other_id(cluster)})") for p in paths), paths)
 
 
 def compare_changes(name, cluster, before, after):
@@ -101,6 +148,9 @@ def main():
         if healthy:
             run.expect(f"{path.name} has an incident", reports[0]["incidents"])
             compare_changes(path.name, cluster, healthy, files)
+        else:
+            check_topics(path.name, cluster, files, reports)
+            check_new_cluster(path.name, cluster, files)
         healthy = healthy or files
     run.finish()
 

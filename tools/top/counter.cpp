@@ -49,9 +49,10 @@ void Counter::count_connection() {
 }
 
 Counts& Counter::topic(const TopicRef& topic) {
+  const std::uint32_t cluster = traffic_.cluster();
   if (topic.name.empty() && topic.id != nullptr)
-    return message_.topics[{.kind = RowKey::Kind::topic_id, .name = uuid_text(topic.id)}];
-  return message_.topics[{.name = std::string(topic.name)}];
+    return message_.topics[{.kind = RowKey::Kind::topic_id, .name = uuid_text(topic.id), .cluster = cluster}];
+  return message_.topics[{.name = std::string(topic.name), .cluster = cluster}];
 }
 
 void Counter::recall_groups() {
@@ -68,7 +69,8 @@ void Counter::add_message(const ConversationInfo& c, std::optional<std::int64_t>
   window_.add_total(traffic, message_.counts, latency_ns);
   add(By::client, {.name = traffic_.connection->client_id}, message_.counts);
   add(By::broker, {.name = std::string(c.server)}, message_.counts);
-  for (const auto& [key, counts] : message_.topics) add(By::topic, key, counts);
+  if (!c.proxy_leg)
+    for (const auto& [key, counts] : message_.topics) add(By::topic, key, counts);
   for (const auto& [key, counts] : message_.groups) add(By::group, key, counts);
 }
 
@@ -108,7 +110,7 @@ void Counter::end_response(const ConversationInfo& c, const Response& response, 
 }
 
 void Counter::on_records(const RecordsSeen& records) {
-  if (records.records.empty()) return;
+  if (records.records.empty() || traffic_.connection->info->proxy_leg) return;
   BatchTally tally;
   read_records(records.records, record_options_, scratch_, tally);
   unreadable_batches_ += tally.unreadable;

@@ -4,7 +4,7 @@
 // A topic's requests are its Produce requests and the fetches that returned its records, and a group's are those that
 // name it. Records do not include transaction markers. A commit counts if it was accepted for at least one partition. A
 // client's row is that of its client id on all hosts. The brokers' own ApiVersions and SASL requests count as
-// application traffic.
+// application traffic. If a proxy repeats a message, its records and topics count only on the leg of the client.
 #pragma once
 
 #include <cstdint>

@@ -26,9 +26,10 @@ std::string padding_for(std::string_view text, std::size_t width) {
 std::string row_name(const Row& row, By by) {
   if (row.key.kind == RowKey::Kind::other) return "(other)";
   if (row.key.name.empty()) return by == By::client ? "(no client id)" : "(no name)";
-  if (row.key.kind == RowKey::Kind::topic_id) return "id " + row.key.name;
-  if (row.inferred) return printable(row.key.name) + " (inferred)";
-  return printable(row.key.name) + (row.broker_id ? fmt::format(" #{}", *row.broker_id) : "");
+  const std::string& name = row.with_cluster.empty() ? row.key.name : row.with_cluster;
+  if (row.key.kind == RowKey::Kind::topic_id) return "id " + name;
+  if (row.inferred) return printable(name) + " (inferred)";
+  return printable(name) + (row.broker_id ? fmt::format(" #{}", *row.broker_id) : "");
 }
 
 std::string row_suffix(const Row& row) {

@@ -21,6 +21,8 @@ void describe_name(Fields& f, const Row& row, By by) {
     case By::topic:
       f.text("topic", row.key.name, named);
       f.text("topicId", row.key.name, row.key.kind == RowKey::Kind::topic_id);
+      if (!row.cluster_id.empty()) f.text("clusterId", row.cluster_id);
+      if (!row.with_cluster.empty()) f.text("topicLabel", row.with_cluster);
       if (row.inferred) f.flag("nameInferred", true);
       break;
     case By::client:

@@ -10,6 +10,7 @@
 #include "analysis/common/merge_limits.h"
 #include "analysis/common/model.h"
 #include "analysis/common/phrases.h"
+#include "analysis/common/topic_clusters.h"
 #include "analysis/common/topic_names.h"
 #include "analysis/incidents/context/identities.h"
 #include "analysis/incidents/incident_analyzer.h"
@@ -35,6 +36,18 @@ void name_brokers(std::vector<Row>& rows, const Summary& summary) {
   const report::Nodes nodes(summary, incidents::identities::clues(summary));
   for (Row& row : rows)
     if (const auto id = nodes.at(row.key.name).id) row.broker_id = *id;
+}
+
+void name_clusters(std::vector<Row>& topics, const model::Brokers& brokers) {
+  if (brokers.cluster_count() < 2) return;
+  TopicClusters clusters(cluster_ids_of(brokers));
+  for (const Row& row : topics) clusters.add(row.key.name, row.key.cluster);
+  for (Row& row : topics) {
+    TopicLabel label{row.key.name, {}};
+    clusters.qualify(label, row.key.cluster);
+    row.cluster_id = std::move(label.cluster_id);
+    row.with_cluster = std::move(label.with_cluster);
+  }
 }
 
 void mark_whole_lags(std::vector<Row>& rows, const std::vector<incidents::ReaderState>& readers) {
@@ -184,6 +197,7 @@ Sample Monitor::sample(std::int64_t time_ns) {
   });
   window_.fill(sample);
   for (Row& row : sample.tables[place(By::topic)]) row.inferred = inferred.contains(row.key.name);
+  name_clusters(sample.tables[place(By::topic)], model_.part<model::Brokers>());
   if (summary.traffic) name_brokers(sample.tables[place(By::broker)], summary);
   describe_groups(sample.tables[place(By::group)], model_, time_ns);
 

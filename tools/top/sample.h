@@ -42,7 +42,8 @@ struct RowKey {
   };
   Traffic traffic = Traffic::application;
   Kind kind = Kind::named;
-  std::string name = {};  ///< From the capture, with any bytes.
+  std::string name = {};      ///< From the capture, with any bytes.
+  std::uint32_t cluster = 0;  ///< Of a topic. See model::Server::cluster.
 
   auto operator<=>(const RowKey&) const = default;
 };
@@ -76,6 +77,7 @@ struct Row {
   std::optional<std::int64_t> members = {}, lag = {};  ///< Of a group.
   bool partial = true;                                 ///< The lag may be that of only some partitions.
   bool inferred = false;                               ///< Of a topic: no message has paired its name with its id.
+  std::string cluster_id = {}, with_cluster = {};      ///< Of a topic. See TopicLabel.
 };
 
 struct Sample {

@@ -45,10 +45,15 @@ void Window::advance(std::int64_t intervals) {
 
 void Window::name_topic(const std::string& id, const std::string& name) {
   auto& table = tables_[place(By::topic)];
+  std::vector<RowKey> keys;
   for (const Traffic traffic : {Traffic::application, Traffic::replication}) {
-    auto by_id = table.extract({traffic, RowKey::Kind::topic_id, id});
-    if (by_id.empty()) continue;
-    Series& named = table[{traffic, RowKey::Kind::named, name}];
+    const auto end = table.upper_bound({traffic, RowKey::Kind::topic_id, id, UINT32_MAX});
+    for (auto row = table.lower_bound({traffic, RowKey::Kind::topic_id, id}); row != end; ++row)
+      keys.push_back(row->first);
+  }
+  for (const RowKey& key : keys) {
+    auto by_id = table.extract(key);
+    Series& named = table[{key.traffic, RowKey::Kind::named, name, key.cluster}];
     named.last_interval = std::max(named.last_interval, by_id.mapped().last_interval);
     for (Slot& slot : by_id.mapped().slots) {
       const auto same = std::ranges::lower_bound(named.slots, slot.interval, {}, &Slot::interval);

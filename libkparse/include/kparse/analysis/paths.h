@@ -38,6 +38,8 @@ struct Paths {
   ProxyCounts repeated;
   std::map<ProxyRoute, ProxyCounts> proxies;
   std::uint64_t rows_left_out = 0;
+  /// The `repeated` connections whose records are not counted again. Summaries of release 0.7.0 or earlier add none.
+  std::uint64_t counted_once = 0;
 };
 
 }  // namespace kparse::analysis

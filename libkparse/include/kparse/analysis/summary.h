@@ -79,6 +79,9 @@ struct Summary {
   ClientRelations relations = {};  ///< Only in a member of `unselected`.
   /// From AnalyzerOptions::lint or audit, unless there is `traffic`.
   std::optional<MessageCounts> message_counts = {};
+  /// By ClusterTopic::cluster. Empty if no response had an id, or if AnalyzerOptions::report ran without `timeline`,
+  /// `incidents`, `details` and `infer_names`. All topics then count as those of one cluster.
+  std::vector<std::string> cluster_ids = {};
 
   /// Adds the summary of other connections. If no connection is in both, the counts and percentiles are those of one
   /// run over all packets. Its inputs and connections are numbered after these, and its shards are appended.

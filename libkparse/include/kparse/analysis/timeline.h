@@ -113,7 +113,7 @@ struct Timeline {
   // Beyond the limit, traffic counts in a row with the key "", -1 or an empty topic.
   std::map<std::string, Row> brokers;  ///< By "ip:port".
   std::map<std::int16_t, Row> apis;    ///< Responses without their request have the key -1.
-  std::map<TopicKept, Row> topics;     ///< By id if messages used it. Summary::topic_names has the names of ids.
+  std::map<ClusterTopic, Row> topics;  ///< By id if messages used it. Summary::topic_names has the names of ids.
   std::array<Buckets<Sample>, latency_bounds.size() + 1> heat_map;
   Buckets<Sample> rebalances, leader_changes;
   std::map<std::string, GroupLag> groups;

@@ -10,17 +10,31 @@
 #include <utility>
 #include <vector>
 
+#include "kparse/fetch_session.h"
+
 namespace kparse::analysis {
 
 /// The names of topic ids.
 using TopicNames = std::map<std::array<std::uint8_t, 16>, std::string>;
 
-struct TopicLabel {
-  std::string name;  ///< Empty if nothing gave the id a name.
-  std::string id;    ///< As Kafka prints it. Empty if no id was seen.
+/// A topic as messages name it, in one cluster.
+struct ClusterTopic : TopicKept {
+  /// An index into Summary::cluster_ids. It is 0 if the cluster is not known.
+  std::uint32_t cluster = 0;
 
-  /// The name, or else the id.
-  [[nodiscard]] const std::string& shown() const noexcept { return name.empty() ? id : name; }
+  auto operator<=>(const ClusterTopic&) const = default;
+};
+
+struct TopicLabel {
+  std::string name;             ///< Empty if nothing gave the id a name.
+  std::string id;               ///< As Kafka prints it. Empty if no id was seen.
+  std::string cluster_id = {};  ///< Empty except in a report of several clusters.
+  /// For people, as in "orders (cluster 2)", if an earlier cluster has a topic of this name. Otherwise empty.
+  std::string with_cluster = {};
+
+  [[nodiscard]] const std::string& name_or_id() const noexcept { return name.empty() ? id : name; }
+  /// The first of `with_cluster`, the name and the id that it has.
+  [[nodiscard]] const std::string& shown() const noexcept { return with_cluster.empty() ? name_or_id() : with_cluster; }
 };
 
 /// An index into TopicLabels.

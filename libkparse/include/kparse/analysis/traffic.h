@@ -89,7 +89,7 @@ struct TopicFlow {
 
 struct TopicRow {
   static constexpr std::size_t max_rows = 15'000;
-  TopicKept topic;  ///< By name or by id. Summary::topic_names has the names of ids.
+  ClusterTopic topic;  ///< By name or by id. Summary::topic_names has the names of ids.
   std::uint64_t mentions = 0;
   TopicFlow produced, fetched;
   std::array<std::uint64_t, 6>
@@ -119,7 +119,7 @@ struct HeaderRow {
   std::string name;
   std::string kind;        ///< The convention that the name belongs to, by the HeaderRegister.
   std::string registered;  ///< The name that the register gives to a draft's key.
-  TopicKept topic;         ///< By name or by id. Summary::topic_names has the names of ids.
+  ClusterTopic topic;      ///< By name or by id. Summary::topic_names has the names of ids.
 
   [[nodiscard]] std::uint64_t weight() const noexcept { return count; }
   void merge(HeaderRow&& other);
@@ -131,7 +131,7 @@ enum class Copy : std::uint8_t { produced, fetched, replicated };
 /// The records that one client on one host produced to one topic, or fetched from it. No count has control records.
 struct TopicClientRow {
   static constexpr std::size_t max_rows = 30'000;
-  TopicKept topic;  ///< By name or by id. Summary::topic_names has the names of ids.
+  ClusterTopic topic;  ///< By name or by id. Summary::topic_names has the names of ids.
   Copy copy = Copy::produced;
   ClientName client;
   std::string host;               ///< Without a port.
@@ -274,7 +274,7 @@ struct ErrorRow {
   static constexpr std::size_t max_rows = 10'000;
   std::int16_t api_key = -1;
   std::int16_t code = 0;
-  TopicKept topic;  ///< Empty if the error has no topic.
+  ClusterTopic topic;  ///< Empty if the error has no topic.
   std::int32_t partition = -1;
   std::string group;
   std::uint64_t count = 0;
@@ -309,7 +309,7 @@ struct TlsRow {
 /// The keys or values of one schema that one producer wrote to one topic, or that were fetched from it.
 struct SchemaRow {
   static constexpr std::size_t max_rows = 50'000;
-  TopicKept topic;
+  ClusterTopic topic;
   bool produced = false;  ///< Otherwise fetched, by any client.
   ClientName client;      ///< Of the producer.
   std::string host;       ///< Of the producer, without a port.
@@ -357,7 +357,7 @@ struct Traffic {
   Rows<TopicClientRow> topic_clients;
   Rows<ClientHeaderRow> client_headers;
 
-  /// Adds the traffic of other connections. Throws std::bad_alloc.
+  /// Adds the traffic of other connections, whose clusters must have the same numbers. Throws std::bad_alloc.
   void merge(Traffic&& other, std::uint64_t memory_budget = default_memory_budget);
 };
 
@@ -367,7 +367,7 @@ struct NamedTopic {
   TopicRow row;
 };
 
-/// One row for each topic, sorted by name, with the ids that have no name last. Throws std::bad_alloc.
+/// One row for each topic of each cluster, sorted by name, with the ids that have no name last. Throws std::bad_alloc.
 [[nodiscard]] std::vector<NamedTopic> named_topics(const Rows<TopicRow>& topics, const TopicNames& names);
 
 }  // namespace kparse::analysis::report

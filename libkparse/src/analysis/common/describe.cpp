@@ -20,9 +20,13 @@ void Fields::place(const Stamp& first, const Stamp& at) {
 }
 
 // JSON (Common members): `topic` is null if only the `topicId` is known. `.nameInferred` marks an inferred name.
+// With several clusters, the counts of a topic also have its `clusterId`. If an earlier cluster has the same name, they
+// have a `topicLabel` such as `"orders (cluster 2)"`, which replaces the name in CSV.
 void Fields::topic(const TopicLabel& label) {
   text_or_null("topic", label.name);
   text_or_null("topicId", label.id);
+  if (!label.cluster_id.empty()) text("clusterId", label.cluster_id);
+  if (!label.with_cluster.empty()) text("topicLabel", label.with_cluster);
 }
 
 void Fields::partition(const PartitionKey& key, const TopicLabels& topics) {

@@ -3,6 +3,7 @@
 
 #include "analysis/render/guard.h"
 #include "kparse/analysis/summary.h"
+#include "model/cluster/brokers.h"
 #include "model/cluster/topics.h"
 
 namespace kparse::analysis {
@@ -13,6 +14,13 @@ inline void set_topic_names(const Cluster& cluster, const model::Topics* topics,
   if (topics == nullptr) return;
   summary.inferred_names.merge(topics->inferred_names());
   summary.topic_names.insert(summary.inferred_names.begin(), summary.inferred_names.end());
+}
+
+/// By model::Server::cluster.
+[[nodiscard]] inline std::vector<std::string> cluster_ids_of(const model::Brokers& brokers) {
+  std::vector<std::string> ids;
+  for (std::uint32_t cluster = 0; cluster < brokers.cluster_count(); ++cluster) ids.push_back(brokers.id_of(cluster));
+  return ids;
 }
 
 /// Gives findings the names of their topic ids, and joins those that are then the same.

@@ -112,6 +112,10 @@ class FigureReader {
           topic_names_.emplace(text_at(topic, "topicId"), text_at(topic, "topic"));
     const Names own = clusters_of(report), others = clusters_of(other);
     by_cluster_ = std::max(own.size(), others.size()) > 1 && std::ranges::find_first_of(own, others) != own.end();
+    if (!by_cluster_) return;
+    if (own.size() == 1) only_cluster_ = *own.begin();
+    note_topic_clusters(report, only_cluster_);
+    note_topic_clusters(other, others.size() == 1 ? *others.begin() : "");
   }
 
   Figures read(const Period& period, bool filtered) && {
@@ -167,6 +171,24 @@ class FigureReader {
     return topic_names_.contains(id) ? topic_names_.at(id) : id;
   }
 
+  /// The topics of a report of one cluster do not state it.
+  static std::string cluster_of(const Json& row, const std::string& only_cluster) {
+    return member(row, "clusterId").IsString() ? text_at(row, "clusterId") : only_cluster;
+  }
+
+  void note_topic_clusters(const Json& report, const std::string& only_cluster) {
+    for (const Json& row : elements(member(report, "topics")))
+      topic_clusters_[topic_of(row)].insert(cluster_of(row, only_cluster));
+  }
+
+  /// With its cluster's id if several have this name, unless a report of an earlier release has combined them.
+  std::string topic_key(const Json& row) const {
+    std::string name = topic_of(row);
+    const auto clusters = topic_clusters_.find(name);
+    if (clusters == topic_clusters_.end() || clusters->second.size() < 2 || clusters->second.contains("")) return name;
+    return fmt::format("{} (cluster {})", name, cluster_of(row, only_cluster_));
+  }
+
   bool is_wanted(const Json& row) const {
     if (wanted_.empty()) return true;
     const std::string name = topic_of(row);
@@ -193,7 +215,7 @@ class FigureReader {
     if (labels.HasMember("api")) {
       owner = "api " + text_at(labels, "api");
     } else if (labels.HasMember("topic")) {
-      owner = "topic " + topic_of(labels);
+      owner = "topic " + topic_key(labels);
     } else if (labels.HasMember("group")) {
       owner = "group " + text_at(labels, "group");
     } else if (labels.MemberCount() > 0) {
@@ -250,9 +272,8 @@ class FigureReader {
   }
 
   void read_topic(const Json& row) {
-    const std::string name = topic_of(row);
-    TopicFigures& topic = out_.topics[name];
-    topic.named = topic.named || name != text_at(row, "topicId");
+    TopicFigures& topic = out_.topics[topic_key(row)];
+    topic.named = topic.named || topic_of(row) != text_at(row, "topicId");
     const auto add = [&](const char* copy, Count& of_topic, Count& of_all) {
       const double records = number_at(member(row, copy), "records");
       const double batches = number_at(member(row, copy), "batches");
@@ -335,7 +356,9 @@ class FigureReader {
   const TopicMatcher wanted_;
   std::map<std::string, std::string> topic_names_;                          ///< By id.
   std::multimap<std::pair<std::string, std::string>, const Json*> series_;  ///< By name and owner.
-  bool by_cluster_ = false;  ///< There are several clusters, and both reports have one of them.
+  bool by_cluster_ = false;                      ///< There are several clusters, and both reports have one of them.
+  std::string only_cluster_;                     ///< Of this report. Empty if it has several.
+  std::map<std::string, Names> topic_clusters_;  ///< By topic_of(), from both reports.
   Figures out_;
 };
 

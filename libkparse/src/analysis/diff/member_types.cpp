@@ -26,6 +26,7 @@ constexpr std::string_view report_members = R"(
               [path: translations proxies clocks  [tcp: clientHosts  [traffic: traffic topicTraffic  [peak: peakLag
               [finding: findings  [headerUse: topicClients clientHeaders headerNotes
 @any          text: topic topicId clientId clusterId group host address server client capture time api name kind type
+              topicLabel
               number: partition packet conversation apiKey count connections  flag: nameInferred
 @distribution number: p50 p90 p99 max mean
 @seen         count: packets duplicatePackets conversations kafkaConversations tlsConversations tlsOpened requests

@@ -43,13 +43,14 @@ std::string proxy_note(const Paths& paths) {
     return fmt::format("clients connect to {}, and the proxy from {} to {}", row.first.front, row.first.source,
                        row.first.server);
   });
+  const char* const records = paths.counted_once < paths.repeated.connections
+                                  ? "Their records count twice in the summaries of earlier releases"
+                                  : "The report counts their records once, for the proxy's clients";
   return fmt::format(
-      "both legs of a proxy were captured and carry the same messages ({}). At least {} of the proxy {} {}. The "
-      "counts of connections, requests, responses, records, bytes and errors include both legs, as do latencies and "
-      "findings; "
-      "--host {} selects one leg",
+      "both legs of a proxy were captured and carry the same messages ({}). At least {} of the proxy {} {}. {}. "
+      "Requests, errors, latencies, findings and listings are those of both legs; --host {} selects one",
       routes, plural(paths.repeated.connections, "connection"), paths.repeated.connections == 1 ? "repeats" : "repeat",
-      plural(paths.repeated.requests, "request"), first.front == first.server ? first.source : first.front);
+      plural(paths.repeated.requests, "request"), records, first.front == first.server ? first.source : first.front);
 }
 
 std::string clock_note(const RunStats& s, const std::vector<capture::ClockOffset>& offsets) {

@@ -17,14 +17,15 @@ TcpConnection* connection_of(const capture::Conn& tcp) noexcept {
 
 ConnectionTable::ConnectionTable(const PipelineOptions& options, TlsShared& tls, Coverage& coverage,
                                  std::vector<LaneEnd> lanes, StreamFacts& facts, StreamListener* streams,
-                                 const ConnectionSplit* split, LaterStages* stages, bool reads_drafts)
+                                 const ConnectionSplit* split, LaterStages* stages, bool reads_drafts,
+                                 ProxyCorrections* corrections)
     : split_(split),
       follows_other_shards_(split != nullptr && options.split.shards > 1 && options.filter.hosts.empty() &&
                             options.filter.conversations.empty()),
       ports_(options.ports),
       facts_(facts),
       lanes_(std::move(lanes)),
-      dispatcher_(facts, coverage.selection().criteria(), stages),
+      dispatcher_(facts, coverage.selection().criteria(), stages, corrections),
       context_{
           .options = {.trust_port = options.port_only, .short_cut = options.short_cuts, .draft_produce = reads_drafts},
           .interpreter_options = {.short_cut = options.short_cuts},

@@ -21,7 +21,7 @@ class ConnectionTable final : public capture::StreamHandler, capture::Waits::Own
   /// that wants the same events.
   ConnectionTable(const PipelineOptions& options, TlsShared& tls, Coverage& coverage, std::vector<LaneEnd> lanes,
                   StreamFacts& facts, StreamListener* streams, const ConnectionSplit* split, LaterStages* stages,
-                  bool reads_drafts);
+                  bool reads_drafts, ProxyCorrections* corrections);
 
   /// Adds the open connections, which Coverage counts only when they close.
   void count_open(ConnectionCounts& counts) const;

@@ -22,8 +22,8 @@ namespace kparse::analysis {
 class Dispatcher {
  public:
   /// `stages` is null with one thread. All arguments must outlive this object.
-  Dispatcher(StreamFacts& facts, const Criteria& criteria, LaterStages* stages)
-      : stages_(stages), facts_(facts), paths_(facts.paths, criteria) {}
+  Dispatcher(StreamFacts& facts, const Criteria& criteria, LaterStages* stages, ProxyCorrections* corrections = nullptr)
+      : stages_(stages), facts_(facts), paths_(facts.paths, criteria, corrections) {}
 
   /// Before the first event. `on_closed` runs after the Closed event of a route that had to wait.
   void start(capture::Waits& waits, std::function<void(const Route&)> on_closed);

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/pipeline/path_finder.h"
 #include "kparse/analysis/options.h"
 #include "kparse/analysis/packet_source.h"
 #include "kparse/analysis/run_stats.h"
@@ -44,6 +45,7 @@ struct EventOptions {
   /// With `as_given`, for an observer that selects topics only at the end: the names that it knows.
   std::function<TopicNames()> final_names = {};
   bool warns_after_stop = false;  ///< Of what was not seen, also if PipelineOptions::output is no longer wanted.
+  ProxyCorrections* proxy_corrections = nullptr;  ///< Those of an earlier reading. This one adds its own.
 };
 
 /// Every function may throw std::bad_alloc, after which the object can only be destroyed.

@@ -23,10 +23,11 @@ void ErrorRow::merge(ErrorRow&& o) {
   first_client = std::move(o.first_client);
 }
 
-std::vector<NamedError> named_errors(const Rows<ErrorRow>& table, const TopicNames& names) {
+std::vector<NamedError> named_errors(const Rows<ErrorRow>& table, const TopicNames& names,
+                                     const TopicClusters& clusters) {
   std::map<std::tuple<std::int16_t, std::int16_t, std::string, std::int32_t, std::string>, NamedError> together;
   for (const auto& [key, row] : table.by_key) {
-    TopicLabel label = label_of(row.topic, names);
+    TopicLabel label = clusters.label_of(row.topic, names);
     NamedError& error = together[{row.api_key, row.code, label.shown(), row.partition, row.group}];
     if (error.topic.shown().empty()) error.topic = std::move(label);
     error.row.merge(ErrorRow(row));

@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 
+#include "analysis/common/topic_clusters.h"
 #include "kparse/events.h"
 
 namespace kparse::analysis::report {
@@ -20,6 +21,8 @@ class KeyBuilder {
     size_ = 0;
     return *this;
   }
+  /// In place of clear(), for a row about a topic.
+  KeyBuilder& in_cluster(std::uint32_t cluster) { return cluster == 0 ? clear() : clear().append(cluster_prefix(cluster)); }
   /// Integers so that keys sort as the numbers do.
   KeyBuilder& number(std::int64_t v) {
     const std::uint64_t u = static_cast<std::uint64_t>(v) ^ (std::uint64_t{1} << 63);

@@ -70,8 +70,9 @@ class LackFilters {
 
   void narrow_topics(const std::vector<Lack>& wanted) {
     std::set<std::string> topics;
-    for (const Lack& lack : wanted) topics.insert(lack.topic->label.shown());
-    if (keep_others([&](const Lack& lack) { return topics.contains(lack.topic->label.shown()); }) || has_snapshots_)
+    for (const Lack& lack : wanted) topics.insert(lack.topic->label.name_or_id());
+    if (keep_others([&](const Lack& lack) { return topics.contains(lack.topic->label.name_or_id()); }) ||
+        has_snapshots_)
       replace("--topic", topics);
   }
 

@@ -160,7 +160,8 @@ void RecordCounter::count_matches(const Batch& batch, const Record& record) {
 HeaderSums RecordCounter::count_headers(Via via, const TopicRef& topic, LiveTopic* row, HeaderTables& table,
                                         bool of_draft, const Record& record) {
   const DraftDecoder* const draft = options_.draft;
-  const HeaderMeaning meaning{names_, ++record_, of_draft && draft && draft->int_keys(), source.client, *source.at};
+  const HeaderMeaning meaning{names_, ++record_, of_draft && draft && draft->int_keys(), source.client, *source.at,
+                              source.cluster};
   if (row) return (source.client ? source.client->places : row->places).count(record, meaning, topic, table, key_);
   if (via != Via::snapshot) return HeaderPlaces().count(record, meaning, topic, table, key_);
   HeaderSums sums;
@@ -183,6 +184,14 @@ void RecordCounter::count(const RecordsSeen& seen, LiveTopic* row, HeaderTables&
   totals.unread_snapshot_bytes += seen.unread;
   Sink<true> sink{{}, *this, seen.via, seen.topic, row, headers, totals, also, seen.also};
   read_records(seen.records, options_, scratch_, sink);
+}
+
+void RecordCounter::pass_on(const RecordsSeen& seen, HeaderTables& headers, RecordListener* also) {
+  // The records of a snapshot go into no table.
+  RecordsSeen uncounted = seen;
+  uncounted.via = Via::snapshot;
+  Seen unused;
+  count(uncounted, nullptr, headers, unused, also);
 }
 
 }  // namespace kparse::analysis::report

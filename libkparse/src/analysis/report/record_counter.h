@@ -23,6 +23,7 @@ struct RecordsSource {
   const Stamp* at = nullptr;
   std::int16_t old_version = -1;  ///< The message's version, if that cannot carry headers.
   std::uint8_t acks = 0;          ///< An index into TopicClientRow::acks.
+  std::uint32_t cluster = 0;
 };
 
 /// Allocates nothing per record: a header name that was not in the record before costs a table lookup.
@@ -42,6 +43,9 @@ class RecordCounter {
   /// count() of produced or fetched records that nobody else hears of. False: see read_lone_record(); count() is next.
   template <bool produced>
   [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, LiveTopic&, HeaderTables&, Seen&);
+
+  /// Counts nothing, and only passes the batches and records to their listeners.
+  void pass_on(const RecordsSeen&, HeaderTables&, RecordListener* also);
 
   /// Before the first count: fills TopicClientRow::header_matches for these.
   void match_headers(const std::vector<std::string>& forms);

@@ -13,14 +13,16 @@ Report::Report(const Summary& s, NodeClues clues)
       summary(s.run),
       topic_names(s.topic_names),
       inferred_names(s.inferred_names),
+      clusters(s),
       topics(named_topics(data.topics, s.topic_names)),
-      headers(named_headers(data.headers, s.topic_names)),
-      headers_by_topic(report::headers_by_topic(data.headers, s.topic_names)),
-      header_use(s),
-      errors(named_errors(data.errors, s.topic_names)),
+      headers(named_headers(data.headers, s.topic_names, clusters)),
+      headers_by_topic(report::headers_by_topic(data.headers, s.topic_names, clusters)),
+      header_use(s, clusters),
+      errors(named_errors(data.errors, s.topic_names, clusters)),
       brokers(named_brokers(data.servers, data.endpoints)),
       nodes(s, std::move(clues)),
       timeline(s.timeline ? &*s.timeline : nullptr) {
+  for (NamedTopic& topic : topics) clusters.qualify(topic.label, topic.row.topic.cluster);
   full = limits_reached(*this);
   if (timeline != nullptr) merge_limits(full, timeline->limits);
   for (const Shard& shard : s.shards) {

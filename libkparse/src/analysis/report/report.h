@@ -16,6 +16,7 @@
 
 #include "analysis/common/blind_spot.h"
 #include "analysis/common/describe.h"
+#include "analysis/common/topic_clusters.h"
 #include "analysis/render/page.h"
 #include "analysis/report/headers/header_use.h"
 #include "analysis/report/nodes.h"
@@ -33,10 +34,12 @@ struct NamedHeader {
   std::uint64_t records = 0;  ///< that carry it, once or more
 };
 /// Over all topics, by name.
-[[nodiscard]] std::vector<NamedHeader> named_headers(const Rows<HeaderRow>&, const TopicNames&);
+[[nodiscard]] std::vector<NamedHeader> named_headers(const Rows<HeaderRow>&, const TopicNames&,
+                                                     const TopicClusters& = {});
 /// Topic (as shown) to its headers, by name.
 [[nodiscard]] std::map<std::string, std::vector<NamedHeader>> headers_by_topic(const Rows<HeaderRow>&,
-                                                                               const TopicNames&);
+                                                                               const TopicNames&,
+                                                                               const TopicClusters& = {});
 
 /// A row with its topic's name; rows that differ only in how the wire named the topic are one.
 struct NamedError {
@@ -44,7 +47,7 @@ struct NamedError {
   ErrorRow row;
 };
 /// Most frequent first, then by place.
-[[nodiscard]] std::vector<NamedError> named_errors(const Rows<ErrorRow>&, const TopicNames&);
+[[nodiscard]] std::vector<NamedError> named_errors(const Rows<ErrorRow>&, const TopicNames&, const TopicClusters& = {});
 
 /// An advertised broker and a server, together where one address stands for both.
 struct NamedBroker {
@@ -71,6 +74,7 @@ struct Report {
   const Traffic& data;
   const RunStats& summary;
   const TopicNames &topic_names, &inferred_names;
+  TopicClusters clusters;
   std::vector<NamedTopic> topics;
   std::vector<NamedHeader> headers;
   std::map<std::string, std::vector<NamedHeader>> headers_by_topic;
@@ -101,6 +105,7 @@ struct Report {
   /// Whether this is a broker's or a controller's own client id. False if the summary has no timeline.
   [[nodiscard]] bool is_internal(const ClientName&, const std::string& host) const;
 
+  [[nodiscard]] TopicLabel label(const ClusterTopic& topic) const { return clusters.label_of(topic, topic_names); }
   /// The name of the capture that a stamp refers to.
   [[nodiscard]] std::string_view capture(const Stamp&) const;
 };

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "analysis/report/latency.h"
-#include "kparse/analysis/summary.h"
 #include "kparse/api_key.h"
 #include "stream/frame/long_poll.h"
 #include "model/producers/header_support.h"
@@ -32,30 +31,6 @@ ReportObserver::ReportObserver(const RecordOptions& options, const HeaderRegiste
     : data_(budget), counter_(options, names, short_cuts) {}
 ReportObserver::~ReportObserver() = default;
 
-// Clients, servers and TLS are counted when a connection closes, so a snapshot closes copies of the open ones.
-void ReportObserver::snapshot(Summary& summary) const {
-  Traffic& traffic = summary.traffic.emplace(data_.copy());
-  ReportData open(data_.budget);
-  KeyBuilder key;
-  conversations_.each([&](std::uint64_t, ConversationState c) { close(c, c.connection->proxied, open, key); });
-  tls_.each([&](std::uint64_t, const ConversationInfo* c) { add_tls(open.tls, key, c->server, *c->tls); });
-  traffic.merge(open.take(), data_.budget.mib << 20);
-  traffic.seen.conversations = summary.run.connections.all;  // Open ones without Kafka messages have no state here.
-}
-
-void ReportObserver::forget_past() {
-  if (data_.clients.is_filling()) data_.clients = ClientTable(data_.budget);
-  if (data_.servers.is_filling()) data_.servers = ServerTable(data_.budget);
-  if (data_.endpoints.is_filling()) data_.endpoints = EndpointTable(data_.budget);
-  brokers_ = {};
-}
-
-void ReportObserver::finish(Summary& summary) {
-  conversations_.each([this](std::uint64_t, ConversationState& c) { close(c, {}, data_, key_); });
-  conversations_.clear();
-  summary.traffic.emplace(data_.take());
-}
-
 [[gnu::always_inline]] inline ConversationState& ReportObserver::state_of(const ConversationInfo& info) {
   return conversations_.get(info, info);
 }
@@ -64,10 +39,16 @@ void ReportObserver::prefetch(const ConversationInfo& info, int step) const noex
   if (const ConversationState* const state = conversations_.prefetch(info, step)) state->prefetch(step - 1);
 }
 
+[[gnu::always_inline]] inline void ReportObserver::enter(const ConversationInfo& info, Current& now) {
+  now.repeated = info.proxy_leg;
+  if (clusters_ != nullptr) topics_.cluster = clusters_->cluster();
+}
+
 [[gnu::always_inline]] inline void ReportObserver::count_request(const ConversationInfo& info, const Request& r,
                                                                  Current& now) {
   ConversationState& c = state_of(info);
   const std::uint64_t bytes = r.frame.size + size_field;
+  enter(info, now);
   ++data_.seen.requests;
   ++c.requests;
   ++c.from_client;
@@ -117,6 +98,7 @@ void ReportObserver::end_request(const ConversationInfo&, const Request& r, cons
                                                                   bool matched, Current& now) {
   ConversationState& c = state_of(info);
   const std::uint64_t bytes = r.frame.size + size_field;
+  enter(info, now);
   ++data_.seen.responses;
   ++c.responses;
   ++c.from_server;
@@ -190,7 +172,7 @@ void ReportObserver::on_error(const ErrorSeen& e) {
   now_.failed = true;
   if (e.code == error_code::sasl_authentication_failed) now_.conversation->refused = true;
   ++now_.api->errors[e.code];
-  key_.clear().number(now_.api->key).number(e.code);
+  key_.in_cluster(topics_.cluster).number(now_.api->key).number(e.code);
   add_topic(key_, e.topic);
   key_.number(e.partition).text(e.group);
   if (ErrorTable::Slot* slot = data_.errors.find_or_add(key_.view())) {
@@ -199,7 +181,7 @@ void ReportObserver::on_error(const ErrorSeen& e) {
     if (fresh) {
       row.api_key = now_.api->key;
       row.code = e.code;
-      row.topic = keep_topic(e.topic);
+      row.topic = {keep_topic(e.topic), topics_.cluster};
       row.partition = e.partition;
       row.group = e.group;
     }
@@ -241,12 +223,13 @@ void ReportObserver::on_error(const ErrorSeen& e) {
                                                               const LiveTopic* row, const Current& now) {
   static constexpr Stamp no_message;
   RecordsSource& source = counter_.source;
-  source = {.at = now.first ? now.first : &no_message, .acks = now.acks};
+  source = {.at = now.first ? now.first : &no_message, .acks = now.acks, .cluster = topics_.cluster};
   if (!row || !now.client || records.empty()) return;
   if (now.client->number == 0) now.client->number = ++clients_numbered_;
   const Copy copy = produced ? Copy::produced : now.conversation->follower == true ? Copy::replicated : Copy::fetched;
   LiveTopicClient* const client = source.client = topic_clients_.find(
-      data_.topic_clients, topic, row->uid, copy, {now.client->number, now.client->name, now.conversation->host});
+      data_.topic_clients, topic, row->uid, copy,
+      {now.client->number, now.client->name, now.conversation->host, topics_.cluster});
   if (!client) return;
   ++client->record_sets;
   if (!model::carries_headers(now.api->key, now.version)) [[unlikely]]
@@ -265,6 +248,8 @@ template <bool produced>
 }
 
 void ReportObserver::on_records(const RecordsSeen& r) {
+  if (now_.repeated) [[unlikely]]
+    return pass_on(r);
   LiveTopic* const row = r.via == Via::snapshot ? nullptr : mention(r.topic, r.partition, r.via == Via::produce, now_);
   now_.topic = r.topic.id || !r.topic.name.empty() ? row : nullptr;
   set_source(r.via == Via::produce, r.topic, r.records, row, now_);
@@ -283,10 +268,22 @@ void ReportObserver::count_records(const RecordsSeen& r, LiveTopic* row) {
   if (r.also) r.also->end_records();
 }
 
+void ReportObserver::pass_on(const RecordsSeen& r) {
+  set_source(false, r.topic, r.records, nullptr, now_);
+  if (!r.records.empty() && (listener_ || r.also)) counter_.pass_on(r, data_.headers, listener_);
+  if (listener_) listener_->end_records();
+  if (r.also) r.also->end_records();
+}
+
+void ReportObserver::pass_on(Via via, std::span<const PartitionData> partitions) {
+  for (const PartitionData& p : partitions)
+    if (p.records.data()) pass_on({via, p.topic, p.partition, p.records});
+}
+
 void ReportObserver::on_partition(const PartitionSeen& p) {
   if (now_.topic) {
     ++std::exchange(now_.topic, nullptr)->mentions;
-  } else if (now_.api && moves_records(now_.api->key)) {
+  } else if (now_.api && moves_records(now_.api->key) && !now_.repeated) {
     mention(p);
   }
 }
@@ -301,6 +298,8 @@ void ReportObserver::on_produce_request(const ConversationInfo& info, const Requ
                                         std::span<const PartitionData> partitions) {
   Current now;
   count_request(info, r, now);
+  if (now.repeated) [[unlikely]]
+    return pass_on(Via::produce, partitions);
   for (const PartitionData& p : partitions) {
     LiveTopic* const row = mention(p.topic, p.partition, true, now);
     if (!p.records.data()) [[unlikely]]
@@ -320,11 +319,14 @@ void ReportObserver::on_produce_response(const ConversationInfo& info, const Res
                                          std::span<const PartitionData> partitions) {
   Current now;
   count_response(info, r, true, now);
-  for (const PartitionData& p : partitions) mention(p.topic, p.partition, true, now);
+  if (!now.repeated) [[likely]]
+    for (const PartitionData& p : partitions) mention(p.topic, p.partition, true, now);
   add_latency(info, r, now);
 }
 
 void ReportObserver::on_fetch_partitions(std::span<const PartitionData> partitions) {
+  if (now_.repeated) [[unlikely]]
+    return pass_on(Via::fetch, partitions);
   LiveTopic* row = nullptr;
   const char* topic = nullptr;  // where the row's name or id stands
   for (const PartitionData& p : partitions) {

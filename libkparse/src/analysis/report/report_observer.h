@@ -34,6 +34,8 @@ class ReportObserver final : public Analyzer, RoutineObserver {
   void share_records(RecordListener& listener) noexcept { listener_ = &listener; }
   /// With it, a long poll may take longer by its connection's round trip. It must outlive the observer.
   void use_round_trips(const model::Connections* traffic) noexcept { traffic_ = traffic; }
+  /// With it, the topics of each cluster have rows of their own. It must outlive the observer.
+  void use_clusters(const model::Connections* traffic) noexcept { clusters_ = traffic; }
   /// See RecordCounter::match_headers().
   void match_headers(const std::vector<std::string>& forms) { counter_.match_headers(forms); }
 
@@ -85,6 +87,7 @@ class ReportObserver final : public Analyzer, RoutineObserver {
     bool failed = false;
     bool may_wait = false, data_came = false;
     bool group_told = false;
+    bool repeated = false;                          ///< By a proxy, so its topics and records count on the other leg.
     std::int32_t max_wait_ms = -1;
 
     void reset() noexcept { new (this) Current; }  // in place: a copy would wait for the stores that made it
@@ -94,6 +97,7 @@ class ReportObserver final : public Analyzer, RoutineObserver {
   void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) override;
   void on_fetch_partitions(std::span<const PartitionData>) override;
 
+  void enter(const ConversationInfo&, Current&);
   void count_request(const ConversationInfo&, const Request&, Current&);
   void count_response(const ConversationInfo&, const Response&, bool matched, Current&);
   /// Call it before these records are counted.
@@ -102,6 +106,9 @@ class ReportObserver final : public Analyzer, RoutineObserver {
   [[nodiscard]] bool count_lone(Bytes records, const TopicRef&, LiveTopic*);
   [[gnu::noinline]] void count_produced(const PartitionData&, LiveTopic*);
   [[gnu::noinline]] void count_records(const RecordsSeen&, LiveTopic*);
+  /// For records that count on another connection.
+  [[gnu::noinline]] void pass_on(const RecordsSeen&);
+  [[gnu::noinline]] void pass_on(Via, std::span<const PartitionData>);
   ConversationState& state_of(const ConversationInfo&);
   static void close(ConversationState&, std::string_view proxied, ReportData&, KeyBuilder&);
   void frame_error(const Frame&, const Error&, bool request);
@@ -123,6 +130,7 @@ class ReportObserver final : public Analyzer, RoutineObserver {
   std::uint64_t clients_numbered_ = 0;
   model::FollowerTest followers_;
   const model::Connections* traffic_ = nullptr;
+  const model::Connections* clusters_ = nullptr;
   std::array<EndpointTable::Slot*, 64> brokers_{};  ///< short cut, by id
   std::string last_group_;  ///< told in this frame
   VersionRangeReader version_ranges_;

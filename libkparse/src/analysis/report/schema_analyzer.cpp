@@ -23,21 +23,27 @@ struct SchemaAnalyzer::Sink : RecordSink {
 };
 
 void SchemaAnalyzer::begin_request(const ConversationInfo& connection, const Request& request) {
+  repeated_ = connection.proxy_leg;
   if (request.api_key != api_key::produce) return;
   client_.null = request.client_id_null;
   client_.id = request.client_id;
   host_ = host_of(connection.client);
 }
 
+void SchemaAnalyzer::begin_response(const ConversationInfo& connection, const Response& /*response*/) {
+  repeated_ = connection.proxy_leg;
+}
+
 void SchemaAnalyzer::on_records(const RecordsSeen& seen) {
-  if (seen.via == Via::snapshot) return;
+  if (seen.via == Via::snapshot || repeated_) return;
   Sink sink{{}, *this, seen};
   read_records(seen.records, options_, scratch_, sink);
 }
 
 void SchemaAnalyzer::count(const RecordsSeen& seen, RecordPart part, const DecodedValue& value) {
   const bool produced = seen.via == Via::produce;
-  add_topic(key_.clear(), seen.topic);
+  const std::uint32_t cluster = clusters_ != nullptr ? clusters_->cluster() : 0;
+  add_topic(key_.in_cluster(cluster), seen.topic);
   key_.number(static_cast<int>(part)).number(value.id.number).text(value.type).text(value.name);
   if (value.id.form == SchemaId::Form::guid) key_.text(text(Bytes(value.id.guid)));
   if (produced) key_.optional(client_.null, client_.id).text(host_);
@@ -45,7 +51,7 @@ void SchemaAnalyzer::count(const RecordsSeen& seen, RecordPart part, const Decod
   if (slot == nullptr) return;
   SchemaRow& row = slot->row;
   if (row.records == 0) {
-    row = {.topic = keep_topic(seen.topic),
+    row = {.topic = {keep_topic(seen.topic), cluster},
            .produced = produced,
            .client = produced ? client_ : ClientName(),
            .host = produced ? host_ : "",

@@ -33,8 +33,10 @@ struct Kind {
 };
 
 std::string where(const NamedError& e) {
-  const std::string topic = e.topic.shown().empty() ? std::string() : shown(e.topic.shown());
-  if (!topic.empty()) return e.row.partition >= 0 ? fmt::format("{}-{}", topic, e.row.partition) : topic;
+  if (const std::string& topic = e.topic.name_or_id(); !topic.empty()) {
+    const std::string partition = e.row.partition >= 0 ? fmt::format("-{}", e.row.partition) : "";
+    return shown(topic) + partition + e.topic.shown().substr(topic.size());
+  }
   return e.row.group.empty() ? std::string() : "group " + shown(e.row.group);
 }
 

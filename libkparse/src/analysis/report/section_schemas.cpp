@@ -28,7 +28,7 @@ auto schema_of(const NamedSchema& named) {
 std::vector<NamedSchema> named_schemas(const Report& report) {
   std::map<std::tuple<decltype(schema_of({})), bool, ClientName, std::string>, NamedSchema> merged;
   for (const auto& [key, row] : report.data.schemas.by_key) {
-    NamedSchema named{label_of(row.topic, report.topic_names), row};
+    NamedSchema named{report.label(row.topic), row};
     const auto [place, added] = merged.try_emplace({schema_of(named), !row.produced, row.client, row.host}, named);
     if (!added) place->second.row.merge(std::move(named.row));
   }

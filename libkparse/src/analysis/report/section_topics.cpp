@@ -101,7 +101,7 @@ std::map<std::string, std::uint64_t> replicated_records(const Report& r) {
   if (r.timeline == nullptr) return records;
   for (const auto& [topic, row] : r.timeline->topics)
     for (const timeline::Counts& bucket : row.buckets.values)
-      if (bucket.replicated > 0) records[label_of(topic, r.topic_names).shown()] += bucket.replicated;
+      if (bucket.replicated > 0) records[r.label(topic).shown()] += bucket.replicated;
   return records;
 }
 

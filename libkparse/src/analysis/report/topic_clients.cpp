@@ -10,13 +10,13 @@ namespace kparse::analysis::report {
 
 TopicClientTable::Slot* TopicClientFinder::look_up(TopicClientTable& table, const TopicRef& topic, Copy copy,
                                                    const RecordsClient& client) {
-  add_topic(key_.clear(), topic);
+  add_topic(key_.in_cluster(client.cluster), topic);
   key_.number(static_cast<std::int64_t>(copy)).optional(client.name.null, client.name.id).text(client.host);
   TopicClientTable::Slot* const slot = table.find_or_add(key_.view());
   if (slot == nullptr || !slot->row.key.empty()) return slot;
   LiveTopicClient& row = slot->row;
   row.key = slot->key;
-  row.topic = keep_topic(topic);
+  row.topic = {keep_topic(topic), client.cluster};
   row.copy = copy;
   row.client = client.name;
   row.host = client.host;

@@ -26,6 +26,7 @@ struct RecordsClient {
   std::uint64_t number;  ///< No other has it, and it is not 0.
   const ClientName& name;
   std::string_view host;
+  std::uint32_t cluster;  ///< That its connection leads to.
 };
 
 /// Finds the rows of one table, and the recent ones without making a key.

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <bit>
 #include <map>
+#include <tuple>
+#include <utility>
 
 namespace kparse::analysis::report {
 
@@ -63,18 +65,17 @@ void TopicRow::merge(TopicRow&& o) {
 
 TopicTable::Slot* TopicFinder::look_up(TopicTable& table, const TopicRef& t, std::uint64_t weight) {
   // A topic's id and its name have separate rows until named_topics() joins them, so a full table may keep only one.
-  add_topic(key_.clear(), t);
+  add_topic(key_.in_cluster(cluster), t);
   TopicTable::Slot* const slot = table.find_or_add(key_.view(), weight);
-  if (slot) slot->row.uid = slot->uid;
-  if (slot && !same_topic(slot->row.topic, t)) slot->row.topic = keep_topic(t);
+  if (slot && std::exchange(slot->row.uid, slot->uid) != slot->uid) slot->row.topic = {keep_topic(t), cluster};
   return slot;
 }
 
 std::vector<NamedTopic> named_topics(const Rows<TopicRow>& topics, const TopicNames& names) {
-  std::map<std::pair<bool, std::string>, NamedTopic> by_name;
+  std::map<std::tuple<bool, std::string, std::uint32_t>, NamedTopic> by_name;
   for (const auto& [key, row] : topics.by_key) {
     TopicLabel label = label_of(row.topic, names);
-    NamedTopic& topic = by_name[{label.name.empty(), label.shown()}];
+    NamedTopic& topic = by_name[{label.name.empty(), label.shown(), row.topic.cluster}];
     if (!label.id.empty()) topic.ids.push_back(label.id);
     if (topic.label.id.empty()) topic.label.id = label.id;
     topic.label.name = label.name;

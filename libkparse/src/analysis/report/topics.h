@@ -28,7 +28,8 @@ class TopicFinder {
  public:
   /// As BoundedTable::find_or_add.
   [[gnu::always_inline]] TopicTable::Slot* find(TopicTable& table, const TopicRef& t, std::uint64_t weight = 1) {
-    const Print print = print_of(t);
+    Print print = print_of(t);
+    print.size += std::int64_t{cluster} << 32;
     Recent& r = recent_[((print.head * odd + print.tail) ^ print.size) * odd >> (64 - bits)];
     if (__builtin_expect(r.print == print && r.slot->uid == r.uid, 1) && (print.size <= 16 || same_topic(r.slot->row.topic, t)))
       return r.slot;
@@ -37,13 +38,15 @@ class TopicFinder {
     return slot;
   }
 
+  std::uint32_t cluster = 0;  ///< Of the topics that find() gets.
+
  private:
   static constexpr unsigned bits = 10;
   static constexpr std::uint64_t odd = 0x9e3779b97f4a7c15;
   /// All of an id or of a name of up to 16 bytes; of a longer one its ends.
   struct Print {
     std::uint64_t head = 0, tail = 0;
-    std::int64_t size = -2;  ///< -1: an id
+    std::int64_t size = -2;  ///< -1: an id. The high half adds the cluster.
     bool operator==(const Print&) const = default;
   };
   struct Recent {

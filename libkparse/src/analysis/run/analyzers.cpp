@@ -304,9 +304,13 @@ void Analyzers::add_report(const AnalyzerOptions& options) {
       model_.budget());
   report.match_headers(options.required_headers);
   report.use_round_trips(traffic_);
+  // The model costs too much for a report that has no other use for it.
+  const model::Connections* const clusters = topics_ != nullptr ? &model_.part<model::Connections>() : nullptr;
+  report.use_clusters(clusters);
   if (RecordListener* const listener = linter_ && !lint_cluster_ && !filter_ ? linter_->record_listener() : nullptr)
     report.share_records(*listener);
-  if (options.records.values != nullptr) add_counter<report::SchemaAnalyzer>(options.records, model_.budget());
+  if (options.records.values != nullptr)
+    add_counter<report::SchemaAnalyzer>(options.records, model_.budget(), clusters);
   if (options.timeline) add<timeline::TimelineAnalyzer>(model_, selected(), report.seen());
   if (options.timeline) add_unselected<report::EstimateAnalyzer>(model_);
   if (!options.header_copies) return;

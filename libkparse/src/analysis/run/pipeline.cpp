@@ -23,7 +23,7 @@ class PipelineRun {
     if (events_) return {Failure::bad_argument, "run() cannot follow feed() or advance()"};
     Summary result;
     Status status = read(files, {}, result);
-    if (status.ok() && goes_on()) status = separate_clusters(result);
+    if (status.ok() && goes_on()) status = read_again_if_misjudged(result);
     if (!result.shards.empty()) summary = std::move(result);
     return status;
   }
@@ -98,12 +98,18 @@ class PipelineRun {
     return finish(summary);
   }
 
-  /// Reads the files again if they have several clusters, and traffic from before a cluster's id.
-  Status separate_clusters(Summary& summary) {
+  /// Reads the files again if some traffic came before it was known to which of several clusters it belongs, or whether
+  /// a proxy repeats it.
+  Status read_again_if_misjudged(Summary& summary) {
     const model::Placement placement = analyzers_->placement();
-    if (!placement.late) return {};
+    if (!placement.late && proxy_corrections_.empty()) return {};
     if (!can_read_again()) {
-      if (wanted_.groups || wanted_.transactions)
+      if (wanted_.report && !proxy_corrections_.empty())
+        diagnostics_of(options_).warning("",
+                                         "some connections had equal requests before it was known whether a proxy "
+                                         "repeats them, so a few records may count twice or not at all; read them "
+                                         "from a file");
+      if (placement.late && (wanted_.groups || wanted_.transactions))
         diagnostics_of(options_).warning("",
                                          "there are several clusters, and some traffic came before its cluster was "
                                          "known; read it from a file, or select one cluster with --host");
@@ -114,7 +120,9 @@ class PipelineRun {
     summary = {};
     PipelineOptions quietly = options_;
     quietly.diagnostics = nullptr;
-    return PipelineRun(std::move(quietly), wanted_, extension_).read(files_, placement, summary);
+    PipelineRun again(std::move(quietly), wanted_, extension_);
+    again.proxy_corrections_ = std::move(proxy_corrections_);
+    return again.read(files_, placement, summary);
   }
 
   /// The caller's own code must get each event once.
@@ -155,6 +163,7 @@ class PipelineRun {
                                              extension_);
     EventOptions more = analyzers_->event_options();
     more.source = source;
+    if (options_.live == nullptr && !files_.empty()) more.proxy_corrections = &proxy_corrections_;
     more.on_tick = [this](std::int64_t time_ns) {
       tick(time_ns);
       return !is_time_to_renew(time_ns);
@@ -169,6 +178,7 @@ class PipelineRun {
   const Extension extension_;
   std::vector<std::string> files_;
   Cluster own_cluster_;
+  ProxyCorrections proxy_corrections_;
   std::unique_ptr<Analyzers> analyzers_;
   std::unique_ptr<EventSource> events_;
   std::int64_t last_packet_ns_ = -capture::max_time_ns, last_tick_ns_ = -capture::max_time_ns;

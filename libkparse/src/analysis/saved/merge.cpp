@@ -3,6 +3,7 @@
 #include <iterator>
 #include <utility>
 
+#include "analysis/common/topic_clusters.h"
 #include "analysis/pipeline/not_seen.h"
 #include "analysis/pipeline/selected_traffic.h"
 #include "analysis/render/guard.h"
@@ -153,6 +154,8 @@ void merge_results(Summary& to, Summary& from) {
   std::erase_if(to.inferred_names, [&to](const auto& entry) { return !to.topic_names.insert(entry).second; });
   forget_other_topics(to.run, to.topic_names);
   explain(to.run);
+  renumber_clusters(from, std::move(to.cluster_ids));
+  to.cluster_ids = std::move(from.cluster_ids);
   if (to.traffic && from.traffic) to.traffic->merge(std::move(*from.traffic), to.run.memory_budget);
   if (to.network && from.network) to.network->merge(*from.network);
   if (to.timeline && from.timeline) to.timeline->merge(std::move(*from.timeline), to.run.memory_budget);

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/common/topic_clusters.h"
 #include "analysis/common/topic_names.h"
 #include "analysis/details/detail_observer.h"
 #include "analysis/groups/group_observer.h"
@@ -150,6 +151,8 @@ Status replay(const std::vector<EventLog>& logs, const TopicNames& given, Summar
   throw_if_no_memory(a.cluster.take_error());
   a.model.part<model::Topics>().learn_names();
   set_topic_names(a.cluster, &a.model.part<model::Topics>(), summary);
+  // "(cluster 2)" must mean the same for a topic as for a group.
+  if (summary.cluster_ids.size() > 1) renumber_clusters(summary, cluster_ids_of(a.traffic.brokers()));
   if (details) finish_details(*details, summary, *whole);
   if (summary.timeline) {
     partitions.add_results(timeline, summary);

@@ -27,7 +27,7 @@ namespace kparse::analysis {
   }
 
 KPARSE_STORED(Summary, run, topic_names, traffic, network, audit, metrics, shards, timeline, observations,
-              tls_estimates, inferred_names, unselected, relations, message_counts);
+              tls_estimates, inferred_names, unselected, relations, message_counts, cluster_ids);
 KPARSE_STORED(MessageCounts, requests, responses, matched, no_answer_due, undecoded, resyncs, lost_bytes, cut_bytes,
               message_bytes, encrypted_bytes, record_message_bytes, incomplete_record_message_bytes);
 KPARSE_STORED(ClientRelations, clients, incomplete);
@@ -40,7 +40,6 @@ KPARSE_STORED(HeaderCopies::Loss, name, renamed_to, records, read, written);
 KPARSE_STORED(Stamp, time_ns, packet, file);
 KPARSE_STORED(TableLimit, name, limit, left_out, why);
 KPARSE_STORED(TopicKept, has_id, id, name);
-KPARSE_STORED(TopicLabel, name, id);
 KPARSE_STORED(TopicLabels, entries, newest_ids);
 KPARSE_STORED(TopicLabels::Entry, label, same);
 KPARSE_STORED(PartitionKey, topic, partition);
@@ -68,7 +67,7 @@ KPARSE_STORED(capture::CapturePoint, file, interface);
 KPARSE_STORED(capture::ClockOffset, point, series, reference, offset_ns);
 KPARSE_STORED(capture::Encapsulation, kind, number);
 KPARSE_STORED(StreamFacts, paths, steps_back, unordered, injected);
-KPARSE_STORED(Paths, translated_connections, translations, repeated, proxies, rows_left_out);
+KPARSE_STORED(Paths, translated_connections, translations, repeated, proxies, rows_left_out, counted_once);
 KPARSE_STORED(Translation, server, address, translated);
 KPARSE_STORED(ProxyRoute, front, source, server);
 KPARSE_STORED(ProxyCounts, connections, requests);
@@ -215,6 +214,22 @@ struct Stored<Finding> {
              topic, group, partition, order, error_code, cause, harmless, folding, mistakes, injected, aliases,
              unproven);
   }
+};
+
+/// Only a report gives a label its cluster.
+template <>
+struct Stored<TopicLabel> {
+  static constexpr std::string_view member_names = "name, id";
+  static void apply(auto& label, const auto& function) {
+    auto& [name, id, cluster_id, with_cluster] = label;
+    function(name, id);
+  }
+};
+
+template <>
+struct Stored<ClusterTopic> {
+  static constexpr std::string_view member_names = "has_id, id, name, cluster";
+  static void apply(auto& topic, const auto& function) { function(topic.has_id, topic.id, topic.name, topic.cluster); }
 };
 
 template <class Row>

@@ -129,7 +129,10 @@ void add_incident_rows(const RowSource& source) {
 
 void add_topic_rows(const RowSource& source) {
   // A topic that was created again has one row and several ids, so the id identifies only a topic without a name.
-  const auto label = [](const FieldTree& row) { return row[row["topic"].is_null() ? "topicId" : "topic"].text(); };
+  const auto label = [](const FieldTree& row) {
+    if (row.has("topicLabel")) return row["topicLabel"].text();
+    return row[row["topic"].is_null() ? "topicId" : "topic"].text();
+  };
   std::map<std::string, const FieldTree*> traffic;
   for (const FieldTree& row : source.json["topicTraffic"].items) traffic.emplace(label(row), &row);
   const FieldTree unknown;

@@ -25,7 +25,8 @@ void find_values(const FieldTree& tree, std::string_view path, std::vector<const
 
 FieldTree cell_of(const FieldTree& row, const SheetColumn& column) {
   std::vector<const FieldTree*> found;
-  find_values(row, column.source(), found);
+  // The columns are the same for any number of clusters, so a topic's label replaces its name.
+  find_values(row, column.source() == "topic" && row.has("topicLabel") ? "topicLabel" : column.source(), found);
   if (found.empty() && column.omits_zero) return {.type = FieldType::count, .value = std::uint64_t{0}};
   if (found.empty()) return {};
   if (found.size() == 1) return *found.front();

@@ -24,7 +24,8 @@ class SeriesRows final : public FieldVisitor {
   void end(Nesting /*nesting*/) override {}
   void field(const ResultField& field) override {
     if (field.name.empty()) return add_row(field.value);
-    auto* const label = std::ranges::find(labels_, field.name, [](const Label& l) { return l.field.name; });
+    const std::string_view name = field.name == "topicLabel" ? "topic" : field.name;
+    auto* const label = std::ranges::find(labels_, name, [](const Label& l) { return l.field.name; });
     if (label == labels_.end()) return;
     const auto* const text = std::get_if<std::string_view>(&field.value);
     label->field.value = text != nullptr ? ResultField::Value(std::string_view(label->text = *text)) : field.value;

@@ -29,7 +29,7 @@ View::View(const Summary& of, const report::Report& names) : summary(of), report
 
   std::map<std::string, std::pair<TopicLabel, std::vector<const Row*>>> by_name;
   for (const auto& [kept, row] : timeline.topics) {
-    const TopicLabel label = label_of(kept, summary.topic_names);
+    const TopicLabel label = report.label(kept);
     auto& [best, rows] = by_name[label.shown()];
     if (best.id.empty()) best = label;
     rows.push_back(&row);

@@ -149,7 +149,7 @@ void TrafficCounter::end_response(const ConversationInfo& /*c*/, const Response&
 }
 
 void TrafficCounter::on_records(const RecordsSeen& records) {
-  if (records.records.empty()) return;
+  if (records.records.empty() || is_repeated()) return;
   const std::uint64_t produced = seen_.records_produced - std::exchange(produced_, seen_.records_produced);
   const std::uint64_t fetched = seen_.records_fetched - std::exchange(fetched_, seen_.records_fetched);
   const std::uint64_t control = seen_.control_records - std::exchange(control_, seen_.control_records);
@@ -171,13 +171,14 @@ void TrafficCounter::on_records(const RecordsSeen& records) {
 }
 
 void TrafficCounter::on_produce_answered(const ProduceAnswered& answer) {
+  if (is_repeated()) return;
   PackedRow* const topic = &row_of(answer.topic);
   if (produced_to_.empty() || produced_to_.back() != topic) produced_to_.push_back(topic);
 }
 
 void TrafficCounter::on_error(const ErrorSeen& error) {
   ++errors_[error.code];
-  if (error.topic.id == nullptr && error.topic.name.empty()) return;
+  if ((error.topic.id == nullptr && error.topic.name.empty()) || is_repeated()) return;
   PackedRow& topic = row_of(error.topic);
   if (std::exchange(failed_topic_, &topic) != &topic) ++topic.at(now()).errors;
 }
@@ -230,8 +231,8 @@ void TrafficCounter::add_results(Timeline& copy) const {
     const model::Topic& same = topic.joined != nullptr ? *topic.joined : topic;
     const TopicCounts* const kept = topics_.find(same);
     const bool by_id = kept != nullptr && kept->by_id;
-    counts.row.add_to(copy.topics[by_id ? TopicKept{true, same.id, {}} : TopicKept{false, {}, same.name}],
-                      copy.doublings);
+    const TopicKept key = by_id ? TopicKept{true, same.id, {}} : TopicKept{false, {}, same.name};
+    counts.row.add_to(copy.topics[{key, same.cluster}], copy.doublings);
   });
   if (!other_brokers_.empty()) other_brokers_.add_to(copy.brokers[{}], copy.doublings);
   if (!other_topics_.empty()) other_topics_.add_to(copy.topics[{}], copy.doublings);

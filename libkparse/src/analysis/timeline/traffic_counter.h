@@ -50,6 +50,8 @@ class TrafficCounter final : public Observer {
   };
 
   void on_no_response(const model::NoResponse& r);
+  /// The topics and records of a message that a proxy repeats count on the other leg.
+  [[nodiscard]] bool is_repeated() const noexcept { return traffic_.connection->info->proxy_leg; }
   const Moment& now();
   Kind& kind_of(std::int16_t api_key, Purpose purpose);
   PackedRow& row_of(const model::Server* server) { return server != nullptr ? brokers_[*server] : other_brokers_; }

@@ -161,7 +161,7 @@ std::map<std::string, std::uint64_t> filler_records(const Report& report) {
   std::map<std::string, std::uint64_t> filler;
   if (report.data.seen.batches_redacted == 0) return filler;
   for (const auto& [key, row] : report.data.topics.by_key)
-    filler[label_of(row.topic, report.topic_names).shown()] +=
+    filler[report.label(row.topic).shown()] +=
         row.records() - std::min<std::uint64_t>(row.records(), row.record_bytes.count());
   return filler;
 }
@@ -226,7 +226,7 @@ bool TopicUse::is_as_produced(const ClientUse& client, const HeadersByName& sent
          std::ranges::equal(client.headers, sent_headers, same_header);
 }
 
-HeaderUse::HeaderUse(const Summary& summary) {
+HeaderUse::HeaderUse(const Summary& summary, const TopicClusters& clusters) {
   const Traffic& traffic = summary.traffic.value();
   // A topic may be known by name in some messages and by id in others.
   std::map<std::tuple<std::string, Copy, ClientName, std::string>, ClientUse> clients;
@@ -235,7 +235,7 @@ HeaderUse::HeaderUse(const Summary& summary) {
   for (const auto& [key, topic] : traffic.topics.by_key) unattributed += topic.records();
   for (const auto& [key, row] : traffic.topic_clients.by_key) {
     if (row.records == 0) continue;
-    const TopicLabel label = label_of(row.topic, summary.topic_names);
+    const TopicLabel label = clusters.label_of(row.topic, summary.topic_names);
     TopicLabel& known = topics[label.shown()].label;
     if (known.id.empty()) known = label;
     ClientUse& client = clients[{label.shown(), row.copy, row.client, row.host}];

@@ -12,6 +12,7 @@
 
 #include "analysis/common/check_result.h"
 #include "analysis/common/describe.h"
+#include "analysis/common/topic_clusters.h"
 #include "analysis/render/page.h"
 #include "kparse/analysis/render.h"
 #include "kparse/analysis/summary.h"
@@ -67,7 +68,7 @@ struct HeaderNote {
 };
 
 struct HeaderUse {
-  explicit HeaderUse(const Summary& summary);
+  HeaderUse(const Summary& summary, const TopicClusters& clusters);
   HeaderUse(const HeaderUse&) = delete;
   HeaderUse& operator=(const HeaderUse&) = delete;
 

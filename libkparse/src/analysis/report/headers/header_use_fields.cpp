@@ -130,7 +130,9 @@ void describe_header_view(Fields& f, const Report& report, const std::vector<std
 // [`clientHeaders`](json-members.md#headers-by-client). A client that sends no headers has a row with an empty `name`.
 void describe_header_lines(Fields& f, const Report& report) {
   f.object({}, [&] { describe_client_header(f, {}, {}, {}); });
-  each_topic_client(report, [&](const TopicLabel& topic, const ClientUse& client) {
+  each_topic_client(report, [&](const TopicLabel& label, const ClientUse& client) {
+    // The columns are the same for any number of clusters.
+    const TopicLabel topic{label.with_cluster.empty() ? label.name : label.with_cluster, label.id};
     if (client.row.with_headers == 0) f.object({}, [&] { describe_client_header(f, topic, client.row, {}); });
     for (const auto& entry : client.headers)
       f.object({}, [&] { describe_client_header(f, topic, client.row, entry.second); });

@@ -12,13 +12,12 @@ namespace kparse::analysis::report {
 
 HeaderTable::Slot* find_header(std::string_view name, const HeaderMeaning& meaning, const TopicRef& topic,
                                HeaderTable& table, KeyBuilder& key) {
-  key.clear();
-  add_topic(key, topic);
+  add_topic(key.in_cluster(meaning.cluster), topic);
   key.text(name);
   if (meaning.draft) key.number(1);  // 260 as a key isn't "260" as a name
   HeaderTable::Slot* slot = table.find_or_add(key.view());
   if (slot && slot->row.count == 0 && slot->row.name.empty()) {
-    slot->row.topic = keep_topic(topic);
+    slot->row.topic = {keep_topic(topic), meaning.cluster};
     slot->row.name = name;
     slot->row.draft = meaning.draft;
     if (meaning.draft) {
@@ -97,20 +96,22 @@ std::vector<NamedHeader> values(ByText&& by_text) {
 
 }  // namespace
 
-std::vector<NamedHeader> named_headers(const Rows<HeaderRow>& table, const TopicNames& names) {
+std::vector<NamedHeader> named_headers(const Rows<HeaderRow>& table, const TopicNames& names,
+                                       const TopicClusters& clusters) {
   JsonWriter scratch;
   ByText by_text;
   for (const auto& [key, row] : table.by_key) {
-    add(entry(by_text, row, scratch), row, label_of(row.topic, names).shown());
+    add(entry(by_text, row, scratch), row, clusters.label_of(row.topic, names).shown());
   }
   return values(std::move(by_text));
 }
 
-std::map<std::string, std::vector<NamedHeader>> headers_by_topic(const Rows<HeaderRow>& table, const TopicNames& names) {
+std::map<std::string, std::vector<NamedHeader>> headers_by_topic(const Rows<HeaderRow>& table, const TopicNames& names,
+                                                                 const TopicClusters& clusters) {
   JsonWriter scratch;
   std::map<std::string, ByText> by_topic;
   for (const auto& [key, row] : table.by_key) {
-    const std::string topic = label_of(row.topic, names).shown();
+    const std::string topic = clusters.label_of(row.topic, names).shown();
     add(entry(by_topic[topic], row, scratch), row, topic);
   }
   std::map<std::string, std::vector<NamedHeader>> out;

@@ -67,6 +67,7 @@ struct HeaderMeaning {
   bool draft = false;                    ///< the record is a draft's, with integer keys
   LiveTopicClient* client = nullptr;     ///< Null if its row was left out.
   Stamp at = {};                         ///< Of the message.
+  std::uint32_t cluster = 0;             ///< Of the topic.
 };
 
 /// What is told of a record's headers together.
