@@ -14,6 +14,10 @@
 
 namespace kparse {
 
+namespace detail {
+class FrameBudget;
+}
+
 enum class Side : std::uint8_t { client, server };
 
 /// A frame as it was found in one direction's stream. Views live until the handler returns.
@@ -165,6 +169,7 @@ struct ConnectionOptions {
   std::uint32_t max_pending = 16384;     ///< unanswered requests kept; past it the oldest is given up (on_unanswered)
   bool short_cut = true;                 ///< for routine frames; off to test that it changes nothing
   bool draft_produce = false;            ///< Produce v3 may lack the transactional id field, as in KIP-82's first draft
+  detail::FrameBudget* frame_budget = nullptr;  ///< Only a Pipeline sets it, for PipelineOptions::memory_budget.
 };
 
 /// Not thread-safe; one per TCP connection. Memory: what is needed to hold the frames not yet whole, and the requests

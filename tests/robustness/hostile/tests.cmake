@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 # The command against captures that mean it ill, or that lack something. The scripts make their own.
 kparse_test(hostile_classes_test SOURCES classes_test.cpp USES kparse_protocol kparse_private)
-foreach(test secrets escapes limits)
+foreach(test secrets escapes limits partial_messages)
   kparse_script_test(hostile_${test} ${test}.py)
 endforeach()
 kparse_script_test(hostile_secret_fields secret_fields.py)

@@ -181,9 +181,8 @@ TEST_P(ResyncRate, FalseOnesAreRare) {
               GetParam().first, static_cast<unsigned long long>(tally.searches),
               static_cast<unsigned long long>(tally.wrong), 100 * share(tally.wrong), 100 * share(tally.nested));
   EXPECT_LE(share(tally.wrong), 0.0015);
-  // When the start of a frame is lost, nothing tells frames in its payload from those of the stream. The share depends
-  // on the sizes of the vectors, and is 91 % with these.
-  EXPECT_LE(share(tally.nested), 0.93);
+  // The last request in a payload is taken for real if its ids fit in, and nothing stands between it and the next one.
+  EXPECT_LE(share(tally.nested), 0.01);
 }
 
 INSTANTIATE_TEST_SUITE_P(Frame, ResyncRate,

@@ -106,7 +106,7 @@ TEST(Resync, the_last_batch_of_a_lost_answer_is_no_answer) {
 TEST(Resync, a_list_of_texts_that_comes_byte_by_byte) {
   const std::string whole = request(20, 3, 12, "geo", Out().i32(1).str("geo-positions").i32(5000).bytes());  // DeleteTopics
   Talk t;
-  t.c(metadata(1)).s(metadata_answer(1)).lose_c(50);
+  t.c(metadata(1, "geo")).s(metadata_answer(1)).lose_c(51);
   for (const char c : whole) t.c(std::string(1, c));
   EXPECT_NE(t.finish().find("request 20 v3 #12 @79"), std::string::npos);
 }

@@ -142,8 +142,8 @@ struct PipelineOptions {  // NOLINT(clang-analyzer-optin.performance.Padding): d
   /// all of them before the first event. With a pipe, a live source or feed(), it gets them as they come.
   StreamListener* streams = nullptr;
   Split split = {};
-  /// In bytes. The limits of the tables, and LintOptions::max_findings, grow and shrink in proportion to it. It does
-  /// not bound the memory for open connections. See docs/limits.md.
+  /// In bytes. The limits of the tables, and LintOptions::max_findings, grow and shrink in proportion to it. Incomplete
+  /// messages share a part of it. See docs/limits.md.
   std::uint64_t memory_budget = default_memory_budget;
 };
 

@@ -33,6 +33,7 @@ struct ConnectionCounts {
   std::uint64_t lost_bytes = 0, cut_bytes = 0;           ///< cut: the part of lost that the snapshot length cut off
   std::uint64_t unplaced_bytes = 0;                      ///< of Kafka connections, in which no message was found
   bool draft_messages = false;                           ///< records of a KIP-82 draft were found, and there was no decoder
+  std::uint64_t dropped_bodies = 0;                      ///< of messages, to stay within PipelineOptions::memory_budget
 
   void count_directions(bool one_way, int client_direction) noexcept {
     // The first packet defines direction 0, so only direction 1 can be absent.

@@ -75,6 +75,7 @@ std::string blind_spot(const RunStats& run, const std::optional<MessageCounts>& 
   if (!has_requests(run)) return "";
   if (extract_mark::of_inputs(run).selected) return "a selection by kparse extract lacks messages and the network";
   if (clocks_differ_much(run.tcp)) return "the capture's two directions are out of order";
+  if (run.connections.dropped_bodies > 0) return "large messages exceeded --memory-budget";
   if (!counts) return "";
   if (counts->encrypted_bytes > counts->message_bytes) return "most of the traffic stayed encrypted";
   if (const Losses losses = losses_of(*counts, undelivered_bytes); losses.dropped + losses.cut >= most_missing)

@@ -7,6 +7,9 @@
 namespace kparse::analysis {
 namespace {
 
+/// Enough for a few messages of the largest size that Kafka accepts by default.
+constexpr std::uint64_t least_frame_budget = 8U << 20;
+
 /// Null if the options leave it out.
 TcpConnection* connection_of(const capture::Conn& tcp) noexcept {
   // NOLINTNEXTLINE(performance-no-int-to-ptr): on_open() has stored a pointer there.
@@ -26,14 +29,17 @@ ConnectionTable::ConnectionTable(const PipelineOptions& options, TlsShared& tls,
       facts_(facts),
       lanes_(std::move(lanes)),
       dispatcher_(facts, coverage.selection().criteria(), stages, corrections),
-      context_{
-          .options = {.trust_port = options.port_only, .short_cut = options.short_cuts, .draft_produce = reads_drafts},
-          .interpreter_options = {.short_cut = options.short_cuts},
-          .lanes = lanes_,
-          .tls = tls,
-          .coverage = coverage,
-          .dispatcher = dispatcher_,
-          .wait_owner = *this} {
+      frame_budget_(std::max(options.memory_budget / 4, least_frame_budget)),
+      context_{.options = {.trust_port = options.port_only,
+                           .short_cut = options.short_cuts,
+                           .draft_produce = reads_drafts,
+                           .frame_budget = &frame_budget_},
+               .interpreter_options = {.short_cut = options.short_cuts},
+               .lanes = lanes_,
+               .tls = tls,
+               .coverage = coverage,
+               .dispatcher = dispatcher_,
+               .wait_owner = *this} {
   if (streams != nullptr) tap_.emplace(*streams, tls);
 }
 
@@ -157,6 +163,7 @@ bool ConnectionTable::on_horizon(std::uint64_t position) {
 void ConnectionTable::end_wait(void* subject, bool /*early*/) { static_cast<TcpConnection*>(subject)->end_wait(); }
 
 void ConnectionTable::count_open(ConnectionCounts& counts) const {
+  counts.dropped_bodies = frame_budget_.dropped_bodies();
   for (const Slot& slot : slots_)
     if (slot.open != nullptr) slot.connection->count(*slot.open, counts);
 }

@@ -12,6 +12,7 @@
 #include "analysis/pipeline/tcp_connection.h"
 #include "capture/tcp/tcp.h"
 #include "kparse/analysis/options.h"
+#include "stream/frame/frame_budget.h"
 
 namespace kparse::analysis {
 
@@ -23,7 +24,7 @@ class ConnectionTable final : public capture::StreamHandler, capture::Waits::Own
                   StreamFacts& facts, StreamListener* streams, const ConnectionSplit* split, LaterStages* stages,
                   bool reads_drafts, ProxyCorrections* corrections);
 
-  /// Adds the open connections, which Coverage counts only when they close.
+  /// Adds the open connections, which Coverage counts only when they close, and the bodies that were dropped.
   void count_open(ConnectionCounts& counts) const;
   /// Whether events of the packets so far may still come, because a connection waits for more data.
   [[nodiscard]] bool holds_events() const noexcept { return dispatcher_.holds_events(); }
@@ -64,6 +65,7 @@ class ConnectionTable final : public capture::StreamHandler, capture::Waits::Own
   std::vector<LaneEnd> lanes_;
   std::optional<StreamTap> tap_;
   Dispatcher dispatcher_;
+  detail::FrameBudget frame_budget_;
   const ConnectionContext context_;
   std::vector<Slot> slots_;  ///< By ConversationInfo::slot.
   std::vector<std::uint32_t> free_slots_;

@@ -135,6 +135,7 @@ std::string_view remedy(TlsSealed reason) noexcept {
 // `--topic` does not, because the topic of lost bytes is unknown.
 // - `"lost"` counts bytes of Kafka connections that are missing from the capture.
 // - `"unreadBytes"` counts bytes of Kafka connections in which kparse could not find where the next message begins.
+// - `"droppedBodies"` counts messages of which only the start was kept, because `--memory-budget` was spent.
 // - `"requestsOnly"` and `"answersOnly"` count Kafka or TLS connections of which only the client's packets, or only the
 //   server's, were captured.
 // - `"oneDirection"` counts connections of an unknown protocol with packets in only one direction.
@@ -149,6 +150,11 @@ void add_connections(const ConnectionCounts& c, std::vector<NotSeen>& list) {
   }
   if (const std::uint64_t n = c.unplaced_bytes; n > 0)
     list.push_back({"unreadBytes", n, plural(n, "byte") + " on Kafka connections where no message boundary was found"});
+  if (const std::uint64_t n = c.dropped_bodies; n > 0)
+    list.push_back(
+        {"droppedBodies", n,
+         fmt::format("the bodies of {}, dropped to save memory and counted as truncated (raise --memory-budget)",
+                     plural(n, "large message"))});
   // A filter affects most connections, and the acknowledgements that it keeps make the other side's bytes count as
   // lost.
   std::uint64_t followed = c.kafka;

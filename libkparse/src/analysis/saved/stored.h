@@ -72,7 +72,7 @@ KPARSE_STORED(Translation, server, address, translated);
 KPARSE_STORED(ProxyRoute, front, source, server);
 KPARSE_STORED(ProxyCounts, connections, requests);
 KPARSE_STORED(ConnectionCounts, all, kafka, with_requests, other_protocols, encrypted, client_only, server_only,
-              other_one_way, lossy, lost_bytes, cut_bytes, unplaced_bytes, draft_messages);
+              other_one_way, lossy, lost_bytes, cut_bytes, unplaced_bytes, draft_messages, dropped_bodies);
 KPARSE_STORED(NotSeen, what, count, message);
 KPARSE_STORED(CaptureNote, message, warning);
 

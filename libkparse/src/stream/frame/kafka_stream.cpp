@@ -26,12 +26,14 @@ KafkaStream::KafkaStream(const ConnectionOptions& options, ConnectionHandler& ha
                          StreamStart server)
     : handler_(handler),
       has_fast_path_(options.short_cut),
-      client_(Side::client, *this, client, options.max_frame),
-      server_(Side::server, *this, server, options.max_frame),
+      client_(Side::client, *this, client, options),
+      server_(Side::server, *this, server, options),
       matcher_(options),
       starts_{client, server},
       edges_{edge_at(client), edge_at(server)} {
-  if (!client.is_boundary) requests_at_loss_ = 0;
+  if (client.is_boundary) return;
+  requests_at_loss_ = 0;
+  matcher_.note_missed_start();
 }
 
 inline void KafkaStream::begin_packet(const Stamp& now) {
@@ -47,6 +49,8 @@ void KafkaStream::data(Side side, std::uint64_t offset, Bytes bytes, const Stamp
     is_client_seen_ = true;
     return client_.data(offset, bytes, carried, now);
   }
+  if (client_searches_) [[unlikely]]
+    confirm_by_response(bytes, now);
   server_.data(offset, bytes, carried, now);
   server_may_search_ = server_.is_searching();
 }
@@ -101,7 +105,10 @@ void KafkaStream::begin_missed(Side side) {
   if (!start.is_boundary || splitter_of(side).next_offset() != start.offset) return;  // Its data has come.
   splitter_of(side).doubt_start();
   start.is_boundary = false;
-  if (side == Side::client) requests_at_loss_ = 0;
+  if (side == Side::client) {
+    requests_at_loss_ = 0;
+    matcher_.note_missed_start();
+  }
   edges_[index_of(side)] = Edge::first;
   server_may_search_ = true;
 }
@@ -112,8 +119,11 @@ void KafkaStream::missing(Side side, const Missing& gap, Stamp now) {
   if (side == Side::client) is_client_seen_ = true;
   if (gap.wire > 0) handler_.on_gap({side, gap.offset, gap.wire, gap.shown, gap.cut});
   if (gap.bytes == 0) return;
+  if (side == Side::server) confirm_by_response({}, now);
   matcher_.note_loss();
+  is_before_loss_ = side == Side::client && !gap.cut;
   splitter_of(side).missing(gap, now);
+  is_before_loss_ = false;
   edges_[index_of(side)] = Edge::gap;
   server_may_search_ = true;
 }
@@ -160,27 +170,80 @@ bool KafkaStream::can_have_its_size(Side side, Bytes start) {
 
 Sought KafkaStream::search(Side side, Bytes window, bool is_final) {
   Edge& edge = edges_[index_of(side)];
-  const auto before = std::tuple(request_seeker_, response_seeker_, edge);
+  if (!is_search_early_) return search_window(side, window, is_final);
+  const auto before = std::tuple(request_seeker_, provisional_, window_begins_packet_, response_seeker_, edge);
   const Sought result = search_window(side, window, is_final);
-  if (side == Side::client) client_searches_ = !result.found;
-  if (result.found || !is_search_early_) return result;
-  std::tie(request_seeker_, response_seeker_, edge) = before;
+  if (result.found) return result;
+  std::tie(request_seeker_, provisional_, window_begins_packet_, response_seeker_, edge) = before;
   return {};
 }
 
 Sought KafkaStream::search_window(Side side, Bytes window, bool is_final) {
   constexpr std::uint32_t largest_token = 64U << 10;
   Edge& edge = edges_[index_of(side)];
-  if (edge == Edge::gap && window.size() >= 4) {
+  if (edge == Edge::gap && window.size() >= 4 && (side == Side::server || !provisional_)) {
     const auto size = load_be<std::uint32_t>(window.data());
-    if (size <= largest_token && size <= window.size() - 4 && matcher_.expects_token(side, window.subspan(4, size)))
+    if (size <= largest_token && size <= window.size() - 4 && matcher_.expects_token(side, window.subspan(4, size))) {
+      if (side == Side::client) client_searches_ = false;
       return {0, true};
+    }
   }
   const Sought result = side == Side::client
-                            ? request_seeker_.seek(window, is_final, matcher_.client_id())
+                            ? search_request(window, is_final)
                             : response_seeker_.seek(window, is_final, matcher_, !is_client_seen_, edge);
+  if (side == Side::client) client_searches_ = !result.found;
   if (result.drop > 0 || result.found || is_final) edge = Edge::none;
   return result;
+}
+
+Sought KafkaStream::search_request(Bytes window, bool is_final) {
+  using Next = ProvisionalBoundary::Next;
+  using Kind = ProvisionalBoundary::Result::Kind;
+  Next next = is_server_sending_ ? Next::server_sends : Next::more;
+  if (is_final) next = is_search_early_ ? Next::pause : is_before_loss_ ? Next::loss : Next::end;
+  std::size_t dropped = 0;
+  const auto drop = [&](std::size_t bytes) {
+    dropped += bytes;
+    window = window.subspan(bytes);
+    window_begins_packet_ = window.size() == client_.newest_packet_size() || (bytes == 0 && window_begins_packet_);
+  };
+  while (true) {
+    if (!provisional_) {
+      const Sought candidate = request_seeker_.seek(window, is_final, matcher_.client_id());
+      drop(candidate.drop);
+      if (!candidate.found) return {dropped, false};
+      ProvisionalBoundary& found = provisional_.emplace(window, window_begins_packet_, matcher_);
+      if (early_responses_.has(found.correlation_id())) found.confirm();
+    }
+    const bool is_server_seen = server_.next_offset() != starts_[index_of(Side::server)].offset;
+    const auto [kind, refuted_bytes] = provisional_.value().check(window, next, is_server_seen);
+    if (kind == Kind::pending) return {dropped, false};
+    provisional_.reset();
+    if (kind == Kind::confirmed) {
+      window_begins_packet_ = false;
+      return {dropped, true};
+    }
+    drop(refuted_bytes);
+  }
+}
+
+void KafkaStream::confirm_by_response(Bytes from_server, const Stamp& now) {
+  if (!provisional_) return;
+  provisional_->look_for_response(from_server);
+  is_server_sending_ = true;
+  client_.search(now, false);
+  is_server_sending_ = false;
+}
+
+void KafkaStream::on_window_dropped(Side side) noexcept {
+  edges_[index_of(side)] = Edge::none;
+  if (side == Side::server) {
+    response_seeker_ = {};
+  } else {
+    request_seeker_ = {};
+    provisional_.reset();
+    window_begins_packet_ = false;
+  }
 }
 
 void KafkaStream::end_search_early(MessageSplitter& splitter, Stamp now) {

@@ -11,6 +11,7 @@
 #include "kparse/connection.h"
 #include "stream/frame/held.h"
 #include "stream/frame/message_splitter.h"
+#include "stream/frame/provisional_boundary.h"
 #include "stream/frame/request_matcher.h"
 #include "stream/frame/seek.h"
 
@@ -49,11 +50,14 @@ class KafkaStream {
   bool on_frame(const Frame& frame);
   void on_boundary_lost(Side side, std::uint64_t offset, Bytes rest, Stamp now);
   void on_boundary_found(Side side, std::uint64_t skipped, Stamp now);
+  void on_window_dropped(Side side) noexcept;
 
   void on_client_frame(const Frame& frame);
   enum class Outcome : std::uint8_t { reported, waits_for_request, refuted };
   [[nodiscard]] Outcome on_server_frame(const Frame& frame, bool may_wait, bool may_refute = false);
   Sought search_window(Side side, Bytes window, bool is_final);
+  Sought search_request(Bytes window, bool is_final);
+  [[gnu::noinline]] void confirm_by_response(Bytes from_server, const Stamp& now);
   void end_search_early(MessageSplitter& splitter, Stamp now);
 
   void release_oldest_response();
@@ -80,6 +84,10 @@ class KafkaStream {
   // These are needed only while something is missing.
   std::array<StreamStart, 2> starts_;
   RequestSeeker request_seeker_;
+  std::optional<ProvisionalBoundary> provisional_;  ///< At the front of the client's window.
+  bool window_begins_packet_ = false;               ///< The client's.
+  bool is_before_loss_ = false;                     ///< The current search ends because bytes of the client are lost.
+  bool is_server_sending_ = false;
   ResponseSeeker response_seeker_;
   std::array<ResponseSeeker::Edge, 2> edges_;  ///< What each window begins with.
   bool has_named_other_protocol_ = false;

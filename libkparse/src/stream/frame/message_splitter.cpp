@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "stream/frame/kafka_stream.h"
 
@@ -20,13 +21,20 @@ std::uint32_t size_field(Bytes frame) noexcept { return load_be<std::uint32_t>(f
 
 }  // namespace
 
-MessageSplitter::MessageSplitter(Side side, KafkaStream& stream, StreamStart start, std::uint32_t max_frame) noexcept
+MessageSplitter::MessageSplitter(Side side, KafkaStream& stream, StreamStart start,
+                                 const ConnectionOptions& options) noexcept
     : stream_(stream),
       next_(start.offset),
-      max_frame_(max_frame),
+      max_frame_(options.max_frame),
       side_(side),
       state_(start.is_boundary ? State::collecting : State::searching),
-      is_first_search_(!start.is_boundary) {}
+      is_first_search_(!start.is_boundary),
+      budget_(options.frame_budget),
+      charged_(budget_ != nullptr ? detail::FrameBudget::least_bytes - 1 : SIZE_MAX) {}
+
+MessageSplitter::~MessageSplitter() {
+  if (budget_ != nullptr) budget_->forget(*this);
+}
 
 void MessageSplitter::doubt_start() noexcept {
   state_ = State::searching;
@@ -163,6 +171,7 @@ std::size_t MessageSplitter::split(Bytes bytes, std::uint64_t offset, const Stam
       pass_truncated(used, stamps);
     } else if (state_ == State::searching) {
       keep(offset, bytes, stamps, false);
+      newest_packet_size_ = bytes.size();
       search(stamps.now, false);
     } else if (!buffer_.empty()) {
       const std::size_t rest = wanted();
@@ -184,6 +193,8 @@ std::size_t MessageSplitter::split(Bytes bytes, std::uint64_t offset, const Stam
     bytes = bytes.subspan(used);
     offset += used;
   }
+  if (buffer_.capacity() > charged_) [[unlikely]]
+    budget_->charge(*this);
 }
 
 void MessageSplitter::keep(std::uint64_t offset, Bytes bytes, const Stamps& stamps, bool one_frame) {
@@ -336,6 +347,31 @@ void MessageSplitter::report_incomplete(Code code, Stamp now, const Stamps* end)
   frame.completed = now.time_ns < last.now.time_ns ? last.now : now;  // `now` may be a held packet of the other side.
   (void)stream_.on_frame(frame);
   buffer_.clear();
+}
+
+bool MessageSplitter::drop_body() {
+  constexpr std::size_t kept_bytes = 1024;  // The header, and usually the first topic.
+  if (state_ == State::searching) {
+    skipped_ += buffer_.size();
+    buffer_.clear();
+    stream_.on_window_dropped(side_);
+    return false;
+  }
+  const Bytes frame = buffer_.view();
+  const std::vector<std::uint8_t> start(
+      frame.begin(), frame.begin() + static_cast<std::ptrdiff_t>(std::min(frame.size(), kept_bytes)));
+  const std::uint64_t offset = buffer_.offset();
+  const Stamps first = buffer_.first();
+  // A short start may be in a buffer that was taken for the size that it announces.
+  const bool drops = frame.size() > kept_bytes;
+  if (drops && state_ == State::collecting) {
+    remaining_ = 4 + std::uint64_t{size_field(frame)} - frame.size();
+    state_ = State::truncated;
+    is_header_checked_ = false;
+  }
+  buffer_.clear();
+  keep(offset, start, first, false);
+  return drops;
 }
 
 void MessageSplitter::pass_truncated(std::uint64_t bytes, const Stamps& stamps) {

@@ -8,6 +8,7 @@
 #include <cstdint>
 
 #include "kparse/connection.h"
+#include "stream/frame/frame_budget.h"
 #include "stream/frame/stream_buffer.h"
 
 namespace kparse::frame {
@@ -24,7 +25,10 @@ struct StreamStart {
 /// After std::bad_alloc it may only be destroyed.
 class MessageSplitter {
  public:
-  MessageSplitter(Side side, KafkaStream& stream, StreamStart start, std::uint32_t max_frame) noexcept;
+  MessageSplitter(Side side, KafkaStream& stream, StreamStart start, const ConnectionOptions& options) noexcept;
+  MessageSplitter(const MessageSplitter&) = delete;
+  MessageSplitter& operator=(const MessageSplitter&) = delete;
+  ~MessageSplitter();
 
   /// Bytes in order. Those that it already has are ignored, and those that are left out count as lost.
   void data(std::uint64_t offset, Bytes bytes, const Stamp& carried, const Stamp& now);
@@ -46,9 +50,13 @@ class MessageSplitter {
   /// The bytes that the current search has passed over.
   [[nodiscard]] std::uint64_t skipped() const noexcept { return is_searching() ? skipped_ : 0; }
   [[nodiscard]] std::uint64_t next_offset() const noexcept { return next_; }
+  /// The length of the newest packet, if a search has it.
+  [[nodiscard]] std::size_t newest_packet_size() const noexcept { return newest_packet_size_; }
   void prefetch() const noexcept { buffer_.prefetch(); }
 
  private:
+  friend detail::FrameBudget;
+
   enum class State : std::uint8_t {
     collecting,  ///< The buffer, or else the next byte, begins with a size field.
     truncated,   ///< Inside a frame that lacks bytes, but whose end is known. The buffer has its start until then.
@@ -74,6 +82,8 @@ class MessageSplitter {
   void give_up_frame(Code code, Stamp now, bool may_wait);
   void report_incomplete(Code code, Stamp now, const Stamps* end);
   void pass_truncated(std::uint64_t bytes, const Stamps& stamps);
+  /// Frees the buffer. False if it had the window of a search, and no frame.
+  bool drop_body();
 
   KafkaStream& stream_;
   std::uint64_t next_;  ///< The offset of the next byte.
@@ -84,6 +94,9 @@ class MessageSplitter {
   bool are_offsets_exact_ = true;
   bool is_first_search_;  ///< Nothing was lost so far, so a frame at the first byte is no resynchronisation.
   StreamBuffer buffer_;
+  detail::FrameBudget* const budget_;
+  std::size_t charged_;  ///< The buffer may grow to this without telling the budget.
+  std::size_t newest_packet_size_ = 0;
   std::uint64_t remaining_ = 0;     ///< State::truncated: until the end of the frame.
   std::uint64_t skipped_ = 0;       ///< State::searching: dropped so far.
   std::uint64_t waited_until_ = 0;  ///< `next_` at the last stop_waiting().

@@ -8,6 +8,7 @@
 #include "kparse/same.h"
 #include "protocol/schema/secrets.h"
 #include "stream/frame/fit.h"
+#include "stream/frame/guess.h"
 #include "stream/frame/produce_acks.h"
 
 namespace kparse::frame {
@@ -55,6 +56,19 @@ bool is_mock_api_versions(Bytes after_id, std::size_t total) noexcept {
   request.known = header.known;
   request.header_version = header.header_version;
 }
+
+/// Fit::surplus if the layout is not known.
+Fit fit_as_response_to(const Pending& request, Bytes after_id, std::size_t total, std::size_t* well_formed = nullptr) {
+  if (request.api() == nullptr || !request.api()->request->versions.has(request.version)) return Fit::surplus;
+  int layout = 0;
+  return fit_response(*request.api(), request.version, after_id, total, layout, well_formed);
+}
+
+Fit fit_as_response_to(const Pending& request, const Frame& response) {
+  return fit_as_response_to(request, response.data.subspan(4), response.size - 4);
+}
+
+bool is_of_some_api(const Frame& response) { return response.whole() && guess_response(response.data.subspan(4)) >= 0; }
 
 void read_response_header(const Pending& request, Response& response) {
   response.api = request.api();
@@ -194,21 +208,28 @@ std::size_t RequestMatcher::find_after_loss(std::int32_t id, const Frame& respon
     if (best != PendingTable::none && !pending_.waits(at)) break;
     const Pending request = pending_.at(at);
     if (request.first_ns > response.completed.time_ns) continue;
-    int layout = 0;
-    const bool is_known = request.api() != nullptr && request.api()->request->versions.has(request.version);
-    if (is_known && fit_response(*request.api(), request.version, response.data.subspan(4), total, layout) == Fit::bad)
-      continue;
+    if (fit_as_response_to(request, response) == Fit::bad) continue;
     best = at;
     if (n >= missing) break;
   }
-  return best == PendingTable::none && has_several ? first : best;
+  // One that decodes as another API is for a request that the capture lacks. A malformed one keeps its request.
+  return best == PendingTable::none && has_several && !is_of_some_api(response) ? first : best;
+}
+
+bool RequestMatcher::confirms_pairing(std::size_t place, const Frame& response) {
+  if (fit_as_response_to(pending_.at(place), response) == Fit::bad) return !ids_repeat_ && !is_of_some_api(response);
+  is_pairing_provisional_ = false;
+  return true;
 }
 
 inline std::size_t RequestMatcher::find_request(const Frame& response) {
   if (response.size < 4) return PendingTable::none;
   if (response.data.size() >= 4) {
     const auto id = load_be<std::int32_t>(response.data.data());
-    return may_lack_frames_ ? find_after_loss(id, response) : pending_.find(id, 0);
+    const std::size_t place = may_lack_frames_ ? find_after_loss(id, response) : pending_.find(id, 0);
+    return !is_pairing_provisional_ || place == PendingTable::none || confirms_pairing(place, response)
+               ? place
+               : PendingTable::none;
   }
   // A response with a truncated id is for the oldest request. After a loss, that may be one that the capture lacks.
   // But if all have the same id, the only one that waits must not take the next request's response.
@@ -266,6 +287,7 @@ RequestMatcher::Kind RequestMatcher::read_server_frame(const Frame& frame, Respo
 }
 
 std::size_t RequestMatcher::take_responses(const FrameRun& run, ConnectionHandler& handler) {
+  if (is_pairing_provisional_) return 0;
   const bool has_tags = repeated_.header_version == 2;
   const std::size_t header_size = has_tags ? 5 : 4;
   Response response;
@@ -364,10 +386,7 @@ RequestMatcher::Fits RequestMatcher::fits(std::int32_t correlation_id, Bytes aft
        ++n, at = pending_.find(correlation_id, at + 1)) {
     const Pending request = pending_.at(at);
     if (pending_.passed(at) || total > largest_response(request.key)) continue;
-    int layout = 0;
-    const bool is_known = request.api() != nullptr && request.api()->request->versions.has(request.version);
-    const Fit fit =
-        is_known ? fit_response(*request.api(), request.version, after_id, total, layout, well_formed) : Fit::surplus;
+    const Fit fit = fit_as_response_to(request, after_id, total, well_formed);
     if (fit == Fit::exact) return Fits::exactly;
     if (fit == Fit::so_far)
       best = Fits::so_far;

@@ -63,6 +63,8 @@ class RequestMatcher {
 
   /// Frames may be missing, because of a gap or a search.
   void note_loss() noexcept;
+  /// The first response may be for a request from before the capture.
+  void note_missed_start() noexcept { is_pairing_provisional_ = true; }
   /// The connection has ended.
   void give_up_all() { pending_.give_up_all(); }
   /// Reports the requests that have been given up since the last call.
@@ -99,9 +101,10 @@ class RequestMatcher {
   [[gnu::noinline]] std::size_t take_responses(const FrameRun& run, ConnectionHandler& handler);
   [[gnu::noinline]] void report_given_up(ConnectionHandler& handler);
 
-  // These return a place in `pending_`, or PendingTable::none.
+  // A place is one in `pending_`, or PendingTable::none.
   [[nodiscard]] std::size_t find_request(const Frame& response);
   [[nodiscard]] std::size_t find_after_loss(std::int32_t id, const Frame& response);
+  [[nodiscard]] bool confirms_pairing(std::size_t place, const Frame& response);
   [[nodiscard]] Kind classify_unrequested(const Frame& frame, std::int32_t id, bool may_wait);
   [[nodiscard, gnu::noinline]] bool is_plausible_request(std::uint32_t size, Bytes start) noexcept;
 
@@ -113,7 +116,8 @@ class RequestMatcher {
   bool was_client_id_null_ = false;
   bool ids_repeat_ = false;
   bool may_lack_frames_ = false;
-  bool may_authenticate_ = true;  ///< No request has been seen that comes after authentication.
+  bool is_pairing_provisional_ = false;  ///< Until a response decodes as its request's API.
+  bool may_authenticate_ = true;         ///< No request has been seen that comes after authentication.
   const bool reads_drafts_;
   const std::uint8_t* checked_at_ = nullptr;  ///< The address of `checked_`, or null.
   PendingTable pending_;

@@ -48,6 +48,7 @@ class StreamBuffer {
 
   [[nodiscard]] bool empty() const noexcept { return begin_ == end_; }
   [[nodiscard]] std::size_t size() const noexcept { return end_ - begin_; }
+  [[nodiscard]] std::size_t capacity() const noexcept { return capacity_; }
   [[nodiscard]] Bytes view() const noexcept { return {data_ + begin_, end_ - begin_}; }
   [[nodiscard]] std::uint64_t offset() const noexcept { return offset_; }  ///< of the first byte in the stream
 
