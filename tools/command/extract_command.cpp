@@ -92,7 +92,7 @@ class ExtractCommand final : public Command {
   static RunStats run_quietly(Context& context, CommonOptions options, Cluster& cluster, Observer& observer, FileOutput* out = nullptr) {
     options.output = out;
     options.diagnostics = nullptr;
-    return read_events(options, options.captures, cluster, observer, {.reads_drafts = !context.options.draft_headers.empty()});
+    return read_events(options, options.captures, cluster, observer, {.reads_drafts = !context.options.draft_headers.empty(), .keeps_whole_messages = true});
   }
 
   int extract(Context& context, const CommonOptions& options, const std::vector<PacketRange>& ranges) {
@@ -110,7 +110,7 @@ class ExtractCommand final : public Command {
     Selection selection(options, packets, cluster, how() == Redact::nothing);
     Status status;
     const RunStats summary = read_events(all, all.captures, cluster, selection,
-                                         {.as_given = &options, .reads_drafts = !options.draft_headers.empty()}, &status);
+                                         {.as_given = &options, .reads_drafts = !options.draft_headers.empty(), .keeps_whole_messages = true}, &status);
     if (!status.ok()) return exit_status(status);
     if (summary.stopped) return status_input;
     if (selection.asked() == 0) {
@@ -169,7 +169,7 @@ class ExtractCommand final : public Command {
     StreamRedactor streams(redactor, store, all.ports);
     Cluster cluster;
     Status status;
-    const RunStats input = read_events(all, all.captures, cluster, streams, {.reads_drafts = !all.draft_headers.empty()}, &status);
+    const RunStats input = read_events(all, all.captures, cluster, streams, {.reads_drafts = !all.draft_headers.empty(), .keeps_whole_messages = true}, &status);
     if (!status.ok()) return exit_status(status);
     if (input.stopped) return status_input;
     if (streams.decrypted()) {

@@ -218,7 +218,7 @@ void add_limit_options(OptionTable& table, CommonOptions& o) {
 
 void add_budget_option(OptionTable& table, CommonOptions& o) {
   add_value(table,
-            {"--memory-budget", "SIZE", "Memory for the tables of clients, topics, groups and findings (default: 1G)",
+            {"--memory-budget", "SIZE", "Memory for incomplete messages, and the tables of clients, topics, groups and findings (default: 1G)",
              limits, "a size of at least 1M, such as 256M or 4G"},
             [&o](const std::string& text) {
               o.memory_budget = parse_size(text).value_or(0);

@@ -5,6 +5,7 @@
 
 namespace kparse::capture {
 
+// The TcpTable passes the bytes on in order, usually to ConnectionTable::on_data (analysis/pipeline).
 [[gnu::always_inline]] inline void Capture::process(const Packet& p, Flow* guess) {
   ++stats_.packets;
   switch (decoder_.decode(p, segment_)) {

@@ -90,6 +90,28 @@ TEST(Provisional, AnotherClientIdWithoutAResponseStaysUndecoded) {
   EXPECT_EQ(talk.connection.unplaced_bytes(), metadata(7, "other").size());
 }
 
+TEST(Provisional, TheResponseToTheEnclosingRequestConfirmsNothing) {
+  for (const char* client : {"test", "inner"}) {
+    const std::string outer = produce_with(2, produce(2, 1, 20, client) + produce(3, 1, 20, client), 100);
+    Talk talk;
+    talk.c(metadata(1)).s(metadata_answer(1)).lose_c(90).c(outer.substr(90)).s(produce_answer(2));
+    EXPECT_EQ(talk.finish().find("request 0"), std::string::npos) << client;
+  }
+}
+
+TEST(Provisional, RealRequestsMayPrecedeAnUnknownOne) {
+  Talk talk;
+  talk.c(metadata(1)).s(metadata_answer(1)).lose_c(50).c(produce(3, 1) + request(3, 99, 4, "test", "body"));
+  EXPECT_NE(talk.finish().find("request 0 v2 #3"), std::string::npos);
+}
+
+TEST(Provisional, AlignedPacketsConfirmAnotherClientId) {
+  Talk talk;
+  talk.c(metadata(1)).s(metadata_answer(1)).lose_c(50);
+  for (const int id : {3, 4, 5}) talk.c(produce(id, 0, 20, "other"));
+  EXPECT_NE(talk.heard.all().find("request 0 v2 #3"), std::string::npos);
+}
+
 TEST(Provisional, AResponseOfAnotherApiIsNotPairedByARepeatedId) {
   Talk talk(false);
   talk.c(produce(5, 1)).c(produce(5, 1)).s(metadata_answer(5)).s(produce_answer(5)).s(produce_answer(5));

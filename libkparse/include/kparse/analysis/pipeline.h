@@ -76,6 +76,7 @@ class Pipeline {
   /// Reads capture files as CaptureFiles does, and finishes. Only this function uses PipelineOptions::threads, and only
   /// it can read the input twice to learn the names of topic ids first. After unreadable_input, `summary` has the
   /// results of the other files. After any other failure it is unchanged.
+  /// To follow a packet through the source, begin in analysis/run/pipeline.cpp.
   Status run(const std::vector<std::string>& files, Summary& summary) noexcept;
   /// Feeds all packets of the source, and finishes. A packet that feed() refuses ends the Pipeline.
   /// Unlike feed(), a source can supply the TLS secrets of a pcapng file. A capture of several clusters may need a

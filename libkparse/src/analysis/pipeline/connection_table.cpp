@@ -20,7 +20,7 @@ TcpConnection* connection_of(const capture::Conn& tcp) noexcept {
 
 ConnectionTable::ConnectionTable(const PipelineOptions& options, TlsShared& tls, Coverage& coverage,
                                  std::vector<LaneEnd> lanes, StreamFacts& facts, StreamListener* streams,
-                                 const ConnectionSplit* split, LaterStages* stages, bool reads_drafts,
+                                 const ConnectionSplit* split, LaterStages* stages, const EventOptions& more,
                                  ProxyCorrections* corrections)
     : split_(split),
       follows_other_shards_(split != nullptr && options.split.shards > 1 && options.filter.hosts.empty() &&
@@ -32,8 +32,8 @@ ConnectionTable::ConnectionTable(const PipelineOptions& options, TlsShared& tls,
       frame_budget_(std::max(options.memory_budget / 4, least_frame_budget)),
       context_{.options = {.trust_port = options.port_only,
                            .short_cut = options.short_cuts,
-                           .draft_produce = reads_drafts,
-                           .frame_budget = &frame_budget_},
+                           .draft_produce = more.reads_drafts,
+                           .frame_budget = more.keeps_whole_messages ? nullptr : &frame_budget_},
                .interpreter_options = {.short_cut = options.short_cuts},
                .lanes = lanes_,
                .tls = tls,

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "analysis/pipeline/connection_split.h"
+#include "analysis/pipeline/event_source.h"
 #include "analysis/pipeline/stream_tap.h"
 #include "analysis/pipeline/tcp_connection.h"
 #include "capture/tcp/tcp.h"
@@ -22,7 +23,7 @@ class ConnectionTable final : public capture::StreamHandler, capture::Waits::Own
   /// that wants the same events.
   ConnectionTable(const PipelineOptions& options, TlsShared& tls, Coverage& coverage, std::vector<LaneEnd> lanes,
                   StreamFacts& facts, StreamListener* streams, const ConnectionSplit* split, LaterStages* stages,
-                  bool reads_drafts, ProxyCorrections* corrections);
+                  const EventOptions& more, ProxyCorrections* corrections);
 
   /// Adds the open connections, which Coverage counts only when they close, and the bodies that were dropped.
   void count_open(ConnectionCounts& counts) const;

@@ -50,7 +50,7 @@ struct EventSource::Pass {
                    : nullptr),
         connections(source.options_, tls, coverage, lanes_of(source, selecting ? selecting->entry() : observer), facts,
                     selects && source.can_read_twice() ? nullptr : source.options_.streams, split.get(), stages.get(),
-                    source.more_.reads_drafts, selects ? source.more_.proxy_corrections : nullptr),
+                    source.more_, selects ? source.more_.proxy_corrections : nullptr),
         reading(source.options_, source.files_, connections, tls, stages.get()) {
     if (stages) coverage.selection().before_lookups = [this] { stages->catch_up(); };
     if (split && split->by_host()) reading.keep_only([this](const capture::Segment& s) { return split->keeps(s); });

@@ -44,7 +44,8 @@ struct EventOptions {
   std::function<bool()> chose_any = {};            ///< With `as_given`: whether the observer has selected a message.
   /// With `as_given`, for an observer that selects topics only at the end: the names that it knows.
   std::function<TopicNames()> final_names = {};
-  bool warns_after_stop = false;  ///< Of what was not seen, also if PipelineOptions::output is no longer wanted.
+  bool warns_after_stop = false;      ///< Of what was not seen, also if PipelineOptions::output is no longer wanted.
+  bool keeps_whole_messages = false;  ///< Whatever PipelineOptions::memory_budget is.
   ProxyCorrections* proxy_corrections = nullptr;  ///< Those of an earlier reading. This one adds its own.
 };
 

@@ -247,6 +247,7 @@ template <bool produced>
   return row && !listener_ && counter_.count_lone<produced>(records, topic, *row, data_.headers, data_.seen);
 }
 
+// record_counter.cpp reads the records and their headers, here and in on_produce_request().
 void ReportObserver::on_records(const RecordsSeen& r) {
   if (now_.repeated) [[unlikely]]
     return pass_on(r);

@@ -57,7 +57,8 @@ class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later me
   Analyzers& operator=(const Analyzers&) = delete;
   ~Analyzers();
 
-  /// What the EventSource is to be constructed with.
+  /// What the EventSource is to be constructed with. It leads through an ObserverSet to each analyzer, such as
+  /// report::ReportObserver.
   [[nodiscard]] Observer& observer() noexcept { return *entry_; }
   [[nodiscard]] const PipelineOptions& pipeline_options() const noexcept { return reading_; }
   [[nodiscard]] const EventOptions& event_options() const noexcept { return event_options_; }

@@ -22,6 +22,8 @@ struct Connection::Impl {
   enum class Phase : std::uint8_t { undecided, kafka, other, failed };
 
   Impl(const ConnectionOptions& o, ConnectionHandler& h) : options(o), handler(h) {}
+  Impl(const Impl&) = delete;
+  ~Impl() { charge(0); }
 
   ConnectionOptions options;
   ConnectionHandler& handler;
@@ -35,12 +37,18 @@ struct Connection::Impl {
   bool to_kafka_port[2] = {false, false};
   std::optional<Stamp> undecided_since;  // the first data since the last stop_waiting()
   int waits_left = 4;                    // after so many without a result it is most likely another protocol
+  std::size_t charged = 0;               // the memory of the prelude, as the budget knows it
+
+  void charge(std::size_t bytes) noexcept {
+    if (options.frame_budget != nullptr) options.frame_budget->recount_undecided(std::exchange(charged, bytes), bytes);
+  }
 
   /// Most are decided by their first packet: then this is the memory that the one before has just given back.
   Prelude& undecided() {
     if (!prelude) prelude = std::make_unique<Prelude>();
     prelude->trust_port = options.trust_port;
     prelude->syn_from = syn_from;
+    prelude->must_save_memory = options.frame_budget != nullptr && !options.frame_budget->has_room_for_undecided();
     prelude->higher_port = higher_port;
     std::ranges::copy(to_kafka_port, prelude->to_kafka_port);
     return *prelude;
@@ -57,7 +65,8 @@ struct Connection::Impl {
 
   void decide(bool last, Stamp now) {
     const Prelude::Decision d = undecided().decide(last);
-    if (d.what != Prelude::Decision::What::wait) apply(d, now);
+    if (d.what != Prelude::Decision::What::wait) return apply(d, now);
+    charge(prelude->memory());
   }
 
   /// Takes what finish() would decide now, provided that is Kafka and the ports agree on who the client is.
@@ -74,6 +83,7 @@ struct Connection::Impl {
   }
 
   void apply(const Prelude::Decision& d, Stamp now) {
+    charge(0);
     client = d.client;
     handler.on_oriented(client, d.guessed);
     if (d.what == Prelude::Decision::What::other) {

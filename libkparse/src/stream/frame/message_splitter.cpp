@@ -246,7 +246,13 @@ void MessageSplitter::accept_boundary(Stamp now) {
 }
 
 void MessageSplitter::stop_waiting(Stamp now) {
-  search(now, true);
+  // Each of these searches reads the whole window, so a large one must grow before the next.
+  constexpr std::size_t large_window = 64U << 10;
+  const std::size_t size = buffer_.size();
+  if (size < large_window || size < searched_size_ || size >= searched_size_ + searched_size_ / 4) {
+    searched_size_ = size;
+    search(now, true);
+  }
   waited_until_ = next_;
 }
 

@@ -100,6 +100,7 @@ class MessageSplitter {
   std::uint64_t remaining_ = 0;     ///< State::truncated: until the end of the frame.
   std::uint64_t skipped_ = 0;       ///< State::searching: dropped so far.
   std::uint64_t waited_until_ = 0;  ///< `next_` at the last stop_waiting().
+  std::size_t searched_size_ = 0;   ///< Of the window, when stop_waiting() last searched it.
 };
 
 }  // namespace kparse::frame

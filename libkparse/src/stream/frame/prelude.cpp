@@ -453,8 +453,8 @@ Prelude::Decision Prelude::unoriented(bool last) {
 }
 
 Prelude::Decision Prelude::decide(bool last) {
-  const bool full =
-      side_[0].bytes.size() > most_kept || side_[1].bytes.size() > most_kept || pieces_.size() > most_pieces;
+  const std::size_t room = must_save_memory ? 2 * sound_enough : most_kept;
+  const bool full = side_[0].bytes.size() > room || side_[1].bytes.size() > room || pieces_.size() > most_pieces;
   if (const std::optional<Decision> d = remove_greeting(last || full)) return *d;
   Decision d = syn_from >= 0 ? oriented(syn_from, last || full) : unoriented(last || full);
   if (d.what != Decision::What::wait) return d;

@@ -53,6 +53,7 @@ class Prelude {
   bool trust_port = false;
   int syn_from = -1;  ///< -1: not seen
   int higher_port = -1;
+  bool must_save_memory = false;  ///< It then decides, or forgets, much sooner.
   bool to_kafka_port[2] = {false, false};  ///< the receiver of this direction is known to be a Kafka listener
   bool more_may_follow = false;            ///< decide(true) is asked because of a pause, not at the end
 
@@ -80,6 +81,7 @@ class Prelude {
     const SideState& s = side_[direction];
     return s.front().subspan(std::min(s.front().size(), s.proxy));
   }
+  [[nodiscard]] std::size_t memory() const noexcept { return side_[0].bytes.capacity() + side_[1].bytes.capacity(); }
   [[nodiscard]] bool any_data() const noexcept { return side_[0].total + side_[1].total > 0; }
 
  private:

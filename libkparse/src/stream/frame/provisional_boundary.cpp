@@ -59,42 +59,54 @@ bool ProvisionalBoundary::follow_chain(Bytes window) {
     if (size > rest.size() - 4) break;
     chain_end_ += 4 + size;
   }
-  return true;
+  constexpr std::uint32_t least_size = 8;
+  return window.size() - chain_end_ < 4 || load_be<std::uint32_t>(window.data() + chain_end_) >= least_size;
+}
+
+bool ProvisionalBoundary::has_enough_aligned_packets(bool has_grown, bool ends_packet) noexcept {
+  constexpr int enough_for_other_client = 3;
+  if (!has_grown) return false;
+  aligned_packets_ = is_at_packet_start_ && ends_packet ? aligned_packets_ + 1 : 0;
+  is_at_packet_start_ = ends_packet;
+  return aligned_packets_ >= (has_other_client_ ? enough_for_other_client : 1);
 }
 
 ProvisionalBoundary::Result ProvisionalBoundary::check(Bytes window, Next next, bool is_server_seen) {
   using Kind = Result::Kind;
-  if (is_confirmed_) return {Kind::confirmed};
   const std::size_t before = chain_end_;
-  const bool is_unbroken = follow_chain(window);
-  const Result refuted{Kind::refuted, std::max<std::size_t>(chain_end_, 1)};
-  if (!is_unbroken) return refuted;
-  if (chain_end_ > longest_chain) return {Kind::confirmed};
+  is_broken_ = is_broken_ || !follow_chain(window);
+  const Result confirmed{Kind::confirmed}, pending{Kind::pending},
+      refuted{Kind::refuted, std::max<std::size_t>(chain_end_, 1)};
+  const bool goes_on = next == Next::more || next == Next::server_sends;
+  // Only by chance does a value have a request at the start of a packet. A real one may precede anything.
+  if (begins_packet_ && (has_response_ || (is_broken_ && continues_ids_))) return confirmed;
+  if (is_broken_) return begins_packet_ && goes_on && window.size() <= longest_chain ? pending : refuted;
 
-  const bool ends_packet = chain_end_ == window.size();
-  if (chain_end_ > before) {
-    if (is_at_packet_start_ && ends_packet && !has_other_client_) return {Kind::confirmed};
-    is_at_packet_start_ = ends_packet;
-  }
-  if (next == Next::server_sends && !contradicts_ids_ && (continues_ids_ || ends_packet)) return {Kind::confirmed};
-  if (next == Next::more || next == Next::server_sends) return {Kind::pending};
-  if (contradicts_ids_ && (is_server_seen || next != Next::end))
-    return next == Next::pause ? Result{Kind::pending} : refuted;
-  // A second loss may hide the bytes at which the chain breaks.
-  return next != Next::loss || continues_ids_ || begins_packet_ || ends_packet ? Result{Kind::confirmed} : refuted;
+  const std::size_t rest = window.size() - chain_end_;
+  if (chain_end_ > longest_chain || has_enough_aligned_packets(chain_end_ > before, rest == 0)) return confirmed;
+  // These may be the last bytes of the enclosing message, whose response may have the same correlation id.
+  const bool has_stray_bytes = rest > 0 && rest < least_request;
+  if (has_stray_bytes && (goes_on || next == Next::pause)) return pending;
+  if (has_response_ && !has_stray_bytes) return confirmed;
+  if (next == Next::server_sends && !contradicts_ids_ && (continues_ids_ || rest == 0)) return confirmed;
+  if (goes_on) return pending;
+  if (contradicts_ids_ && (is_server_seen || next != Next::end)) return next == Next::pause ? pending : refuted;
+  // A second loss, or the end of the capture, may hide the bytes at which the chain breaks.
+  const bool fits_in = continues_ids_ && (!has_stray_bytes || next == Next::loss);
+  return next == Next::pause || fits_in || begins_packet_ || rest == 0 ? confirmed : refuted;
 }
 
 void ProvisionalBoundary::look_for_response(Bytes bytes) {
   constexpr int most_tries = 8;  // Id 0 is everywhere.
   int tries = 0;
-  for (; api_ != nullptr && !is_confirmed_ && bytes.size() >= 8 && tries < most_tries; bytes = bytes.subspan(1)) {
+  for (; api_ != nullptr && !has_response_ && bytes.size() >= 8 && tries < most_tries; bytes = bytes.subspan(1)) {
     const std::size_t size = load_be<std::uint32_t>(bytes.data());
     if (load_be<std::int32_t>(bytes.data() + 4) != correlation_id_ || size <= 4) continue;
     ++tries;
     int layout = 0;
     const Fit fit =
         fit_response(*api_, version_, bytes.subspan(8, std::min(size, bytes.size() - 4) - 4), size - 4, layout);
-    is_confirmed_ = fit == Fit::exact || (fit != Fit::bad && correlation_id_ != 0);
+    has_response_ = fit == Fit::exact || (fit != Fit::bad && correlation_id_ != 0);
   }
 }
 

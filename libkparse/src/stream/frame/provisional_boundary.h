@@ -3,9 +3,10 @@
 // and they look the same once the start of the enclosing message is lost.
 //
 // The sizes from there on form a chain of requests. Inside a value, the chain soon runs into other bytes, which refutes
-// it. A response confirms the request. So does a chain that leads from the start of a packet exactly to the end of one,
-// unless its client id is not the connection's. If its correlation id does not go back either, it is enough that the
-// chain is unbroken when the client pauses or ends.
+// it. While it is unbroken, any of these confirms it:
+// - a response to its first request;
+// - a packet that begins and ends with its requests, or three if its client id is not the connection's;
+// - a pause or the end of the client, if its ids fit the connection's.
 #pragma once
 
 #include <cstddef>
@@ -33,11 +34,12 @@ class ProvisionalBoundary {
   /// Looks for the start of the request's response in bytes from the server.
   void look_for_response(Bytes bytes);
   [[nodiscard]] std::int32_t correlation_id() const noexcept { return correlation_id_; }
-  void confirm() noexcept { is_confirmed_ = true; }
+  void note_response() noexcept { has_response_ = true; }
 
  private:
   /// False if the chain breaks.
   [[nodiscard]] bool follow_chain(Bytes window);
+  [[nodiscard]] bool has_enough_aligned_packets(bool has_grown, bool ends_packet) noexcept;
 
   const Api* api_;
   std::int16_t version_;
@@ -50,7 +52,8 @@ class ProvisionalBoundary {
   bool has_other_client_;    ///< Than the connection's, if that is known.
   bool contradicts_ids_;     ///< By that, or by an earlier correlation id.
   bool continues_ids_;       ///< It has the connection's client id, and one of its next correlation ids.
-  bool is_confirmed_ = false;
+  bool has_response_ = false, is_broken_ = false;
+  int aligned_packets_ = 0;  ///< In a row, that begin and end with a request of the chain.
 };
 
 }  // namespace kparse::frame

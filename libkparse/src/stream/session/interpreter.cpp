@@ -317,6 +317,8 @@ template <bool response, class R>
          programs_.routine.read_produce<response>(body_version_of(r), r.body);
 }
 
+// An ordinary Produce request takes the fast path to on_produce_request() of ReportObserver or RecordObserver
+// (analysis/report and analysis/records). Otherwise, observers get on_records() for each partition.
 void Interpreter::on_request(const Request& r) {
   (void)cluster_.cut_name(r.client_id);
   if (!read_produce<false>(r)) [[unlikely]]
