@@ -93,7 +93,8 @@ ProvisionalBoundary::Result ProvisionalBoundary::check(Bytes window, Next next, 
   if (contradicts_ids_ && (is_server_seen || next != Next::end)) return next == Next::pause ? pending : refuted;
   // A second loss, or the end of the capture, may hide the bytes at which the chain breaks.
   const bool fits_in = continues_ids_ && (!has_stray_bytes || next == Next::loss);
-  return next == Next::pause || fits_in || begins_packet_ || rest == 0 ? confirmed : refuted;
+  const bool ends_in_large_request = next == Next::end && rest >= sound_enough;  // Values rarely hold those.
+  return next == Next::pause || fits_in || ends_in_large_request || begins_packet_ || rest == 0 ? confirmed : refuted;
 }
 
 void ProvisionalBoundary::look_for_response(Bytes bytes) {
