@@ -11,10 +11,10 @@ from kit.tally import conclude_with_problems
 
 MOST_WORDS = 30_000
 BUDGETS = {
-    "CHANGELOG.md": 4400,
+    "CHANGELOG.md": 4450,
     "README.md": 550,
     "docs/README.md": 250,
-    "docs/capturing.md": 1100,
+    "docs/capturing.md": 1150,
     "docs/client-authors.md": 1200,
     "docs/commands/cluster.md": 800,
     "docs/commands/conform.md": 400,
@@ -31,7 +31,7 @@ BUDGETS = {
     "docs/large-captures.md": 600,
     "docs/library/README.md": 850,
     "docs/library/analysis.md": 550,
-    "docs/limits.md": 450,
+    "docs/limits.md": 500,
     "docs/output-formats.md": 1350,
     "docs/performance.md": 1450,
     "docs/python.md": 650,

@@ -68,7 +68,8 @@ def main(kparse, *full):
             "it stays near the budget": peak <= BASE_MIB + budget,
             "each request and response counts": produce["requests"] == result["seen"]["responses"] == connections,
             "the latency is that of the input": round(1000 * produce["latencyMs"]["max"]) == connections,
-            "it says whether it dropped bodies": [e["what"] for e in result["seen"]["notSeen"]] == ["droppedBodies"] * drops,
+            "it says whether it dropped bodies": [e["what"] for e in result["seen"]["notSeen"]]
+            == ["droppedBodies"] * drops,
         }
         problems += [f"{connections} connections: not true that {what}" for what, holds in checks.items() if not holds]
     return conclude_with_problems(4 * len(runs), problems)
