@@ -51,6 +51,8 @@ def check_sums(path):
     run.expect(f"{name}: at most 128 buckets in all series alike", len(lengths) <= 1 and max(lengths, default=0) <= 128)
     brief = run.json("report", "--brief", path)
     del brief["verdict"]
+    if any("clusterId" in topic for topic in report["topics"]):  # --brief does not tell clusters apart.
+        brief = {member: brief[member] for member in ("seen", "apis")}
     run.equal(f"{name}: --brief has the same counts", brief, {member: report[member] for member in brief})
     run.equal(f"{name}: and nothing else", {"incidents", "findings", "timeline"} & brief.keys(), set())
 

@@ -122,8 +122,6 @@ Status join_shards(Summary& summary, const std::vector<parts::EventLog>& logs, c
                                lacking.events, each));
   }
   const bool several = logs.size() > 1;
-  if (several)
-    caveats.emplace_back("If the two legs of a proxy are in different summaries, their records count twice.");
   if (several && summary.observations)
     caveats.emplace_back(
         "Some incidents are joined from the episodes of each summary, so their times and figures may differ a little.");

@@ -60,7 +60,7 @@ class _CaptureOptions(TypedDict, total=False):
     max_ratio: _Number | None
     """Skip batches, and stop reading archives, that expand more than N times (default: 2000)."""
     memory_budget: _Number | None
-    """Memory for the tables of clients, topics, groups and findings (default: 1G)."""
+    """Memory for incomplete messages, and the tables of clients, topics, groups and findings (default: 1G)."""
 
 
 class _ValueOptions(TypedDict, total=False):
