@@ -105,6 +105,12 @@ TEST(Provisional, RealRequestsMayPrecedeAnUnknownOne) {
   EXPECT_NE(talk.finish().find("request 0 v2 #3"), std::string::npos);
 }
 
+TEST(Provisional, AnEarlierResponseConfirmsARequestWithoutClientId) {
+  Talk talk(false);
+  talk.c(metadata(4, "")).s(metadata_answer(4)).c(metadata(5)).s(metadata_answer(5));
+  EXPECT_NE(talk.finish().find("response 3 v1 #4"), std::string::npos);
+}
+
 TEST(Provisional, AlignedPacketsConfirmAnotherClientId) {
   Talk talk;
   talk.c(metadata(1)).s(metadata_answer(1)).lose_c(50);

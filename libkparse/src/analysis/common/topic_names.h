@@ -19,6 +19,7 @@ inline void set_topic_names(const Cluster& cluster, const model::Topics* topics,
 /// By model::Server::cluster.
 [[nodiscard]] inline std::vector<std::string> cluster_ids_of(const model::Brokers& brokers) {
   std::vector<std::string> ids;
+  ids.reserve(brokers.cluster_count());
   for (std::uint32_t cluster = 0; cluster < brokers.cluster_count(); ++cluster) ids.push_back(brokers.id_of(cluster));
   return ids;
 }

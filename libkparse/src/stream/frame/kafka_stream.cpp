@@ -214,6 +214,8 @@ Sought KafkaStream::search_request(Bytes window, bool is_final) {
       if (!candidate.found) return {dropped, false};
       ProvisionalBoundary& found = provisional_.emplace(window, window_begins_packet_, matcher_);
       if (early_responses_.has(found.correlation_id())) found.note_response();
+      // A very short request is found only with the next one, and so after its response.
+      if (window_begins_packet_) found.look_for_response(server_.window());
     }
     const bool is_server_seen = server_.next_offset() != starts_[index_of(Side::server)].offset;
     const auto [kind, refuted_bytes] = provisional_.value().check(window, next, is_server_seen);

@@ -50,6 +50,8 @@ class MessageSplitter {
   /// The bytes that the current search has passed over.
   [[nodiscard]] std::uint64_t skipped() const noexcept { return is_searching() ? skipped_ : 0; }
   [[nodiscard]] std::uint64_t next_offset() const noexcept { return next_; }
+  /// The bytes that the current search has not yet decided on.
+  [[nodiscard]] Bytes window() const noexcept { return is_searching() ? buffer_.view() : Bytes(); }
   /// The length of the newest packet, if a search has it.
   [[nodiscard]] std::size_t newest_packet_size() const noexcept { return newest_packet_size_; }
   void prefetch() const noexcept { buffer_.prefetch(); }
