@@ -2,6 +2,7 @@
 // kparse dump: every frame decoded to the last field.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <sstream>
 #include <string>
 

@@ -136,9 +136,11 @@ class Watcher final : public Tracker {
   bool got_records_ = false;  ///< In the current response. Saved events lack Outcome::has_records.
 };
 
-bool is_failure(const Gap& gap) { return gap.is_stuck && gap.length_ns >= failing_time; }
-
 void list(Facts& facts, Lines& lines) {
+  // A truncated message may hide a commit or an assignment.
+  const auto is_failure = [is_cut = facts.cuts_packets()](const Gap& gap) {
+    return gap.is_stuck && gap.length_ns >= failing_time && !is_cut;
+  };
   const auto key = [&](const Row<Gap>& row) {
     const std::string group = facts.group_of(*row.subject);
     return std::tuple(is_failure(row), row.subject->number, group, group.empty() ? row.subject->host : "");
@@ -175,7 +177,8 @@ Definition define() {
                   threshold_text(least_time), threshold_text(failing_time)),
       fmt::format(
           "{} of it pass without a new commit or acknowledgement. The client must have got records for {}, the last"
-          " within {} of the gap, and no new assignment within {} of its start.",
+          " within {} of the gap, and no new assignment within {} of its start. Never if the snapshot length has "
+          "truncated packets.",
           threshold_text(failing_time), threshold_text(least_reading), threshold_text(least_time),
           threshold_text(least_time))};
 }
