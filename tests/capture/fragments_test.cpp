@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "capture/net/decoder.h"
 #include "packet_builder.h"
 
