@@ -29,7 +29,7 @@ FEW = (
 UNKNOWABLE = {("b-err-raw-versions.pcap", title) for title in ("no SYN", "no SYN or FIN", "only data")}
 UNKNOWABLE.add(("b-err-raw-versions.pcap", "server's clock ahead"))  # Too few segments show that the clocks differ.
 # These count TCP segments, so offload changes what they can show.
-OF_SEGMENTS = {"packet-loss", "mtu-black-hole", "slow-network", "unreachable", "KP-MTU", "KP-NAGLE", "KP-RETRANS"}
+OF_SEGMENTS = {"retransmissions", "unacknowledged", "slow-acks", "connect-failed", "KP-MTU", "KP-NAGLE", "KP-RETRANS"}
 OF_TCP = {"acks", "syns", "fins", "clocks"}
 MILLISECOND = 10**6
 

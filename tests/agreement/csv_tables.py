@@ -218,6 +218,8 @@ def differences(text, expected, capture):
         row = dict(zip(header, line, strict=True))
         blind = row.pop("coverage", "full") not in ("full", "partial")
         wanted = members | {"capture": str(capture)}
+        if "topicLabel" in members:  # It tells the topics of two clusters apart.
+            wanted["topic"] = members["topicLabel"]
         if "verdict" in row:
             wanted["verdict"] = "incident" if members["incidents"] else "inconclusive" if blind else "noIncident"
             wanted["doubt"] = (row["doubt"] or "a reason") if blind else None

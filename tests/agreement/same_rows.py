@@ -49,6 +49,8 @@ def same(column, cell, value):
 
 def differences(command, row, line):
     kind = line.get("kind")
+    if "topicLabel" in line:  # It tells the topics of two clusters apart.
+        line = line | {"topic": line["topicLabel"]}
     for column, cell in row.items():
         if kind in ONLY_IN_CSV[command].get(column, ()) or column in ONLY_IN_JSON.get(kind, ()):
             continue

@@ -17,10 +17,11 @@ from kit.incident_run import Run
 
 RECORD_COUNT = re.compile(
     r"([rR]ecords|\.records(Produced|Fetched|Consumed|Replicated|WithHeaders)|TraceContext|delays\.matched"
-    r"|^\.refused|withoutOffset|guarantees\.acknowledged|work\.(stored|fetched)\.attempts|work\.fetched\.completed)$"
+    r"|^\.refused|withoutOffset|work\.(stored|fetched)\.attempts|work\.fetched\.completed)$"
 )
 # Notes are judgements, which may compare topics.
-NOT_A_TOTAL = re.compile(r"headerNotes")
+# The counts of guarantees cover all traffic, whatever is selected.
+NOT_A_TOTAL = re.compile(r"headerNotes|guarantees")
 # A filter chooses these rows without changing them, so one with two topics is in both results, and counts once.
 WHOLE_ROWS = {"frames": None, "dump": None, "groups": "groups", "txns": "txns"}
 

@@ -146,7 +146,12 @@ class Checks:
         rewritten = json.loads(installation.output(SUMMARY_PROGRAM, "rewrite", file))
         stored = conformance.load(file)["summary"]
         # The signals are converted into those of today's kinds of events. The results show what they still say.
-        (stored.get("observations") or {}).pop("signals", None)
+        for part in (stored, *stored.get("unselected", ())):
+            (part.get("observations") or {}).pop("signals", None)
+            # Leftover bytes may be those of a record, which a summary no longer holds.
+            for finding in (f for s in part.get("shards", ()) for f in (s.get("findings") or {}).get("findings", ())):
+                if finding["rule"] == "KP-FRAME-TRAIL":
+                    finding["message"] = re.sub(r":( [0-9a-f]{2})+\b", "", finding["message"])
         lost = released_library.losses(rewritten["summary"], stored)
         problems = conformance.differences(results, released_files.in_current_terms(facts["summary"])) + [
             f"{path} was lost" for path in lost

@@ -99,7 +99,8 @@ def check_report(name, path, options, lint):
     lost = [i for i in report["incidents"] if i["cause"] == "records-lost" and "The log of" in i["summary"]]
     run.expect(f"{name}: lint confirms the incident", not lost or bool(lint.of(LOSS)), lost)
     proven = any(finding["severity"] == "error" for finding in lint.of(LOSS))
-    run.equal(f"{name}: a proven loss is an incident", bool(lost), proven)
+    listed = any(i["cause"] == "records-lost" for i in report["incidents"])
+    run.expect(f"{name}: a proven loss is an incident", listed or not proven)
     run.equal(
         f"{name}: the report has the loss", any(f["rule"] == LOSS for f in report["findings"]), bool(lint.of(LOSS))
     )

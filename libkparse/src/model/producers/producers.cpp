@@ -126,8 +126,9 @@ void Producers::on_txn_answer(const TxnCall& call, const TxnAnswer& answer) {
 
 // A leader gives NOT_ENOUGH_REPLICAS also while it cannot verify a transaction with its coordinator (KIP-890).
 bool Producers::asks_to_wait(std::int16_t code) const noexcept {
-  return code == error_code::concurrent_transactions ||
-         (code == error_code::not_enough_replicas && traffic_.exchange != nullptr && traffic_.exchange->transactional);
+  if (code != error_code::not_enough_replicas) return code == error_code::concurrent_transactions;
+  // A truncated request may hide that it is transactional.
+  return traffic_.exchange != nullptr && (traffic_.exchange->transactional || !traffic_.exchange->whole);
 }
 
 void Producers::follow_wait(const Entity* subject, std::int16_t error) {

@@ -40,7 +40,7 @@ class Watcher final : public Tracker {
 
  private:
   struct Fetcher {
-    std::int64_t open = 0;  ///< Its fetches without a response.
+    std::int64_t open = 0;  ///< Its connections with a fetch that has no response.
     Stamp since;            ///< The response that has left none open.
     std::uint64_t connection = 0;
     std::int64_t first_records_ns = model::never_ns, records_ns = model::never_ns;
@@ -62,8 +62,16 @@ class Watcher final : public Tracker {
     if (fetcher == nullptr) return;
     add(log_, *r.client, *fetcher, r.exchange.first, false);
     fetcher->since = {};
-    // Estimates have one response for all requests since the last one.
-    fetcher->open += !r.exchange.estimated || !std::exchange(estimated_open_[r.connection], true) ? 1 : 0;
+    fetcher->open += std::exchange(newest_open_[r.connection], r.exchange.serial + 1) == 0 ? 1 : 0;
+  }
+
+  // Only the newest fetch of a connection counts, because the capture may lack the responses to earlier ones.
+  // Estimates have one response for all requests since the last one.
+  void close(Fetcher& fetcher, const model::Connection& c, const Exchange& request) {
+    std::uint64_t& newest = newest_open_[c];
+    if (newest == 0 || (!request.estimated && newest != request.serial + 1)) return;
+    newest = 0;
+    fetcher.open = std::max<std::int64_t>(fetcher.open - 1, 0);
   }
 
   void on_fetched(const model::Fetched& f) {
@@ -89,10 +97,9 @@ class Watcher final : public Tracker {
     if (r.api_key == api_key::share_acknowledge && r.client != nullptr) fetchers_[*r.client].progress_ns = r.at.time_ns;
     Fetcher* const fetcher = of(r, r.exchange);
     if (fetcher == nullptr) return;
-    if (r.exchange->estimated) estimated_open_[r.connection] = false;
     if (has_records) fetcher->records_ns = r.at.time_ns;
     if (has_records && fetcher->first_records_ns == model::never_ns) fetcher->first_records_ns = r.at.time_ns;
-    fetcher->open = std::max<std::int64_t>(fetcher->open - 1, 0);
+    close(*fetcher, r.connection, *r.exchange);
     const bool is_sent_away = std::exchange(fetcher->redirected, false) || r.error != 0 || r.throttle_ms > 0;
     if (fetcher->open > 0 || is_sent_away || r.connection.is_ended()) return;
     fetcher->since = r.at;
@@ -102,7 +109,7 @@ class Watcher final : public Tracker {
   }
 
   void on_no_response(const model::NoResponse& r) {
-    if (Fetcher* const fetcher = of(r, &r.exchange)) fetcher->open = std::max<std::int64_t>(fetcher->open - 1, 0);
+    if (Fetcher* const fetcher = of(r, &r.exchange)) close(*fetcher, r.connection, r.exchange);
   }
 
   void on_missed(const model::BytesMissed& r) {
@@ -132,7 +139,7 @@ class Watcher final : public Tracker {
   }
 
   model::Slot<Client, Fetcher> fetchers_{model_};
-  model::PerConnection<bool> estimated_open_{model_};
+  model::PerConnection<std::uint64_t> newest_open_{model_};  ///< One more than its serial, or 0.
   bool got_records_ = false;  ///< In the current response. Saved events lack Outcome::has_records.
 };
 

@@ -35,7 +35,8 @@ class Watcher final : public Tracker, public Observer {
 
  private:
   void on_served(const model::ReaderServed& r) {
-    if (r.timestamp <= 0 || r.reader.follower || r.client == nullptr) return;
+    // An incomplete response may be dated at the end of the capture.
+    if (r.timestamp <= 0 || r.reader.follower || r.client == nullptr || !seen_.whole) return;
     if (age_at(r.at, r.timestamp) >= least_age || runs_.find(r.reader) != nullptr)
       add(runs_[r.reader], *r.client, *r.reader.partition, r.timestamp);
   }
@@ -71,15 +72,16 @@ void list(Facts& facts, Lines& lines) {
 }
 
 Definition define() {
-  return {fmt::format(
-              "For {}, whenever a consumer gets records of a partition by Fetch or ShareFetch, the newest timestamp of "
-              "the first batch is {} older than the response. Such times of one client that overlap are one line, "
-              "with the figures of the oldest partition. Failures and other times are joined separately.",
-              threshold_text(least_time), threshold_text(least_age)),
-          fmt::format(
-              "The age has grown by {}, and either by a quarter or beyond --max-lag, while the timestamps advanced by "
-              "more than {}.",
-              threshold_text(failing_growth), threshold_text(least_advance))};
+  return {
+      fmt::format("For {}, whenever a whole Fetch or ShareFetch response gives a consumer records of a partition, the "
+                  "newest timestamp of "
+                  "the first batch is {} older than the response. Such times of one client that overlap are one line, "
+                  "with the figures of the oldest partition. Failures and other times are joined separately.",
+                  threshold_text(least_time), threshold_text(least_age)),
+      fmt::format(
+          "The age has grown by {}, and either by a quarter or beyond --max-lag, while the timestamps advanced by "
+          "more than {}.",
+          threshold_text(failing_growth), threshold_text(least_advance))};
 }
 
 }  // namespace
