@@ -1,6 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Ten minutes of 2,000 bursty groups, with brokers at different distances, have no failure."""
+"""Ten minutes of 2,000 bursty groups, with brokers at different distances, have no failure.
+
+Their events exceed the limit of lines, and must not displace a shorter failure.
+"""
 
 import random
 
@@ -9,6 +12,8 @@ from traffic import Traffic
 
 ROUND_TRIPS = {1: 0.0003, 2: 0.002, 3: 0.035, 4: 0.08, 5: 0.14, 6: 0.24}
 LENGTH = 600
+LAST_BURST = 440  # A burst that the end of the capture cuts off looks like a slow group.
+SLOW_FROM = 560
 
 
 def add_group(traffic, number, keeps_up=True):
@@ -27,8 +32,9 @@ def add_group(traffic, number, keeps_up=True):
         if at > burst[1] and position == end:
             begin = at + dice.expovariate(1 / 60)
             burst, rate = (begin, begin + dice.uniform(1, 40)), speed * dice.uniform(0.2, 3)
-        if burst[0] <= at <= burst[1] or not keeps_up:
-            end += round((rate if keeps_up else 2 * speed) * interval)
+        is_slow = not keeps_up and at > SLOW_FROM
+        if is_slow or (burst[0] <= at <= burst[1] and burst[0] < LAST_BURST):
+            end += round((2 * speed if is_slow else rate) * interval)
             writer.produce(at - 0.7, end - 1, topic=name, took=min(0.4, dice.lognormvariate(-5, 1.2)))
         count = min(end - position, round(speed * interval))
         reader.fetch(at, position, end, count, topic=name, wait=2500)

@@ -31,6 +31,10 @@ NAMED_IN_REAL = {
     "security/sasl-fail-plain-java.pcap": {"! authentication-failed": {"clientId": "payments-java"}},
     "security/sasl-fail-scram-user-kp.pcap": {"! authentication-failed": {"clientId": "inventory-py"}},
 }
+# Only its group's commits show this fault. The two copies of a cluster in an overlay have the same groups and ids.
+SHOWN_BY_COMMITS = "consumer-stopped-a.pcap.zst"
+# A lost commit or fetch looks like a reader's pause, so these faults need more evidence in a capture with losses.
+HIDDEN_BY_LOSS = SHOWN_BY_COMMITS, "consumer-stopped-c.pcap.zst", "slow-replication-a.pcap.zst"
 OF_A_STOPPED_BROKER = "connect-failed", "closed-by-server", "no-response", "requests-refused"
 
 
@@ -79,6 +83,7 @@ def check_variants(truth, capture):
         ("with requests only", filter(capture.from_client, packets), False),
         ("with responses only", itertools.filterfalse(capture.from_client, packets), False),
     ):
+        must_name = must_name and not (how == "with 3 % missing" and name in HIDDEN_BY_LOSS)
         check(f"{name} {how}", capture.having(variant), truths, must_name, kinds)
 
 
@@ -99,7 +104,10 @@ def check_overlay(a, capture_a, b, capture_b):
     # One capture point sees both clusters, so both must end together.
     begin, end = max(first, others[0].time_ns), min(last, others[-1].time_ns)
     both = sorted((p for p in capture_a.packets + others if begin <= p.time_ns <= end), key=lambda p: p.time_ns)
-    check(f"{a['path'].name} with {b['path'].name}", capture_a.having(both), [(a, "10.20."), (b, "10.21.")], True)
+    truths = [
+        (truth, network) for truth, network in ((a, "10.20."), (b, "10.21.")) if truth["path"].name != SHOWN_BY_COMMITS
+    ]
+    check(f"{a['path'].name} with {b['path'].name}", capture_a.having(both), truths, True)
 
 
 if run.shared:

@@ -123,7 +123,7 @@ void add_lines(Facts& facts, std::string_view kind, Lines& lines) {
   };
   const auto named = facts.summary().observations.value().signals.find(signal_for(kind));
   if (named == facts.summary().observations.value().signals.end()) return;
-  for (const auto& rows : fold(facts, facts.rows(SignalType<Converted>{named->first}), 0, key)) {
+  for (const auto& rows : bursts_by(facts.rows(SignalType<Converted>{named->first}), 0, key)) {
     const auto& longest = largest(rows, &Converted::length_ns);
     const Participants who(facts, rows);
     std::vector<std::string> names;

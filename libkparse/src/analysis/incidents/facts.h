@@ -41,7 +41,7 @@ struct ReaderState {
 
 class Facts {
  public:
-  /// A kind lists no more than this many sets of episodes.
+  /// A kind lists no more than this many lines.
   static constexpr std::size_t max_judged = 200;
 
   /// The summary must have observations, and outlive this object. `max_lag_ns` replaces theirs, unless it is 0.
@@ -88,13 +88,6 @@ class Facts {
     sort_rows(items, std::greater(), weight);
     not_judged_ += items.size() - max_judged;
     items.erase(items.begin() + max_judged, items.end());
-  }
-  /// The same as rows(), but at most the max_judged longest episodes.
-  template <class T>
-  [[nodiscard]] RowList<T> suspects(const SignalType<T>& type, const auto&... wanted) {
-    RowList<T> found = rows(type, wanted...);
-    keep_largest(found, &AnyRow::length);
-    return found;
   }
   /// The stretch of capture without gaps that includes this time.
   [[nodiscard]] Period captured_around(std::int64_t time_ns) const;

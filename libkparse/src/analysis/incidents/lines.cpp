@@ -72,8 +72,15 @@ std::string Participants::groups_text() const {
   return (labels.size() == 1 ? "group " : "groups ") + names_text(labels, "group");
 }
 
+std::vector<Line>& Lines::kept() {
+  facts_.keep_largest(lines_, [](const Line& line) {
+    return std::pair(line.failure, saturated_difference(line.end_ns, line.start_ns));
+  });
+  return lines_;
+}
+
 Line& Lines::add(const Participants& who, bool failure, std::string summary, std::string_view begins) {
-  Line& line = all.emplace_back();
+  Line& line = (lines_.size() < 2 * Facts::max_judged ? lines_ : kept()).emplace_back();
   line.failure = failure;
   line.start_ns = who.first.time_ns;
   line.end_ns = who.last.time_ns;

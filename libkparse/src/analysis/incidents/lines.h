@@ -2,9 +2,9 @@
 // Turns episodes into the lines of the report. This header includes all that a kind needs.
 #pragma once
 
-#include <deque>
 #include <set>
 #include <string>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -49,21 +49,19 @@ struct Line : Incident {
 /// The lines of one kind.
 class Lines {
  public:
-  /// `begins` says what the first packet is. The result stays valid, so that the caller can add to it.
-  Line& add(const Participants& who, bool failure, std::string summary, std::string_view begins);
+  explicit Lines(Facts& facts) noexcept : facts_(facts) {}
 
-  std::deque<Line> all;
+  /// `begins` says what the first packet is. The caller can add to the result until the next call.
+  Line& add(const Participants& who, bool failure, std::string summary, std::string_view begins);
+  /// At most Facts::max_judged lines. Failures are kept first, and then the longest.
+  [[nodiscard]] std::vector<Line>& kept();
+
+ private:
+  Facts& facts_;
+  std::vector<Line> lines_;
 };
 
-/// One set of episodes for each line: those with an equal `key(row)` that are at most `gap_ns` apart.
-template <class T, class Key>
-[[nodiscard]] std::vector<RowList<T>> fold(Facts& facts, const RowList<T>& rows, std::int64_t gap_ns, const Key& key) {
-  std::vector<RowList<T>> sets = bursts_by(rows, gap_ns, key);
-  facts.keep_largest(sets, [](const RowList<T>& set) { return joined(AnyRows(set)).length(); });
-  return sets;
-}
-
-// Keys for fold().
+// Keys for bursts_by().
 inline constexpr auto by_time = [](const AnyRow& /*row*/) { return 0; };
 inline constexpr auto by_server = [](const AnyRow& row) { return row.subject->server; };
 inline constexpr auto by_name = [](const AnyRow& row) { return row.subject->name; };

@@ -84,7 +84,7 @@ void list_levels(Facts& facts, const Levels<T>& levels, const auto& is_line, con
   });
   for (const bool failure : {true, false})
     for (const RowList<T>& rows :
-         fold(facts, failure ? failures : others, 0, [&](const AnyRow& row) { return key(row, failure); }))
+         bursts_by(failure ? failures : others, 0, [&](const AnyRow& row) { return key(row, failure); }))
       add(rows, failure, failure ? levels.failure_ns : levels.line_ns);
 }
 

@@ -24,10 +24,10 @@ void add_lines(Facts& facts, std::string_view cluster, bool has_timing, std::vec
 
   for (const Kind* kind : kinds) {
     if (kind->basis == Basis::timing && !has_timing) continue;
-    Lines lines;
+    Lines lines(facts);
     kind->list(facts, lines);
     earlier_releases::add_lines(facts, kind->id, lines);
-    for (Line& line : lines.all) {
+    for (Line& line : lines.kept()) {
       line.cause = kind->id;
       line.cluster_id = cluster;
       std::ranges::stable_sort(line.evidence, earlier, &Evidence::packet);

@@ -147,7 +147,7 @@ void list(Facts& facts, Lines& lines) {
   const auto key = [&](const Row<Standstill>& row) { return std::pair(row.subject->name, is_failure(row)); };
   // One that spans a gap between two capture files has been shortened, and its lag is from after that.
   const auto is_whole = [](const Row<Standstill>& row) { return row.length_ns == length_ns(row); };
-  for (const auto& rows : fold(facts, facts.rows(standstills, is_whole), 0, key)) {
+  for (const auto& rows : bursts_by(facts.rows(standstills, is_whole), 0, key)) {
     const auto& worst = largest(rows, &Standstill::lag);
     const Participants who(facts, rows);
     lines.add(

@@ -70,7 +70,7 @@ class Watcher final : public Tracker {
 };
 
 void list(Facts& facts, Lines& lines) {
-  for (const auto& rows : fold(facts, facts.rows(changes), longest_pause, by_name)) {
+  for (const auto& rows : bursts_by(facts.rows(changes), longest_pause, by_name)) {
     const auto all = joined(rows);
     if (all.departures < least_departures && all.rebalances < least_rebalances) continue;
     const Participants who(facts, rows);

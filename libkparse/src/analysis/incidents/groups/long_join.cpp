@@ -10,7 +10,7 @@ constexpr std::int64_t failing_time = 10 * second;  ///< Members that work notic
 void list(Facts& facts, Lines& lines) {
   const auto key = [&](const AnyRow& row) { return std::pair(row.subject->server, facts.group_of(*row.subject)); };
   const auto lasts = [](const waits::Waits& row) { return row.longest_ns >= waits::least_join; };
-  for (const auto& rows : fold(facts, facts.rows(waits::joins, lasts), waits::longest_pause, key)) {
+  for (const auto& rows : bursts_by(facts.rows(waits::joins, lasts), waits::longest_pause, key)) {
     const auto all = joined(rows);
     Participants who(facts, rows);
     if (const std::string group = facts.group_of(*all.subject); !group.empty()) who.groups.insert(group);

@@ -33,7 +33,7 @@ class Watcher final : public Tracker {
 
 void list(Facts& facts, Lines& lines) {
   const auto key = [](const Row<Move>& row) { return std::pair(row.subject->server, row.previous); };
-  for (const auto& rows : fold(facts, facts.rows(moves), longest_pause, key)) {
+  for (const auto& rows : bursts_by(facts.rows(moves), longest_pause, key)) {
     const Participants who(facts, rows);
     lines.add(who, false,
               fmt::format("The heartbeats of {} were accepted by {}, and before that by {}.", who.hosts_text(),

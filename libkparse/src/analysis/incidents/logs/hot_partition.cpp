@@ -146,7 +146,7 @@ void list(Facts& facts, Lines& lines) {
   std::map<std::string, std::set<std::int32_t>> hot;  // A sticky partitioner fills one after the other.
   for (const AnyRow* row : facts.rows(skewed, lasts))
     hot[facts.topic(*row->subject).shown()].insert(row->subject->number);
-  for (const auto& rows : fold(facts, facts.rows(skewed, lasts), 0, key)) {
+  for (const auto& rows : bursts_by(facts.rows(skewed, lasts), 0, key)) {
     // Writes and high watermarks may show the same records.
     const auto& row =
         largest(rows, [](const Skew* skew) { return std::pair(!skew->producer_host.empty(), skew->records); });

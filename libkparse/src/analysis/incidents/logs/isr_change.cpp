@@ -76,7 +76,7 @@ class Watcher final : public Tracker, public Observer {
 
 void list(Facts& facts, Lines& lines) {
   const auto key = [](const Row<Changes>& row) { return std::pair(row.leader, row.subject->name); };
-  for (const auto& rows : fold(facts, facts.rows(changes), longest_pause, key)) {
+  for (const auto& rows : bursts_by(facts.rows(changes), longest_pause, key)) {
     const auto& first = *rows.front();
     const Participants who(facts, rows);
     Line& line = lines.add(who, false,

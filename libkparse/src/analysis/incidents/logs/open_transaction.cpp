@@ -75,7 +75,7 @@ class Watcher final : public Tracker {
 void list(Facts& facts, Lines& lines) {
   const auto lasts = [](const Idle& row) { return row.idle_ns >= least_time; };
   const auto key = [](const Row<Idle>& row) { return std::pair(row.idle_ns >= failing_time, by_client(row)); };
-  for (const auto& rows : fold(facts, facts.rows(idle, lasts), failing_time, key)) {
+  for (const auto& rows : bursts_by(facts.rows(idle, lasts), failing_time, key)) {
     const auto& longest = largest(rows, &Idle::idle_ns);
     const Participants who(facts, rows);
     Line& line =

@@ -87,7 +87,7 @@ void list(Facts& facts, Lines& lines) {
            facts.captured_around(row.first.time_ns).contains(row.old_end.at.time_ns);
   };
   std::set<std::pair<std::string, std::int32_t>> listed;
-  for (const auto& rows : fold(facts, facts.rows(truncated, is_proven), same_election, by_time)) {
+  for (const auto& rows : bursts_by(facts.rows(truncated, is_proven), same_election, by_time)) {
     const auto& worst = largest(rows, &Truncation::lost_records);
     const Participants who(facts, rows);
     listed.insert(who.partitions.begin(), who.partitions.end());

@@ -113,7 +113,7 @@ void list(Facts& facts, Lines& lines) {
   const auto key = [&](const Row<HeldOffset>& row) {
     return std::pair(is_failure(row), facts.topic(*row.subject).shown());
   };
-  for (const auto& rows : fold(facts, facts.rows(held, lasts), least_hold, key)) {
+  for (const auto& rows : bursts_by(facts.rows(held, lasts), least_hold, key)) {
     const auto& longest = largest(rows, &HeldOffset::held_ns);
     const Subject& subject = *longest.subject;
     const Participants who(facts, rows);

@@ -111,7 +111,7 @@ class Watcher final : public Tracker {
 void list(Facts& facts, Lines& lines) {
   const auto by_producer = [](const Aborts& row) { return row.producer_id; };
   const auto repeats = [](const Aborts& row) { return row.aborts >= least_aborts; };
-  for (const auto& rows : fold(facts, facts.rows(aborting, repeats), 0, by_producer)) {
+  for (const auto& rows : bursts_by(facts.rows(aborting, repeats), 0, by_producer)) {
     // Only the producer's own requests have a host and a transactional id.
     const auto& fullest =
         largest(rows, [](const Row<Aborts>* row) { return std::pair(row->aborts, !row->subject->host.empty()); });

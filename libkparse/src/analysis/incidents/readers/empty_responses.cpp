@@ -9,7 +9,7 @@ using readers::Starvation;
 
 void list(Facts& facts, Lines& lines) {
   const auto is_readable = [](const Starvation& row) { return row.reason != Starvation::uncommitted; };
-  for (const auto& rows : fold(facts, facts.rows(readers::starving, is_readable), 0, by_server)) {
+  for (const auto& rows : bursts_by(facts.rows(readers::starving, is_readable), 0, by_server)) {
     const auto& worst = largest(rows, &AnyRow::length);
     const Participants who(facts, rows);
     lines.add(who, true,

@@ -113,6 +113,7 @@ class Watcher final : public Tracker {
   }
 
   void on_missed(const model::BytesMissed& r) {
+    if (newest_open_.find(r.connection) == nullptr) return;  // Lost heartbeats hide no fetch.
     if (Fetcher* const fetcher = r.client != nullptr && !r.gap.cut ? fetchers_.find(*r.client) : nullptr)
       fetcher->since = {};
   }
@@ -153,7 +154,7 @@ void list(Facts& facts, Lines& lines) {
     return std::tuple(is_failure(row), row.subject->number, group, group.empty() ? row.subject->host : "");
   };
   const auto lasts = [](const Gap& row) { return row.length_ns >= least_time; };
-  for (const auto& rows : fold(facts, facts.rows(gaps, lasts), failing_time, key)) {
+  for (const auto& rows : bursts_by(facts.rows(gaps, lasts), failing_time, key)) {
     const auto& longest = largest(rows, &Gap::length_ns);
     Participants who(facts, rows);
     const std::int32_t follower = longest.subject->number;

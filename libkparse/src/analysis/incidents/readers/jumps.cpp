@@ -118,7 +118,7 @@ class Watcher final : public Tracker, public Observer {
 
 void add_lines(Facts& facts, Lines& lines, std::string_view way, bool failure, std::string_view sentence) {
   const auto is_wanted = [&](const AnyRow& row) { return row.subject->name == way; };
-  for (const auto& rows : fold(facts, facts.rows(resets, is_wanted), longest_pause, by_client)) {
+  for (const auto& rows : bursts_by(facts.rows(resets, is_wanted), longest_pause, by_client)) {
     const auto all = joined(rows);
     const auto& last = largest(rows, [](const AnyRow* row) { return row->last.time_ns; });
     Participants who(facts, rows);

@@ -41,7 +41,7 @@ class Watcher final : public Tracker, public Observer {
 };
 
 void list(Facts& facts, Lines& lines) {
-  for (const auto& rows : fold(facts, facts.rows(deliveries), longest_pause, by_name)) {
+  for (const auto& rows : bursts_by(facts.rows(deliveries), longest_pause, by_name)) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     lines.add(who, all.highest_count >= failing_count,

@@ -9,7 +9,7 @@ namespace {
 constexpr std::int64_t longest_pause = 15 * second;
 
 void list(Facts& facts, Lines& lines) {
-  for (const auto& rows : fold(facts, facts.rows(readers::returning, readers::is_loop), longest_pause, by_client)) {
+  for (const auto& rows : bursts_by(facts.rows(readers::returning, readers::is_loop), longest_pause, by_client)) {
     const auto& worst = largest(rows, &readers::Rereading::times);
     const Participants who(facts, rows);
     lines.add(who, true,

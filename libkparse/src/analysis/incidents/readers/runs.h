@@ -69,7 +69,7 @@ void list_runs(Facts& facts, const SignalType<Run>& type, const auto& is_failure
   };
   // Only a gap between two capture files leaves a run open, and its last figures are from after that.
   const auto is_whole = [](const AnyRow& row) { return !row.open; };
-  for (const auto& rows : fold(facts, facts.rows(type, is_whole), 0, key)) {
+  for (const auto& rows : bursts_by(facts.rows(type, is_whole), 0, key)) {
     const Row<Run>& worst = largest(rows, &Run::at_last);
     add(Participants(facts, rows), worst, is_failure(worst));
   }

@@ -70,7 +70,7 @@ Participants participants_of(const Facts& facts, const RowList<T>& rows) {
 
 void list(Facts& facts, Lines& lines) {
   const auto key = [](const Row<Rejections>& row) { return std::pair(row.subject->name, row.error); };
-  for (const auto& rows : fold(facts, facts.rows(rejected), longest_pause, key)) {
+  for (const auto& rows : bursts_by(facts.rows(rejected), longest_pause, key)) {
     const auto all = joined(rows);
     const Participants who = participants_of(facts, rows);
     const std::string& user = all.subject->name;
@@ -79,7 +79,7 @@ void list(Facts& facts, Lines& lines) {
                           user.empty() ? "" : " as user " + user, error_text(all.error), who.servers_text()),
               "The first of these responses.");
   }
-  for (const auto& rows : fold(facts, facts.rows(dropped), longest_pause, by_time)) {
+  for (const auto& rows : bursts_by(facts.rows(dropped), longest_pause, by_time)) {
     const auto all = joined(rows);
     const Participants who = participants_of(facts, rows);
     lines.add(who, true,

@@ -36,7 +36,7 @@ class Watcher final : public Tracker {
 
 void list(Facts& facts, Lines& lines) {
   const auto key = [](const AnyRow& row) { return std::pair(row.subject->name, row.subject->number); };
-  for (const auto& rows : fold(facts, facts.rows(injected), longest_pause, key)) {
+  for (const auto& rows : bursts_by(facts.rows(injected), longest_pause, key)) {
     const Participants who(facts, rows);
     lines.add(who, true,
               fmt::format("kparse proxy injected a fault between {} and {}: {}.", who.clients_text(),

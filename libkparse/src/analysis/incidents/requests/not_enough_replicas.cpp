@@ -51,7 +51,7 @@ class Watcher final : public Tracker {
 
 void list(Facts& facts, Lines& lines) {
   const auto by_error = [](const FailedWrites& row) { return row.error; };
-  for (const auto& rows : fold(facts, facts.rows(rejecting), longest_pause, by_error)) {
+  for (const auto& rows : bursts_by(facts.rows(rejecting), longest_pause, by_error)) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     lines.add(who, true,

@@ -34,7 +34,7 @@ class Watcher final : public Tracker {
 
 void list(Facts& facts, Lines& lines) {
   const auto is_common = [](const Share& row) { return row.hits >= least_batches && row.reaches(least_percent); };
-  for (const auto& rows : fold(facts, facts.rows(old_batches, is_common), longest_pause, by_time)) {
+  for (const auto& rows : bursts_by(facts.rows(old_batches, is_common), longest_pause, by_time)) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     lines.add(who, false,

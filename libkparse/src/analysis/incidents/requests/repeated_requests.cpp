@@ -59,7 +59,7 @@ double rate_of(const Row<Repeats>& row) { return static_cast<double>(row.request
 
 void list(Facts& facts, Lines& lines) {
   const auto lasts = [](const Row<Repeats>& row) { return length_ns(row) >= least_time && rate_of(row) >= least_rate; };
-  for (const Row<Repeats>* row : facts.suspects(repeats, lasts)) {
+  for (const Row<Repeats>* row : facts.rows(repeats, lasts)) {
     const Participants who(facts, {row});
     lines.add(who, rate_of(*row) >= failing_rate,
               fmt::format(

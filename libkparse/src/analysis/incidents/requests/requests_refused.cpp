@@ -107,7 +107,7 @@ std::string target_of(const Participants& who, const RowList<Refusals>& rows) {
 void list(Facts& facts, Lines& lines) {
   const auto by_code = [](const AnyRow& row) { return row.subject->number; };
   for (const auto* signal : {&rejected, &retried}) {
-    for (const auto& rows : fold(facts, facts.rows(*signal), longest_pause, by_code)) {
+    for (const auto& rows : bursts_by(facts.rows(*signal), longest_pause, by_code)) {
       const auto all = joined(rows);
       if (signal == &retried && length_ns(all) < least_retrying) continue;
       const auto code = static_cast<std::int16_t>(all.subject->number);

@@ -59,7 +59,7 @@ class Watcher final : public Tracker {
 
 void list(Facts& facts, Lines& lines) {
   for (const auto* signal : {&requests, &responses}) {
-    for (const auto& rows : fold(facts, facts.rows(*signal), longest_pause, by_time)) {
+    for (const auto& rows : bursts_by(facts.rows(*signal), longest_pause, by_time)) {
       const auto all = joined(rows);
       const Participants who(facts, rows);
       std::string sender = who.clients_text(), receiver = who.servers_text();

@@ -50,7 +50,7 @@ class Watcher final : public Tracker {
 
 void list(Facts& facts, Lines& lines) {
   const auto key = [](const AnyRow& row) { return std::pair(row.subject->client_id, row.subject->name); };
-  for (const auto& rows : fold(facts, facts.rows(throttling), longest_pause, key)) {
+  for (const auto& rows : bursts_by(facts.rows(throttling), longest_pause, key)) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     const std::string& user = all.subject->name;

@@ -146,8 +146,8 @@ std::vector<RowList<Waits>> by_address(Facts& facts, const Signals& signals) {
   const auto lasts = [](const Waits& row) { return row.longest_ns >= least_overdue; };
   RowList<Waits> rows = facts.rows(signals[0], lasts);
   std::ranges::copy(facts.rows(signals[1], lasts), std::back_inserter(rows));
-  return fold(facts, rows, longest_pause,
-              [](const AnyRow& row) { return std::pair(row.subject->server, row.subject->number); });
+  return bursts_by(rows, longest_pause,
+                   [](const AnyRow& row) { return std::pair(row.subject->server, row.subject->number); });
 }
 
 std::uint64_t count_silent(const RowList<Waits>& rows) {

@@ -74,7 +74,7 @@ void list(Facts& facts, Lines& lines) {
   const auto repeats = [](const Row<Closes>* row) {
     return row->connections >= failing_connections && length_ns(*row) >= failing_time;
   };
-  for (const auto& rows : fold(facts, facts.rows(closes), longest_pause, key)) {
+  for (const auto& rows : bursts_by(facts.rows(closes), longest_pause, key)) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     std::string summary =

@@ -52,7 +52,7 @@ class Watcher final : public Tracker {
 void list(Facts& facts, Lines& lines) {
   const auto is_kafka = [&](const AnyRow& row) { return facts.counts_as_kafka(row.subject->server); };
   const auto key = [](const AnyRow& row) { return std::pair(row.subject->server, row.subject->number); };
-  for (const auto& rows : fold(facts, facts.rows(attempts, is_kafka), longest_pause, key)) {
+  for (const auto& rows : bursts_by(facts.rows(attempts, is_kafka), longest_pause, key)) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     const bool repeats = all.connections >= failing_connections || all.subject->number == Attempts::none;

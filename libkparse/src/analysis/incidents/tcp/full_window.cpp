@@ -69,7 +69,7 @@ void list(Facts& facts, Lines& lines) {
     return by_server_side(row) ? std::pair(row.subject->server, std::string()) : by_client(row);
   };
   const auto lasts = [](const ZeroWindows& row) { return row.closed_ns >= least_time; };
-  for (const auto& rows : fold(facts, facts.rows(windows, lasts), longest_pause, key)) {
+  for (const auto& rows : bursts_by(facts.rows(windows, lasts), longest_pause, key)) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     std::string receiver = who.clients_text(), sender = who.servers_text();

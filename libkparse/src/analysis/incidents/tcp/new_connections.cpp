@@ -49,7 +49,7 @@ void list(Facts& facts, Lines& lines) {
   const auto lasts = [](const Row<Opened>& row) {
     return row.connections >= least_connections && length_ns(row) >= least_time;
   };
-  for (const Row<Opened>* row : facts.suspects(opened, lasts)) {
+  for (const Row<Opened>* row : facts.rows(opened, lasts)) {
     const Participants who(facts, {row});
     lines.add(
         who, static_cast<double>(row->connections) >= failing_rate * row->length(),

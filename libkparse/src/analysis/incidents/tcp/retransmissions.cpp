@@ -51,7 +51,7 @@ class Watcher final : public Tracker {
 
 void list(Facts& facts, Lines& lines) {
   const auto has_rate = [](const Share& row) { return row.reaches(least_percent); };
-  for (const auto& rows : fold(facts, facts.rows(losses, has_rate), 0, by_time)) {
+  for (const auto& rows : bursts_by(facts.rows(losses, has_rate), 0, by_time)) {
     const auto all = joined(rows);
     if (all.hits < least_losses) continue;
     const Participants who(facts, rows);

@@ -47,7 +47,7 @@ class Watcher final : public Tracker {
 };
 
 void list(Facts& facts, Lines& lines) {
-  for (const auto& rows : fold(facts, facts.rows(handshakes), longest_pause, by_name)) {
+  for (const auto& rows : bursts_by(facts.rows(handshakes), longest_pause, by_name)) {
     const auto all = joined(rows);
     const Participants who(facts, rows);
     lines.add(who, all.connections >= failing_connections,

@@ -69,7 +69,7 @@ class Watcher final : public Tracker {
 void list(Facts& facts, Lines& lines) {
   const auto key = [](const AnyRow& row) { return std::pair(row.subject->server, row.subject->number); };
   for (const auto* signal : {&repeated, &stuck}) {
-    for (const auto& rows : fold(facts, facts.rows(*signal), longest_pause, key)) {
+    for (const auto& rows : bursts_by(facts.rows(*signal), longest_pause, key)) {
       const auto all = joined(rows);
       const Participants who(facts, rows);
       std::string sender = who.hosts_text(), receiver = who.servers_text();
