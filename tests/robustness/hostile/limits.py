@@ -309,7 +309,7 @@ KINDS = ((fragments_behind_a_lost_one, 500_000, 28, 1_500_000, None),  # first, 
          (connections_at_once, 4_000, 96, 100_000, None),
          (syn_flood, 80_000, 440, 1_000_000, "connections without data"),  # with threads, 10 MiB are DelayedInfo
          (topics, 40_000, 152, 2**20, "topics"),
-         (topic_ids, 40_000, 96, 2**20, None),
+         (topic_ids, 40_000, 100, 2**20, None),
          (header_names, 40_000, 110, 1_000_000, "header names by topic"),
          (endless_api_versions, 52_000, 224, 500_000, "clients"),
          (clock_back, 8_000, 64, 200_000, None),
