@@ -87,7 +87,8 @@ def events(report):
 def topics(report):
     for row in report["topics"]:
         key = "topic" if row["topic"] else "topicId"
-        traffic = first(report["topicTraffic"], key, row[key])
+        in_cluster = [t for t in report["topicTraffic"] if t.get("clusterId") == row.get("clusterId")]
+        traffic = first(in_cluster, key, row[key])
         yield {
             "nameInferred": False,
             **renamed(traffic, consumedRecords="recordsConsumed", replicatedRecords="recordsReplicated"),
