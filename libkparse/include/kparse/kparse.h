@@ -21,6 +21,7 @@
 #include "kparse/error.h"
 #include "kparse/events.h"
 #include "kparse/extent.h"
+#include "kparse/fate.h"
 #include "kparse/fetch_events.h"
 #include "kparse/fetch_session.h"
 #include "kparse/field_path.h"
