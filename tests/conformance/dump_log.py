@@ -41,6 +41,40 @@ def printed_records(path):
             }
 
 
+def printed_batches(path):
+    same = ("count", "size", "position", "magic", "crc", "producerId", "producerEpoch", "partitionLeaderEpoch")
+    for line in path.read_text(encoding="utf-8").splitlines():
+        if line.startswith("Dumping "):
+            file = Path(line).name
+        elif line.startswith("baseOffset: "):
+            batch = dict(re.findall(r"(\w+): (\S+)", line))
+            time_type = "CreateTime" if "CreateTime" in batch else "LogAppendTime"
+            yield {
+                "capture": file,
+                "offset": int(batch["baseOffset"]),
+                "nextOffset": int(batch["lastOffset"]) + 1,
+                "codec": batch["compresscodec"],
+                "crcValid": batch["isvalid"] == "true",
+                "transactional": batch["isTransactional"] == "true",
+                "control": batch["isControl"] == "true",
+                "timestampType": time_type,
+                "maxTimestamp": int(batch[time_type]),
+                **{name: int(batch[name]) for name in (*same, "baseSequence", "lastSequence")},
+            }
+
+
+def check_batches(args, printed):
+    folder = printed.with_suffix("")
+    text = conformance.run(args, "records", "--batches", "--format", "ndjson", folder)
+    listed, expected = conformance.ndjson(text, folder.name), list(printed_batches(printed))
+    problems = [] if len(listed) == len(expected) else [f"{len(listed)} batches, truth {len(expected)}"]
+    for ours, theirs in zip(listed, expected, strict=False):
+        ours.update(capture=Path(ours["capture"]).name, control=ours["control"] is not None)
+        found = conformance.differences({name: ours[name] for name in theirs}, theirs)
+        problems += [f"batch {theirs['offset']}: {problem}" for problem in found]
+    return problems
+
+
 def only_ours(_path, ours, theirs):
     """kafka-dump-log leaves out tagged fields at their default."""
     return theirs is None and ours is not None
@@ -81,7 +115,7 @@ def main():
     for printed in conformance.files(args, "*.txt"):
         if conformance.wanted(args, printed.stem):
             with tally.guard(printed.stem):
-                tally.add(printed.stem, check(args, printed))
+                tally.add(printed.stem, check(args, printed) + check_batches(args, printed))
     tally.end()
 
 

@@ -5,7 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "analysis/run/read_outcomes.h"
+#include "analysis/records/record_selection.h"
+#include "analysis/run/record_reading.h"
 #include "options/command.h"
 #include "command/has_result.h"
 #include "options/option_kinds.h"
@@ -75,25 +76,26 @@ class TraceCommand final : public Command {
                               .run(options.captures, summary);
     if (exit_status(status) != status_usage && has_result(context, summary))
       context.show(summary, {.view = View::trace, .all = list_, .trace = {.most = limit_, .partitions = filter_.partitions, .offsets = filter_.offsets}});
+    if (reading_) reading_->finish();
     if (without_outcome_ > 0)
-      context.diagnostics.warning("", "before other filters, " + outcomes_.unknown_text(without_outcome_));
+      context.diagnostics.warning("", "before other filters, " + kept_without_outcome(without_outcome_));
     return exit_status(status);
   }
 
  private:
   void leave_out_aborted(const CommonOptions& options, trace::Options& what) {
-    outcomes_ = read_outcomes(options.captures, options, {.records = options.record_options()});
-    what.is_aborted = [this](const ConversationInfo& on, const Stamp& at, const RecordsSeen& field, const Batch& batch) {
+    what.is_aborted = [this, outcome_of = reading_.emplace(options.captures, options, options.record_options()).lookup()](
+                          const ConversationInfo& on, const Stamp& at, const RecordsSeen& field, const Batch& batch) {
       const RecordsPlace place{on, at, {}, true, field.via, field.topic.name, field.topic.id, field.partition};
-      const txns::Outcome outcome =
-          outcomes_.of(place, batch, field.via == Via::produce ? std::nullopt : std::optional(batch.base_offset));
-      if (outcome == txns::Outcome::unknown) without_outcome_ += static_cast<std::uint64_t>(std::max(batch.count, 0));
-      return outcome == txns::Outcome::aborted;
+      const TransactionOutcome outcome =
+          outcome_of(place, batch, field.via == Via::produce ? std::nullopt : std::optional(batch.base_offset));
+      if (outcome == TransactionOutcome::unknown) without_outcome_ += static_cast<std::uint64_t>(std::max(batch.count, 0));
+      return outcome == TransactionOutcome::aborted;
     };
   }
 
   RecordFilter filter_;
-  TransactionOutcomes outcomes_;
+  std::optional<RecordReading> reading_;
   std::uint64_t without_outcome_ = 0;
   std::string trace_id_, by_ = "offset";
   bool list_ = false;

@@ -61,7 +61,7 @@ constexpr OptionHabit option_habits[] = {
     {"--sslkeylog --sslkeylogfile --keylog-file --tls --ssl", {"to decrypt TLS, use --keylog"}},
     {"-X -F --command-config --consumer.config --producer.config",
      {"for the settings of the connection, use --properties"}},
-    {"-X --isolation-level --read-committed", {"for what a read_committed consumer gets, use --without-aborted"}},
+    {"-X --isolation-level --read-committed", {"for what a read_committed consumer gets, use --fate delivered, or --without-aborted"}},
     {"--table", {"use --by"}},
     {"-x -X --hex --hexdump", {"use --annotate"}, {"for keys and values in hex, use --bytes hex"}},
     {"-K -D --property --formatter-property --fields", {"to choose what is printed, use --template"}},

@@ -41,7 +41,7 @@ void add_record_options(OptionTable& table, RecordFilter& filter, const char* gr
                ranges(filter.offsets));
   add_flag(table, "--tombstones", filter.tombstones, "Only records whose value is null", group);
   add_flag(table, "--without-aborted", filter.without_aborted,
-           "Leave out the records of aborted transactions; reads the input twice", group);
+           "Leave out the records of aborted transactions, whoever got them", group);
 }
 
 }  // namespace kparse::cli

@@ -178,8 +178,8 @@ class Observer {
   /// connection only on_segment and on_close may follow. Must not throw.
   virtual void on_failure(const ConversationInfo&, const Error&) {}
 
-  /// Always the same, and lives as long; nullptr: all comes event by event, as it does where more than the basics is
-  /// wanted.
+  /// Always the same, and lives as long; nullptr: all comes event by event, as it does where more than the basics and
+  /// Wants::fetches is wanted.
   [[nodiscard]] virtual RoutineObserver* routine_observer() noexcept { return nullptr; }
 
   /// Which of the events below come too. Asked once, before the first event.

@@ -53,6 +53,11 @@ class TableStream {
   }
 
   [[nodiscard]] Invocation& call() noexcept { return report_ ? report_->call : *command_; }
+  /// Call it when the options have been parsed.
+  void choose_columns() {
+    for (const cli::Option& option : call().table().rows)
+      if (option.name() == "--batches" && !option.given.empty()) kind_ = RowKind::batches;
+  }
   [[nodiscard]] const char* last_error() const noexcept { return kparse_result_error(&outcome_); }
 
   int get_schema(ArrowSchema& schema) noexcept {
@@ -133,7 +138,7 @@ class TableStream {
     return status;
   }
 
-  const RowKind kind_;
+  RowKind kind_;
   const Callbacks callbacks_;
   std::unique_ptr<Invocation> command_;
   std::unique_ptr<ReportInvocation> report_;
@@ -180,6 +185,7 @@ kparse_result* kparse_table(const char* table, const char* const* paths, const c
     Invocation& call = made->call();
     if (const int wrong = call.parse(words_of(options))) return call.take_result(wrong);
     if (const int wrong = call.set_captures(words_of(paths))) return call.take_result(wrong);
+    made->choose_columns();
     stream->get_schema = [](ArrowArrayStream* self, ArrowSchema* schema) {
       return stream_of(self).get_schema(*schema);
     };

@@ -25,6 +25,7 @@ class RecordsCommand final : public Command {
                 "kparse records --key order-17 --header 'tenant=acme*' captures/\n"
                 "kparse records -p 2 --offset 1040- -c 10 -f '%o %k %s\\n' node1.pcap\n"
                 "kparse records --format ndjson --names all *.pcap | jq .headers\n"
+                "kparse records --batches --fate refused,damaged node1.pcap\n"
                 "kparse records --registry http://localhost:8081 node1.pcap\n"
                 "kparse records --offset 1040 /var/lib/kafka/data/orders-3\n"
                 "In place of captures, it reads a broker's log segments: .log files, partition folders or a log directory.\n"
@@ -32,12 +33,13 @@ class RecordsCommand final : public Command {
                 "> %t topic      %k key     %K key size     %h all headers\n"
                 "> %p partition  %s value   %S value size   %H{NAME} one header\n"
                 "> %o offset     %T record time in ms       %R value size in 4 bytes\n"
-                "> %c client id  %C capture time  %n packet  %v produce or fetch\n",
+                "> %c client id  %C capture time  %n packet  %v produce or fetch  %F fate\n"
+                "Without %F or --fate, it lists only the copies that are stored, delivered or unknown.\n",
             .formats = {Format::text, Format::ndjson, Format::csv},
             .takes = Takes::captures | Takes::split | Takes::values | Takes::secrets | Takes::headers | Takes::schemas,
             .short_help =
                 "--topic --api --key --header --without-header --value --template --count --partition --offset "
-                "--names --format --output --client --registry"};
+                "--fate --batches --names --format --output --client --registry"};
   }
 
   void declare(OptionTable& table) override {
@@ -49,6 +51,17 @@ class RecordsCommand final : public Command {
         .takes_urls();
     add_repeated(table, {"--without-header", "NAME[=VALUE]", "Only records that lack this header (transaction markers are left out)"}, append_to(filter.without_headers))
         .takes_urls();
+    add_comma_list(table,
+                   {"--fate", "FATE", "Only copies that were stored, delivered, refused, repeated, aborted, skipped or damaged, those whose fate is unknown, or all",
+                    option_group::own, "stored, delivered, refused, repeated, aborted, skipped, damaged, unknown or all"},
+                   [&filter](const std::string& word) {
+                     const std::size_t before = filter.fates.size();
+                     for (const Fate fate : all_fates)
+                       if (word == "all" || word == name_of(fate)) filter.fates.push_back(fate);
+                     return filter.fates.size() > before;
+                   });
+    add_flag(table, "--batches", listing_.batches, "List each batch in place of its records, with its compression, sizes, producer and CRC")
+        .command_line_only();
     add_flag(table, "--unverified", listing_.unverified, "Also list the complete records of batches that were only partly captured. They are marked, because their CRC cannot be checked");
     add_flag(table, "--unmatched", listing_.unmatched, "Also list the batches of responses without a request. Their topic and partition are unknown");
     add_count_option(table, "records", listing_.count);
@@ -71,6 +84,7 @@ class RecordsCommand final : public Command {
       if (std::string wrong = HeaderTypes::check(type); !wrong.empty()) return wrong;
     if (!listing_.record_template) return "";
     if (options.format != Format::text) return "--template and --format cannot be used together";
+    if (listing_.batches) return "--template and --batches cannot be used together; use --format csv or ndjson";
     if (listing_.recognise) return "--template and --recognise cannot be used together";
     const std::string& text = *listing_.record_template;
     if (text.find('%') == std::string::npos)

@@ -36,6 +36,10 @@ struct CapturedRecord : RecordView {
   /// The request of its response is missing, so `topic` is empty and `partition` -1. Only with
   /// ListingOptions::unmatched.
   bool unmatched = false;
+  Fate fate = Fate::unknown;   ///< Skip the copies for which counts() is false, to get each stored record once.
+  std::int16_t error = 0;      ///< Kafka's error code in the Produce response, or 0.
+  bool follower = false;       ///< A replica fetched it, and no consumer.
+  bool name_inferred = false;  ///< No message has paired `topic` with `topic_id`, so the name can be wrong.
 };
 
 struct [[nodiscard]] CaptureResult {

@@ -13,6 +13,7 @@
 #include "kparse/analysis/output.h"
 #include "kparse/analysis/render.h"
 #include "kparse/analysis/status.h"
+#include "kparse/fate.h"  // IWYU pragma: export
 #include "kparse/json.h"
 #include "kparse/records.h"
 
@@ -45,9 +46,11 @@ struct RecordFilter {
   std::vector<NumberRange> offsets = {};          ///< A produced record without a successful response has no offset.
   std::vector<std::string> without_headers = {};  ///< Like `headers`, but no entry may match.
   bool tombstones = false;                        ///< Only records whose value is null.
-  /// Leaves out the records of aborted transactions, and warns of those whose outcome is unknown. Files are read twice.
-  /// In a pipe or a live source, only a Fetch response's own list of aborted transactions applies.
+  /// Leaves out the records of aborted transactions, also where a follower or a read_uncommitted consumer got them,
+  /// and warns of those whose outcome is unknown.
   bool without_aborted = false;
+  /// If it is empty, a template without %F lists only the copies for which counts() is true.
+  std::vector<Fate> fates = {};
 };
 
 /// Which messages are shown. All conditions must hold.
@@ -82,8 +85,10 @@ struct ListingOptions {
   /// `frames` lists the ends of connections in data formats too, and the abnormal ones with MessageFilter::errors.
   bool ends = false;
   /// `records` also lists the batches of responses whose request is missing, if they have magic 2 and a right CRC.
-  /// Their topic, partition and client id are unknown, and so is whether they were aborted.
+  /// Their topic, partition and client id are unknown, and so is their fate.
   bool unmatched = false;
+  /// `records` lists batches in place of records: those with a record that the filter selects. Not with a template.
+  bool batches = false;
 };
 
 /// What is wrong with a template such as "%t %p %o %k=%s\n", or "". The tokens are in `kparse records --help`.

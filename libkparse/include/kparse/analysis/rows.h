@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Records, messages, findings and the timeline as rows with fixed, typed columns, for formats such as Arrow.
+// Records, batches, messages, findings and the timeline as rows with fixed, typed columns, for formats such as Arrow.
 //
 // A visitor gets one object for each row. All rows of a kind have the same fields in the same order. These are the
 // members of the ndjson output, but keys, values and header values are FieldType::binary, and a member that a line
@@ -15,7 +15,7 @@
 
 namespace kparse::analysis {
 
-enum class RowKind : std::uint8_t { records, frames, findings, timeline };
+enum class RowKind : std::uint8_t { records, frames, findings, timeline, batches };
 
 /// Visits a placeholder row, which has one item in each list. Only its names and types mean anything.
 Status describe_columns(RowKind kind, FieldVisitor& visitor) noexcept;

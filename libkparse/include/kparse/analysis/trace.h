@@ -15,6 +15,7 @@
 #include "kparse/analysis/table_limit.h"
 #include "kparse/analysis/topics.h"
 #include "kparse/events.h"
+#include "kparse/fate.h"
 #include "kparse/records.h"
 #include "kparse/stamp.h"
 
@@ -73,6 +74,7 @@ struct Written {
   std::int64_t answered_ns = -1;
   std::int64_t timestamp = -1;  ///< of the first record, ms
   bool whole = true;  ///< false: the capture lacks part of the request, `at` is when the last of the rest came
+  Fate fate = Fate::unknown;  ///< stored, aborted, damaged or unknown
 };
 
 /// Records that one answer gave to a reader, without a hole.
@@ -85,9 +87,10 @@ struct Read {
   bool whole = true;  ///< as above
   bool shared = false;  ///< From a ShareFetch response.
   std::optional<bool> acquired = {};  ///< With `shared`: whether the consumer acquired them, if the capture shows it.
+  Fate fate = Fate::unknown;
 
-  /// False for records that a share consumer is not known to have acquired.
-  [[nodiscard]] bool delivered() const noexcept { return acquired.value_or(!shared); }
+  /// False for copies that do not count, and for those that a share consumer is not known to have acquired.
+  [[nodiscard]] bool delivered() const noexcept { return counts(fate) && acquired.value_or(!shared); }
 };
 
 struct TopicShare {

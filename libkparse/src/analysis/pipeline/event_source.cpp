@@ -20,6 +20,8 @@
 namespace kparse::analysis {
 namespace {
 
+bool names_pipe(const std::string& name) { return name == "-" || platform::is_fifo(name); }
+
 void prepare(Cluster& cluster, const PipelineOptions& options) {
   for (const NamedTopicId& topic : options.topic_ids) cluster.learn_topic(topic.id.data(), topic.name);
   throw_if_no_memory(cluster.take_error());
@@ -100,8 +102,12 @@ bool EventSource::filter_fails(const Pass& pass) {
 bool EventSource::can_read_twice() const { return analysis::can_read_twice(options_, files_); }
 
 bool can_read_twice(const PipelineOptions& options, const std::vector<std::string>& files) {
-  return options.live == nullptr && !files.empty() &&
-         std::ranges::all_of(files, [](const std::string& name) { return name != "-" && !platform::is_fifo(name); });
+  return options.live == nullptr && !files.empty() && std::ranges::none_of(files, names_pipe);
+}
+
+bool can_read_again(const PipelineOptions& options, const std::vector<std::string>& files) {
+  return can_read_twice(options, files) && std::ranges::none_of(options.key_logs, names_pipe) &&
+         !names_pipe(options.fallback_key_log);
 }
 
 void EventSource::read_ahead() {

@@ -99,6 +99,9 @@ class EventSource {
 /// False for a pipe and a live source.
 [[nodiscard]] bool can_read_twice(const PipelineOptions& options, const std::vector<std::string>& files);
 
+/// The same for a reading with an EventSource of its own, which opens the key logs again.
+[[nodiscard]] bool can_read_again(const PipelineOptions& options, const std::vector<std::string>& files);
+
 /// Reads the files and finishes.
 RunStats read_events(const PipelineOptions& options, const std::vector<std::string>& files, Cluster& cluster,
                      Observer& observer, const EventOptions& more = {}, Status* status = nullptr);

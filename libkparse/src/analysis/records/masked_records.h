@@ -16,15 +16,10 @@ class MaskedRecords final : public RecordOut {
 
   void begin_field(const RecordsPlace& place) override { next_.begin_field(place); }
   void begin_batch(const Batch& batch) override { next_.begin_batch(batch); }
-  void record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) override {
-    next_.record(batch, mask_.apply(record), offset);
+  void record(const Batch& batch, const Record& record, const RecordCopy& copy) override {
+    next_.record(batch, mask_.apply(record), copy);
   }
   void flush() override { next_.flush(); }
-  void set_aborted(bool aborted) override { next_.set_aborted(aborted); }
-  void set_unverified(bool unverified) override { next_.set_unverified(unverified); }
-  void set_acquired(bool share_fetched, std::optional<bool> acquired) override {
-    next_.set_acquired(share_fetched, acquired);
-  }
 
  private:
   RecordOut& next_;

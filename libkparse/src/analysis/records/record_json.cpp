@@ -6,6 +6,7 @@
 
 #include "base/wire/decimal.h"
 #include "kparse/same.h"
+#include "protocol/schema/enums.h"
 
 namespace kparse::analysis {
 namespace {
@@ -133,7 +134,8 @@ void RecordJson::begin_field(const RecordsPlace& p) {
   if (capture_.size() == 0 || p.at.file != file_) write_capture(p.at.file);
   if (!party_members_.ok() || !capture_.ok()) throw_no_memory();
   if (time_ns_ == 0 || p.at.time_ns != time_ns_) set_time(p.at.time_ns);
-  place_ = {p.at.packet, {p.topic.data(), p.topic.size()}, p.topic_id, p.partition, p.stored, p.has_partition(), p.unmatched};
+  place_ = {p.at.packet, {p.topic.data(), p.topic.size()}, p.topic_id, p.partition, p.stored, p.has_partition(),
+            p.unmatched, p.name_inferred, p.follower, p.error};
   internal_.set_topic(p.topic);
 }
 
@@ -199,6 +201,15 @@ void RecordJson::write_stored_place() {
     Pen pen(w, head_members_.size());
     !p.has_partition ? pen << R"(,"partition":null)" : pen << R"(,"partition":)" << p.partition;
     pen << R"(,"baseOffset":)" << b.base_offset << "," << head_members_.view();
+    if (p.follower) *p.follower ? pen << R"(,"follower":true)" : pen << R"(,"follower":false)";
+  }
+  if (p.error != 0 || p.name_inferred || p.unmatched) [[unlikely]] {
+    if (p.error != 0) {
+      w.key("error");
+      w.string(error_text(p.error));
+    }
+    if (p.name_inferred) w.append(R"(,"nameInferred":true)");
+    if (p.unmatched) w.append(R"(,"unmatched":true)");
   }
   if (b.count != 1) shared_.append(w.view().substr(from));
 }
@@ -210,34 +221,27 @@ void RecordJson::write_stored_place() {
 // - `keySize` and `valueSize` are -1 for a null key or value.
 // - `headers` has pairs of name and value in wire order, with duplicates. In a [KIP-82 `draft`](../kip82.md), an
 //   integer key's registered name may be a third element.
-// - `acquired` says whether a share consumer acquired the record.
-// - `aborted` appears only if the record's transaction was aborted, and `unverified` only if its batch was partly
-//   captured.
+// - `fate` says [what became of this copy](../record-headers.md#fates). `error` appears only if the Produce response has
+//   one. A fetched copy has `follower`, which is false for a consumer.
+// - `unverified` appears only if the record's batch was partly captured.
 // - `unmatched` appears only if the response has no captured request. Such a batch must be whole and of magic 2,
-//   because it is recognised by its length and CRC. Its topic, partition and client id are unknown, and so is whether
-//   its transaction was aborted. Only batches of KRaft's metadata log get their topic's name, so that their secrets can
+//   because it is recognised by its length and CRC. Its topic, partition, client id and fate are unknown.
+//   Only batches of KRaft's metadata log get their topic's name, so that their secrets can
 //   be redacted.
-void RecordJson::record(const Batch& b, const Record& r, std::optional<std::int64_t> offset) {
+void RecordJson::record(const Batch& b, const Record& r, const RecordCopy& copy) {
   const bool secret = internal_.decode(b, r);
   JsonWriter& w = lines_;
   shared_.size() == 0 ? write_shared(b) : w.append(shared_.view());
   {
     const std::string_view control = b.control ? control_type_name(r.control_type) : std::string_view{};
     Pen pen(w, control.size());
-    offset ? pen << R"(,"offset":)" << *offset : pen << R"(,"offset":null)";
-    pen << R"(,"timestamp":)" << r.timestamp << R"(,"sequence":)" << r.sequence;
+    copy.offset ? pen << R"(,"offset":)" << *copy.offset : pen << R"(,"offset":null)";
+    pen << R"(,"fate":")" << name_of(copy.fate);
+    pen << R"(","timestamp":)" << r.timestamp << R"(,"sequence":)" << r.sequence;
     b.control ? pen << R"(,"control":")" << control << "\"" : pen << R"(,"control":null)";
     pen << R"(,"keySize":)" << size_of(r.key) << R"(,"valueSize":)" << size_of(r.value);
   }
-  if (aborted_ || unverified_ || share_fetched_ || place_.unmatched) [[unlikely]] {
-    if (aborted_) w.append(R"(,"aborted":true)");
-    if (unverified_) w.append(R"(,"unverified":true)");
-    if (place_.unmatched) w.append(R"(,"unmatched":true)");
-    if (share_fetched_) {
-      w.append(R"(,"acquired":)");
-      w.append(!acquired_.has_value() ? "null" : *acquired_ ? "true" : "false");
-    }
-  }
+  if (copy.unverified) w.append(R"(,"unverified":true)");
   if (bytes_ != BytesAs::nothing) {
     w.append(R"(,"key":)");
     write_bytes(w, r.key, bytes_);

@@ -25,7 +25,7 @@ class RecordJson final : public RecordOut {
 
   void begin_field(const RecordsPlace&) override;
   void begin_batch(const Batch&) override;
-  void record(const Batch&, const Record&, std::optional<std::int64_t> offset) override;
+  void record(const Batch&, const Record&, const RecordCopy& copy) override;
   void flush() override;
 
  private:
@@ -46,7 +46,9 @@ class RecordJson final : public RecordOut {
     std::string_view topic;
     const std::uint8_t* topic_id = nullptr;
     std::int32_t partition = -1;
-    bool stored = false, has_partition = true, unmatched = false;
+    bool stored = false, has_partition = true, unmatched = false, name_inferred = false;
+    std::optional<bool> follower = {};
+    std::int16_t error = 0;
   } place_;
   JsonWriter shared_;  ///< what all lines of the batch begin with, once one is written
   JsonWriter lines_;

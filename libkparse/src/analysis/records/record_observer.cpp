@@ -8,8 +8,8 @@
 #include "protocol/decode/unmatched_response.h"
 #include "kparse/api_key.h"
 #include "kparse/prefetch.h"
-#include "kparse/record_walk.h"
-#include "base/support/saturate.h"
+#include "protocol/records/cut_batch.h"
+#include "stream/session/cluster_state.h"
 #include "protocol/records/first_batch.h"
 #include "protocol/schema/secrets.h"
 #include "base/wire/batch_header.h"
@@ -24,100 +24,9 @@ auto answer_order(std::string_view topics) {
 
 }  // namespace
 
-struct RecordObserver::Sink : RecordSink {
-  RecordObserver& self;
-  const RecordsPlace& place;
-  const std::int64_t base;               ///< negative: not known
-  std::int64_t index = 0;                ///< in the field: the answer counts from its first record
-  const Bytes records;
-
-  Sink(RecordObserver& s, const RecordsPlace& p, std::int64_t b, Bytes r) : self(s), place(p), base(b), records(r) {}
-
-  bool begin_batch(const Batch& b) {
-    self.out_.begin_batch(b);
-    if (b.transactional && place.via == Via::fetch) self.out_.set_aborted(self.aborted_.contains(records.data() + b.position));
-    return true;
-  }
-  void record(const Batch& b, const Record& r) {
-    std::optional<std::int64_t> offset;
-    if (place.via != Via::produce) {
-      offset = r.offset;
-    } else if (base >= 0) {
-      offset = saturated_sum(base, index);
-    }
-    ++index;
-    ++self.records_;
-    if (place.via == Via::share_fetch) [[unlikely]] return self.give_shared(b, r, records);
-    self.out_.record(b, r, offset);
-  }
-  [[gnu::always_inline]] void end_batch(const Batch& b, const Error& e) {
-    if (b.transactional) self.out_.set_aborted(false);
-    if (e) return e.code == Code::redacted ? skip_filler(b) : unreadable(e);
-    if (((b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0) && self.unread_.wrong_crcs++ == 0)
-      self.unread_.wrong_crc_at = place.at;
-  }
-  void partial(std::uint64_t bytes, std::uint64_t need) {
-    // Only a Fetch may be cut at its size limit.
-    const Response* const response = self.response_;
-    const bool must_be_whole = response != nullptr && records.data() == self.first_field_ && bytes == records.size() &&
-                               sends_first_batch_whole(response->api_key, response->version) && !is_conversion_padding(records);
-    if (must_be_whole || (place.via != Via::fetch && place.via != Via::share_fetch))
-      unreadable({.code = Code::truncated, .limit = Limit::batch, .need = need, .have = bytes});
-  }
-
- private:
-  void skip_filler(const Batch& b) noexcept {
-    ++self.unread_.redacted;
-    index += b.count;
-  }
-  void unreadable(const Error& e) {
-    throw_if_no_memory(e);
-    if (self.unread_.batches++ > 0) return;
-    self.unread_.error = e;
-    self.unread_.at = place.at;
-  }
-};
-
-/// Counts the records of a cut batch, and gives them if they are wanted.
-struct RecordObserver::CutSink : RecordSink {
-  RecordObserver& self;
-  const RecordsPlace& place;
-  Bytes records;
-  std::int64_t base;  ///< of the batch, if it is produced; negative: not known
-  std::uint64_t count = 0;
-
-  bool begin_batch(const Batch& b) {
-    if (!self.unverified_) return true;
-    self.out_.begin_batch(b);
-    self.out_.set_unverified(true);
-    self.out_.set_aborted(b.transactional && place.via == Via::fetch && self.aborted_.contains(&records[b.position]));
-    return true;
-  }
-  void record(const Batch& b, const Record& r) {
-    ++count;
-    if (!self.unverified_) return;
-    if (place.via == Via::share_fetch) return self.give_shared(b, r, records);
-    std::optional<std::int64_t> offset;
-    if (place.via != Via::produce) {
-      offset = r.offset;
-    } else if (base >= 0) {
-      offset = saturated_sum(base, std::int64_t{r.index});
-    }
-    self.out_.record(b, r, offset);
-  }
-  void end_batch(const Batch&, const Error& e) {
-    throw_if_no_memory(e);
-    self.out_.set_aborted(false);
-    self.out_.set_unverified(false);
-  }
-};
-
-RecordObserver::RecordObserver(const Cluster& cluster, const RecordOptions& options, RecordOut& out,
-                               std::uint64_t hold_limit, capture::MemoryHook memory_hook)
-    : cluster_(cluster),
-      options_(options),
-      out_(out),
-      hold_(hold_limit, memory_hook) {}
+RecordObserver::RecordObserver(Cluster& cluster, const RecordOptions& options, RecordOut& out, std::uint64_t hold_limit,
+                               capture::MemoryHook memory_hook, std::size_t most_streams)
+    : cluster_(cluster), reader_(options, out), queue_(reader_, most_streams), hold_(hold_limit, memory_hook) {}
 
 void RecordObserver::prefetch(const ConversationInfo& c, int step) const noexcept {
   const Conversation* const state = conversations_.prefetch(c, step);
@@ -127,7 +36,9 @@ void RecordObserver::prefetch(const ConversationInfo& c, int step) const noexcep
 void RecordObserver::begin_request(const ConversationInfo& c, const Request& r) {
   conversation_ = &state_of(c);
   request_ = &r;
-  if (!r.same_client) conversation_->clients.request(r.serial, r.client_id, r.client_id_null);
+  if (r.same_client) return;
+  conversation_->clients.request(r.serial, r.client_id, r.client_id_null);
+  conversation_->route.reset();
 }
 
 void RecordObserver::end_undecoded(const ConversationInfo& c, const Frame& f, int key, const Error& error) {
@@ -162,15 +73,14 @@ void RecordObserver::end_request(const ConversationInfo& c, const Request& r, co
 // The limit holds within a request too: each of its partitions has a copy of the topic's name.
 void RecordObserver::hold(const TopicRef& topic, std::int32_t partition, Bytes records) {
   hold_.add(conversation_->waiting, *request_, topic, partition, records);
-  while (ProduceHold::Queue* const q = hold_.surplus()) give_held(*q, q->oldest()->serial);
+  while (ProduceHold::Queue* const q = hold_.surplus()) give_held(state_of(q->conversation), q->oldest()->serial);
 }
 
 void RecordObserver::begin_response(const ConversationInfo& c, const Response& r) {
   conversation_ = &state_of(c);
   response_ = &r;
-  first_field_ = nullptr;
+  queue_.on_response();
   fits_ = false;
-  aborted_.begin_message(r.api ? r.api->response : nullptr, r.version, r.body);
   acquired_.begin_response(r);
   sole_ = r.matched ? conversation_->waiting.sole(r.serial) : nullptr;
 }
@@ -187,39 +97,72 @@ void RecordObserver::take_unmatched(const ConversationInfo& c, const Response& r
   const RecordsPlace place{c, stamp_of(f), {}, true, via, topic, nullptr, -1, false, true};
   const bool gives = unmatched_ && (!selects_ || selects_(place));
   if (gives)
-    for (const Bytes set : found.sets) give(place, set, -1);
+    for (const Bytes set : found.sets) give({place, set, false, {.source = model::FateEvidence::Source::unmatched}});
   if (f.whole() && (gives ? !found.has_others : !found.has_records())) return;
   if (unread_.unmatched++ == 0) unread_.unmatched_at = f.first;
   unread_.unmatched_has_batches |= !found.sets.empty();
 }
 
 void RecordObserver::end_response(const ConversationInfo& c, const Response& r, const Error& error) {
+  while (next_fetched_ < fetched_.size()) give_fetched(nullptr);
+  fetched_.clear();
+  next_fetched_ = 0;
   response_ = nullptr;
   if (error) end_undecoded(c, r.frame, r.api_key, error);
   if (!r.matched) return take_unmatched(c, r);
   if ((r.api_key == api_key::fetch || r.api_key == api_key::share_fetch) && !fits_ && r.known && !error)
     check_surplus(c, r.frame, *r.api->response, r.version, r.body);
   if (answers_.size() > 1) sort_answers();
-  give_held(conversation_->waiting, r.serial);
+  give_held(*conversation_, r.serial);
   sole_ = nullptr;
-  sole_offset_.reset();
+  sole_answer_.reset();
   answers_.clear();
   answer_topics_.clear();
 }
 
-[[gnu::always_inline]] inline RecordsPlace RecordObserver::place_of(const RecordsSeen& r) const {
+RecordField RecordObserver::field_of(Via via, const TopicRef& topic, std::int32_t partition, Bytes records, bool cut) const {
   const Frame& f = request_ ? request_->frame : response_->frame;
   const ClientIds::Found client = request_ ? ClientIds::Found{request_->client_id, request_->client_id_null}
                                            : conversation_->clients.of(response_->serial);
-  return {conversation_->waiting.conversation, stamp_of(f), client.client_id, client.null, r.via, r.topic.name,
-          r.topic.id, r.partition};
+  return {{conversation_->waiting.conversation, stamp_of(f), client.client_id, client.null, via, topic.name, topic.id, partition},
+          records, cut};
 }
 
-[[gnu::always_inline]] inline void RecordObserver::take_field(const RecordsSeen& r) {
+inline void RecordObserver::take_field(const RecordsSeen& r, bool cut) {
+  using enum model::FateEvidence::Source;
   if (r.records.empty()) return;
   if (request_ && request_->answer_expected) return hold(r.topic, r.partition, r.records);
-  if (first_field_ == nullptr) first_field_ = r.records.data();
-  give(place_of(r), r.records, -1);
+  if (r.via == Via::fetch && response_) return fetched_.push_back({r.topic, r.partition, r.records, cut});
+  RecordField field = field_of(r.via, r.topic, r.partition, r.records, cut);
+  if (r.via == Via::share_fetch) {
+    acquired_.select(r.records);
+    field.acquired = acquired_.ranges();
+  }
+  // Only replicas of the metadata log fetch snapshots.
+  if (r.via != Via::produce) field.place.follower = r.via == Via::snapshot;
+  field.evidence.source = r.via == Via::produce ? produce : r.via == Via::share_fetch ? share_fetch : fetch;
+  give(std::move(field));
+}
+
+// Partitions are reported in the order of their records fields.
+void RecordObserver::on_partition_fetched(const PartitionFetched& p) {
+  if (next_fetched_ == fetched_.size() || p.record_bytes == 0) return;
+  const Fetched& next = fetched_[next_fetched_];
+  if (next.partition == p.partition && same_topic(next.topic, p.topic)) give_fetched(&p);
+}
+
+void RecordObserver::give_fetched(const PartitionFetched* p) {
+  using enum model::FateEvidence::Source;
+  const Fetched& next = fetched_[next_fetched_++];
+  RecordField field = field_of(Via::fetch, next.topic, next.partition, next.records, next.cut);
+  field.needs_whole_batch = next_fetched_ == 1 && sends_first_batch_whole(response_->api_key, response_->version);
+  field.evidence.source = p ? fetch : unmatched;
+  if (p) {
+    field.place.follower = conversation_->fetches.follower();
+    field.evidence.fetch_offset = conversation_->fetches.fetch_offset(*p);
+    field.aborted = p->aborted;
+  }
+  give(std::move(field));
 }
 
 void RecordObserver::on_records(const RecordsSeen& r) {
@@ -243,9 +186,9 @@ bool RecordObserver::take_cut_field(const RecordsSeen& r) {
   if (request_ && request_->answer_expected) {
     hold_.add(conversation_->waiting, *request_, r.topic, r.partition, bytes);
     ProduceHold::mark_cut(conversation_->waiting);
-    while (ProduceHold::Queue* const q = hold_.surplus()) give_held(*q, q->oldest()->serial);
+    while (ProduceHold::Queue* const q = hold_.surplus()) give_held(state_of(q->conversation), q->oldest()->serial);
   } else {
-    give_cut(place_of(r), bytes, -1);
+    take_field({r.via, r.topic, r.partition, bytes}, true);
   }
   return true;
 }
@@ -253,8 +196,8 @@ bool RecordObserver::take_cut_field(const RecordsSeen& r) {
 void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
   const std::int64_t base_offset = p.error == 0 ? p.base_offset : -1;
   if (sole_) {
-    if (!sole_offset_ && p.partition == sole_->partition && same_name(wire_form(p.topic), wire_form(sole_->topic())))
-      std::tie(sole_offset_, sole_error_) = std::pair(base_offset, p.error);
+    if (!sole_answer_ && p.partition == sole_->partition && same_name(wire_form(p.topic), wire_form(sole_->topic())))
+      sole_answer_ = {p.partition, 0, 0, base_offset, 0, p.error};
     return;
   }
   const std::string_view topic = wire_form(p.topic);
@@ -291,12 +234,12 @@ void RecordObserver::on_fetch_partitions(std::span<const PartitionData> partitio
 }
 
 void RecordObserver::on_unanswered(const ConversationInfo& c, std::uint64_t serial) {
-  give_held(state_of(c).waiting, serial);
+  give_held(state_of(c), serial);
 }
 
 void RecordObserver::on_close(const ConversationInfo& c, Stamp) {
   ProduceHold::Queue& q = state_of(c).waiting;
-  while (q.oldest()) give_held(q, q.oldest()->serial);
+  while (q.oldest()) give_held(state_of(c), q.oldest()->serial);
   hold_.forget(q);
   conversations_.erase(c);
 }
@@ -307,51 +250,49 @@ void RecordObserver::sort_answers() {
   std::ranges::sort(answers_, {}, [&order](const Answer& a) { return std::pair(order(a), a.place); });
 }
 
-std::pair<std::int64_t, std::int16_t> RecordObserver::answer_for(const HeldField& f) const {
+const RecordObserver::Answer* RecordObserver::answer_for(const HeldField& f) const {
+  if (sole_answer_) return &*sole_answer_;
   const std::pair wanted(f.partition, wire_form(f.topic()));
   const auto order = answer_order(answer_topics_);
   const auto it = std::ranges::lower_bound(answers_, wanted, {}, order);
-  if (it == answers_.end() || order(*it) != wanted) return {-1, 0};
-  return {it->base_offset, it->error};
+  return it == answers_.end() || order(*it) != wanted ? nullptr : &*it;
 }
 
-void RecordObserver::give_held(ProduceHold::Queue& q, std::uint64_t serial) {
-  hold_.take(q, serial, [&](const HeldField& f, std::string_view client_id) {
+void RecordObserver::give_held(Conversation& on, std::uint64_t serial) {
+  const ConversationInfo& c = on.waiting.conversation;
+  hold_.take(on.waiting, serial, [&](const HeldField& f, std::string_view client_id) {
     const TopicRef t = named(f.topic());  // the name of an id may have become known meanwhile
-    RecordsPlace place{q.conversation, f.at, client_id, f.client_id_null, Via::produce, t.name, t.id, f.partition};
-    std::int64_t base_offset = sole_offset_.value_or(-1);
-    if (sole_offset_) place.error = sole_error_;
-    if (!answers_.empty()) std::tie(base_offset, place.error) = answer_for(f);
-    f.cut ? give_cut(place, f.records(), base_offset) : give(place, f.records(), base_offset);
+    RecordField field{{c, f.at, client_id, f.client_id_null, Via::produce, t.name, t.id, f.partition}, f.records(), f.cut};
+    if (const Answer* const answer = answer_for(f)) {
+      field.base_offset = answer->base_offset;
+      field.evidence.error = field.place.error = answer->error;
+    }
+    if (!on.route) on.route = model::IdempotentBatch::Route::of(c.proxied.empty() ? c.client : c.proxied, client_id, c.server);
+    const auto batch = c.proxy_leg ? std::nullopt : model::IdempotentBatch::of(*on.route, t, f.partition, field.records);
+    if (!batch) return give(std::move(field));
+    const bool selected = admit(field);
+    queue_.add_idempotent(field, *batch, selected);
   });
 }
 
-void RecordObserver::give(const RecordsPlace& place, Bytes records, std::int64_t base_offset) {
-  if (selects_ && !selects_(place)) return;
-  out_.begin_field(place);
-  Sink sink(*this, place, base_offset, records);
-  read_records(records, options_, scratch_, sink);
+// A first reading has inferred them, before this observer's first event.
+bool RecordObserver::is_inferred(const std::uint8_t* topic_id) {
+  if (inferred_.empty())
+    for (const auto& id : cluster_.state().inferred) inferred_.emplace(text(id));
+  return inferred_.contains(text({topic_id, 16}));
 }
 
-void RecordObserver::give_shared(const Batch& b, const Record& r, Bytes records) {
-  acquired_.select(records);
-  out_.set_acquired(true, acquired_.contains(r.offset));
-  out_.record(b, r, r.offset);
-  out_.set_acquired(false, std::nullopt);
+inline bool RecordObserver::admit(RecordField& field) {
+  RecordsPlace& place = field.place;
+  if ((field.cut && has_stopped()) || (selects_ && !selects_(place))) return false;
+  place.name_inferred = place.topic_id != nullptr && !cluster_.state().inferred.empty() && is_inferred(place.topic_id);
+  field.evidence.follower = place.follower == true;
+  field.evidence.repeated = place.conversation.proxy_leg;
+  return true;
 }
 
-void RecordObserver::give_cut(const RecordsPlace& place, Bytes records, std::int64_t base_offset) {
-  if (has_stopped() || (selects_ && !selects_(place))) return;
-  const Bytes whole = CutRecords{records}.whole_batches();
-  const std::uint64_t before = records_;
-  give(place, whole, base_offset);
-  const CutBatch batch(records, records.size() - whole.size());
-  const auto given = static_cast<std::int64_t>(records_ - before);
-  CutSink sink{{}, *this, place, records, base_offset < 0 ? base_offset : saturated_sum(base_offset, given)};
-  batch.read(options_, scratch_, sink);
-  if (unread_.cut_batches++ == 0) unread_.cut_at = place.at;
-  unread_.cut_records += sink.count;
-  if (!batch.remark(sink.count).empty()) ++unread_.cut_and_compressed;
+void RecordObserver::give(RecordField&& field) {
+  if (admit(field)) queue_.add(field);
 }
 
 }  // namespace kparse::analysis

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: MIT
-// Opens the records fields of a capture, in the order in which their exchanges are complete.
+// Finds the records fields of a capture and the evidence of their fates, in the order in which their exchanges end.
 #pragma once
 
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
@@ -15,35 +16,25 @@
 #include "stream/frame/connection_map.h"
 #include "kparse/events.h"
 #include "analysis/records/client_ids.h"
+#include "analysis/records/field_queue.h"
 #include "analysis/records/produce_hold.h"
-#include "analysis/records/record_out.h"
 #include "protocol/decode/cut_records.h"
 #include "protocol/decode/read_fields.h"
-#include "model/consumers/aborted_batches.h"
-#include "model/consumers/acquired_records.h"
+#include "model/fate/fetch_evidence.h"
 
 namespace kparse::analysis {
 
-/// Fetched records are given at once, produced ones when their answer tells their offsets: or without, when there is none,
-/// or when more than ProduceHold's limit waits. Memory: what waits, and the client ids of open conversations.
+/// Fetched records are given at once, and produced ones when their response assigns their offsets. They go without
+/// if there is none, or if more than ProduceHold's limit waits. Some then wait in the FieldQueue, so call its finish()
+/// after the last event.
 class RecordObserver final : public Observer, RoutineObserver {
  public:
-  RecordObserver(const Cluster&, const RecordOptions&, RecordOut&,
-                 std::uint64_t hold_limit = ProduceHold::default_limit, capture::MemoryHook = nullptr);
+  RecordObserver(Cluster&, const RecordOptions&, RecordOut&, std::uint64_t hold_limit = ProduceHold::default_limit,
+                 capture::MemoryHook = nullptr, std::size_t most_streams = model::Resends::default_streams);
 
-  /// What could not be read or trusted, and where it was first.
+  /// The messages that could not be read, and where the first was.
   struct Unread {
-    std::uint64_t batches = 0;
     std::uint64_t snapshot_bytes = 0;
-    std::uint64_t redacted = 0;  ///< batches whose compressed data is filler
-    Error error;
-    Stamp at;
-    std::uint64_t wrong_crcs = 0;  ///< batches; their records were given all the same
-    Stamp wrong_crc_at;
-    std::uint64_t cut_batches = 0;
-    std::uint64_t cut_records = 0;  ///< the whole ones in those batches
-    std::uint64_t cut_and_compressed = 0;  ///< those batches of which compression hides all records
-    Stamp cut_at;
     std::uint64_t unmatched = 0;  ///< responses that may have records, but cannot be decoded without their request
     Stamp unmatched_at;
     bool unmatched_has_batches = false;  ///< include_unmatched() would give some of their records.
@@ -51,8 +42,8 @@ class RecordObserver final : public Observer, RoutineObserver {
     Error undecoded_error;
     Stamp undecoded_at;
   };
-  /// Also gives the whole records of batches that the capture has cut.
-  void include_unverified() noexcept { unverified_ = true; }
+  [[nodiscard]] FieldReader& reader() noexcept { return reader_; }
+  [[nodiscard]] FieldQueue& queue() noexcept { return queue_; }
   /// Also gives the batches that prove themselves in responses without a request.
   void include_unmatched() noexcept { unmatched_ = true; }
   /// A stop cuts the messages in flight, so nothing counts as cut or unmatched once `output` is no longer wanted.
@@ -66,14 +57,18 @@ class RecordObserver final : public Observer, RoutineObserver {
   /// Likewise for the messages that cannot be decoded.
   void select_undecoded(MessageTest selects) { selects_undecoded_ = std::move(selects); }
   [[nodiscard]] const Unread& unread() const noexcept { return unread_; }
-  [[nodiscard]] std::uint64_t records() const noexcept { return records_; }
 
+  [[nodiscard]] Wants wants() const noexcept override { return Wants::fetches; }
   void begin_request(const ConversationInfo&, const Request&) override;
   void end_request(const ConversationInfo&, const Request&, const Error&) override;
   void begin_response(const ConversationInfo&, const Response&) override;
   void end_response(const ConversationInfo&, const Response&, const Error&) override;
   void on_records(const RecordsSeen&) override;
   void on_produce_answered(const ProduceAnswered&) override;
+  void on_fetch_asked(const FetchAsked& asked) override { conversation_->fetches.on_request(asked); }
+  void on_fetch_answered(const FetchAnswered& answered) override { conversation_->fetches.on_response(answered); }
+  void on_partition_fetched(const PartitionFetched&) override;
+  void on_gap(const ConversationInfo& c, const Gap&) override { state_of(c).fetches.on_loss(); }
   void on_unanswered(const ConversationInfo&, std::uint64_t serial) override;
   void on_close(const ConversationInfo&, Stamp) override;
   RoutineObserver* routine_observer() noexcept override { return this; }
@@ -92,9 +87,16 @@ class RecordObserver final : public Observer, RoutineObserver {
     explicit Conversation(const ConversationInfo& c) : waiting(c) {}
     ProduceHold::Queue waiting;
     ClientIds clients;
+    model::FetchEvidence fetches;
+    std::optional<model::IdempotentBatch::Route> route;  ///< Of its newest client id.
   };
-  struct Sink;
-  struct CutSink;
+  /// A field of the current Fetch response. Its fetch offset comes after all fields.
+  struct Fetched {
+    TopicRef topic;
+    std::int32_t partition;
+    Bytes records;
+    bool cut;
+  };
 
   void on_produce_request(const ConversationInfo&, const Request&, std::span<const PartitionData>) override;
   void on_produce_response(const ConversationInfo&, const Response&, std::span<const PartitionData>) override;
@@ -110,35 +112,37 @@ class RecordObserver final : public Observer, RoutineObserver {
   void hold(const TopicRef&, std::int32_t partition, Bytes records);
   [[nodiscard]] TopicRef named(const TopicRef& t) const { return {t.id ? cluster_.topic_name(t.id) : t.name, t.id}; }
   /// Of the current message.
-  [[nodiscard]] RecordsPlace place_of(const RecordsSeen&) const;
-  void take_field(const RecordsSeen&);
+  [[nodiscard]] RecordField field_of(Via, const TopicRef&, std::int32_t partition, Bytes records, bool cut) const;
+  void take_field(const RecordsSeen&, bool cut = false);
   /// Takes the field if the current message, which is not whole, ends in it with a CutBatch.
   [[gnu::cold, gnu::noinline]] bool take_cut_field(const RecordsSeen&);
-  [[gnu::noinline]] void give(const RecordsPlace&, Bytes records, std::int64_t base_offset);
-  /// The same for records that end in a CutBatch.
-  [[gnu::cold, gnu::noinline]] void give_cut(const RecordsPlace&, Bytes records, std::int64_t base_offset);
-  [[gnu::noinline]] void give_shared(const Batch&, const Record&, Bytes records);
+  /// Gives the next of `fetched_`. `fetched` is null if the response is malformed.
+  void give_fetched(const PartitionFetched* fetched);
+  /// Completes the field, and says whether it is to be read.
+  [[nodiscard]] bool admit(RecordField&);
+  [[gnu::noinline]] void give(RecordField&&);
+  [[gnu::noinline]] bool is_inferred(const std::uint8_t* topic_id);
   /// Gives a held request with the offsets in `answers_`, and lets go of it.
-  void give_held(ProduceHold::Queue&, std::uint64_t serial);
+  void give_held(Conversation&, std::uint64_t serial);
   [[gnu::noinline]] void sort_answers();
-  [[nodiscard]] std::pair<std::int64_t, std::int16_t> answer_for(const HeldField&) const;
+  [[nodiscard]] const Answer* answer_for(const HeldField&) const;
 
-  const Cluster& cluster_;
-  const RecordOptions options_;
-  RecordOut& out_;
+  Cluster& cluster_;
+  FieldReader reader_;
+  FieldQueue queue_;
   std::function<bool(const RecordsPlace&)> selects_;
   ResponseTest selects_unmatched_;
   MessageTest selects_undecoded_;
-  Scratch scratch_;
-  AbortedBatches aborted_;
+  std::set<std::string, std::less<>> inferred_;  ///< Topic ids.
+  std::vector<Fetched> fetched_;
+  std::size_t next_fetched_ = 0;
   AcquiredRecords acquired_;
   ProduceHold hold_;
   ConnectionMap<Conversation> conversations_;
   std::vector<Answer> answers_;          ///< of the response at hand
   std::string answer_topics_;            ///< their ids or names; once for those of a topic
   const HeldField* sole_ = nullptr;          ///< all that waits for that response: then no answers are kept,
-  std::int16_t sole_error_ = 0;
-  std::optional<std::int64_t> sole_offset_;  ///< but for this of the first that fits
+  std::optional<Answer> sole_answer_;        ///< but for the first that fits
 
   Conversation* conversation_ = nullptr;
   const Request* request_ = nullptr;     ///< at hand
@@ -146,11 +150,9 @@ class RecordObserver final : public Observer, RoutineObserver {
   ProgramSet programs_{interest_in_records()};
   std::optional<CutRecords> cut_;        ///< of the current message, once it has been searched
   const Output* output_ = nullptr;
-  const std::uint8_t* first_field_ = nullptr;  ///< of the current response, among those with any bytes
   bool fits_ = false;                          ///< a fast path has read the current response to its end
-  bool unverified_ = false, unmatched_ = false;
+  bool unmatched_ = false;
   Unread unread_;
-  std::uint64_t records_ = 0;
 };
 
 }  // namespace kparse::analysis

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "kparse/events.h"
+#include "kparse/fate.h"
 #include "kparse/records.h"
 
 namespace kparse::analysis {
@@ -14,6 +15,11 @@ namespace kparse::analysis {
 /// What a line tells of its frame: the packet that it begins in, and the time when it was complete.
 [[nodiscard]] inline Stamp stamp_of(const Frame& f) noexcept {
   return {.time_ns = f.completed.time_ns, .packet = f.first.packet, .file = f.first.file};
+}
+
+/// In milliseconds, or -1.
+[[nodiscard]] inline std::int64_t latest_timestamp(const Batch& b) noexcept {
+  return b.magic == 2 && !b.draft ? b.max_timestamp : b.base_timestamp;
 }
 
 /// Where a records field stands.
@@ -31,6 +37,8 @@ struct RecordsPlace {
   bool stored = false;
   bool unmatched = false;  ///< Its response has no request, so the partition is -1 and only the metadata log is named.
   std::int16_t error = 0;  ///< Of the Produce response for this partition.
+  std::optional<bool> follower = {};  ///< Whether a replica fetched it. Nothing if it was not fetched, or is not known.
+  bool name_inferred = false;         ///< No message has paired `topic` with `topic_id`.
 
   [[nodiscard]] bool has_partition() const noexcept { return partition >= 0 || !(stored || unmatched); }
   [[nodiscard]] std::string_view via_name() const noexcept {
@@ -38,29 +46,34 @@ struct RecordsPlace {
   }
 };
 
+/// What is known of one copy of a record, beside its content and its place.
+struct RecordCopy {
+  std::optional<std::int64_t> offset = {};
+  Fate fate = Fate::unknown;
+  bool unverified = false;         ///< The capture has cut its batch.
+  bool listed_as_aborted = false;  ///< See model::FateEvidence.
+};
+
+/// The same of a batch.
+struct BatchCopy {
+  std::optional<std::int64_t> offset = {}, next_offset = {};  ///< The first of its range, and the one that follows it.
+  Fate fate = Fate::unknown;  ///< That of the first record that counts, or else of the first.
+  bool unverified = false;
+  std::int16_t control_type = -1;
+  Error error = {};  ///< Why it could not be read to its end.
+};
+
 class RecordOut {
  public:
   virtual ~RecordOut() = default;
-  /// Its topic lives until the field's last record.
+  /// What the place refers to lives until the field's last batch has ended.
   virtual void begin_field(const RecordsPlace&) = 0;
-  virtual void begin_batch(const Batch&) = 0;
-  /// `offset`: nothing where it isn't known.
-  virtual void record(const Batch&, const Record&, std::optional<std::int64_t> offset) = 0;
+  /// In a log segment, both come again whenever the time of the records changes.
+  virtual void begin_batch(const Batch&) {}
+  virtual void record(const Batch&, const Record&, const RecordCopy&) = 0;
+  virtual void end_batch(const Batch&, const BatchCopy&) {}
   /// Writes what is buffered.
   virtual void flush() {}
-  /// Whether the Fetch response lists the transaction of the following records as aborted.
-  virtual void set_aborted(bool aborted) { aborted_ = aborted; }
-  /// Whether the following records are from a batch that the capture has cut.
-  virtual void set_unverified(bool unverified) { unverified_ = unverified; }
-  /// Whether the following records are from a ShareFetch response, and if it is known, whether they were acquired.
-  virtual void set_acquired(bool share_fetched, std::optional<bool> acquired) {
-    share_fetched_ = share_fetched;
-    acquired_ = acquired;
-  }
-
- protected:
-  bool aborted_ = false, unverified_ = false, share_fetched_ = false;
-  std::optional<bool> acquired_;
 };
 
 }  // namespace kparse::analysis

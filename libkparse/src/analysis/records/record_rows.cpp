@@ -4,7 +4,6 @@
 #include <array>
 
 #include "analysis/records/record_json.h"
-#include "kparse/convert.h"
 
 namespace kparse::analysis {
 
@@ -19,7 +18,8 @@ RecordRows::RecordRows(FieldVisitor& visitor, const std::vector<std::string>& ca
 // Strings are UTF-8, with U+FFFD in place of invalid bytes. `time` is in microseconds, and `time_ns` gives it exactly,
 // as nanoseconds since 1970.
 // Columns (kparse.records): `headers` has the record's headers in wire order. The integer key of a KIP-82 draft has its
-// number as its `name`. `key_decoded`, `value_decoded`, `key_schema`, `value_schema` and `carrier` are JSON text.
+// number as its `name`. The size of a null key or value is null.
+// `key_decoded`, `value_decoded`, `key_schema`, `value_schema` and `carrier` are JSON text.
 void RecordRows::describe_typed_columns(FieldVisitor& visitor) {
   const std::vector<std::string> captures;
   constexpr std::array<std::uint8_t, 2> empty_header = {0, 0};
@@ -30,42 +30,13 @@ void RecordRows::describe_typed_columns(FieldVisitor& visitor) {
 }
 
 void RecordRows::begin_field(const RecordsPlace& place) {
-  place_.at = place.at;
-  place_.conversation = place.conversation.number;
-  place_.client = place.conversation.client;
-  place_.server = place.conversation.server;
-  place_.translated_client = place.conversation.translated_client;
-  place_.translated_server = place.conversation.translated_server;
-  place_.client_id = place.client_id;
-  place_.client_id_null = place.client_id_null;
-  place_.via = place.via_name();
-  place_.stored = place.stored;
-  place_.has_partition = place.has_partition();
-  place_.unmatched = place.unmatched;
-  place_.topic = place.topic;
-  place_.topic_id = place.topic_id != nullptr ? uuid_text(place.topic_id) : std::string();
-  place_.partition = place.partition;
+  place_.set(place);
   internal_.set_topic(place.topic);
 }
 
 std::string_view RecordRows::written() const {
   if (!scratch_.ok()) throw_no_memory();
   return scratch_.view();
-}
-
-void RecordRows::describe_place() {
-  f_.capture("capture", place_.at);
-  const bool captured = !place_.stored;
-  f_.count("packet", place_.at.packet, captured);
-  f_.time("time", place_.at.time_ns, captured || place_.at.time_ns >= 0);
-  f_.count("conversation", place_.conversation, captured);
-  f_.text("client", place_.client, captured);
-  f_.text("server", place_.server, captured);
-  f_.text("clientId", place_.client_id, !place_.client_id_null);
-  f_.text("via", place_.via);
-  f_.text_or_null("topic", place_.topic);
-  f_.text_or_null("topicId", place_.topic_id);
-  f_.integer("partition", place_.partition, place_.has_partition);
 }
 
 void RecordRows::describe_bytes(std::string_view name, Bytes bytes) {
@@ -110,8 +81,8 @@ void RecordRows::describe_typed_content(const Batch& batch, const Record& record
   });
   describe_carrier(batch, record);
   f_.text_or_null("draft", batch.draft && extras_.draft != nullptr ? extras_.draft->profile_name() : "");
-  f_.text_or_null("translatedClient", place_.translated_client);
-  f_.text_or_null("translatedServer", place_.translated_server);
+  f_.text_or_null("translatedClient", place_.get().conversation.translated_client);
+  f_.text_or_null("translatedServer", place_.get().conversation.translated_server);
 }
 
 void RecordRows::describe_carrier(const Batch& batch, const Record& record) {
@@ -133,7 +104,7 @@ void RecordRows::describe_decoded(const Batch& batch, const Record& record, Reco
     f_.add(names[3], FieldType::text, {});
     return;
   }
-  const DecodedValue value = decode_part(extras_.values, place_.topic, batch, record, part);
+  const DecodedValue value = decode_part(extras_.values, place_.get().topic, batch, record, part);
   f_.add(names[0], FieldType::json, value.json, value.decoded());
   scratch_.clear();
   write_schema(scratch_, value);
@@ -142,12 +113,11 @@ void RecordRows::describe_decoded(const Batch& batch, const Record& record, Reco
   f_.text(names[3], value.message, value.decoded() && !value.message.empty());
 }
 
-void RecordRows::record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) {
-  const auto size_of = [](Bytes bytes) { return bytes.data() != nullptr ? std::ssize(bytes) : -1; };
+void RecordRows::record(const Batch& batch, const Record& record, const RecordCopy& copy) {
   f_.object({}, [&] {
-    describe_place();
+    place_.describe(f_);
     f_.integer("baseOffset", batch.base_offset);
-    f_.integer("offset", offset.value_or(0), offset.has_value());
+    f_.integer("offset", copy.offset.value_or(0), copy.offset.has_value());
     f_.integer("timestamp", record.timestamp);
     f_.text("timestampType", name_of(batch.timestamp_type));
     f_.integer("magic", batch.magic);
@@ -157,16 +127,15 @@ void RecordRows::record(const Batch& batch, const Record& record, std::optional<
     f_.integer("sequence", record.sequence);
     f_.flag("transactional", batch.transactional);
     f_.text("control", batch.control ? control_type_name(record.control_type) : std::string_view(), batch.control);
-    f_.integer("keySize", size_of(record.key));
-    f_.integer("valueSize", size_of(record.value));
+    f_.integer("keySize", std::ssize(record.key), record.key.data() != nullptr);
+    f_.integer("valueSize", std::ssize(record.value), record.value.data() != nullptr);
     form_ == Form::typed ? describe_typed_content(batch, record) : describe_content(batch, record);
     if (extras_.values != nullptr || form_ != Form::flat)
       for (const RecordPart part : {RecordPart::key, RecordPart::value}) describe_decoded(batch, record, part);
     // Last, so that the released columns keep their positions.
-    f_.add("aborted", FieldType::boolean, true, aborted_);
-    if (extras_.unverified || form_ == Form::typed) f_.add("unverified", FieldType::boolean, true, unverified_);
-    f_.add("acquired", FieldType::boolean, acquired_.value_or(false), acquired_.has_value());
-    if (extras_.unmatched || form_ == Form::typed) f_.add("unmatched", FieldType::boolean, true, place_.unmatched);
+    place_.describe_fate(f_, copy.fate);
+    if (extras_.unverified || form_ == Form::typed) f_.add("unverified", FieldType::boolean, true, copy.unverified);
+    if (extras_.unmatched || form_ == Form::typed) f_.add("unmatched", FieldType::boolean, true, place_.get().unmatched);
   });
 }
 

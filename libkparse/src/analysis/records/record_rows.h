@@ -8,10 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "analysis/common/describe.h"
 #include "analysis/records/carriers_out.h"
 #include "analysis/records/internal_decoder.h"
-#include "analysis/records/record_out.h"
+#include "analysis/records/place_fields.h"
 #include "kparse/json.h"
 
 namespace kparse::analysis {
@@ -31,11 +30,9 @@ class RecordRows final : public RecordOut {
   static void describe_typed_columns(FieldVisitor& visitor);
 
   void begin_field(const RecordsPlace& place) override;
-  void begin_batch(const Batch& /*batch*/) override {}
-  void record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) override;
+  void record(const Batch& batch, const Record& record, const RecordCopy& copy) override;
 
  private:
-  void describe_place();
   void describe_content(const Batch& batch, const Record& record);
   void describe_typed_content(const Batch& batch, const Record& record);
   void describe_carrier(const Batch& batch, const Record& record);
@@ -49,15 +46,7 @@ class RecordRows final : public RecordOut {
   const BytesAs bytes_;
   const RecordExtras extras_;
   InternalDecoder internal_;
-  struct {
-    Stamp at;
-    std::uint64_t conversation = 0;
-    std::string client, server, client_id, topic, topic_id, translated_client, translated_server;
-    bool client_id_null = false;
-    std::string_view via;
-    bool stored = false, has_partition = true, unmatched = false;
-    std::int32_t partition = -1;
-  } place_;
+  PlaceFields place_;
   JsonWriter scratch_;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/records/record_template.h"
 
+#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -47,8 +48,8 @@ std::string parse_record_template(std::string_view text, std::vector<TemplatePar
       text.remove_prefix(text.find('}') + 1);
       continue;
     } else if (literal == '%') {
-      if (text.empty() || std::string_view("%tpokKsSRhTcvnC").find(text[0]) == std::string_view::npos)
-        return fmt::format("unknown token '%{}' (expected %t %p %o %k %K %s %S %R %h %H{{NAME}} %T %c %v %n %C or %%)",
+      if (text.empty() || std::string_view("%tpokKsSRhTcvnCF").find(text[0]) == std::string_view::npos)
+        return fmt::format("unknown token '%{}' (expected %t %p %o %k %K %s %S %R %h %H{{NAME}} %T %c %v %n %C %F or %%)",
                            text.substr(0, 1));
       const char token = text[0];
       text.remove_prefix(1);
@@ -61,6 +62,12 @@ std::string parse_record_template(std::string_view text, std::vector<TemplatePar
     parts.back().text += *literal;
   }
   return "";
+}
+
+bool has_token(std::string_view text, char token) {
+  std::vector<TemplatePart> parts;
+  (void)parse_record_template(text, parts);
+  return std::ranges::count(parts, token, &TemplatePart::token) > 0;
 }
 
 std::string check_record_template(std::string_view text) {
@@ -127,7 +134,7 @@ void RecordTemplate::write_header(const Record& record, std::string_view name) {
   write_header_value({name, value});
 }
 
-void RecordTemplate::record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) {
+void RecordTemplate::record(const Batch& batch, const Record& record, const RecordCopy& copy) {
   const Bytes value = internal_.decode(batch, record) ? bytes_of(redacted_text) : record.value;
   const auto shown = [&](RecordPart part, Bytes raw) {
     const DecodedValue decoded = decode_part(values_, topic_name_, batch, record, part);
@@ -143,7 +150,7 @@ void RecordTemplate::record(const Batch& batch, const Record& record, std::optio
         print_to(out_, "{}", partition_);
         break;
       case 'o':
-        print_to(out_, "{}", offset.value_or(-1));
+        print_to(out_, "{}", copy.offset.value_or(-1));
         break;
       case 'k':
         write_value(shown_key);
@@ -175,6 +182,9 @@ void RecordTemplate::record(const Batch& batch, const Record& record, std::optio
         break;
       case 'v':
         out_.write(via_);
+        break;
+      case 'F':
+        out_.write(name_of(copy.fate));
         break;
       case 'n':
         stored_ ? out_.write("-1") : print_to(out_, "{}", at_.packet);

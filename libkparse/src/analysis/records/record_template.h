@@ -22,6 +22,8 @@ struct TemplatePart {
 /// Returns what is wrong with `text`, or "".
 [[nodiscard]] std::string parse_record_template(std::string_view text, std::vector<TemplatePart>& parts);
 
+[[nodiscard]] bool has_token(std::string_view text, char token);
+
 /// Files and pipes get keys and values as they are. A terminal gets control characters as escapes.
 class RecordTemplate final : public RecordOut {
  public:
@@ -29,8 +31,7 @@ class RecordTemplate final : public RecordOut {
                  ValueDecoder* values = nullptr, const HeaderTypes* header_types = nullptr);
 
   void begin_field(const RecordsPlace& place) override;
-  void begin_batch(const Batch& /*batch*/) override {}
-  void record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) override;
+  void record(const Batch& batch, const Record& record, const RecordCopy& copy) override;
 
  private:
   void write_text(std::string_view text);

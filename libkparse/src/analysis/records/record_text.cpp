@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "kparse/convert.h"
-#include "protocol/schema/enums.h"
 #include "analysis/render/human.h"
 #include "analysis/render/null_text.h"
 #include "analysis/render/short_escapes.h"
@@ -26,14 +25,8 @@ RecordText::RecordText(Output& out, BytesAs bytes, Painter paint, bool show_secr
     : bytes_(bytes), extras_(extras), internal_(show_secrets), paint_(paint), line_(out, width, paint) {}
 
 void RecordText::begin_field(const RecordsPlace& p) {
-  time_ns_ = p.at.time_ns;
-  via_ = p.via_name();
-  topic_.clear();
-  p.topic.empty() && p.topic_id ? append_printable(topic_, uuid_text(p.topic_id)) : append_printable(topic_, p.topic);
-  topic_.append("-").append(fmt::format_int(p.partition).c_str());
-  if (!p.has_partition()) topic_ = "?";
+  columns_.set(p);
   stored_ = p.stored;
-  error_ = p.error;
   topic_name_ = p.topic;
   internal_.set_topic(p.topic);
 }
@@ -103,42 +96,14 @@ void RecordText::append_shown(Bytes bytes, std::size_t width) {
   item_.append(s.substr(0, n)).append("…");
 }
 
-void RecordText::add_column(std::string_view text, std::size_t width) {
-  // Only fmt knows the width that it gives to other characters.
-  if (printable_ascii_prefix(text) != text.size()) return line_.add(fmt::format("{:<{}}", text, width));
-  line_.add(text);
-  line_.pad(width - std::min(width, text.size()));
-}
-
-void RecordText::record(const Batch& b, const Record& r, std::optional<std::int64_t> offset) {
+void RecordText::record(const Batch& b, const Record& r, const RecordCopy& copy) {
   const bool secret = internal_.decode(b, r);
-  const std::size_t via_width = line_.narrow() ? 7 : 10, place_width = line_.narrow() ? 22 : 28;
-  if (!std::exchange(has_heads_, true)) {
-    line_.begin(paint_(Style::bold, fmt::format("{:<{}}", "time (UTC)", line_.time_width())));
-    line_.add(paint_(Style::bold, fmt::format("{:<{}}", "via", via_width)));
-    line_.add(paint_(Style::bold, fmt::format("{:<{}}", "topic-partition@offset", place_width)));
-    line_.add(paint_(Style::bold, "key = value  header=value"));
-    line_.end();
-  }
-  stored_ && time_ns_ < 0 ? line_.begin(fmt::format("{:<{}}", "?", line_.time_width())) : line_.begin(time_ns_);
-  add_column(via_, via_width);
-  item_.assign(topic_).push_back('@');
-  if (offset) {
-    const fmt::format_int digits(*offset);
-    item_.append(digits.data(), digits.size());
-  } else {
-    item_ += '?';
-  }
-  add_column(item_, place_width);
-  if (error_ != 0) line_.add(paint_(Style::red, "[" + error_text(error_) + "]"));
-  if (unverified_) line_.add(paint_(Style::yellow, "[unverified]"));
+  const fmt::format_int digits(copy.offset.value_or(0));
+  columns_.begin_line(copy.fate, copy.offset ? std::string_view(digits.data(), digits.size()) : "?", copy.unverified);
   if (b.control) {
     line_.add(paint_(Style::dim, control_type_name(r.control_type)));
     return line_.end();
   }
-  if (aborted_) line_.add(paint_(Style::yellow, "[aborted]"));
-  if (share_fetched_ && !acquired_.value_or(false))
-    line_.add(paint_(Style::yellow, acquired_.has_value() ? "[not acquired]" : "[unknown if acquired]"));
   const DecodedValue decoded_key = decode_part(extras_.values, topic_name_, b, r, RecordPart::key);
   const DecodedValue decoded_value = decode_part(extras_.values, topic_name_, b, r, RecordPart::value);
   const auto append_part = [&](RecordPart which, const DecodedValue& decoded, Bytes bytes, std::size_t width) {

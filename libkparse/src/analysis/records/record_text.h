@@ -8,10 +8,9 @@
 #include "kparse/json.h"
 #include "kparse/analysis/output.h"
 #include "analysis/render/text.h"
-#include "analysis/common/fitted_line.h"
 #include "analysis/records/carriers_out.h"
 #include "analysis/records/internal_decoder.h"
-#include "analysis/records/record_out.h"
+#include "analysis/records/place_columns.h"
 
 namespace kparse::analysis {
 
@@ -21,8 +20,7 @@ class RecordText final : public RecordOut {
   RecordText(Output&, BytesAs, Painter, bool show_secrets, RecordExtras = {}, std::size_t width = 0);
 
   void begin_field(const RecordsPlace&) override;
-  void begin_batch(const Batch&) override {}
-  void record(const Batch&, const Record&, std::optional<std::int64_t> offset) override;
+  void record(const Batch&, const Record&, const RecordCopy& copy) override;
 
  private:
   /// Appends `bytes` to item_ as text for people, at most `width` columns.
@@ -30,7 +28,6 @@ class RecordText final : public RecordOut {
   /// The same for bytes that are not all printable ASCII. `head` is as much of them as can be shown.
   [[nodiscard]] std::string encoded(Bytes head, std::size_t width);
   void append_header_value(const RecordHeader&, TypedHeaders&, std::size_t width);
-  void add_column(std::string_view text, std::size_t width);
   void add_headers(const Batch&, const Record&);
   /// How much of a part is shown.
   [[nodiscard]] std::size_t limit(std::size_t on_terminal) const noexcept;
@@ -44,15 +41,11 @@ class RecordText final : public RecordOut {
   InternalDecoder internal_;
   const Painter paint_;
   FittedLine line_;
-  std::int64_t time_ns_ = 0;
-  std::string_view via_;
-  bool has_heads_ = false;
+  PlaceColumns columns_{line_, paint_, "key = value  header=value"};
   bool stored_ = false;
-  std::string topic_;
   std::string_view topic_name_;
   std::string item_;  ///< The part of the line that is being made.
   JsonWriter scratch_;
-  std::int16_t error_ = 0;
 };
 
 }  // namespace kparse::analysis

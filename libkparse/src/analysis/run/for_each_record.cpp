@@ -71,6 +71,7 @@ class CallbackRecords final : public RecordOut {
     listing.listing = Listing::records;
     listing.format = Format::text;
     listing.record_template.reset();
+    listing.batches = false;
     listing.records.open = true;
     Status status = list_records_into(files_, pipeline, listing, switch_, *this);
     return found.ok() || was_thrown(status.failure) ? std::move(status) : std::move(found);
@@ -90,9 +91,7 @@ class CallbackRecords final : public RecordOut {
     topic_ = {id_text_, uuid_text_size};
   }
 
-  void begin_batch(const Batch& /*batch*/) override {}
-
-  void record(const Batch& batch, const Record& record, std::optional<std::int64_t> offset) override {
+  void record(const Batch& batch, const Record& record, const RecordCopy& copy) override {
     if (!switch_.wanted() || !place_) return;
     Record shown = record;
     if (!show_secrets_ && internal_.internal() && internal_.decode(batch, record))
@@ -103,7 +102,7 @@ class CallbackRecords final : public RecordOut {
                                    .has_topic_name = !place.topic.empty(),
                                    .topic_id = place.topic_id,
                                    .partition = place.partition,
-                                   .offset = offset,
+                                   .offset = copy.offset,
                                    .timestamp = record.timestamp,
                                    .key = shown.key,
                                    .value = shown.value,
@@ -117,9 +116,13 @@ class CallbackRecords final : public RecordOut {
                                   files_.at(place.at.file),
                                   place.at.packet,
                                   place.at.time_ns,
-                                  aborted_,
-                                  unverified_,
-                                  place.unmatched};
+                                  copy.listed_as_aborted,
+                                  copy.unverified,
+                                  place.unmatched,
+                                  copy.fate,
+                                  place.error,
+                                  place.follower == true,
+                                  place.name_inferred};
     try {
       if (callback_(captured)) return;
     } catch (...) {

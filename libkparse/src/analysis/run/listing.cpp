@@ -15,9 +15,9 @@
 #include "analysis/pipeline/log_segment_files.h"
 #include "analysis/pipeline/matching.h"
 #include "analysis/pipeline/reading.h"
+#include "analysis/records/batch_listing.h"
 #include "analysis/records/masked_records.h"
 #include "analysis/records/record_json.h"
-#include "analysis/records/record_observer.h"
 #include "analysis/records/record_rows.h"
 #include "analysis/records/record_selection.h"
 #include "analysis/records/record_template.h"
@@ -25,9 +25,10 @@
 #include "analysis/render/csv_renderer.h"
 #include "analysis/render/guard.h"
 #include "analysis/render/human.h"
+#include "analysis/render/json_renderer.h"
 #include "analysis/run/packet_lines.h"
-#include "analysis/run/read_outcomes.h"
 #include "analysis/run/record_listing.h"
+#include "analysis/run/record_reading.h"
 #include "analysis/run/row_choice.h"
 #include "analysis/run/segment_records.h"
 #include "kparse/analysis/pipeline.h"
@@ -162,6 +163,14 @@ Status list_messages(ListingInput& input, const ListingSetup& setup, EntryLimit&
   return status;
 }
 
+std::unique_ptr<RecordOut> make_batch_out(const ListingSetup& o, Output& out, CsvRenderer& csv, JsonRenderer& json) {
+  if (o.rows != nullptr) return std::make_unique<BatchRows>(*o.rows, o.captures);
+  if (o.format == Format::ndjson) return std::make_unique<BatchRows>(json, o.captures);
+  if (o.format == Format::text) return std::make_unique<BatchText>(out, Painter(o.color), o.width);
+  BatchRows::describe_columns(csv);
+  return std::make_unique<BatchRows>(csv, o.captures);
+}
+
 std::unique_ptr<RecordOut> make_record_out(const ListingSetup& o, const RecordExtras& extras, Output& out,
                                            CsvRenderer& csv, bool segments) {
   if (o.rows != nullptr)
@@ -181,40 +190,42 @@ std::unique_ptr<RecordOut> make_record_out(const ListingSetup& o, const RecordEx
   return std::make_unique<RecordText>(out, o.bytes, Painter(o.color), o.show_secrets, extras, o.width);
 }
 
-std::string cut_batches_text(const RecordObserver::Unread& unread, bool listed) {
+std::string cut_batches_text(const UnreadBatches& unread, bool listed) {
   std::string text =
       fmt::format("the capture has cut {} batch{}, the first in the message at packet {}",
-                  human_count(unread.cut_batches), unread.cut_batches == 1 ? "" : "es", unread.cut_at.packet);
+                  human_count(unread.cut), unread.cut == 1 ? "" : "es", unread.cut_at.packet);
   if (unread.cut_records > 0)
     text += fmt::format(": no CRC verifies the {} before the cut{}", plural(unread.cut_records, "whole record"),
                         listed ? "" : " (left out; --unverified lists such records)");
   if (unread.cut_and_compressed > 0)
     text += fmt::format(". No record can be decompressed from {}",
-                        unread.cut_batches == 1 ? "it" : human_count(unread.cut_and_compressed) + " of them");
+                        unread.cut == 1 ? "it" : human_count(unread.cut_and_compressed) + " of them");
   return text;
 }
 
-void warn_of_unread(const RecordObserver::Unread& unread, const ListingSetup& options, DiagnosticHandler& diagnostics) {
+void warn_of_unread(RecordObserver& observer, const ListingSetup& options, DiagnosticHandler& diagnostics) {
+  const RecordObserver::Unread& unread = observer.unread();
+  const UnreadBatches& batches = observer.reader().unread();
   const auto file_of = [&](const Stamp& at) {
     return at.file < options.captures.size() ? options.captures[at.file] : "";
   };
-  if (unread.wrong_crcs > 0) {
+  if (batches.wrong_crcs > 0) {
     diagnostics.warning(
-        file_of(unread.wrong_crc_at),
+        file_of(batches.wrong_crc_at),
         fmt::format("{} batch{} with a wrong CRC, the first in the message at packet {}: records may be damaged",
-                    human_count(unread.wrong_crcs), unread.wrong_crcs == 1 ? "" : "es", unread.wrong_crc_at.packet));
+                    human_count(batches.wrong_crcs), batches.wrong_crcs == 1 ? "" : "es", batches.wrong_crc_at.packet));
   }
-  if (unread.redacted > 0)
+  if (batches.redacted > 0)
     diagnostics.warning("", fmt::format("the records of {} are not listed: kparse extract has redacted them",
-                                        plural(unread.redacted, "compressed batch", "compressed batches")));
-  if (unread.batches > 0) {
-    const Stamp at = unread.at;
+                                        plural(batches.redacted, "compressed batch", "compressed batches")));
+  if (batches.malformed > 0) {
+    const Stamp at = batches.malformed_at;
     diagnostics.warning(
         file_of(at), fmt::format("{} batch{} could not be read to the end, the first in the message at packet {}: {}",
-                                 human_count(unread.batches), unread.batches == 1 ? "" : "es", at.packet,
-                                 explain_error(unread.error)));
+                                 human_count(batches.malformed), batches.malformed == 1 ? "" : "es", at.packet,
+                                 explain_error(batches.error)));
   }
-  if (unread.cut_batches > 0) diagnostics.warning(file_of(unread.cut_at), cut_batches_text(unread, options.unverified));
+  if (batches.cut > 0) diagnostics.warning(file_of(batches.cut_at), cut_batches_text(batches, options.unverified));
   if (unread.undecoded > 0) {
     diagnostics.warning(file_of(unread.undecoded_at),
                         fmt::format("records may be missing: {} could not be decoded, the first at packet {}, where {}",
@@ -253,6 +264,7 @@ bool selects_field(const Criteria& criteria, const RecordsPlace& place) {
 Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out, bool segments) {
   const PipelineOptions& pipeline = input.pipeline;
   CsvRenderer csv(out);
+  JsonRenderer json(out);
   const HeaderTypes header_types(setup.header_types);
   const bool is_data = setup.format != Format::text || setup.rows != nullptr;
   MaskedDecoder masked_decoder;
@@ -265,19 +277,19 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
                             .unverified = setup.unverified,
                             .unmatched = setup.unmatched,
                             .show_secrets = setup.show_secrets};
-  const auto formatter = input.records != nullptr ? nullptr : make_record_out(setup, extras, out, csv, segments);
+  const auto formatter = input.records != nullptr ? nullptr
+                         : setup.batches          ? make_batch_out(setup, out, csv, json)
+                                                  : make_record_out(setup, extras, out, csv, segments);
   std::optional<MaskedRecords> masked;
-  if (formatter && !setup.show_secrets) masked.emplace(*formatter);
+  if (formatter && !setup.show_secrets && !setup.batches) masked.emplace(*formatter);
   RecordOut* const lines = masked ? &*masked : formatter ? formatter.get() : input.records;
-  RecordSelection selection(setup.record_filter, !setup.record_template, limit, *lines, setup.records.values,
-                            &header_types);
-  if (setup.record_filter.without_aborted)
-    selection.set_outcomes(read_outcomes(setup.captures, pipeline, setup, segments));
-  const bool selects = selection.filters() || setup.count > 0 || setup.record_template;
-  RecordOut& selected = selects ? selection : *lines;
-  RecordObserver observer(*pipeline.cluster, setup.records, selected, ProduceHold::default_limit, pipeline.memory_hook);
+  RecordReading reading(setup.captures, pipeline, setup.records, segments);
+  RecordSelection selection(setup, limit, *lines, header_types, reading.lookup());
+  RecordOut& selected = selection.selects() ? selection : *lines;
+  RecordObserver observer(*pipeline.cluster, setup.records, selected, ProduceHold::default_limit, pipeline.memory_hook,
+                          model::Budget::of_bytes(pipeline.memory_budget).rows(model::Resends::default_streams));
   observer.stop_with(*pipeline.output);
-  if (setup.unverified) observer.include_unverified();
+  if (setup.unverified) observer.reader().include_unverified();
   if (setup.unmatched && setup.record_filter.partitions.empty()) observer.include_unmatched();
   const Criteria criteria(pipeline, *pipeline.cluster);
   const bool filtered = has_filters(pipeline) && !segments;
@@ -296,19 +308,21 @@ Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit&
     return criteria.connection(connection) && criteria.time(at) && criteria.api(find_api(key), key);
   });
   const auto flush = [&] {
+    reading.on_wait();
     lines->flush();
     out.flush();
   };
-  Status status = segments ? read_segment_records(setup.captures, pipeline, setup, selected, flush)
-                           : input.read_into(observer, setup, flush);
+  Status status = segments ? read_segment_records(setup.captures, pipeline, setup, selected, reading.lookup(), flush)
+                           : input.read_into(reading.connect(observer, *pipeline.cluster), setup, flush);
+  reading.finish();
   lines->flush();
   for (const std::string& warning : selection.warnings()) diagnostics_of(pipeline).warning("", warning);
-  if (filtered && !input.explained && observer.records() == 0)
+  if (filtered && !input.explained && observer.reader().batches() == 0)
     diagnostics_of(pipeline).warning("", no_records_match(pipeline));
   if (masked && masked->changed() > 0)
     diagnostics_of(pipeline).warning("", fmt::format("credentials in {} are redacted; --secrets show prints them",
                                                      plural(masked->changed(), "record")));
-  warn_of_unread(observer.unread(), setup, diagnostics_of(pipeline));
+  warn_of_unread(observer, setup, diagnostics_of(pipeline));
   return status;
 }
 
@@ -346,6 +360,8 @@ Status list_with(const std::vector<std::string>& files, const PipelineOptions& p
         return {Failure::bad_argument, std::move(wrong)};
     if (std::string wrong = wrong_with(pipeline.split); !wrong.empty())
       return {Failure::bad_argument, std::move(wrong)};
+    if (options.batches && options.record_template)
+      return {Failure::bad_argument, "batches cannot be listed with a template"};
     if (rows != nullptr && (options.listing == Listing::dump || options.record_template))
       return {Failure::bad_argument, "only frames, and records without a template, can be listed as rows"};
     Cluster cluster;

@@ -127,9 +127,7 @@ class PipelineRun {
 
   /// The caller's own code must get each event once.
   [[nodiscard]] bool can_read_again() const {
-    const auto is_pipe = [](const std::string& name) { return name == "-" || platform::is_fifo(name); };
-    return events_->can_read_twice() && std::ranges::none_of(options_.key_logs, is_pipe) &&
-           !is_pipe(options_.fallback_key_log) && wanted_.custom.empty() && wanted_.observers.empty() &&
+    return analysis::can_read_again(options_, files_) && wanted_.custom.empty() && wanted_.observers.empty() &&
            wanted_.finding_listener == nullptr && options_.streams == nullptr && options_.cluster == nullptr;
   }
 

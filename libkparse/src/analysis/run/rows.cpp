@@ -5,6 +5,7 @@
 
 #include "analysis/findings/findings_out.h"
 #include "analysis/frames/frame_row.h"
+#include "analysis/records/batch_listing.h"
 #include "analysis/records/record_rows.h"
 #include "analysis/render/guard.h"
 #include "analysis/timeline/timeline_view.h"
@@ -17,6 +18,7 @@ Status describe_columns(RowKind kind, FieldVisitor& visitor) noexcept {
     const std::vector<std::string> captures;
     Fields f(visitor, captures);
     if (kind == RowKind::records) RecordRows::describe_typed_columns(visitor);
+    if (kind == RowKind::batches) BatchRows::describe_columns(visitor);
     if (kind == RowKind::frames) describe_typed_columns(f);
     if (kind == RowKind::timeline) timeline::describe_columns(f);
     if (kind == RowKind::findings) {

@@ -25,10 +25,11 @@ namespace {
 class SegmentRecords : public RecordSink {
  public:
   SegmentRecords(const PipelineOptions& pipeline, const ListingOptions& listing, RecordOut& out,
-                 capture::OnWait on_wait)
+                 const OutcomeLookup& outcomes, capture::OnWait on_wait)
       : pipeline_(pipeline),
         listing_(listing),
         out_(out),
+        outcomes_(outcomes),
         diagnostics_(diagnostics_of(pipeline)),
         on_wait_(std::move(on_wait)) {}
 
@@ -49,39 +50,40 @@ class SegmentRecords : public RecordSink {
       warn(fmt::format("the offsets go back from {} to {} at byte {}", *file_.last_offset, batch.base_offset,
                        file_.position));
     file_.last_offset = batch.base_offset;
+    model::FateEvidence evidence{.source = model::FateEvidence::Source::segment};
+    if (batch.transactional && !batch.control && outcomes_)
+      evidence.transaction = outcomes_(place_at(-1), batch, batch.base_offset);
+    fates_.begin(evidence, batch);
     return true;
   }
 
   void record(const Batch& batch, const Record& record) {
     ++records_;
     file_.last_offset = record.offset;
+    const RecordCopy copy = fates_.next(batch, record);
     const std::int64_t time_ns = record_time_ns(record.timestamp).value_or(-1);
     if ((pipeline_.from_ns || pipeline_.to_ns) && time_ns < 0) {
       ++file_.without_time;
       return;
     }
     if (time_ns < pipeline_.from_ns.value_or(-1) || time_ns > pipeline_.to_ns.value_or(INT64_MAX)) return;
-    // The outputs take the time from the place, and here each record has its own.
-    if (std::exchange(time_ns_, time_ns) != time_ns) {
-      const SegmentOrigin& origin = file_.origin;
-      out_.begin_field({.conversation = no_connection_,
-                        .at = {.time_ns = time_ns, .file = file_.number},
-                        .client_id = {},
-                        .client_id_null = true,
-                        .via = origin.snapshot ? Via::snapshot : Via::fetch,
-                        .topic = origin.topic,
-                        .topic_id = origin.topic_id ? origin.topic_id->data() : nullptr,
-                        .partition = origin.partition,
-                        .stored = true});
-      out_.begin_batch(batch);
-    }
+    enter(batch, time_ns);
     ++listed_;
-    out_.record(batch, record, record.offset);
+    out_.record(batch, record, copy);
   }
 
   void end_batch(const Batch& batch, const Error& error) {
     throw_if_no_memory(error);
-    const bool wrong_crc = (batch.crc_checked && !batch.crc_valid) || batch.inner_crc_bad > 0;
+    if (listing_.batches && (time_ns_ || !(pipeline_.from_ns || pipeline_.to_ns))) {
+      enter(batch, record_time_ns(latest_timestamp(batch)).value_or(-1));
+      ++listed_;
+    }
+    if (time_ns_) {
+      Batch in_file = batch;
+      in_file.position = file_.position;
+      out_.end_batch(in_file, fates_.end(batch, error));
+    }
+    const bool wrong_crc = model::has_wrong_crc(batch);
     if (!error && !wrong_crc) return;
     const std::string problem = !error ? "has a wrong CRC: its records may be damaged"
                                        : fmt::format("{}could not be read to the end: {}",
@@ -104,6 +106,26 @@ class SegmentRecords : public RecordSink {
   [[nodiscard]] bool wanted() const noexcept {
     return (pipeline_.output == nullptr || pipeline_.output->wanted()) &&
            (pipeline_.stop == nullptr || !pipeline_.stop->load(std::memory_order_relaxed));
+  }
+
+  [[nodiscard]] RecordsPlace place_at(std::int64_t time_ns) const noexcept {
+    const SegmentOrigin& origin = file_.origin;
+    return {.conversation = no_connection_,
+            .at = {.time_ns = time_ns, .file = file_.number},
+            .client_id = {},
+            .client_id_null = true,
+            .via = origin.snapshot ? Via::snapshot : Via::fetch,
+            .topic = origin.topic,
+            .topic_id = origin.topic_id ? origin.topic_id->data() : nullptr,
+            .partition = origin.partition,
+            .stored = true};
+  }
+
+  /// The outputs take the time from the place, and here each record has its own.
+  void enter(const Batch& batch, std::int64_t time_ns) {
+    if (std::exchange(time_ns_, time_ns) == time_ns) return;
+    out_.begin_field(place_at(time_ns));
+    out_.begin_batch(batch);
   }
 
   void warn(const std::string& problem) {
@@ -179,6 +201,8 @@ class SegmentRecords : public RecordSink {
   const PipelineOptions& pipeline_;
   const ListingOptions& listing_;
   RecordOut& out_;
+  const OutcomeLookup& outcomes_;
+  BatchFates fates_;
   DiagnosticHandler& diagnostics_;
   capture::OnWait on_wait_;
   ConversationInfo no_connection_;
@@ -216,8 +240,9 @@ bool has_internal_segment(const std::vector<std::string>& files) {
 }
 
 Status read_segment_records(const std::vector<std::string>& files, const PipelineOptions& pipeline,
-                            const ListingOptions& listing, RecordOut& out, const std::function<void()>& flush) {
-  return SegmentRecords(pipeline, listing, out, [&flush](std::int64_t /*waited_ns*/) { flush(); }).read(files);
+                            const ListingOptions& listing, RecordOut& out, const OutcomeLookup& outcomes,
+                            const std::function<void()>& flush) {
+  return SegmentRecords(pipeline, listing, out, outcomes, [&flush](std::int64_t /*waited_ns*/) { flush(); }).read(files);
 }
 
 }  // namespace kparse::analysis

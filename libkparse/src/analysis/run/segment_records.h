@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/records/record_out.h"
+#include "analysis/records/batch_fates.h"
 #include "kparse/analysis/listing.h"
 
 namespace kparse::analysis {
@@ -18,8 +18,10 @@ namespace kparse::analysis {
 [[nodiscard]] bool has_internal_segment(const std::vector<std::string>& files);
 
 /// Reads the files in turn. Topics, partitions and times are filtered here, and all that is skipped or damaged goes to
-/// the diagnostics. `flush` is called before waiting for a pipe. Throws std::bad_alloc.
+/// the diagnostics. `outcomes` may be empty. `flush` is called before waiting for a pipe.
+/// Throws std::bad_alloc.
 Status read_segment_records(const std::vector<std::string>& files, const PipelineOptions& pipeline,
-                            const ListingOptions& listing, RecordOut& out, const std::function<void()>& flush);
+                            const ListingOptions& listing, RecordOut& out, const OutcomeLookup& outcomes,
+                            const std::function<void()>& flush);
 
 }  // namespace kparse::analysis

@@ -33,7 +33,8 @@ KPARSE_STORED(MessageCounts, requests, responses, matched, no_answer_due, undeco
 KPARSE_STORED(ClientRelations, clients, incomplete);
 KPARSE_STORED(ClientRelations::Row, servers, topics, groups, apis, fetches);
 KPARSE_STORED(Shard, captures, groups, transactions, trace, delays, details, findings, header_copies);
-KPARSE_STORED(HeaderCopies, routes, unproven, not_compared, limits);
+KPARSE_STORED(HeaderCopies, routes, unproven, not_compared, limits, resends, fates);
+KPARSE_STORED(HeaderCopies::ClientFates, topic, copy, client, host, records);
 KPARSE_STORED(HeaderCopies::Route, client, host, from, to, records, old_format, losses);
 KPARSE_STORED(HeaderCopies::Loss, name, renamed_to, records, read, written);
 
@@ -186,8 +187,8 @@ KPARSE_STORED(txns::Holder, producer, transaction);
 KPARSE_STORED(trace::TraceSeen, actors, written, read, grouped, marks, marked, topics, delays, without_offset, failed,
               names, limits, redacted);
 KPARSE_STORED(trace::Actor, who, group, several_groups);
-KPARSE_STORED(trace::Written, partition, base, count, actor, broker, first, at, answered_ns, timestamp, whole);
-KPARSE_STORED(trace::Read, partition, from, to, actor, broker, first, at, whole, shared, acquired);
+KPARSE_STORED(trace::Written, partition, base, count, actor, broker, first, at, answered_ns, timestamp, whole, fate);
+KPARSE_STORED(trace::Read, partition, from, to, actor, broker, first, at, whole, shared, acquired, fate);
 KPARSE_STORED(trace::TopicShare, written, read);
 KPARSE_STORED(trace::TopicShare::Side, records, with_context, valid);
 KPARSE_STORED(trace::Delay, topic, actor, records, matched, ns);

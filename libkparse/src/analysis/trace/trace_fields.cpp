@@ -18,7 +18,8 @@ void describe_reader(Fields& f, const Actor& actor) {
 }
 
 // JSON (trace, trace): `mark` is the record's key or trace id. `produced` is null if the Produce request was not
-// captured, and its `complete` is false if only a part of the request was captured.
+// captured, and its `complete` is false if only a part of the request was captured. Each copy has its
+// [`fate`](../record-headers.md#fates). Those that were refused, skipped or produced again are left out.
 void describe_way(Fields& f, const TraceSeen& seen, const Way& way, std::int64_t mark) {
   f.partition(way.partition, seen.names);
   f.integer("offset", way.offset);
@@ -30,6 +31,7 @@ void describe_way(Fields& f, const TraceSeen& seen, const Way& way, std::int64_t
     f.object("produced", [&] {
       describe_host(f, seen.actors[written->actor]);
       f.place(written->first, written->at);
+      f.text("fate", name_of(written->fate));
       f.duration("answeredMs", std::max(written->answered_ns, written->at.time_ns) - written->at.time_ns,
                  written->answered_ns >= 0);
       if (!written->whole) f.flag("complete", false);
@@ -40,7 +42,7 @@ void describe_way(Fields& f, const TraceSeen& seen, const Way& way, std::int64_t
     f.place(read->first, read->at);
     const bool timed = written != nullptr && written->whole && read->whole && read->delivered();
     f.duration("delayMs", timed ? read->at.time_ns - written->at.time_ns : 0, timed);
-    if (read->shared) f.add("acquired", FieldType::boolean, read->delivered(), read->acquired.has_value());
+    f.text("fate", name_of(read->fate));
   });
 }
 

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "analysis/common/topic_names.h"
 #include "protocol/decode/message_secrets.h"
 #include "protocol/headers/trace_context.h"
 #include "kparse/analysis/summary.h"
@@ -34,8 +35,9 @@ TraceObserver::TraceObserver(Model& model, const Options& options, std::optional
       choice_(std::move(choice)),
       clients_(options_.max_actors),
       join_(options_.delays) {
-  options_.records.verify_crc = false;  // A batch with a wrong CRC has offsets too.
+  options_.records.verify_crc = !options_.delays_only;
   model.listen<&TraceObserver::on_appended>(this);
+  if (!options_.delays_only) outcomes_.follow(model);
 }
 
 void TraceObserver::begin_frame() {
@@ -54,7 +56,9 @@ void TraceObserver::begin_request(const ConversationInfo&, const Request&) {
 void TraceObserver::begin_response(const ConversationInfo&, const Response& response) {
   begin_frame();
   acquired_->begin_response(response);
+  aborted_->begin_message(response.api != nullptr ? response.api->response : nullptr, response.version, response.body);
   fetched_.clear();
+  batches_.clear();
   trimmed_ = 0;
   share_group_.clear();
 }
@@ -102,6 +106,7 @@ struct RecordTaker : OffsetSink {
   const RecordsSeen& field;
   const bool reads_all = !self.options_.delays_only;
   std::int64_t timestamp = -1;
+  Batch first;
 
   RecordTaker(TraceObserver& s, const PartitionKey& k, const RecordsSeen& f, bool p)
       : OffsetSink(p, s.ranges_), self(s), key(k), field(f) {}
@@ -118,6 +123,11 @@ struct RecordTaker : OffsetSink {
     if (index == 0) timestamp = r.timestamp;
     if (reads_all) note_context(b, r);
     OffsetSink::record(b, r);
+  }
+  void end_batch(const Batch& b, const Error& error) {
+    OffsetSink::end_batch(b, error);
+    if (!produced) return self.add_batch(key, field, b);
+    if (b.position == 0) first = b;
   }
 
   void note_context(const Batch& b, const Record& r) {
@@ -141,10 +151,9 @@ void TraceObserver::on_records(const RecordsSeen& r) {
   const PartitionKey key = key_for(r.topic, r.partition);
   RecordTaker taker(*this, key, r, produced);
   if (!options_.delays_only) totals_.begin_field(key, produced, !choice_ || choice_->has_current());
+  if (r.via == Via::share_fetch) acquired_->select(r.records);
   read_records(r.records, options_.records, *scratch_, taker);
-  if (r.via == Via::share_fetch) return add_shared(key, r.records);
-  produced ? add_produced(r.topic, key, static_cast<std::uint32_t>(taker.index), taker.timestamp)
-           : add_ranges(key, ranges_);
+  if (produced) add_produced(r.topic, key, static_cast<std::uint32_t>(taker.index), taker.timestamp, taker.first);
 }
 
 void TraceObserver::on_offsets(const OffsetsSeen& seen) {
@@ -162,15 +171,37 @@ void TraceObserver::add_ranges(const PartitionKey& key, std::span<const OffsetRa
   }
 }
 
-void TraceObserver::add_shared(const PartitionKey& key, Bytes records) {
-  acquired_->select(records);
-  acquired_->split(ranges_, [&](std::int64_t from, std::int64_t to, std::optional<bool> acquired) {
-    fetched_.push_back({key, from, to, true, acquired});
-  });
+void TraceObserver::add_batch(const PartitionKey& key, const RecordsSeen& field, const Batch& batch) {
+  using enum model::FateEvidence::Source;
+  const bool shared = field.via == Via::share_fetch;
+  const auto index = options_.delays_only || ranges_.empty() ? none : static_cast<std::uint32_t>(batches_.size());
+  // A Fetch response counts as unmatched until on_partition_fetched().
+  if (index != none)
+    batches_.emplace_back(batch, model::FateEvidence{.source = shared ? share_fetch : unmatched,
+                                                     .repeated = context_.connection->info->proxy_leg,
+                                                     .listed_as_aborted = batch.transactional &&
+                                                                          aborted_->contains(&field.records[batch.position])});
+  if (shared) {
+    acquired_->split(ranges_, [&](std::int64_t from, std::int64_t to, std::optional<bool> acquired) {
+      fetched_.push_back({key, from, to, true, acquired, index});
+    });
+  } else if (index == none) {
+    add_ranges(key, ranges_);
+  } else {
+    for (const OffsetRange& range : ranges_) fetched_.push_back({key, range.from, range.to, false, {}, index});
+  }
+  ranges_.clear();
+}
+
+Fate TraceObserver::fate_at(const Fetched& fetched, std::int64_t offset) const noexcept {
+  const auto& [batch, common] = batches_[fetched.batch];
+  model::FateEvidence evidence = common;
+  evidence.acquired = fetched.acquired;
+  return model::fate_of(evidence, batch, offset);
 }
 
 void TraceObserver::add_produced(const TopicRef& topic, const PartitionKey& key, std::uint32_t count,
-                                 std::int64_t timestamp) {
+                                 std::int64_t timestamp, const Batch& first) {
   std::uint32_t listed = none;
   if (!options_.delays_only && seen_.written.size() >= options_.max_written) {
     ++written_out_;
@@ -188,7 +219,7 @@ void TraceObserver::add_produced(const TopicRef& topic, const PartitionKey& key,
   }
   const Totals::Sent selected = totals_.end_produced(count);
   if (const model::Write* const write = partitions_.write(topic, key.partition))
-    waiting_[*write] = {count, listed, {context_.first, context_.at, context_.whole}, selected};
+    waiting_[*write] = {count, listed, {context_.first, context_.at, context_.whole}, selected, first};
 }
 
 void TraceObserver::on_appended(const model::Appended& a) {
@@ -210,6 +241,12 @@ void TraceObserver::on_appended(const model::Appended& a) {
   listed.whole = w->sent.whole;
   listed.base = a.base_offset;
   listed.answered_ns = context_.at.time_ns;
+  const Batch& batch = w->batch;
+  listed.fate = model::fate_of({.error = a.error}, batch, a.base_offset);
+  if (listed.fate == Fate::unknown)
+    undecided_.push_back({w->listed, TransactionOutcomes::writer_in(a.partition.topic->ref(), a.partition.number,
+                                                                    a.connection.server(), batch.producer_id,
+                                                                    batch.producer_epoch)});
 }
 
 void TraceObserver::on_group_call(const GroupCall& c) {
@@ -224,8 +261,15 @@ void TraceObserver::on_group_call(const GroupCall& c) {
 void TraceObserver::on_partition_fetched(const PartitionFetched& p) {
   if (trimmed_ == fetched_.size()) return;
   const PartitionKey key = key_for(p.topic, p.partition);
-  for (; trimmed_ < fetched_.size() && fetched_[trimmed_].partition == key; ++trimmed_)
-    fetched_[trimmed_].from = std::max(fetched_[trimmed_].from, p.asked_offset);
+  const std::int64_t fetch_offset = options_.delays_only ? p.asked_offset : connection_->fetches.fetch_offset(p);
+  for (; trimmed_ < fetched_.size() && fetched_[trimmed_].partition == key; ++trimmed_) {
+    Fetched& f = fetched_[trimmed_];
+    f.from = std::max(f.from, p.asked_offset);
+    if (f.batch == none) continue;
+    model::FateEvidence& evidence = batches_[f.batch].second;
+    evidence.source = model::FateEvidence::Source::fetch;
+    evidence.fetch_offset = fetch_offset;
+  }
 }
 
 void TraceObserver::on_share_acquired(const ShareAcquired& s) {
@@ -249,22 +293,46 @@ void TraceObserver::add_fetched() {
         join_.add_fetched(f.partition, {from, to, context_.at.time_ns, connection_->broker, context_.whole}, reader);
       });
     }
-    if (options_.delays_only) continue;
-    if (seen_.read.size() >= options_.max_read) {
-      ++read_out_;
-      continue;
+    if (f.batch == none) continue;
+    Read read{f.partition, f.from, f.to, reader, connection_->broker, context_.first, context_.at, context_.whole,
+              f.shared, f.acquired, fate_at(f, f.from)};
+    // The fate changes at most once: at the fetch offset or, if that is unknown, at the batch's last record.
+    if (const Fate last = fate_at(f, f.to); last != read.fate) {
+      const std::int64_t fetch_offset = batches_[f.batch].second.fetch_offset;
+      read.to = (fetch_offset >= 0 ? fetch_offset : f.to) - 1;
+      add_read(read);
+      std::tie(read.from, read.to, read.fate) = std::tuple(read.to + 1, f.to, last);
     }
-    seen_.read.push_back({.partition = f.partition,
-                          .from = f.from,
-                          .to = f.to,
-                          .actor = reader,
-                          .broker = connection_->broker,
-                          .first = context_.first,
-                          .at = context_.at,
-                          .whole = context_.whole,
-                          .shared = f.shared,
-                          .acquired = f.acquired});
-    if (choice_) choice_->add(seen_.read.back());
+    add_read(read);
+  }
+}
+
+void TraceObserver::add_read(const Read& read) {
+  if (read.fate == Fate::skipped && !read.shared) return;
+  const auto rest_of = [](const Read& r) {
+    return std::tie(r.partition, r.actor, r.at.file, r.at.packet, r.first.packet, r.shared, r.acquired, r.fate);
+  };
+  if (!seen_.read.empty() && seen_.read.back().to == read.from - 1 && rest_of(seen_.read.back()) == rest_of(read)) {
+    seen_.read.back().to = read.to;
+  } else if (seen_.read.size() >= options_.max_read) {
+    ++read_out_;
+  } else {
+    seen_.read.push_back(read);
+    if (choice_) choice_->add(read);
+  }
+}
+
+void TraceObserver::decide_transactions() {
+  if (undecided_.empty()) return;
+  Summary named;
+  set_topic_names(model_.cluster(), &topics_, named);
+  outcomes_.resolve(named.topic_names, model::placement_of(model_));
+  Batch in_transaction;
+  in_transaction.transactional = true;
+  for (Undecided& one : undecided_) {
+    Written& written = seen_.written[one.listed];
+    const model::FateEvidence evidence{.transaction = outcomes_.of(std::move(one.writer), written.base, -1), .error = 0};
+    written.fate = model::fate_of(evidence, in_transaction, written.base);
   }
 }
 
@@ -302,6 +370,7 @@ void TraceObserver::finish_lists(const std::vector<std::uint32_t>& actors_of_rea
 void TraceObserver::finish(Summary& summary) {
   TraceSeen& s = seen_;
   topics_.learn_names();
+  decide_transactions();
   if (has_topics_ || !options_.delays_only) s.names = labels_of(topics_);
   s.redacted = extract_mark::of_inputs(summary.run).content;
   s.grouped = options_.by != Options::By::offset;

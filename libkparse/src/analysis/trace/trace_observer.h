@@ -21,7 +21,10 @@
 #include "kparse/analysis/trace.h"
 #include "base/support/saturate.h"
 #include "kparse/value_decoder.h"
+#include "analysis/common/transaction_outcomes.h"
+#include "model/consumers/aborted_batches.h"
 #include "model/consumers/acquired_records.h"
+#include "model/fate/fetch_evidence.h"
 #include "model/producers/sequences.h"
 
 namespace kparse::analysis::trace {
@@ -50,6 +53,9 @@ class TraceObserver final : public Analyzer {
   /// With Options::delays_only, in place of on_records(). Not for the fetches of replicas.
   void on_offsets(const OffsetsSeen&);
   void on_group_call(const GroupCall&) override;
+  void on_fetch_asked(const FetchAsked& asked) override { connection_->fetches.on_request(asked); }
+  void on_fetch_answered(const FetchAnswered& answered) override { connection_->fetches.on_response(answered); }
+  void on_gap(const ConversationInfo&, const Gap&) override { connections_[*context_.connection].fetches.on_loss(); }
   void on_partition_fetched(const PartitionFetched&) override;
   void on_share_acquired(const ShareAcquired&) override;
 
@@ -62,16 +68,24 @@ class TraceObserver final : public Analyzer {
     std::uint32_t listed = none;  ///< index into TraceSeen::written
     model::Attempt sent;
     Totals::Sent selected;
+    Batch batch;  ///< The header of the first, without its bytes.
   };
   struct Connection {
     std::uint32_t actor = none, reader = none;
     std::uint32_t broker = 0;  ///< as in Sighting
+    model::FetchEvidence fetches;
+  };
+  /// An entry of TraceSeen::written whose fate depends on a transaction.
+  struct Undecided {
+    std::uint32_t listed;
+    TransactionOutcomes::Writer writer;
   };
   struct Fetched {
     PartitionKey partition;
     std::int64_t from = -1, to = -1;
     bool shared = false;  ///< As in Read.
     std::optional<bool> acquired = {};
+    std::uint32_t batch = none;  ///< Index into `batches_`.
   };
 
   void begin_frame();
@@ -81,8 +95,13 @@ class TraceObserver final : public Analyzer {
   }
   std::uint32_t actor();
   void add_ranges(const PartitionKey&, std::span<const OffsetRange>);
-  void add_shared(const PartitionKey&, Bytes records);
-  void add_produced(const TopicRef&, const PartitionKey&, std::uint32_t count, std::int64_t timestamp);
+  /// Takes `ranges_` as the offsets of this batch.
+  void add_batch(const PartitionKey&, const RecordsSeen&, const Batch&);
+  [[nodiscard]] Fate fate_at(const Fetched&, std::int64_t offset) const noexcept;
+  void add_read(const Read&);
+  void decide_transactions();
+  void add_produced(const TopicRef&, const PartitionKey&, std::uint32_t count, std::int64_t timestamp,
+                    const Batch& first = {});
   void on_appended(const model::Appended&);
   void add_fetched();
   void finish_lists(const std::vector<std::uint32_t>& actors_of_readers);
@@ -98,6 +117,7 @@ class TraceObserver final : public Analyzer {
   std::optional<RecordChoice> choice_;
   std::shared_ptr<Scratch> scratch_ = std::make_shared<Scratch>();  ///< a copy for a snapshot does not use it
   std::shared_ptr<AcquiredRecords> acquired_ = std::make_shared<AcquiredRecords>();  ///< likewise
+  std::shared_ptr<AbortedBatches> aborted_ = std::make_shared<AbortedBatches>();      ///< likewise
   model::Topics& topics_ = model_.part<model::Topics>();
   model::Partitions& partitions_ = model_.part<model::Partitions>();
   const model::Sequences& sequences_ = model_.part<model::Sequences>();
@@ -109,11 +129,14 @@ class TraceObserver final : public Analyzer {
   model::PerWrite<Waiting> waiting_{model_};
   std::map<std::string, std::uint32_t> mark_numbers_;
   std::vector<Marked> marked_;
+  TransactionOutcomes outcomes_{2 * (options_.max_written + options_.max_read)};
+  std::vector<Undecided> undecided_;
   std::uint64_t written_out_ = 0, read_out_ = 0, marked_out_ = 0;
 
   // The current frame.
   Connection* connection_ = nullptr;
   std::vector<Fetched> fetched_;
+  std::vector<std::pair<Batch, model::FateEvidence>> batches_;  ///< Only their headers may be used.
   std::vector<OffsetRange> ranges_;  ///< of the current records field
   std::size_t trimmed_ = 0;  ///< entries of fetched_ that were compared with their fetch offset
   std::string share_group_;

@@ -92,18 +92,17 @@ void print_record(Page& page, const TraceSeen& seen, const Way& w, std::size_t i
   page.line(indent, "{}-{} offset {}", printable(seen.names.label(w.partition.topic).shown()), w.partition.partition,
             w.offset);
   if (w.written) {
-    page.line(indent + 2, "produced {} by {}, packet {}", human_time(w.written->at.time_ns),
-              name(seen.actors[w.written->actor]), w.written->first.packet);
+    page.line(indent + 2, "produced {} by {}, packet {}, {}", human_time(w.written->at.time_ns),
+              name(seen.actors[w.written->actor]), w.written->first.packet, name_of(w.written->fate));
   } else {
     page.line(indent + 2, Style::dim, "produced: not in the capture");
   }
   for (const Read* r : w.read) {
     const Actor& a = seen.actors[r->actor];
     const std::int64_t ns = delay_of_read(w, *r);
-    const char* const remark = r->delivered() ? "" : r->acquired.has_value() ? ", not acquired" : ", unknown if acquired";
-    page.line(indent + 2, "fetched  {} by {}{}, packet {}{}", human_time(r->at.time_ns), name(a),
-              a.group.empty() ? "" : ", group " + printable(a.group), r->first.packet,
-              ns >= 0 ? ", delay " + human_interval(ns) : remark);
+    page.line(indent + 2, "fetched  {} by {}{}, packet {}, {}{}", human_time(r->at.time_ns), name(a),
+              a.group.empty() ? "" : ", group " + printable(a.group), r->first.packet, name_of(r->fate),
+              ns >= 0 ? ", delay " + human_interval(ns) : "");
   }
 }
 
@@ -222,7 +221,7 @@ void compose(Page& page, const TraceSeen& seen, const Selection& show, bool list
   }
   if (seen.failed > 0) {
     page.blank();
-    page.line(0, "Brokers rejected {}.", plural(seen.failed, "record"));
+    page.line(0, "Brokers refused {}.", plural(seen.failed, "record"));
   }
   if (seen.without_offset > 0) {
     page.blank();

@@ -63,10 +63,11 @@ void AcquiredRecords::select(Bytes records) {
   if (found != lists_.end() && found->records == records.data()) selected_ = found->ranges;
 }
 
-std::optional<bool> AcquiredRecords::contains(std::int64_t offset) const noexcept {
-  std::optional<bool> result;
-  split(offset, offset, [&result](std::int64_t, std::int64_t, std::optional<bool> acquired) { result = acquired; });
-  return result;
+std::optional<bool> AcquiredRecords::contains(const std::optional<std::span<const Range>>& ranges,
+                                              std::int64_t offset) noexcept {
+  if (!ranges) return std::nullopt;
+  const auto range = std::ranges::lower_bound(*ranges, offset, {}, &Range::last);
+  return range != ranges->end() && range->first <= offset;
 }
 
 }  // namespace kparse

@@ -17,6 +17,10 @@ namespace kparse {
 /// It reads a response when its first field is selected, so other responses cost nothing.
 class AcquiredRecords {
  public:
+  struct Range {
+    std::int64_t first = 0, last = 0;
+  };
+
   AcquiredRecords();
 
   /// Call it for every response, which must stay valid for its calls of select().
@@ -24,8 +28,12 @@ class AcquiredRecords {
   /// Selects a records field of a ShareFetch response for the functions below. Throws std::bad_alloc.
   void select(Bytes records);
 
-  /// Nothing if the capture lacks the list.
-  [[nodiscard]] std::optional<bool> contains(std::int64_t offset) const noexcept;
+  /// In ascending order. Nothing if the capture lacks the list.
+  [[nodiscard]] std::optional<std::span<const Range>> ranges() const noexcept { return selected_; }
+  /// Nothing without `ranges`.
+  [[nodiscard]] static std::optional<bool> contains(const std::optional<std::span<const Range>>& ranges,
+                                                    std::int64_t offset) noexcept;
+  [[nodiscard]] std::optional<bool> contains(std::int64_t offset) const noexcept { return contains(selected_, offset); }
   /// Calls f(first, last, contains(first)) for each part of these ranges, which include both `from` and `to`.
   template <class Ranges, class F>
   void split(const Ranges& ranges, const F& f) const {
@@ -52,9 +60,6 @@ class AcquiredRecords {
     f(from, to, false);
   }
 
-  struct Range {
-    std::int64_t first = 0, last = 0;
-  };
   struct List {
     const std::uint8_t* records = nullptr;
     std::vector<Range> ranges;  ///< In ascending order, and without overlaps.

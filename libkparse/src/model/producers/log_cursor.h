@@ -48,6 +48,8 @@ class LogCursor {
     open.last_offset = added.last_offset;
     return std::nullopt;
   }
+  /// Says that no marker is missing before this offset, as where compaction has left a gap.
+  void skip_to(std::int64_t offset) noexcept { next_offset_ = offset; }
   /// The number of transactions whose marker has not been read.
   [[nodiscard]] std::size_t size() const noexcept { return open_.size(); }
 

@@ -121,7 +121,7 @@ void Interpreter::speaks_kafka() {
     if (!programs_.details) programs_.details = std::make_unique<DetailPrograms>();
     state_->details = std::make_unique<DetailReader>(info_, cluster_, *programs_.details, observer_, wants_);
   }
-  if (options_.bodies && options_.short_cut && wants_ == Wants::basics)
+  if (options_.bodies && options_.short_cut && (wants_ == Wants::basics || wants_ == Wants::fetches))
     routine_observer_ = state_->routine_observer = observer_.routine_observer();
   observer_.on_conversation(info_);
 }

@@ -169,7 +169,10 @@ def write_parquet(file: BinaryIO, schema: Any, batches: Iterable[Any], options: 
 
 
 def records(paths: Paths, **options: Unpack[RecordsOptions]) -> Table:
-    """A row for each produced or fetched record, or each in a broker's log segments. See ``kparse records``."""
+    """A row for each produced or fetched record, or each in a broker's log segments. See ``kparse records``.
+
+    The column ``fate`` says which copies count. With ``batches=True``, there is a row for each batch.
+    """
     return Table("records", paths, options)
 
 
