@@ -10,14 +10,10 @@
 namespace kparse::analysis::report {
 namespace {
 
-/// A value of a UUID's size can identify a record without its key.
-constexpr std::size_t long_value_bytes = 16;
 /// Two producers of one process can get the same record in the same millisecond, and send it this far apart.
 constexpr std::int64_t longest_linger_ns = 1'000'000'000;
 /// Keeps the search short. Content that this many clients and topics of one host share proves nothing.
 constexpr std::size_t most_sightings = 32;
-/// So many headers take the memory of one sighting.
-constexpr std::size_t headers_per_sighting = 8;
 
 /// Whether Spring, Connect or Streams has marked the record as a retry or a dead letter.
 bool names_its_origin(const Record& record) {
@@ -41,6 +37,8 @@ bool is_mirror_maker(const CopyParty& writer) {
   return writer.client.id.find("MirrorSourceConnector") != std::string::npos;
 }
 
+}  // namespace
+
 void keep_common_headers(std::vector<HeaderDigest>& headers, const std::vector<HeaderDigest>& others) {
   for (HeaderDigest& header : headers) {
     const auto other = std::ranges::find(others, header.name, &HeaderDigest::name);
@@ -48,8 +46,6 @@ void keep_common_headers(std::vector<HeaderDigest>& headers, const std::vector<H
   }
   std::erase_if(headers, [](const HeaderDigest& header) { return header.count == 0; });
 }
-
-}  // namespace
 
 std::string application_of(std::string_view client_id) {
   constexpr std::string_view general[] = {"reader", "writer", "in",       "out",  "kafka",  "python", "console", "ruby",
@@ -88,7 +84,7 @@ CopyMatcher::Entries CopyMatcher::entries_of(const CopyParty& party, const Recor
   const std::size_t value = mix(hash(party.host), hash(text(record.value)));
   const std::size_t content = mix(value, hash(text(record.key)));
   const std::size_t timed = record.value.size() >= long_value_bytes ? value : content;
-  return {entry(content), entry(mix(~timed, static_cast<std::size_t>(record.timestamp)))};
+  return {entry(content), entry(mix(~timed, static_cast<std::size_t>(record.timestamp))), content};
 }
 
 bool CopyMatcher::add(Sightings& sightings, const Sighting& sighting) {
@@ -178,13 +174,14 @@ std::optional<CopyMatch> CopyMatcher::match(const Sightings& sightings, const Si
   return found;
 }
 
-std::optional<CopyMatch> CopyMatcher::add_written(const RecordVisit& visit, const Record& record) {
+std::optional<CopyMatch> CopyMatcher::add_written(const RecordVisit& visit, const Record& record,
+                                                  WrittenContent& content) {
   const Entries entries = entries_of(*visit.party, record);
   const auto is_same_write = [&](const Sighting& known) {
     return known.role != Role::reader && known.visit.party == visit.party;
   };
-  const bool resent =
-      std::ranges::any_of(entries.by_time, is_same_write) && std::ranges::any_of(entries.by_content, is_same_write);
+  content = {entries.content, std::ranges::any_of(entries.by_content, is_same_write)};
+  const bool resent = content.written_before && std::ranges::any_of(entries.by_time, is_same_write);
   if (resent) return std::nullopt;
   const Sighting* const timed = record.timestamp > 0 ? original_in(entries.by_time, *visit.party) : nullptr;
   const Sighting* const equal = original_in(entries.by_content, *visit.party);

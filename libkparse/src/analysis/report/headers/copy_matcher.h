@@ -24,6 +24,11 @@
 
 namespace kparse::analysis::report {
 
+/// A value of a UUID's size can identify a record without its key.
+inline constexpr std::size_t long_value_bytes = 16;
+/// So many headers take the memory of one remembered record.
+inline constexpr std::size_t headers_per_sighting = 8;
+
 /// A client that reads or writes one topic.
 struct CopyParty {
   std::string host;
@@ -42,6 +47,14 @@ struct HeaderDigest {
   const std::string* name;  ///< Equal names have one address.
   std::uint32_t value;      ///< The hash of the first value.
   std::uint32_t count;      ///< How often the record has the name.
+};
+
+/// Removes what `others` lacks, and keeps the lower count.
+void keep_common_headers(std::vector<HeaderDigest>& headers, const std::vector<HeaderDigest>& others);
+
+struct WrittenContent {
+  std::size_t hash = 0;         ///< Of the host, the key and the value.
+  bool written_before = false;  ///< By the same client, to the same topic.
 };
 
 /// Where a record was read or written.
@@ -69,8 +82,8 @@ class CopyMatcher {
   /// Returns those who wrote this record to another topic before their host had read it: they have another source.
   std::vector<const CopyParty*> add_read(const RecordVisit& visit, const Record& record,
                                          const std::vector<HeaderDigest>& headers);
-  /// Nothing for a resend, or if the record is the writer's own.
-  std::optional<CopyMatch> add_written(const RecordVisit& visit, const Record& record);
+  /// Nothing for a resend, or if the record is the writer's own. It always sets `content`.
+  std::optional<CopyMatch> add_written(const RecordVisit& visit, const Record& record, WrittenContent& content);
 
   [[nodiscard]] std::size_t most_records() const noexcept { return most_records_; }
 
@@ -89,6 +102,7 @@ class CopyMatcher {
   struct Entries {
     Sightings& by_content;  ///< Host, key and value.
     Sightings& by_time;     ///< Host, value and timestamp, and the key unless the value is long.
+    std::size_t content;    ///< The hash for `by_content`.
   };
 
   Entries entries_of(const CopyParty& party, const Record& record);

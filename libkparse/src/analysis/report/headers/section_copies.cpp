@@ -29,24 +29,34 @@ std::string losses_phrase(const Report& report, const HeaderCopies::Route& route
   return (renamed ? "renames " : "drops ") + listed(names, report.rows_shown(most_listed_losses));
 }
 
-std::string route_sentence(const Report& report, const HeaderCopies::Route& route) {
+std::string route_sentence(const Report& report, const HeaderCopies::Route& route, bool resend) {
   const std::string drops = losses_phrase(report, route, false), renames = losses_phrase(report, route, true);
   const HeaderCopies::Loss& example = route.losses.front();
-  return fmt::format("{}: {} copies {} from {}, and {}{}{} (read in {}, written in {}).{}", shown(route.to.shown()),
-                     copier_shown(route), plural(route.records, "record"), shown(route.from.shown()), drops,
-                     drops.empty() || renames.empty() ? "" : "; it ", renames, place(report, example.read),
-                     place(report, example.written),
+  const std::string records = plural(route.records, "record");
+  const std::string action = resend ? fmt::format("resends {} that the broker had refused or not confirmed", records)
+                                    : fmt::format("copies {} from {}", records, shown(route.from.shown()));
+  return fmt::format("{}: {} {}, and {}{}{} ({} in {}, {} in {}).{}", shown(route.to.shown()), copier_shown(route),
+                     action, drops, drops.empty() || renames.empty() ? "" : "; it ", renames, resend ? "sent" : "read",
+                     place(report, example.read), resend ? "resent" : "written", place(report, example.written),
                      route.old_format > 0 ? " It writes message format 0 or 1, which cannot carry headers." : "");
 }
 
 // JSON (headers, copies.routes): A route has the producer's `clientId` and `host`, the topics `from` and `to`,
 // `records`, `oldFormatRecords` and `lost`. Each entry of `lost` has a header's `name`, `renamedTo` (null if it was
 // dropped), `records`, and the first packets in which such a record was fetched (`read`) and produced (`written`).
-void describe_copy_route(Fields& f, const HeaderCopies::Route& route) {
+
+// JSON (headers, copies.resends): An entry is a producer that sent records to a `topic` again with fewer headers,
+// after the broker had refused them or not confirmed them. It has the members of a route without `from` and `to`.
+// `records` counts those that lost a header, and the packets in `lost` are `sent` and `resent`.
+void describe_copy_route(Fields& f, const HeaderCopies::Route& route, bool resend) {
   f.text("clientId", route.client.id, !route.client.null);
   f.text("host", route.host);
-  f.object("from", [&] { f.topic(route.from); });
-  f.object("to", [&] { f.topic(route.to); });
+  if (resend) {
+    f.topic(route.to);
+  } else {
+    f.object("from", [&] { f.topic(route.from); });
+    f.object("to", [&] { f.topic(route.to); });
+  }
   f.count("records", route.records);
   f.count("oldFormatRecords", route.old_format);
   const auto packet = [&](std::string_view name, const Stamp& at) {
@@ -59,15 +69,16 @@ void describe_copy_route(Fields& f, const HeaderCopies::Route& route) {
     f.text("name", loss.name);
     f.text_or_null("renamedTo", loss.renamed_to);
     f.count("records", loss.records);
-    packet("read", loss.read);
-    packet("written", loss.written);
+    packet(resend ? "sent" : "read", loss.read);
+    packet(resend ? "resent" : "written", loss.written);
   });
 }
 
 }  // namespace
 
 bool copies_lose_headers(const Report& report) {
-  return report.copies != nullptr &&
+  if (report.copies == nullptr) return false;
+  return !report.copies->resends.empty() ||
          std::ranges::any_of(report.copies->routes, [](const auto& route) { return !route.losses.empty(); });
 }
 
@@ -75,8 +86,10 @@ void text_copy_notes(Page& page, const Report& report) {
   if (report.copies == nullptr) return;
   const std::size_t most = report.rows_shown(most_listed_routes);
   std::size_t all = 0;
+  for (const HeaderCopies::Route& route : report.copies->resends)
+    if (++all <= most) page.paragraph(route_sentence(report, route, true), 4, "  - ");
   for (const HeaderCopies::Route& route : report.copies->routes)
-    if (!route.losses.empty() && ++all <= most) page.paragraph(route_sentence(report, route), 4, "  - ");
+    if (!route.losses.empty() && ++all <= most) page.paragraph(route_sentence(report, route, false), 4, "  - ");
   and_more(page, std::min(all, most), all, "routes with lost headers");
 }
 
@@ -113,7 +126,8 @@ void describe_copies(Fields& f, const Report& report) {
   if (report.copies == nullptr) return;
   const HeaderCopies& copies = *report.copies;
   f.object("copies", [&] {
-    f.rows("routes", copies.routes, [&](const HeaderCopies::Route& route) { describe_copy_route(f, route); });
+    f.rows("routes", copies.routes, [&](const HeaderCopies::Route& route) { describe_copy_route(f, route, false); });
+    f.rows("resends", copies.resends, [&](const HeaderCopies::Route& route) { describe_copy_route(f, route, true); });
     f.count("unproven", copies.unproven);
     f.text_or_null("notCompared", copies.not_compared);
     f.limits(copies.limits);
