@@ -44,8 +44,8 @@ struct BuildError {
 /// After a mistake these functions do nothing, and the MessageBuilder returns the first error when it is written.
 class StructBuilder {
  public:
-  /// Sets a field to a bool, a number, text, Bytes or nullptr. The value is copied. A bytes or records field takes text
-  /// as its raw bytes. A UUID is 16 bytes or its base64url text.
+  /// Sets a field to a bool, a number, text, Bytes, null_bytes or nullptr. The value is copied. A bytes or records
+  /// field takes text as its raw bytes. A UUID is 16 bytes or its base64url text.
   template <class T>
   StructBuilder set(std::string_view name, const T& value) noexcept {
     return set(name, Value::of(value));

@@ -58,7 +58,7 @@ void write_tfile_int(std::int32_t, Writer&) noexcept;
 
 struct IntHeader {
   std::int32_t key = 0;
-  Bytes value;  ///< data() == nullptr: null, which the draft doesn't define
+  NullableBytes value;  ///< The draft does not define null.
 };
 
 /// A message as read. Views into the entry.
@@ -69,7 +69,7 @@ struct DraftMessage {
   std::uint32_t crc = 0;
   std::uint8_t attributes = 0;
   std::int64_t timestamp = -1;  ///< ms
-  Bytes key, value;             ///< data() == nullptr: null
+  NullableBytes key, value;
   DraftForm form = DraftForm::none;
   std::int32_t header_count = 0;
   Bytes headers;             ///< what follows the count; of the map profiles: the map

@@ -49,8 +49,8 @@ class Headers {
   /// Of bytes that nobody checked: the count (zigzag varint) and the headers, to the last byte.
   [[nodiscard]] static std::optional<Headers> read(Bytes encoded, Error& error) noexcept;
 
-  /// Appends. The name and the value (data() == nullptr: null) are copied.
-  HeadersStatus add(std::string_view name, Bytes value) noexcept;
+  /// Appends. The name and the value are copied.
+  HeadersStatus add(std::string_view name, NullableBytes value) noexcept;
   HeadersStatus add(const RecordHeader& h) noexcept { return add(h.name, h.value); }
   /// Removes all with this name; none is no error.
   HeadersStatus remove(std::string_view name) noexcept;

@@ -36,6 +36,7 @@
 #include "kparse/lint.h"
 #include "kparse/mistake.h"
 #include "kparse/node.h"
+#include "kparse/nullable_bytes.h"
 #include "kparse/offset_events.h"
 #include "kparse/owned.h"
 #include "kparse/prefetch.h"

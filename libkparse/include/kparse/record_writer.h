@@ -60,24 +60,11 @@ struct WrongRecord {
   std::optional<std::int32_t> header_count{};  ///< magic 2
 };
 
-/// Kafka's null as a key, a value or a header's value. As a record's value it makes a tombstone.
-inline constexpr Bytes null_bytes{};
-
-/// The same bytes, but empty instead of null if there are none. Without it, an empty `std::vector` or a default
-/// `std::string_view` may be written as null. The result is a view, valid as long as the argument's bytes.
-[[nodiscard]] inline Bytes non_null_bytes(Bytes bytes) noexcept {
-  static constexpr std::uint8_t anchor = 0;
-  return bytes.empty() ? Bytes(&anchor, std::size_t{0}) : bytes;
-}
-[[nodiscard]] inline Bytes non_null_bytes(std::string_view text) noexcept {
-  return non_null_bytes(Bytes(reinterpret_cast<const std::uint8_t*>(text.data()), text.size()));
-}
-
 struct NewRecord {
   std::optional<std::int64_t>
       offset{};                 ///< absolute; else the one after the last record's, the first has the base offset
   std::int64_t timestamp = -1;  ///< ms
-  Bytes key{}, value{};         ///< null_bytes or non_null_bytes(). Any view whose data() is nullptr is null.
+  NullableBytes key{}, value{};  ///< A null value makes a tombstone. An empty vector or string does not.
   std::span<const RecordHeader> headers{};  ///< magic 2; in this order, names may come twice
   std::int8_t attributes = 0;               ///< magic 2: unused by Kafka
   WrongRecord wrong{};

@@ -10,6 +10,7 @@
 #include "kparse/bytes.h"
 #include "kparse/compress.h"
 #include "kparse/error.h"
+#include "kparse/nullable_bytes.h"
 #include "kparse/varint.h"
 
 namespace kparse {
@@ -62,7 +63,8 @@ struct Batch {
 
 struct RecordHeader {
   std::string_view name;  ///< raw bytes, meant as UTF-8
-  Bytes value;            ///< data() == nullptr: null
+  /// It is mutable only so that `condition ? header.value : Bytes{}` compiles for a const header (CWG 2321).
+  mutable NullableBytes value;
 };
 
 /// One record. Views live until the sink's call returns.

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "kparse/bytes.h"
+#include "kparse/nullable_bytes.h"
 
 namespace kparse {
 
@@ -25,6 +26,7 @@ struct Value {
   const void* handle = nullptr;  ///< array, object: the source's own, never looked at
 
   [[nodiscard]] static Value of_null() noexcept { return {}; }
+  [[nodiscard]] static Value of(NullBytes /*null*/) noexcept { return {}; }
   [[nodiscard]] static Value of(bool v) noexcept { return {.kind = Kind::boolean, .boolean = v}; }
   [[nodiscard]] static Value of(std::int64_t v) noexcept { return {.kind = Kind::integer, .integer = v}; }
   /// Any other integer type. An unsigned value above INT64_MAX becomes a real, which integer fields reject.

@@ -6,6 +6,8 @@
 #include <limits>
 #include <string>
 
+#include "kparse/headers.h"
+#include "kparse/value.h"
 #include "support.h"
 
 namespace kparse::test {
@@ -41,17 +43,30 @@ TEST(RecordWriterTest, TheExampleOfTheFormatDescription) {
 
 // A record ends with the lengths of its key and value, and its headers. In a zigzag varint, 0 is 00 and -1 is 01.
 TEST(RecordWriterTest, EmptyIsNotNull) {
-  const auto end_of = [](Bytes bytes) {
-    const RecordHeader headers[] = {{"h", bytes}};
+  const auto end_of = [](const auto& bytes) {
+    const RecordHeader headers[] = {{.name = "h", .value = bytes}};
     const NewRecord records[] = {{.key = bytes, .value = bytes, .headers = headers}};
     const Blob batch = write({}, records);
     return Blob(batch.end() - 6, batch.end());
   };
-  const Blob none;
-  EXPECT_EQ(end_of(non_null_bytes(none)), from_hex("000002026800"));
-  EXPECT_EQ(end_of(non_null_bytes(std::string_view())), from_hex("000002026800"));
-  EXPECT_EQ(end_of(null_bytes), from_hex("010102026801"));
-  EXPECT_EQ(end_of(none), from_hex("010102026801")) << "as released";
+  const Blob empty = from_hex("000002026800"), null = from_hex("010102026801");
+  EXPECT_EQ(end_of(Blob()), empty);
+  EXPECT_EQ(end_of(std::array<std::uint8_t, 0>()), empty);
+  EXPECT_EQ(end_of(std::string()), empty);
+  EXPECT_EQ(end_of(std::string_view()), empty);
+  EXPECT_EQ(end_of(""), empty);
+  EXPECT_EQ(end_of(non_null_bytes(Blob())), empty);
+  EXPECT_EQ(end_of(null_bytes), null);
+  EXPECT_EQ(end_of(Record().value), null) << "a copy of a tombstone";
+
+  Headers added;
+  ASSERT_EQ(added.add("empty", Blob()), HeadersStatus::ok);
+  ASSERT_EQ(added.add("null", null_bytes), HeadersStatus::ok);
+  Writer out;
+  added.write(out);
+  EXPECT_EQ(text(out.view()), std::string_view("\4\12empty\0\10null\1", 14));
+  EXPECT_EQ(Value::of(null_bytes).kind, Value::Kind::null);
+  EXPECT_EQ(Value::of(Blob()).kind, Value::Kind::bytes);
   EXPECT_EQ(text(non_null_bytes("abc")), "abc");
 }
 

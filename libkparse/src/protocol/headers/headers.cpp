@@ -102,7 +102,7 @@ HeadersStatus Headers::listed(std::size_t more) noexcept {
   return HeadersStatus::ok;
 }
 
-HeadersStatus Headers::add(std::string_view name, Bytes value) noexcept {
+HeadersStatus Headers::add(std::string_view name, NullableBytes value) noexcept {
   if (closed_) return HeadersStatus::read_only;
   if (name.size() > most || value.size() > most || size() >= most) return HeadersStatus::too_large;
   std::unique_ptr<std::uint8_t[]> own(new (std::nothrow) std::uint8_t[name.size() + value.size() + 1]);
