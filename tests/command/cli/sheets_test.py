@@ -80,7 +80,7 @@ class Sheets(KparseCase):
             self.assertIn("encrypted", self.said)
 
     def test_names_stay_text(self):
-        for name, cell in (("=1+1", "'=1+1"), ("@a", "'@a"), ('a,"b"\r\nc', 'a,"b"\r\nc'), ("a;-1", "a;'-1")):
+        for name, cell in (("=1+1", "'=1+1"), ("@a", "'@a"), ('a,"b"\r\nc', 'a,"b"\r\nc'), ("a;-b", "a;'-b")):
             script = {"connections": [connection(name, [produce(0.1, name, 3), commit(0.2, name, name, 1)])]}
             capture = self.craft("+x.pcapng", script).name
             (row,) = self.rows("report", "--table", "topics", capture)

@@ -33,10 +33,22 @@ TEST(CsvTest, QuotesAsRfc4180Says) {
             "plain,\"a,b\",\"say \"\"hi\"\"\",\"two\nlines\",\r\n-5,2.5,,\r\n");
 }
 
+std::string second_cell(std::string_view text) {
+  return written([text](Csv& csv) { csv.empty().text(text); }).substr(1);
+}
+
 TEST(CsvTest, TextIsNeverAFormula) {
-  EXPECT_EQ(
-      written([](Csv& csv) { csv.text("=1+1").text("+1").text("-1").text("@x").text("\tx").text("a=b").end_row(); }),
-      "\"'=1+1\",\"'+1\",\"'-1\",\"'@x\",\"'\tx\",a=b\r\n");
+  for (const std::string text : {"=1+1", "=1", "@x", "\tx", "\t-1", " =1", "-1+2", "-inf", "-", "+", "--1", "-1e", "-.",
+                                 "-e5", "-A1", "-1 ", "-1.2.3"})
+    EXPECT_EQ(second_cell(text), "\"'" + text + '"');
+  EXPECT_EQ(second_cell("a=b"), "a=b");
+}
+
+TEST(CsvTest, ANumberIsNoFormula) {
+  for (const char* text : {"-12.5", "+1", "-0", "-1e5", "-1.5E-3", "-.5", "-5.", " -1"})
+    EXPECT_EQ(second_cell(text), text);
+  // With a decimal comma and no semicolon, the unmarked line would be the formula -1,1+1.
+  EXPECT_EQ(written([](Csv& csv) { csv.text("-1").text("1+1"); }), "\"'-1\",1+1");
 }
 
 // A spreadsheet that splits at semicolons takes the quote after a comma for text.
@@ -44,7 +56,8 @@ TEST(CsvTest, NoFormulaFollowsASemicolonOrALineBreak) {
   const auto cell = [](const char* text) { return written([text](Csv& csv) { csv.text(text); }); };
   EXPECT_EQ(cell("a;b"), "\"a;b\"");
   EXPECT_EQ(cell("a;=1+1;"), "\"a;'=1+1;\"");
-  EXPECT_EQ(cell(";+1;-1;@x"), "\";'+1;'-1;'@x\"");
+  EXPECT_EQ(cell(";+A1;-1+2;@x"), "\";'+A1;'-1+2;'@x\"");
+  EXPECT_EQ(cell("a;-1\n+2.5"), "\"a;-1\n+2.5\"");
   EXPECT_EQ(cell("a;\"=1\""), "\"a;'\"\"=1\"\"\"");
   EXPECT_EQ(cell("a\r\n=1\r=2"), "\"a\r\n'=1\r'=2\"");
   EXPECT_EQ(cell("a\t=1"), "\"a\t=1\"");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/render/csv.h"
 
+#include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
@@ -11,10 +12,28 @@
 namespace kparse::analysis {
 namespace {
 
-/// Whether a cell that begins with `text` could be a formula. A spreadsheet may drop quotes and tabs before it.
-bool begins_formula(std::string_view text) {
-  const std::size_t first = text.find_first_not_of("\"\t");
-  return first != std::string_view::npos && std::string_view("=+-@").find(text[first]) != std::string_view::npos;
+/// Whether all of `text` is a decimal number, such as -12.5 or +1e5.
+bool is_decimal_number(std::string_view text) {
+  const auto skip = [&text](std::string_view any_of, std::size_t most) {
+    const std::size_t count = std::min({text.find_first_not_of(any_of), text.size(), most});
+    text.remove_prefix(count);
+    return count;
+  };
+  const auto skip_digits = [&] { return skip("0123456789", text.size()); };
+  skip("+-", 1);
+  std::size_t digits = skip_digits();
+  if (skip(".", 1) > 0) digits += skip_digits();
+  if (digits > 0 && skip("eE", 1) > 0) {
+    skip("+-", 1);
+    digits = skip_digits();
+  }
+  return digits > 0 && text.empty();
+}
+
+/// Whether a cell with `text` could be a formula, once a spreadsheet has dropped any of `dropped` before it.
+bool is_formula(std::string_view text, std::string_view dropped) {
+  text.remove_prefix(std::min(text.find_first_not_of(dropped), text.size()));
+  return !text.empty() && std::string_view("=+-@").find(text[0]) != std::string_view::npos && !is_decimal_number(text);
 }
 
 }  // namespace
@@ -33,7 +52,9 @@ Csv& Csv::raw(std::string_view cell) {
 }
 
 Csv& Csv::text(std::string_view text) {
-  const bool formula = !text.empty() && std::string_view("=+-@\t\r").find(text[0]) != std::string_view::npos;
+  // A spreadsheet that splits only at semicolons joins the first cell to the next ones, which could extend a number.
+  const std::string_view always_marked = first_ ? "+-\t\r" : "\t\r";
+  const bool formula = text.substr(0, 1).find_first_of(always_marked) == 0 || is_formula(text, " ");
   if (!formula && text.find_first_of("\",;\t\r\n") == std::string_view::npos) return raw(text);
   cell_ = '"';
   if (formula) cell_ += '\'';
@@ -42,7 +63,9 @@ Csv& Csv::text(std::string_view text) {
     if (c == '"') cell_ += '"';
     cell_ += c;
     // A spreadsheet that splits only at semicolons ignores quotes after a comma, so it starts a new cell here.
-    if ((c == ';' || c == '\n' || c == '\r') && begins_formula(text.substr(i + 1))) cell_ += '\'';
+    if (c != ';' && c != '\n' && c != '\r') continue;
+    const std::string_view rest = text.substr(i + 1);
+    if (is_formula(rest.substr(0, rest.find_first_of(";\n\r")), "\"\t")) cell_ += '\'';
   }
   cell_ += '"';
   return raw(cell_);

@@ -12,8 +12,9 @@ class Output;
 
 /// Writes rows cell by cell; lines end in CR LF. Text that a spreadsheet would run as a formula (it begins with = + -
 /// @, a tab or a carriage return) gets a ' in front (OWASP: CSV injection). So does a formula after a semicolon or a
-/// line break within the text, for spreadsheets that split at semicolons. Numbers are written as they are. Files and
-/// pipes get control characters as they are; a terminal gets them made printable.
+/// line break within the text, for spreadsheets that split at semicolons. Numbers are written as they are, also if they
+/// come as text in any cell but a row's first. Files and pipes get control characters as they are; a terminal gets them
+/// made printable.
 class Csv {
  public:
   explicit Csv(Output&);
