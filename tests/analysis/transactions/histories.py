@@ -271,6 +271,8 @@ class History:
     def restart(self, transaction):
         for link in self.coordinator, self.leader, self.group:
             link.close()
+        body = {"transactionalId": self.name, "transactionTimeoutMs": 10_000}
+        self.coordinator.send(self.step("InitProducerId", 4, body, {"errorCode": CONCURRENT_TRANSACTIONS}))
         self.epoch = self.abort_by_coordinator(transaction)
         self.init()
 

@@ -2,6 +2,7 @@
 // One transaction, as far as the capture can tell it from its neighbours.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 
 #include "model/producers/log_cursor.h"
@@ -61,6 +62,9 @@ struct Transaction {
   bool indivisible = false;              ///< All its writes end together. Otherwise it may be several transactions.
   Request unconfirmed = Request::none;   ///< The newest one, until it succeeds.
   std::int32_t commits = 0;              ///< Requests to commit it that may have been carried out.
+  std::int32_t inits = 0;                ///< InitProducerId requests during it that may have raised the epoch.
+  bool delayed_init = false;             ///< One of them got CONCURRENT_TRANSACTIONS.
+  bool end_raises_epoch = false;         ///< It follows KIP-890.
   std::vector<WritesKey> set_aside;      ///< If it is indivisible, its writes that are no longer open.
 
   [[nodiscard]] bool is_over() const noexcept { return state > State::ending; }
@@ -79,6 +83,16 @@ struct Transaction {
   /// The same, or the producer has gone.
   [[nodiscard]] bool is_unbroken(std::int64_t now_ns) const noexcept {
     return is_watched(now_ns) || (witness && !is_lossy() && witness->state == TxnWitness::State::closed);
+  }
+  /// Whether InitProducerId, by granting `granted` for the same producer id, shows that the coordinator has aborted it.
+  ///
+  /// The coordinator raises the epoch to abort an open transaction, responds with CONCURRENT_TRANSACTIONS, and raises
+  /// it again for the retry. So an epoch that no request accounts for is an abort. With KIP-890 it may as well be a
+  /// commit, unless the transaction delayed the request. Kafka 4.0.0 then skips two epochs (KAFKA-19367), and more
+  /// than that belong to later transactions. (TransactionCoordinator.prepareInitProducerIdTransit)
+  [[nodiscard]] bool is_fenced_by(std::int16_t granted) const noexcept {
+    const std::int32_t skipped = granted - epoch - std::max(inits, 1);
+    return skipped > 0 && (!end_raises_epoch || (delayed_init && skipped <= 2));
   }
   /// Whether the capture had its coordinator, and yet may have missed how it ended.
   [[nodiscard]] bool is_in_doubt() const noexcept {

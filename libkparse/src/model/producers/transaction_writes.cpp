@@ -141,7 +141,9 @@ void Transactions::on_appended(const Appended& appended) {
   if (flight == nullptr || appended.client == nullptr) return;
   State& state = states_[*flight->producer];
   const Shared& transaction = flight->transaction;
-  if (fences_producer(appended.error) && transaction == state.current) fence(*flight->producer, state);
+  // An attempt whose retry has succeeded can reach the log after the commit.
+  if (fences_producer(appended.error) && transaction == state.current)
+    fence(*flight->producer, state, !sequences_.acknowledged_before() && transaction->is_watched(traffic_.now.time_ns));
   step_.transaction = transaction;
   if (appended.error != 0 || appended.base_offset < 0 || sequences_.acknowledged_before()) return;
 

@@ -161,6 +161,7 @@ Transactions::Shared Transactions::enter(State& state, std::int16_t epoch, std::
     begin(state, epoch, sent_ns).witness = last->is_lossy() ? last->witness : nullptr;
   }
   state.current->active_ns = std::max(state.current->active_ns, sent_ns);
+  state.current->end_raises_epoch = state.current->end_raises_epoch || adds_itself;
   return state.current;
 }
 
@@ -190,9 +191,14 @@ void Transactions::on_requested(const TxnRequested& request) {
   const std::int64_t sent_ns = call.first.time_ns;
   step_ = {};
   if (!call.whole) return lose_requests();
-  if (request.producer == nullptr || request.connection.info->proxy_leg || request.is_by_broker() ||
-      call.kind == Kind::init)
+  if (request.connection.info->proxy_leg || request.is_by_broker()) return;
+  if (call.kind == Kind::init) {
+    const TransactionalId* const id = request.transactional_id;
+    if (id == nullptr || id->producer == nullptr) return;
+    if (const Shared& current = states_[*id->producer].current) ++current->inits;
     return;
+  }
+  if (request.producer == nullptr) return;
   State& state = states_[*request.producer];
   if (call.kind == Kind::commit_offsets || (state.current && call.producer_epoch < state.current->epoch)) {
     step_.transaction = enter(state, call.producer_epoch, sent_ns, call.version >= first_that_adds_offsets);
@@ -237,14 +243,7 @@ void Transactions::on_responded(const TxnResponded& response) {
                              : state.find(call.producer_epoch, call.first.time_ns);
     const bool is_own = found && !response.is_by_broker() && call.kind != Kind::commit_offsets;
     if (call.kind == Kind::init) {
-      const bool only_offsets = !state.loose.empty() && state.loose.begin()->second.partition == nullptr;
-      if (succeeded && found && !found->witness && only_offsets && adopt_writes(state)) {
-        found->witness = witness();
-        found->witnessed_ns = call.first.time_ns;
-      }
-      if (succeeded && found && found->witness && found->witness->server != response.connection.listener)
-        found->witness = std::make_shared<TxnWitness>(TxnWitness{TxnWitness::State::interrupted});
-      if (succeeded && found) fence(*response.producer, state);
+      if (found) on_init(state, response);
     } else if (!succeeded) {
       if (found && found == state.current && !response.is_by_broker()) on_refused(state, response);
     } else if (call.kind == Kind::end) {
@@ -292,7 +291,10 @@ void Transactions::on_refused(State& state, const TxnResponded& response) {
   if (ends && response.call.committed && current.commits > 0 &&
       (fences_producer(error) || error == concurrent_transactions))
     --current.commits;
-  if (fences_producer(error)) return fence(*response.producer, state);
+  // A request that adds to a transaction may as well be the first of the next one.
+  const bool continues_it = ends || response.call.kind == TxnCall::Kind::commit_offsets;
+  if (fences_producer(error))
+    return fence(*response.producer, state, continues_it && current.is_watched(traffic_.now.time_ns));
   if (current.is_over() || response.call.kind == TxnCall::Kind::commit_offsets) return;
   if (error == not_coordinator || error == coordinator_not_available)
     current.witness = std::make_shared<TxnWitness>(TxnWitness{TxnWitness::State::interrupted});
@@ -301,13 +303,32 @@ void Transactions::on_refused(State& state, const TxnResponded& response) {
   if (ends) current.state = is_over ? Transaction::State::unknown : Transaction::State::open;
 }
 
-void Transactions::fence(const Producer& producer, State& state) {
+void Transactions::on_init(State& state, const TxnResponded& response) {
+  Transaction& current = *state.current;
+  const TxnAnswer& answer = response.answer;
+  if (answer.error == error_code::concurrent_transactions && current.inits > 0) {
+    --current.inits;
+    current.delayed_init = true;
+  }
+  if (answer.error != 0) return;
+  const bool only_offsets = !state.loose.empty() && state.loose.begin()->second.partition == nullptr;
+  if (!current.witness && only_offsets && adopt_writes(state)) {
+    current.witness = witness();
+    current.witnessed_ns = response.call.first.time_ns;
+  }
+  if (current.witness && current.witness->server != response.connection.listener)
+    current.witness = std::make_shared<TxnWitness>(TxnWitness{TxnWitness::State::interrupted});
+  // The epochs of two producer ids cannot be compared.
+  const bool skips_epoch = response.granted == response.producer && current.is_fenced_by(answer.producer_epoch);
+  fence(*response.producer, state, skips_epoch && current.is_unbroken(traffic_.now.time_ns));
+}
+
+void Transactions::fence(const Producer& producer, State& state, bool shows_abort) {
   Transaction& current = *state.current;
   if (current.fenced_at.packet != 0 || current.is_decided() || current.state == Transaction::State::empty) return;
   current.fenced_first = traffic_.first;
   current.fenced_at = traffic_.at;
-  const bool cannot_be_committed =
-      current.indivisible && current.commits == 0 && !current.is_over() && current.is_unbroken(traffic_.now.time_ns);
+  const bool cannot_be_committed = shows_abort && current.indivisible && current.commits == 0 && !current.is_over();
   if (!cannot_be_committed || current.begun_ns == INT64_MAX) {
     current.state = Transaction::State::unknown;
     return;

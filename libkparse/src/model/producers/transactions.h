@@ -11,8 +11,8 @@
 //   far back as the capture rules out another marker. If their transaction is known, it decides all of that.
 // - A Fetch response to a read_committed consumer decides its batches. They are aborted if it lists their transaction
 //   as aborted, and otherwise committed.
-// - InitProducerId for the same transactional id, or an error that fences the producer, makes the open transaction
-//   fenced, unless it may have committed first.
+// - A newer epoch ends the open transaction. It is fenced if InitProducerId skips an epoch, or if a step that only an
+//   open transaction can take is refused for its epoch, unless it may have committed first.
 //
 // After a gap in the evidence, such as lost bytes or another coordinator, a new Transaction begins in the same series.
 #pragma once
@@ -109,7 +109,9 @@ class Transactions final : public Part, public Channels<TxnEnded> {
   void on_responded(const TxnResponded& response);
   void on_ended(State& state, const Shared& transaction, const TxnResponded& response);
   void on_refused(State& state, const TxnResponded& response);
-  void fence(const Producer& producer, State& state);
+  void on_init(State& state, const TxnResponded& response);
+  /// Ends the current transaction because there is a newer epoch. Without `shows_abort`, its outcome is unknown.
+  void fence(const Producer& producer, State& state, bool shows_abort);
 
   // In transaction_writes.cpp: the undecided writes.
   void on_sent(const ProducerSent& sent);
