@@ -207,9 +207,8 @@ end
 local function label_of(batch, index)
   local label = "Batch [" .. index .. "]"
   if not batch.readable or batch.magic < 2 then return label end
-  return ("%s: %s, %s%s%s"):format(label, bytes.plural(batch.count, "record"),
-    fields.codecs[batch.codec] or "unknown codec", batch.aborted and ", aborted" or "",
-    batch.cut and ", cut, unverified" or "")
+  return ("%s: %s, %s%s"):format(label, bytes.plural(batch.count, "record"),
+    fields.codecs[batch.codec] or "unknown codec", batch.cut and ", cut, unverified" or "")
 end
 
 -- Returns the tree for the batch's records, and the item of their count.
@@ -242,6 +241,7 @@ function modules.batches()
 -- applies to `payload_size` bytes from `payload_at`. Its records lie from `from` to `to` in `data` and `tvb`, which are
 -- the message's unless they are compressed. It is `cut` if the capture lacks its end. After a search, it
 -- `has_credential` or `is_clean`, or neither if it is malformed.
+-- If fates are shown, it has the `evidence` for fate.lua.
 local bytes = require("bytes")
 local crc = require("crc")
 local records = require("records")
@@ -414,7 +414,7 @@ function modules.body()
 -- A `message` has its bytes in `data` and `tvb`, the position `at`, and the declared end `stop`, which is past the end
 -- of `data` if it is `cut`. It collects `topics`, `errors`, `group`, `acks` and the number of `records`.
 -- A request that may hold secrets gets its `secret_words` if it is sound. Free text is shown without the
--- `request_words`; see message_secrets.lua.
+-- `request_words`; see message_secrets.lua. On the first pass it has its `connection`, and may be `is_late`.
 local bytes = require("bytes")
 local cursor = require("cursor")
 local errors = require("errors")
@@ -1105,6 +1105,11 @@ function connections.learn_server(packet, sender)
   return port
 end
 
+-- Bytes of it may be missing.
+function connections.count_loss(connection)
+  connection.losses = connection.losses + 1
+end
+
 -- Returns the side that has sent `data`, of a new connection if need be. Until a response has found its request, the
 -- roles may follow only from a port, and Decode As may have named the client's.
 function connections.sender_of(packet, data)
@@ -1122,7 +1127,8 @@ function connections.sender_of(packet, data)
   end
   local from_client = servers[destination] ~= nil or (not servers[source]
     and packet.pinfo.match_uint == packet.dst_port and not boundaries.is_fetch_response(data))
-  local connection = { key = there, sides = {} }
+  local connection = { key = there, sides = {}, losses = 0, server = from_client and destination or source,
+    client_host = (from_client and source or destination):match("^%S*") }
   pairing.clear(connection)
   for _, is_client in ipairs({ true, false }) do
     connection.sides[is_client] = { connection = connection, is_client = is_client }
@@ -2078,6 +2084,288 @@ end
 return errors
 end
 
+function modules.fate()
+-- Decides the fate of a copy of a record, as fate_of() in libkparse/src/model/fate/fate_evidence.cpp does. The
+-- `evidence` has the members of FateEvidence, and of the batch `is_damaged`, `control`, `transactional`, `is_first` in
+-- its set and the `last_offset`. Offsets are Int64. Without a `source`, the fate is unknown.
+local schema = require("schema")
+local fate = {}
+
+local DUPLICATE = "DUPLICATE_SEQUENCE_NUMBER"
+-- The leader may have written the batch in spite of these errors.
+local IN_DOUBT = { UNKNOWN_SERVER_ERROR = true, REQUEST_TIMED_OUT = true, NETWORK_EXCEPTION = true,
+  NOT_ENOUGH_REPLICAS_AFTER_APPEND = true, KAFKA_STORAGE_ERROR = true }
+local OF_OUTCOME = { committed = "stored", aborted = "aborted" }
+local COUNTS = { stored = true, delivered = true, unknown = true }
+
+-- `code` is the error code of a Produce response, or nil without one.
+function fate.is_in_doubt(code)
+  return not code or IN_DOUBT[schema.errors[code]] or false
+end
+
+local function when_produced(evidence)
+  local code = evidence.error
+  local is_in_doubt, is_duplicate = fate.is_in_doubt(code), code and schema.errors[code] == DUPLICATE
+  if not (code == 0 or is_in_doubt or is_duplicate) then return "refused" end
+  if evidence.is_damaged then return "damaged" end
+  if evidence.repeated or is_duplicate then return "repeated" end
+  local has_transaction = evidence.transactional and not evidence.control
+  local if_written = has_transaction and (OF_OUTCOME[evidence.transaction] or "unknown") or "stored"
+  return is_in_doubt and if_written == "stored" and "unknown" or if_written
+end
+
+local function when_fetched(evidence, offset)
+  if evidence.follower then return "delivered" end
+  if evidence.control then return "skipped" end
+  if evidence.listed_as_aborted then return "aborted" end
+  if evidence.fetch_offset then return offset < evidence.fetch_offset and "skipped" or "delivered" end
+  return evidence.is_first and offset < evidence.last_offset and "unknown" or "delivered"
+end
+
+-- `acquired` is a function of the offset, if the list was captured.
+local function when_shared(evidence, offset)
+  if evidence.control then return "skipped" end
+  if not evidence.acquired then return "unknown" end
+  return evidence.acquired(offset) and "delivered" or "skipped"
+end
+
+function fate.of(evidence, offset)
+  local source = evidence.source
+  if not source then return "unknown" end
+  if source == "produce" then return when_produced(evidence) end
+  if evidence.is_damaged then return "damaged" end
+  if source == "fetch" then return when_fetched(evidence, offset) end
+  return source == "share_fetch" and when_shared(evidence, offset) or "unknown"
+end
+
+function fate.counts(word)
+  return COUNTS[word]
+end
+
+-- The name of the Produce response's error, or else its number. It is nil without an error.
+function fate.error_name(evidence)
+  local code = evidence.error or 0
+  return code ~= 0 and (schema.errors[code] or tostring(code)) or nil
+end
+
+-- For a label. It is nil for a stored or delivered record.
+function fate.remark(evidence, word)
+  if word == "stored" or word == "delivered" then return nil end
+  local name = fate.error_name(evidence)
+  return (word == "unknown" and "fate unknown" or word) .. (name and ": " .. name or "")
+end
+
+return fate
+end
+
+function modules.fate_evidence()
+-- Collects the evidence for fate.lua, as the plugin's fate_collector.cpp and record_fate.cpp do. Like the links, it
+-- stops at the preference max_linked_batches.
+--
+-- The exchange of a Produce request has its `writes`, by the positions of their record sets. A write has its `place`,
+-- the response's `error`, whether it is `repeated`, and what resends.lua and transaction_ends.lua need.
+local batches = require("batches")
+local bytes = require("bytes")
+local cursor = require("cursor")
+local fate = require("fate")
+local fetch_offsets = require("fetch_offsets")
+local linked_batches = require("linked_batches")
+local resends = require("resends")
+local settings = require("settings")
+local topics = require("topics")
+local transaction_ends = require("transaction_ends")
+local int32 = bytes.int32
+local fate_evidence = {}
+
+-- Most writes become this one, which spares their memory.
+local ACKNOWLEDGED = { error = 0 }
+local TO_COORDINATOR = { AddPartitionsToTxn = true, EndTxn = true }
+
+function fate_evidence.reset()
+  resends.reset()
+  transaction_ends.reset()
+end
+
+local function is_kept(message)
+  return settings.max_linked_batches > 0 and message.packet < (linked_batches.full_since or math.huge)
+end
+
+local function write_of(message, set)
+  local data, at, connection = message.data, set.at, message.connection
+  local place = message.partition .. " " .. topics.key(message)
+  local first = batches.has_header(data, at, set.stop) and data:byte(at + 44) < 128 and int32(data, at + 53)
+  if not first or first < 0 then return { place = place, repeated = false } end
+  local producer = data:sub(at + 44, at + 53)
+  local write = { place = place, repeated = false, first = first, last = first + int32(data, at + 23),
+    stream = producer .. connection.client_host .. " " .. (message.exchange.client_id or "") .. "\0" .. place,
+    crc = int32(data, at + 17), server = connection.server }
+  if (message.transactional_id or "") ~= "" then transaction_ends.add_write(message, write, producer) end
+  return write
+end
+
+-- Call this on the first pass, before the batches of each record set.
+function fate_evidence.note_set(message, set)
+  local name, exchange = message.api and message.api.name, message.exchange
+  if not is_kept(message) then return end
+  if name == "Fetch" then return fetch_offsets.note_set(message, set) end
+  if name ~= "Produce" or not message.connection then return end
+  exchange.writes = exchange.writes or {}
+  exchange.writes[set.at - message.start] = write_of(message, set)
+end
+
+local function apply_results(writes, results)
+  for position, write in pairs(writes) do
+    local result = not write.error and results[write.place]
+    if result then
+      write.error = result.error_code
+      write.repeated = write.stream and resends.add(write, write.error, bytes.int64(result.base_offset, 0))
+      if write.error == 0 and not (write.repeated or write.epoch) then writes[position] = ACKNOWLEDGED end
+    end
+  end
+end
+
+-- Call this on the first pass, after the body. `is_whole` is false if that could not be read to its end.
+function fate_evidence.finish(message, is_whole)
+  local name, exchange = message.api.name, message.exchange
+  if not message.is_request then
+    if message.results and exchange.writes then apply_results(exchange.writes, message.results) end
+    if exchange.call then transaction_ends.add_response(message, exchange.call) end
+    if message.is_sound then exchange.session, exchange.call = nil, nil end
+  elseif message.connection and name == "Fetch" then
+    fetch_offsets.finish_request(message, is_whole)
+  elseif message.connection and TO_COORDINATOR[name] and is_kept(message) then
+    transaction_ends.add_request(message)
+  end
+end
+
+-- In a ShareFetch response, the list of acquired offsets follows the records. Calls bytes.fail().
+local function read_acquired(message, set, ranges)
+  local rest = { data = message.data, at = set.declared_stop, stop = message.stop, flexible = true }
+  for i = 1, cursor.length(rest, 4, "") do
+    local at = cursor.take(rest, 18, "")
+    ranges[i] = { first = Int64.decode(rest.data:sub(at + 1, at + 8), false),
+      last = Int64.decode(rest.data:sub(at + 9, at + 16), false) }
+    for _ = 1, cursor.uvarint(rest, "") do
+      cursor.uvarint(rest, "")
+      cursor.take(rest, cursor.uvarint(rest, ""), "")
+    end
+  end
+end
+
+-- Returns a function that says whether an offset was acquired, or false if the capture lacks the list.
+local function acquired_in(message, set)
+  local ranges = {}
+  if bytes.try(read_acquired, message, set, ranges) then return false end
+  table.sort(ranges, function(a, b) return a.first < b.first end)
+  for i = 2, #ranges do
+    if ranges[i].last < ranges[i - 1].last then ranges[i].last = ranges[i - 1].last end
+  end
+  return function(offset)
+    local low, high = 0, #ranges
+    while low < high do
+      local middle = math.ceil((low + high) / 2)
+      if ranges[middle].first <= offset then low = middle else high = middle - 1 end
+    end
+    return low > 0 and offset <= ranges[low].last
+  end
+end
+
+local function add_produce_evidence(evidence, message, set)
+  local writes = is_kept(message) and message.exchange.writes
+  local write = writes and writes[set.at - message.start]
+  -- Even a damaged batch may yet turn out to be refused.
+  if not write or message.learns and message.acks ~= 0 then return end
+  evidence.source, evidence.error, evidence.repeated = "produce", write.error, write.repeated
+  -- A dissector does not see connections close, so it cannot tell which of several attempts in doubt counts.
+  if not fate.is_in_doubt(write.error) then
+    evidence.transaction = transaction_ends.outcome_of(write)
+  elseif write.stream and resends.is_acknowledged(write) then
+    evidence.repeated = true
+  end
+end
+
+-- The evidence for a readable batch.
+function fate_evidence.of(message, set, batch, is_damaged)
+  local evidence = { is_damaged = is_damaged, control = batch.control, transactional = batches.is_transactional(batch) }
+  if message.is_unmatched then
+    evidence.source = "unmatched"
+  elseif message.is_request then
+    add_produce_evidence(evidence, message, set)
+  elseif message.api.name == "ShareFetch" then
+    if set.acquired == nil then set.acquired = acquired_in(message, set) end
+    evidence.source, evidence.follower, evidence.acquired = "share_fetch", false, set.acquired
+  else
+    local data, at, is_snapshot = message.data, batch.start, message.api.name == "FetchSnapshot"
+    evidence.source, evidence.follower = "fetch", is_snapshot or message.exchange.by_follower
+    evidence.listed_as_aborted, evidence.is_first = batch.aborted, at == set.at
+    evidence.fetch_offset = is_kept(message) and fetch_offsets.of(message, set)
+    evidence.last_offset = Int64.decode(data:sub(at + 1, at + 8), false)
+      + (batch.magic == 2 and int32(data, at + 23) or 0)
+  end
+  return evidence
+end
+
+return fate_evidence
+end
+
+function modules.fetch_offsets()
+-- The offsets that Fetch requests ask for, also through fetch sessions (KIP-227). They are kept as their 8 bytes, by
+-- topic and partition.
+--
+-- A connection's `session` has those `offsets` and the `next_epoch`. As in libkparse's FetchEvidence, a partition that
+-- the captured part of a session never names waits at the end of the log, and gets only new batches.
+local bytes = require("bytes")
+local topics = require("topics")
+local fetch_offsets = {}
+
+local ZERO, FIRST_EPOCH, LAST_EPOCH = ("\0"):rep(8), 0, -1
+
+-- `at` is the place of the epoch, which follows the session's id.
+function fetch_offsets.note_epoch(message, at)
+  local epoch, earlier = bytes.int32(message.data, at), message.connection.session
+  local is_incremental = epoch ~= FIRST_EPOCH and epoch ~= LAST_EPOCH and bytes.int32(message.data, at - 4) ~= 0
+  local continues = is_incremental and earlier and earlier.next_epoch == epoch
+  message.session = continues and earlier or { offsets = {} }
+  message.session.next_epoch = epoch + 1
+end
+
+-- The struct begins with the partition.
+function fetch_offsets.note_offset(message, scope, at)
+  message.session = message.session or { offsets = {} }
+  local offsets, topic = message.session.offsets, topics.key(message)
+  offsets[topic] = offsets[topic] or {}
+  offsets[topic][bytes.int32(message.data, scope.at)] = message.data:sub(at + 1, at + 8)
+end
+
+function fetch_offsets.finish_request(message, is_whole)
+  local exchange = message.exchange
+  exchange.session = is_whole and (message.session or { offsets = {} }) or nil
+  message.connection.session = exchange.session
+  if is_whole then exchange.by_follower = exchange.by_follower or false end
+end
+
+-- Usually the first batch begins at the requested offset, so only the exceptions are kept.
+function fetch_offsets.note_set(message, set)
+  local exchange = message.exchange
+  local session = exchange.session
+  local of_topic = session and session.offsets[topics.key(message)]
+  local offset = of_topic and of_topic[message.partition] or session and ZERO or false
+  if offset == message.data:sub(set.at + 1, set.at + 8) then return end
+  exchange.fetch_offsets = exchange.fetch_offsets or {}
+  exchange.fetch_offsets[set.at - message.start] = offset
+end
+
+-- As an Int64, or nil if it is not known.
+function fetch_offsets.of(message, set)
+  local kept = message.exchange.fetch_offsets
+  local offset = kept and kept[set.at - message.start]
+  if offset == nil then offset = message.data:sub(set.at + 1, set.at + 8) end
+  return offset and offset:byte() < 128 and Int64.decode(offset, false) or nil
+end
+
+return fetch_offsets
+end
+
 function modules.fields()
 -- The fields and expert items. Their names and types are those of the native plugin.
 local schema = require("schema")
@@ -2152,7 +2440,8 @@ for _, row in ipairs({
   { "record.value.text", "Value Text", "STRING" }, { "record.control", "Control", "STRING" },
   { "record.header", "Header", "STRING" }, { "record.header.name", "Key", "STRING" },
   { "record.header.value", "Value", "BYTES" }, { "record.header.value.text", "Value Text", "STRING" },
-  { "record.header.null", "Null Header", "STRING" }, { "record.aborted", "Aborted", "BOOLEAN" },
+  { "record.header.null", "Null Header", "STRING" }, { "record.fate", "Fate", "STRING" },
+  { "record.follower", "Fetched by a Follower", "BOOLEAN" },
   { "record.header.decoded", "Decoded Header", "STRING" }, { "record.header.value.decoded", "Decoded Value", "STRING" },
   { "record.header.value.number", "Number", "INT64" }, { "record.header.value.notOfType", "Not of Type", "STRING" },
   { "record.convention", "Convention", "STRING" },
@@ -2168,7 +2457,7 @@ for _, row in ipairs({
   { "list.value", "Value", "STRING" }, { "list.omitted", "Not Listed", "UINT64" }, { "list.place", "Place", "STRING" },
   { "list.produced_in", "Produced In", "FRAMENUM", frametype.NONE },
   { "list.fetched_in", "Fetched In", "FRAMENUM", frametype.NONE },
-  { "list.delay", "Produce-to-Fetch Delay", "RELATIVE_TIME" },
+  { "list.delay", "Produce-to-Fetch Delay", "RELATIVE_TIME" }, { "list.fate", "Fate", "STRING" },
 }) do
   fields[row[1]:gsub("%.", "_")] = field(row[1], row[2], row[3], row[4], row[5], nil, row.description)
 end
@@ -3802,13 +4091,19 @@ local SIZES = { bool = 1, int8 = 1, int16 = 2, uint16 = 2, int32 = 4, uint32 = 4
 
 -- The `role` of a row says what the dissector itself needs it for. Most roles are marks of the schema.
 local ROLES_BY_MARK = { error = true, topicId = true, acks = true, maxWait = true, configSensitive = true,
-  topic = true, group = true, configName = true, configValue = true, protocolType = true }
+  topic = true, group = true, configName = true, configValue = true, protocolType = true, transactionalId = true }
 local ROLES_BY_PATH = {
   ["ProduceResponse.responses.partitionResponses.baseOffset"] = "baseOffset",
   ["ProduceResponse.responses.partitionResponses.logAppendTimeMs"] = "appendTime",
   ["FetchSnapshotResponse.topics.partitions.position"] = "snapshotPosition",
   ["FetchResponse.responses.partitions.abortedTransactions.producerId"] = "abortedProducer",
   ["FetchResponse.responses.partitions.abortedTransactions.firstOffset"] = "abortedOffset",
+  ["FetchRequest.replicaId"] = "replicaId",
+  ["FetchRequest.replicaState.replicaId"] = "replicaId",
+  ["FetchRequest.sessionEpoch"] = "sessionEpoch",
+  ["FetchRequest.topics.partitions.fetchOffset"] = "fetchOffset",
+  ["AddPartitionsToTxnRequest.v3AndBelowProducerId"] = "producerId",
+  ["EndTxnRequest.producerId"] = "producerId",
   ["FindCoordinatorRequest.key"] = "coordinatorKey",
   ["FindCoordinatorRequest.coordinatorKeys"] = "coordinatorKey",
 }
@@ -4260,8 +4555,8 @@ local link_items = { IN_LIST = { fields.list_produced_in, fields.list_fetched_in
 local IN_BODY = { fields.record_producedIn, fields.record_fetchedIn, fields.record_delay }
 link_items.FIELDS = { IN_BODY[1], IN_BODY[2], IN_BODY[3], table.unpack(link_items.IN_LIST) }
 local NEED_KEPT_BATCHES = { fields.record_assignedOffset, fields.record_json, fields.list_place,
-  table.unpack(link_items.FIELDS) }
-local LIMIT = "Records from packet %.0f on have no links or assigned offsets. "
+  fields.record_fate, fields.list_fate, table.unpack(link_items.FIELDS) }
+local LIMIT = "Records from packet %.0f on have no links or assigned offsets, and their fates may be unknown. "
   .. "Raise the preference kparse.max_linked_batches"
 
 -- Only the relative times have nanoseconds, but they start again at a packet that the user has made a time reference.
@@ -4433,7 +4728,7 @@ end
 
 -- Call this at the base offset of each partition of a Produce response. `scope` gets the `result`.
 function linked_batches.note_result(message, scope, at)
-  if not (message.learns and message.exchange.produced) then return end
+  if not (message.learns and (message.exchange.produced or message.exchange.writes)) then return end
   local key = message.partition .. " " .. topics.key(message)
   scope.result = { error_code = scope.error_code or 0, base_offset = message.data:sub(at + 1, at + 8),
     append_time = -1 }
@@ -5088,6 +5383,7 @@ local body = require("body")
 local boundaries = require("boundaries")
 local bytes = require("bytes")
 local errors = require("errors")
+local fate_evidence = require("fate_evidence")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
@@ -5115,6 +5411,7 @@ function messages.reset()
   packets_with_records = {}
   linked_batches.reset()
   links.reset()
+  fate_evidence.reset()
 end
 
 local shown = bytes.cached(function(text) return bytes.shown(text, 60) end)
@@ -5171,11 +5468,12 @@ local function read_body(message, tree, exchange)
   if name and WITH_RECORDS[name .. (message.is_request and "Request" or "Response")] then
     notices.print(UNDECODABLE, message.packet)
   end
-  if message.results then linked_batches.assign(message) end
+  if message.results and exchange.produced then linked_batches.assign(message) end
   if message.has_record_bytes then packets_with_records[message.packet] = true end
   if message.list then record_list.finish(message, not failure) end
   if message.hidden > 0 then selection.report(message, tree) end
   message.is_sound = not (failure or message.malformed or message.has_surplus or message.cut)
+  if message.learns and message.api then fate_evidence.finish(message, not failure) end
   if message.is_sound then items.hide_length(message.length_item) end
   if message.is_request then
     exchange.group = not message.has_several_groups and message.group or nil
@@ -5999,7 +6297,9 @@ local function add_gap(segment, direction, gap)
   if not gap then return end
   gap.direction, direction.has_gaps, segment.gaps = direction, true, segment.gaps or {}
   table.insert(segment.gaps, gap)
-  if direction.side then direction.side.connection.has_gaps = true end
+  if not direction.side then return end
+  direction.side.connection.has_gaps = true
+  connections.count_loss(direction.side.connection)
 end
 
 -- Whether a gap is from before its direction's segments were added again.
@@ -6257,6 +6557,7 @@ local batch_items = require("batch_items")
 local batches = require("batches")
 local bytes = require("bytes")
 local conventions = require("conventions")
+local fate = require("fate")
 local fields = require("fields")
 local header_items = require("header_items")
 local items = require("items")
@@ -6274,13 +6575,14 @@ local record_items = {}
 
 local KEY = items.part_of("Key", fields.record_key, fields.record_key_text, legacy.message_key, fields.record_control)
 local VALUE = items.part_of("Value", fields.record_value, fields.record_value_text, legacy.message_value)
-local LIST_ROW = { fields.list_record, fields.list_place, table.unpack(link_items.IN_LIST) }
+record_items.FATE = { fields.record_fate, fields.record_follower, fields.list_fate, fields.record_json }
+local LIST_ROW = { fields.list_record, fields.list_place, fields.list_fate, table.unpack(link_items.IN_LIST) }
 local LOG_OFFSET = { fields.record_assignedOffset, fields.list_place }
 local OFFSET = { fields.record_offset, legacy.offset }
 local LENGTHS = { fields.record_keyLength, fields.record_valueLength }
 local TIME = { fields.record_timestamp, legacy.message_timestamp }
-local ROW = { fields.record, fields.record_aborted, legacy.record_attributes, legacy.message_size, legacy.message_crc,
-  legacy.message_magic, legacy.message_codec, legacy.message_timestamp_type }
+local ROW = { fields.record, fields.record_fate, fields.record_follower, legacy.record_attributes, legacy.message_size,
+  legacy.message_crc, legacy.message_magic, legacy.message_codec, legacy.message_timestamp_type }
 local MOST_MASKED_TABS = 20
 
 -- Which parts of the current message's records get items.
@@ -6296,6 +6598,12 @@ local function timestamp_of(message, batch, record)
   return batch.timestamp + records.time_delta(record, batch.data)
 end
 
+-- It is nil for a malformed record, and unless it is shown.
+local function fate_of(message, batch, record)
+  if not batch.evidence or record.parts < records.WHOLE then return nil end
+  return fate.of(batch.evidence, not message.is_request and batches.offset_of(message, batch, record))
+end
+
 -- Returns the tree for the other items.
 local function add_row(message, batch, record, tree)
   local tvb, at = batch.tvb, record.start
@@ -6307,7 +6615,8 @@ local function add_row(message, batch, record, tree)
   local assigned = message.is_request and log_offset
   local record_links = wants.links and links.of(linked_batches.find(message, batch), log_offset)
   local timestamp = wants.time and timestamp_of(message, batch, record)
-  if wants.list_row then record_list.record(message, batch, tvb(at, size), log_offset, record_links) end
+  local word = fate_of(message, batch, record)
+  if wants.list_row then record_list.record(message, batch, tvb(at, size), log_offset, record_links, word) end
   if batch.magic < 2 and batch.codec > 0 then
     hidden(tree, legacy.offset, tvb, at, 8)
     hidden(tree, legacy.message_size, tvb, at + 8, 4)
@@ -6315,11 +6624,15 @@ local function add_row(message, batch, record, tree)
   end
   local item = add(tree, fields.record, tvb, at, size)
   if items.visible then
+    local remark = word and not fate.counts(word) and fate.remark(batch.evidence, word)
     items.begin_label(item, ("Record [%d] %s %s%s%s"):format(record.index, assigned and "assigned offset" or "offset",
-      tostring(assigned or offset), batch.cut and " [unverified]" or "", batch.aborted and " [aborted]" or ""))
+      tostring(assigned or offset), batch.cut and " [unverified]" or "", remark and " [" .. remark .. "]" or ""))
   end
   tree = item or tree
-  if batch.aborted then generated(tree, fields.record_aborted, tvb, at, 0, true) end
+  if word then generated(tree, fields.record_fate, tvb, at, 0, word) end
+  if word and batch.evidence.follower ~= nil then
+    generated(tree, fields.record_follower, tvb, at, 0, batch.evidence.follower)
+  end
   if assigned then generated(tree, fields.record_assignedOffset, tvb, at, 0, assigned) end
   if record_links then link_items.add_to_record(record_links, tree, tvb, at) end
   if offset then generated(tree, fields.record_offset, tvb, at, 0, offset) end
@@ -6337,7 +6650,7 @@ end
 local function add_object(message, batch, record, tree)
   local key = content(batch.data, record.key_at, record.key_size)
   hidden(tree, fields.record_json, batch.tvb, record.start, 0, record_json.of(message, batch, record, {
-    offset = linked_batches.log_offset(message, batch, record),
+    offset = linked_batches.log_offset(message, batch, record), fate = fate_of(message, batch, record),
     timestamp = timestamp_of(message, batch, record), control = batches.control_type(batch, key), key = key,
     value = secrets.shown_value(batch, record) }))
 end
@@ -6441,6 +6754,7 @@ end
 function modules.record_json()
 -- The value of the field kparse.record.json, with the members and the escapes of the native plugin.
 local bytes = require("bytes")
+local fate = require("fate")
 local secrets = require("secrets")
 local record_json = {}
 
@@ -6473,15 +6787,19 @@ local function place_of(message)
     .. ',"partition":' .. (message.is_unmatched and "null" or ("%.0f"):format(message.partition or -1))
 end
 
--- `facts` has the record's `offset` and `timestamp` as Int64, its `control` type, its `key` and its `value`, or nil.
+-- `facts` has the record's `fate`, and may have its `offset` and `timestamp` as Int64, its `control` type, its `key`
+-- and its `value`.
 function record_json.of(message, batch, record, facts)
   local headers = {}
   for name, value in secrets.shown_headers(batch, record) do
     headers[#headers + 1] = "[" .. quoted(name) .. "," .. content(value) .. "]"
   end
+  local error_name, follower = fate.error_name(batch.evidence), batch.evidence.follower
   return place_of(message) .. ',"offset":' .. tostring(facts.offset or "null")
     .. ',"timestamp":' .. tostring(facts.timestamp or -1)
-    .. (facts.control and ',"control":"' .. facts.control .. '"' or "") .. (batch.aborted and ',"aborted":true' or "")
+    .. (facts.control and ',"control":"' .. facts.control .. '"' or "") .. ',"fate":"' .. facts.fate .. '"'
+    .. (error_name and ',"error":"' .. error_name .. '"' or "")
+    .. (follower ~= nil and ',"follower":' .. tostring(follower) or "")
     .. (batch.cut and ',"unverified":true' or "") .. (message.is_unmatched and ',"unmatched":true' or "")
     .. ',"key":' .. content(facts.key) .. ',"value":' .. content(facts.value)
     .. ',"headers":[' .. table.concat(headers, ",") .. "]}"
@@ -6494,6 +6812,7 @@ function modules.record_list()
 -- The list of records at the top of a message. Its fields are its own, so that the fields of the body keep their places
 -- and their number. It is filled while the body's records are read, and is the `list` of the message; see body.lua.
 local bytes = require("bytes")
+local fate = require("fate")
 local fields = require("fields")
 local items = require("items")
 local link_items = require("link_items")
@@ -6542,13 +6861,14 @@ function record_list.begin(message, tree)
   return list
 end
 
-local function add_record_row(message, batch, range, offset)
+local function add_record_row(message, batch, range, offset, word)
   local list = message.list
   list.listed, list.row = list.listed + 1, add_row(list.tree, fields.list_record, range):set_generated()
   local place = message.is_unmatched and "(topic and partition unknown)"
     or ("%s-%.0f"):format(bytes.shown(topics.label(message), 80), message.partition or -1)
+  local remark = word and fate.remark(batch.evidence, word)
   list.label = ("%s@%s%s%s"):format(place, offset and tostring(offset) or "?",
-    batch.cut and " (unverified)" or "", batch.aborted and " (aborted)" or "")
+    batch.cut and " (unverified)" or "", remark and " (" .. remark .. ")" or "")
   list.row:set_text(list.label)
   list.separator = " · "
 end
@@ -6559,21 +6879,22 @@ local function add_generated(list, field, range, value)
   return add_row(list.row, field, range, value):set_generated()
 end
 
--- Call these for each record, in this order. `range` covers the record. Its `offset` in the partition and its `links`
--- may be nil.
-function record_list.record(message, batch, range, offset, links)
+-- Call these for each record, in this order. `range` covers the record. Its `offset` in the partition, its `links`
+-- and the `word` for its fate may be nil.
+function record_list.record(message, batch, range, offset, links, word)
   local list = message.list
   list.records, list.row = list.records + 1, nil
   if list.listed < list.most and items.in_lists < MOST_ROW_ITEMS then
-    add_record_row(message, batch, range, offset)
+    add_record_row(message, batch, range, offset, word)
   else
     add_hidden(list, fields.list_record, range)
   end
   local place = offset and items.wanted[fields.list_place] and not message.is_unmatched
     and topics.place(message, message.partition)
-  if not (place or links) then return end
+  if not (place or links or word) then return end
   local start = batch.tvb(range:offset(), 0)
   if place then add_generated(list, fields.list_place, start, place .. "@" .. tostring(offset)) end
+  if word then add_generated(list, fields.list_fate, start, word) end
   if not links then return end
   link_items.add(links, link_items.IN_LIST, add_generated, list, start)
   if links.is_partial and list.row then
@@ -6664,6 +6985,7 @@ local batches = require("batches")
 local bytes = require("bytes")
 local crc = require("crc")
 local decompress = require("decompress")
+local fate_evidence = require("fate_evidence")
 local fields = require("fields")
 local header_statistics = require("header_statistics")
 local items = require("items")
@@ -6719,9 +7041,14 @@ local function unpack_batch(message, batch, needs_tvb)
 end
 
 local function has_wrong_crc(message, batch)
-  if not (settings.verify_crc and batch.readable) or batch.cut then return false end
+  if not batch.readable or batch.cut then return false end
   if batch.magic < 2 then return not crc.is_right(message.data, batch.start + 12, batch.stop, crc.OF_MESSAGES) end
   return not crc.is_right(message.data, batch.start + 17, batch.stop, crc.OF_BATCHES)
+end
+
+local function check_inner_crc(_, batch, record)
+  batch.has_wrong_inner_crc = batch.has_wrong_inner_crc
+    or not crc.is_right(batch.data, record.start + 12, record.stop, crc.OF_MESSAGES)
 end
 
 local function count_selected(message, batch, record)
@@ -6775,10 +7102,15 @@ end
 local function read_batch(message, tree, set, batch, index, is_aborted)
   local add_record = message.add_record
   local failure = bytes.try(unpack_batch, message, batch, add_record)
-  local is_crc_wrong, count, broken = has_wrong_crc(message, batch), 0, nil
+  local shows_fate = items.wanted[record_items.FATE] or transcript.is_open
+  local is_crc_wrong, count, broken = (settings.verify_crc or shows_fate) and has_wrong_crc(message, batch), 0, nil
   search_batch(message, set, batch, failure)
   if linked_batches.covers(message) then linked_batches.keep(message, set, batch, failure) end
   if is_aborted and batch.readable then batch.aborted = is_aborted(batch) end
+  if shows_fate and batch.readable then
+    if batch.magic < 2 and batch.is_decompressed then batches.visit(batch, check_inner_crc) end
+    batch.evidence = fate_evidence.of(message, set, batch, is_crc_wrong or batch.has_wrong_inner_crc)
+  end
   if header_statistics.covers(message) and not (failure or batch.cut or batch.control) then
     batches.visit(batch, header_statistics.count_record, message)
   end
@@ -6791,7 +7123,8 @@ local function read_batch(message, tree, set, batch, index, is_aborted)
   local inside, count_item = batch_items.add(message, batch, tree, index)
   if is_crc_wrong then
     items.expert(inside, "batch.crcBad", "The batch's CRC is wrong")
-    message.malformed = true
+    -- What the first pass learns must not depend on the filter.
+    message.malformed = message.malformed or settings.verify_crc
   end
   if not failure then
     local add = add_record and (selection.is_active and add_if_selected or add_record)
@@ -6832,6 +7165,7 @@ end
 -- A broken batch gets an expert item, and the next one is read all the same.
 function record_set.read(message, tree, set)
   if message.add_record == nil then message.add_record = record_items.prepare(message) end
+  if message.learns then fate_evidence.note_set(message, set) end
   local at, index = set.at, 0
   local is_aborted = set.aborted_list and aborted.finder(set.aborted_list, message.data)
   while at < set.stop do
@@ -7023,6 +7357,77 @@ function records.time_delta(record, data)
 end
 
 return records
+end
+
+function modules.resends()
+-- Of the attempts to send one idempotent batch, chooses the one that counts, as libkparse/src/model/fate/resends.cpp
+-- does. A `write` has the key of its `stream`, its `first` and `last` sequence number, its `crc` and its `server`.
+local fate = require("fate")
+local resends = {}
+
+-- A broker recognises a producer's last five batches.
+local RECENT, MOST_RUNS = 5, 32
+local streams
+
+function resends.reset()
+  streams = {}
+end
+
+-- `runs` has the first and last numbers of ranges, in ascending order and with gaps between them.
+local function add_run(runs, first, last)
+  local at = #runs
+  if runs[at] == first - 1 then
+    runs[at] = last
+    return
+  end
+  while at > 0 and runs[at] >= first - 1 do
+    if runs[at - 1] <= last + 1 then
+      last = math.max(last, table.remove(runs, at))
+      first = math.min(first, table.remove(runs, at - 1))
+    end
+    at = at - 2
+  end
+  table.insert(runs, at + 1, first)
+  table.insert(runs, at + 2, last)
+  while #runs > 2 * MOST_RUNS do table.remove(runs, 1) end
+end
+
+local function covers(runs, write)
+  for at = 1, #runs, 2 do
+    if runs[at] <= write.first and write.last <= runs[at + 1] then return true end
+  end
+  return false
+end
+
+-- Call this for each attempt that has a response. Returns whether an earlier attempt counts in its place.
+function resends.add(write, code, base_offset)
+  if code ~= 0 and not fate.is_in_doubt(code) then return false end
+  local stream = streams[write.stream] or { acknowledged = {}, in_doubt = {}, next = 0 }
+  streams[write.stream] = stream
+  if code ~= 0 then
+    if covers(stream.acknowledged, write) or covers(stream.in_doubt, write) then return true end
+    add_run(stream.in_doubt, write.first, write.last)
+    return false
+  end
+  -- With another offset, the broker has stored it twice. Another server may be in another cluster.
+  for i = 1, #stream do
+    local earlier = stream[i]
+    local has_same_place = earlier.first == write.first and (earlier.offset == base_offset or base_offset < 0)
+    if has_same_place and (earlier.crc == write.crc or stream.server == write.server) then return true end
+  end
+  write.offset, stream.server = base_offset, write.server
+  stream[stream.next + 1], stream.next = write, (stream.next + 1) % RECENT
+  add_run(stream.acknowledged, write.first, write.last)
+  return false
+end
+
+-- For an attempt whose result is in doubt: whether the broker has acknowledged another so far.
+function resends.is_acknowledged(write)
+  local stream = streams[write.stream]
+  return stream and covers(stream.acknowledged, write)
+end
+
+return resends
 end
 
 function modules.response_times()
@@ -7632,11 +8037,13 @@ local PREFERENCES = {
   { "loss_warnings", Pref.bool("Warn where TCP may have lost records", true,
     "Missing TCP segments, and connections that another dissector has taken") },
   { "dissect_values", Pref.bool("Dissect JSON values", true, "Pass them to Wireshark's JSON dissector") },
-  { "verify_crc", Pref.bool("Verify CRCs", false, "Check the CRC of each batch, which is slow in Lua") },
+  { "verify_crc", Pref.bool("Verify CRCs", false,
+    "Check the CRC of each batch, which is slow in Lua. Otherwise it is checked only for the fates of records") },
   { "max_uncompressed", Pref.uint("MiB to decompress", 64, "The most for one packet") },
   { "max_listed_records", Pref.uint("Records listed at the top of a message", 1000, "0 turns the list off") },
   { "max_linked_batches", Pref.uint("Batches linked between Produce and Fetch", 1000000,
-    "Each takes up to 2 kB. Later batches have no links or assigned offsets. 0 turns both off") },
+    "Each takes up to 2 kB. Later batches have no links or assigned offsets, and their fates may be unknown. "
+      .. "0 turns all three off") },
   { "show_lengths", Pref.bool("Show counts and lengths", false, "A malformed message always shows them") },
   { "show_secrets", Pref.bool("Show secrets", false,
     "Show SASL tokens, HMACs, and credentials in configs, records and error messages") },
@@ -7873,7 +8280,7 @@ local function new_message(packet, step, tvb, data, at, stop, budget)
   return { tvb = tvb, data = data, start = at, at = at, stop = stop, cut = stop > #data, packet = packet.number,
     redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, topics = {}, errors = {},
     sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = step and statistics.new_tally(packet.number, step),
-    pinfo = packet.pinfo, api = false, version = 0, flexible = false }
+    pinfo = packet.pinfo, api = false, version = 0, flexible = false, connection = false }
 end
 
 -- For a step of which an earlier packet has shown that its bytes were sent.
@@ -7894,6 +8301,7 @@ local function show_message(reading, step, message, tree)
   elseif connection then
     step.exchange = { protocol_type = connection.protocol_type }
   end
+  message.connection, message.is_late = connection, reading.is_late
   local exchange = step.exchange
   if packet.visited then exchange = setmetatable({}, { __index = exchange }) end -- Discards what is written to it.
   local info = messages[step.kind](message, tree, exchange, step)
@@ -7932,6 +8340,7 @@ local function show(reading, source, step, at, stop)
   local packet, data = reading.packet, source.data
   if step.skip and not (packet.visited or step.greeting) then
     notices.defer(packet.number, function() return not step.is_withdrawn and SKIPPED end)
+    if reading.side then connections.count_loss(reading.side.connection) end
   end
   if reading.side and step.kind == "request" then guesses.add_step(reading.side, step, data, at) end
   -- Skipped bytes are decoded when the gap before them closes.
@@ -8281,6 +8690,74 @@ end
 return topics
 end
 
+function modules.transaction_ends()
+-- The outcomes of transactions that a successful EndTxn proves, by the rules of the plugin's transaction_ends.h.
+--
+-- An epoch of a producer may have an `outcome` and a `current` transaction. That has its `witness`, which is the
+-- connection to the coordinator, that connection's `losses` at the start, and what the producer has `asked` for.
+local transaction_ends = {}
+
+local FIRST_OF_BROKERS, FIRST_WITH_NEW_EPOCHS = 4, 5
+local epochs
+
+function transaction_ends.reset()
+  epochs = {}
+end
+
+-- `producer` has the bytes of the producer id and its epoch.
+local function epoch_of(message, producer)
+  local key = producer .. message.connection.client_host .. " " .. message.transactional_id
+  epochs[key] = epochs[key] or {}
+  return epochs[key]
+end
+
+-- Gives a write its `epoch`, and its `transaction` if that is known.
+function transaction_ends.add_write(message, write, producer)
+  local epoch = epoch_of(message, producer)
+  write.epoch = epoch
+  if message.is_late then return end
+  if epoch.current and epoch.current.asked then epoch.current = nil end
+  write.transaction = epoch.current
+end
+
+-- "committed", "aborted" or nil.
+function transaction_ends.outcome_of(write)
+  return write.transaction and write.transaction.outcome or write.epoch and write.epoch.outcome
+end
+
+-- For AddPartitionsToTxn and EndTxn. The exchange gets the `call`.
+function transaction_ends.add_request(message)
+  local connection, at, ends = message.connection, message.producer_at, message.api.name == "EndTxn"
+  if not ends and message.version >= FIRST_OF_BROKERS then return end
+  if message.is_late or not (message.is_sound and message.transactional_id) then
+    connection.losses = connection.losses + 1
+    return
+  end
+  local epoch = epoch_of(message, message.data:sub(at + 1, at + 10))
+  local asked = ends and (message.data:byte(at + 11) == 0 and "aborted" or "committed")
+  message.exchange.call = { epoch = epoch, connection = connection, asked = asked }
+  local current = asked and epoch.current
+  if not current then return end
+  if current.asked == asked or current.witness == connection then current.asked = asked else epoch.current = nil end
+end
+
+function transaction_ends.add_response(message, call)
+  local epoch, connection, succeeded = call.epoch, call.connection, message.is_sound and #message.errors == 0
+  local current = epoch.current
+  local is_unbroken = current and current.witness.losses == current.losses
+  if not call.asked then
+    local continues = is_unbroken and not current.asked and current.witness == connection
+    epoch.current = succeeded and (continues and current or { witness = connection, losses = connection.losses }) or nil
+  elseif succeeded then
+    if message.version >= FIRST_WITH_NEW_EPOCHS then epoch.outcome = call.asked end
+    if not current or current.asked ~= call.asked then return end
+    current.outcome, epoch.current = is_unbroken and call.asked or nil, nil
+  end
+end
+
+return transaction_ends
+end
+
 function modules.transcript()
 -- The messages and records of a connection as text, in the format of the plugin's transcript; see statistics.lua. Its
 -- argument is the number of a TCP stream, a display filter, or empty.
@@ -8289,6 +8766,7 @@ function modules.transcript()
 -- lines are written later.
 local batches = require("batches")
 local bytes = require("bytes")
+local fate = require("fate")
 local items = require("items")
 local linked_batches = require("linked_batches")
 local records = require("records")
@@ -8335,6 +8813,7 @@ end
 function transcript.add_record(message, batch, record)
   if selection.is_active and not selection.has_record(message, batch, record) then return end
   local entry = { batch = batch, offset = linked_batches.log_offset(message, batch, record) }
+  entry.remark = fate.remark(batch.evidence, fate.of(batch.evidence, entry.offset))
   for name, value in pairs(record) do entry[name] = value end
   add_entry(message, entry)
 end
@@ -8370,7 +8849,7 @@ local function write_record(total, record)
   local title = "    " .. without_controls(record.place) .. "@" .. (record.offset and tostring(record.offset) or "?")
   local key = records.content(batch.data, record.key_at, record.key_size)
   if batch.control then return write(total, title .. " " .. batches.control_type(batch, key)) end
-  write(total, title .. (batch.aborted and " [aborted]" or "") .. (batch.cut and " [unverified]" or ""))
+  write(total, title .. (record.remark and " [" .. record.remark .. "]" or "") .. (batch.cut and " [unverified]" or ""))
   write_part(total, "key", key)
   for name, data in secrets.shown_headers(batch, record) do
     write_part(total, "header " .. without_controls(name), typed_headers.read(batch, record, name, data) or data)
@@ -8830,6 +9309,7 @@ local bytes = require("bytes")
 local credentials = require("credentials")
 local cursor = require("cursor")
 local errors = require("errors")
+local fetch_offsets = require("fetch_offsets")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
@@ -8889,6 +9369,12 @@ local function read_fixed(message, tree, row, scope)
     if tree then errors.add(message, tree, row, scope, at, item, alias) end
   elseif role == "partition" then
     message.partition = bytes.int32(data, at)
+  elseif role == "fetchOffset" then
+    if tree and message.connection then fetch_offsets.note_offset(message, scope, at) end
+  elseif role == "sessionEpoch" then
+    if tree and message.connection then fetch_offsets.note_epoch(message, at) end
+  elseif role == "replicaId" then
+    if tree and data:byte(at + 1) < 128 then message.exchange.by_follower = true end
   elseif role == "topicId" and tree then
     topics.read_id(message, tree, scope, at)
     if row.array and scope.topic_id then topics.finish(message, tree, scope) end
@@ -8902,6 +9388,8 @@ local function read_fixed(message, tree, row, scope)
     message.acks = bytes.int16(data, at)
   elseif role == "maxWait" then
     message.max_wait_ms = bytes.int32(data, at)
+  elseif role == "producerId" then
+    message.producer_at = at
   elseif role == "configSensitive" and data:byte(at + 1) ~= 0 then
     message.sensitive[scope.at] = true
   elseif role == "snapshotPosition" then
@@ -8948,6 +9436,7 @@ function values.string(message, tree, row, scope)
   text = bytes.clean(text)
   if is_wanted then add_aliases(tree, row, tvb, at, size, text) end
   local item = is_wanted and add(tree, row.field, tvb, at, size, text)
+  if role == "transactionalId" then message.transactional_id = text end
   if role == "protocolType" then message.protocol_type = text end
   if role == "coordinatorKey" and is_group_key(message, scope) then role = "group" end
   if role == "topic" then

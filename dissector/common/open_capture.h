@@ -19,7 +19,9 @@
 #include "conversation.h"
 #include "kept_bytes.h"
 #include "kparse/cluster.h"
+#include "model/fate/resends.h"
 #include "topic_ids.h"
+#include "transaction_ends.h"
 
 namespace kparse::dissector {
 
@@ -44,6 +46,8 @@ struct Capture {
   std::size_t spare_bytes = 0;
   std::set<ServerKey> servers;  ///< Known to speak plaintext Kafka.
   BatchLinks links{cluster};
+  model::Resends resends;
+  TransactionEnds transactions;
   TopicSources topic_sources;
   bool finished = false;  ///< No more packets will come.
   bool warned_of_builtin = false, warned_of_filter = false, warned_of_ids = false, warned_of_links = false;

@@ -16,6 +16,7 @@
 namespace kparse::dissector {
 
 struct Pdu;
+struct SetEvidence;
 
 /// A request and its response.
 struct Exchange {
@@ -23,6 +24,9 @@ struct Exchange {
   const Pdu* response = nullptr;  ///< nullptr: not seen (yet)
   const std::vector<const Pdu*>* topic_sources = nullptr;  ///< The messages that named its topic ids.
   const std::optional<std::vector<std::string>>* secret_words = nullptr;  ///< See keep_secret_words().
+  SetEvidence* sets = nullptr;    ///< Of a Produce request or a Fetch response, by position.
+  std::uint32_t set_count = 0;
+  std::optional<bool> by_follower = {};  ///< See FetchEvidence::follower().
   bool answer_expected = true;   ///< false: Produce with acks=0
   std::int16_t inner_api_key = -1, inner_version = -1;  ///< of the request inside an Envelope
   std::int32_t max_wait_ms = -1;  ///< how long a Fetch may wait for data; known once somebody listens to the taps

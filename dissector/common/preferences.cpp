@@ -108,7 +108,8 @@ void register_preferences(int proto) {
                                  "For those who write encoders. A malformed message always shows them.",
                                  &preferences.show_lengths);
   prefs_register_uint_preference(m, "max_linked_batches", "Batches linked between Produce and Fetch",
-                                 "Each takes about 200 bytes. Later batches have no links or assigned offsets. 0 turns both off.",
+                                 "Each takes about 300 bytes. Later batches have no links or assigned offsets, and their fates "
+                                 "may be unknown. 0 turns all three off.",
                                  10, &preferences.max_linked_batches);
   prefs_register_bool_preference(m, "lint", "Look for what is wrong or risky (lint)",
                                  "The rules of \"kparse lint\" (\"kparse rules\" explains them), as expert items. "

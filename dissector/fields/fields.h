@@ -91,7 +91,8 @@ struct Fields {
     int assigned_offset = -1, produced_in = -1, fetched_in = -1, delay = -1;      // links between Produce and Fetch
     int offset = -1;        // offset        INT64
     int timestamp = -1;     // timestamp     INT64, ms
-    int aborted = -1;       // aborted       BOOLEAN, present only if true
+    int fate = -1;          // fate          STRING
+    int follower = -1;      // follower      BOOLEAN, only of fetched records
     int sequence = -1;      // sequence      INT32
     int attributes = -1;    // attributes    UINT8
     int size = -1;          // size          INT32, bytes

@@ -69,9 +69,8 @@ end
 local function label_of(batch, index)
   local label = "Batch [" .. index .. "]"
   if not batch.readable or batch.magic < 2 then return label end
-  return ("%s: %s, %s%s%s"):format(label, bytes.plural(batch.count, "record"),
-    fields.codecs[batch.codec] or "unknown codec", batch.aborted and ", aborted" or "",
-    batch.cut and ", cut, unverified" or "")
+  return ("%s: %s, %s%s"):format(label, bytes.plural(batch.count, "record"),
+    fields.codecs[batch.codec] or "unknown codec", batch.cut and ", cut, unverified" or "")
 end
 
 -- Returns the tree for the batch's records, and the item of their count.

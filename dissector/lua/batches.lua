@@ -5,6 +5,7 @@
 -- applies to `payload_size` bytes from `payload_at`. Its records lie from `from` to `to` in `data` and `tvb`, which are
 -- the message's unless they are compressed. It is `cut` if the capture lacks its end. After a search, it
 -- `has_credential` or `is_clean`, or neither if it is malformed.
+-- If fates are shown, it has the `evidence` for fate.lua.
 local bytes = require("bytes")
 local crc = require("crc")
 local records = require("records")

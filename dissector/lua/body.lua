@@ -4,7 +4,7 @@
 -- A `message` has its bytes in `data` and `tvb`, the position `at`, and the declared end `stop`, which is past the end
 -- of `data` if it is `cut`. It collects `topics`, `errors`, `group`, `acks` and the number of `records`.
 -- A request that may hold secrets gets its `secret_words` if it is sound. Free text is shown without the
--- `request_words`; see message_secrets.lua.
+-- `request_words`; see message_secrets.lua. On the first pass it has its `connection`, and may be `is_late`.
 local bytes = require("bytes")
 local cursor = require("cursor")
 local errors = require("errors")

@@ -101,6 +101,11 @@ function connections.learn_server(packet, sender)
   return port
 end
 
+-- Bytes of it may be missing.
+function connections.count_loss(connection)
+  connection.losses = connection.losses + 1
+end
+
 -- Returns the side that has sent `data`, of a new connection if need be. Until a response has found its request, the
 -- roles may follow only from a port, and Decode As may have named the client's.
 function connections.sender_of(packet, data)
@@ -118,7 +123,8 @@ function connections.sender_of(packet, data)
   end
   local from_client = servers[destination] ~= nil or (not servers[source]
     and packet.pinfo.match_uint == packet.dst_port and not boundaries.is_fetch_response(data))
-  local connection = { key = there, sides = {} }
+  local connection = { key = there, sides = {}, losses = 0, server = from_client and destination or source,
+    client_host = (from_client and source or destination):match("^%S*") }
   pairing.clear(connection)
   for _, is_client in ipairs({ true, false }) do
     connection.sides[is_client] = { connection = connection, is_client = is_client }

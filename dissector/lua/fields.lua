@@ -72,7 +72,8 @@ for _, row in ipairs({
   { "record.value.text", "Value Text", "STRING" }, { "record.control", "Control", "STRING" },
   { "record.header", "Header", "STRING" }, { "record.header.name", "Key", "STRING" },
   { "record.header.value", "Value", "BYTES" }, { "record.header.value.text", "Value Text", "STRING" },
-  { "record.header.null", "Null Header", "STRING" }, { "record.aborted", "Aborted", "BOOLEAN" },
+  { "record.header.null", "Null Header", "STRING" }, { "record.fate", "Fate", "STRING" },
+  { "record.follower", "Fetched by a Follower", "BOOLEAN" },
   { "record.header.decoded", "Decoded Header", "STRING" }, { "record.header.value.decoded", "Decoded Value", "STRING" },
   { "record.header.value.number", "Number", "INT64" }, { "record.header.value.notOfType", "Not of Type", "STRING" },
   { "record.convention", "Convention", "STRING" },
@@ -88,7 +89,7 @@ for _, row in ipairs({
   { "list.value", "Value", "STRING" }, { "list.omitted", "Not Listed", "UINT64" }, { "list.place", "Place", "STRING" },
   { "list.produced_in", "Produced In", "FRAMENUM", frametype.NONE },
   { "list.fetched_in", "Fetched In", "FRAMENUM", frametype.NONE },
-  { "list.delay", "Produce-to-Fetch Delay", "RELATIVE_TIME" },
+  { "list.delay", "Produce-to-Fetch Delay", "RELATIVE_TIME" }, { "list.fate", "Fate", "STRING" },
 }) do
   fields[row[1]:gsub("%.", "_")] = field(row[1], row[2], row[3], row[4], row[5], nil, row.description)
 end

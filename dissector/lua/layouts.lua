@@ -12,13 +12,19 @@ local SIZES = { bool = 1, int8 = 1, int16 = 2, uint16 = 2, int32 = 4, uint32 = 4
 
 -- The `role` of a row says what the dissector itself needs it for. Most roles are marks of the schema.
 local ROLES_BY_MARK = { error = true, topicId = true, acks = true, maxWait = true, configSensitive = true,
-  topic = true, group = true, configName = true, configValue = true, protocolType = true }
+  topic = true, group = true, configName = true, configValue = true, protocolType = true, transactionalId = true }
 local ROLES_BY_PATH = {
   ["ProduceResponse.responses.partitionResponses.baseOffset"] = "baseOffset",
   ["ProduceResponse.responses.partitionResponses.logAppendTimeMs"] = "appendTime",
   ["FetchSnapshotResponse.topics.partitions.position"] = "snapshotPosition",
   ["FetchResponse.responses.partitions.abortedTransactions.producerId"] = "abortedProducer",
   ["FetchResponse.responses.partitions.abortedTransactions.firstOffset"] = "abortedOffset",
+  ["FetchRequest.replicaId"] = "replicaId",
+  ["FetchRequest.replicaState.replicaId"] = "replicaId",
+  ["FetchRequest.sessionEpoch"] = "sessionEpoch",
+  ["FetchRequest.topics.partitions.fetchOffset"] = "fetchOffset",
+  ["AddPartitionsToTxnRequest.v3AndBelowProducerId"] = "producerId",
+  ["EndTxnRequest.producerId"] = "producerId",
   ["FindCoordinatorRequest.key"] = "coordinatorKey",
   ["FindCoordinatorRequest.coordinatorKeys"] = "coordinatorKey",
 }

@@ -10,8 +10,8 @@ local link_items = { IN_LIST = { fields.list_produced_in, fields.list_fetched_in
 local IN_BODY = { fields.record_producedIn, fields.record_fetchedIn, fields.record_delay }
 link_items.FIELDS = { IN_BODY[1], IN_BODY[2], IN_BODY[3], table.unpack(link_items.IN_LIST) }
 local NEED_KEPT_BATCHES = { fields.record_assignedOffset, fields.record_json, fields.list_place,
-  table.unpack(link_items.FIELDS) }
-local LIMIT = "Records from packet %.0f on have no links or assigned offsets. "
+  fields.record_fate, fields.list_fate, table.unpack(link_items.FIELDS) }
+local LIMIT = "Records from packet %.0f on have no links or assigned offsets, and their fates may be unknown. "
   .. "Raise the preference kparse.max_linked_batches"
 
 -- Only the relative times have nanoseconds, but they start again at a packet that the user has made a time reference.

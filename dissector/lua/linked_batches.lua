@@ -125,7 +125,7 @@ end
 
 -- Call this at the base offset of each partition of a Produce response. `scope` gets the `result`.
 function linked_batches.note_result(message, scope, at)
-  if not (message.learns and message.exchange.produced) then return end
+  if not (message.learns and (message.exchange.produced or message.exchange.writes)) then return end
   local key = message.partition .. " " .. topics.key(message)
   scope.result = { error_code = scope.error_code or 0, base_offset = message.data:sub(at + 1, at + 8),
     append_time = -1 }

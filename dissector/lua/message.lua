@@ -4,6 +4,7 @@ local body = require("body")
 local boundaries = require("boundaries")
 local bytes = require("bytes")
 local errors = require("errors")
+local fate_evidence = require("fate_evidence")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
@@ -31,6 +32,7 @@ function messages.reset()
   packets_with_records = {}
   linked_batches.reset()
   links.reset()
+  fate_evidence.reset()
 end
 
 local shown = bytes.cached(function(text) return bytes.shown(text, 60) end)
@@ -87,11 +89,12 @@ local function read_body(message, tree, exchange)
   if name and WITH_RECORDS[name .. (message.is_request and "Request" or "Response")] then
     notices.print(UNDECODABLE, message.packet)
   end
-  if message.results then linked_batches.assign(message) end
+  if message.results and exchange.produced then linked_batches.assign(message) end
   if message.has_record_bytes then packets_with_records[message.packet] = true end
   if message.list then record_list.finish(message, not failure) end
   if message.hidden > 0 then selection.report(message, tree) end
   message.is_sound = not (failure or message.malformed or message.has_surplus or message.cut)
+  if message.learns and message.api then fate_evidence.finish(message, not failure) end
   if message.is_sound then items.hide_length(message.length_item) end
   if message.is_request then
     exchange.group = not message.has_several_groups and message.group or nil

@@ -36,7 +36,9 @@ local function add_gap(segment, direction, gap)
   if not gap then return end
   gap.direction, direction.has_gaps, segment.gaps = direction, true, segment.gaps or {}
   table.insert(segment.gaps, gap)
-  if direction.side then direction.side.connection.has_gaps = true end
+  if not direction.side then return end
+  direction.side.connection.has_gaps = true
+  connections.count_loss(direction.side.connection)
 end
 
 -- Whether a gap is from before its direction's segments were added again.

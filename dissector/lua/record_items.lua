@@ -4,6 +4,7 @@ local batch_items = require("batch_items")
 local batches = require("batches")
 local bytes = require("bytes")
 local conventions = require("conventions")
+local fate = require("fate")
 local fields = require("fields")
 local header_items = require("header_items")
 local items = require("items")
@@ -21,13 +22,14 @@ local record_items = {}
 
 local KEY = items.part_of("Key", fields.record_key, fields.record_key_text, legacy.message_key, fields.record_control)
 local VALUE = items.part_of("Value", fields.record_value, fields.record_value_text, legacy.message_value)
-local LIST_ROW = { fields.list_record, fields.list_place, table.unpack(link_items.IN_LIST) }
+record_items.FATE = { fields.record_fate, fields.record_follower, fields.list_fate, fields.record_json }
+local LIST_ROW = { fields.list_record, fields.list_place, fields.list_fate, table.unpack(link_items.IN_LIST) }
 local LOG_OFFSET = { fields.record_assignedOffset, fields.list_place }
 local OFFSET = { fields.record_offset, legacy.offset }
 local LENGTHS = { fields.record_keyLength, fields.record_valueLength }
 local TIME = { fields.record_timestamp, legacy.message_timestamp }
-local ROW = { fields.record, fields.record_aborted, legacy.record_attributes, legacy.message_size, legacy.message_crc,
-  legacy.message_magic, legacy.message_codec, legacy.message_timestamp_type }
+local ROW = { fields.record, fields.record_fate, fields.record_follower, legacy.record_attributes, legacy.message_size,
+  legacy.message_crc, legacy.message_magic, legacy.message_codec, legacy.message_timestamp_type }
 local MOST_MASKED_TABS = 20
 
 -- Which parts of the current message's records get items.
@@ -43,6 +45,12 @@ local function timestamp_of(message, batch, record)
   return batch.timestamp + records.time_delta(record, batch.data)
 end
 
+-- It is nil for a malformed record, and unless it is shown.
+local function fate_of(message, batch, record)
+  if not batch.evidence or record.parts < records.WHOLE then return nil end
+  return fate.of(batch.evidence, not message.is_request and batches.offset_of(message, batch, record))
+end
+
 -- Returns the tree for the other items.
 local function add_row(message, batch, record, tree)
   local tvb, at = batch.tvb, record.start
@@ -54,7 +62,8 @@ local function add_row(message, batch, record, tree)
   local assigned = message.is_request and log_offset
   local record_links = wants.links and links.of(linked_batches.find(message, batch), log_offset)
   local timestamp = wants.time and timestamp_of(message, batch, record)
-  if wants.list_row then record_list.record(message, batch, tvb(at, size), log_offset, record_links) end
+  local word = fate_of(message, batch, record)
+  if wants.list_row then record_list.record(message, batch, tvb(at, size), log_offset, record_links, word) end
   if batch.magic < 2 and batch.codec > 0 then
     hidden(tree, legacy.offset, tvb, at, 8)
     hidden(tree, legacy.message_size, tvb, at + 8, 4)
@@ -62,11 +71,15 @@ local function add_row(message, batch, record, tree)
   end
   local item = add(tree, fields.record, tvb, at, size)
   if items.visible then
+    local remark = word and not fate.counts(word) and fate.remark(batch.evidence, word)
     items.begin_label(item, ("Record [%d] %s %s%s%s"):format(record.index, assigned and "assigned offset" or "offset",
-      tostring(assigned or offset), batch.cut and " [unverified]" or "", batch.aborted and " [aborted]" or ""))
+      tostring(assigned or offset), batch.cut and " [unverified]" or "", remark and " [" .. remark .. "]" or ""))
   end
   tree = item or tree
-  if batch.aborted then generated(tree, fields.record_aborted, tvb, at, 0, true) end
+  if word then generated(tree, fields.record_fate, tvb, at, 0, word) end
+  if word and batch.evidence.follower ~= nil then
+    generated(tree, fields.record_follower, tvb, at, 0, batch.evidence.follower)
+  end
   if assigned then generated(tree, fields.record_assignedOffset, tvb, at, 0, assigned) end
   if record_links then link_items.add_to_record(record_links, tree, tvb, at) end
   if offset then generated(tree, fields.record_offset, tvb, at, 0, offset) end
@@ -84,7 +97,7 @@ end
 local function add_object(message, batch, record, tree)
   local key = content(batch.data, record.key_at, record.key_size)
   hidden(tree, fields.record_json, batch.tvb, record.start, 0, record_json.of(message, batch, record, {
-    offset = linked_batches.log_offset(message, batch, record),
+    offset = linked_batches.log_offset(message, batch, record), fate = fate_of(message, batch, record),
     timestamp = timestamp_of(message, batch, record), control = batches.control_type(batch, key), key = key,
     value = secrets.shown_value(batch, record) }))
 end

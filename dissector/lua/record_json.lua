@@ -1,6 +1,7 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- The value of the field kparse.record.json, with the members and the escapes of the native plugin.
 local bytes = require("bytes")
+local fate = require("fate")
 local secrets = require("secrets")
 local record_json = {}
 
@@ -33,15 +34,19 @@ local function place_of(message)
     .. ',"partition":' .. (message.is_unmatched and "null" or ("%.0f"):format(message.partition or -1))
 end
 
--- `facts` has the record's `offset` and `timestamp` as Int64, its `control` type, its `key` and its `value`, or nil.
+-- `facts` has the record's `fate`, and may have its `offset` and `timestamp` as Int64, its `control` type, its `key`
+-- and its `value`.
 function record_json.of(message, batch, record, facts)
   local headers = {}
   for name, value in secrets.shown_headers(batch, record) do
     headers[#headers + 1] = "[" .. quoted(name) .. "," .. content(value) .. "]"
   end
+  local error_name, follower = fate.error_name(batch.evidence), batch.evidence.follower
   return place_of(message) .. ',"offset":' .. tostring(facts.offset or "null")
     .. ',"timestamp":' .. tostring(facts.timestamp or -1)
-    .. (facts.control and ',"control":"' .. facts.control .. '"' or "") .. (batch.aborted and ',"aborted":true' or "")
+    .. (facts.control and ',"control":"' .. facts.control .. '"' or "") .. ',"fate":"' .. facts.fate .. '"'
+    .. (error_name and ',"error":"' .. error_name .. '"' or "")
+    .. (follower ~= nil and ',"follower":' .. tostring(follower) or "")
     .. (batch.cut and ',"unverified":true' or "") .. (message.is_unmatched and ',"unmatched":true' or "")
     .. ',"key":' .. content(facts.key) .. ',"value":' .. content(facts.value)
     .. ',"headers":[' .. table.concat(headers, ",") .. "]}"

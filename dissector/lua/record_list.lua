@@ -2,6 +2,7 @@
 -- The list of records at the top of a message. Its fields are its own, so that the fields of the body keep their places
 -- and their number. It is filled while the body's records are read, and is the `list` of the message; see body.lua.
 local bytes = require("bytes")
+local fate = require("fate")
 local fields = require("fields")
 local items = require("items")
 local link_items = require("link_items")
@@ -50,13 +51,14 @@ function record_list.begin(message, tree)
   return list
 end
 
-local function add_record_row(message, batch, range, offset)
+local function add_record_row(message, batch, range, offset, word)
   local list = message.list
   list.listed, list.row = list.listed + 1, add_row(list.tree, fields.list_record, range):set_generated()
   local place = message.is_unmatched and "(topic and partition unknown)"
     or ("%s-%.0f"):format(bytes.shown(topics.label(message), 80), message.partition or -1)
+  local remark = word and fate.remark(batch.evidence, word)
   list.label = ("%s@%s%s%s"):format(place, offset and tostring(offset) or "?",
-    batch.cut and " (unverified)" or "", batch.aborted and " (aborted)" or "")
+    batch.cut and " (unverified)" or "", remark and " (" .. remark .. ")" or "")
   list.row:set_text(list.label)
   list.separator = " · "
 end
@@ -67,21 +69,22 @@ local function add_generated(list, field, range, value)
   return add_row(list.row, field, range, value):set_generated()
 end
 
--- Call these for each record, in this order. `range` covers the record. Its `offset` in the partition and its `links`
--- may be nil.
-function record_list.record(message, batch, range, offset, links)
+-- Call these for each record, in this order. `range` covers the record. Its `offset` in the partition, its `links`
+-- and the `word` for its fate may be nil.
+function record_list.record(message, batch, range, offset, links, word)
   local list = message.list
   list.records, list.row = list.records + 1, nil
   if list.listed < list.most and items.in_lists < MOST_ROW_ITEMS then
-    add_record_row(message, batch, range, offset)
+    add_record_row(message, batch, range, offset, word)
   else
     add_hidden(list, fields.list_record, range)
   end
   local place = offset and items.wanted[fields.list_place] and not message.is_unmatched
     and topics.place(message, message.partition)
-  if not (place or links) then return end
+  if not (place or links or word) then return end
   local start = batch.tvb(range:offset(), 0)
   if place then add_generated(list, fields.list_place, start, place .. "@" .. tostring(offset)) end
+  if word then add_generated(list, fields.list_fate, start, word) end
   if not links then return end
   link_items.add(links, link_items.IN_LIST, add_generated, list, start)
   if links.is_partial and list.row then

@@ -7,6 +7,7 @@ local batches = require("batches")
 local bytes = require("bytes")
 local crc = require("crc")
 local decompress = require("decompress")
+local fate_evidence = require("fate_evidence")
 local fields = require("fields")
 local header_statistics = require("header_statistics")
 local items = require("items")
@@ -62,9 +63,14 @@ local function unpack_batch(message, batch, needs_tvb)
 end
 
 local function has_wrong_crc(message, batch)
-  if not (settings.verify_crc and batch.readable) or batch.cut then return false end
+  if not batch.readable or batch.cut then return false end
   if batch.magic < 2 then return not crc.is_right(message.data, batch.start + 12, batch.stop, crc.OF_MESSAGES) end
   return not crc.is_right(message.data, batch.start + 17, batch.stop, crc.OF_BATCHES)
+end
+
+local function check_inner_crc(_, batch, record)
+  batch.has_wrong_inner_crc = batch.has_wrong_inner_crc
+    or not crc.is_right(batch.data, record.start + 12, record.stop, crc.OF_MESSAGES)
 end
 
 local function count_selected(message, batch, record)
@@ -118,10 +124,15 @@ end
 local function read_batch(message, tree, set, batch, index, is_aborted)
   local add_record = message.add_record
   local failure = bytes.try(unpack_batch, message, batch, add_record)
-  local is_crc_wrong, count, broken = has_wrong_crc(message, batch), 0, nil
+  local shows_fate = items.wanted[record_items.FATE] or transcript.is_open
+  local is_crc_wrong, count, broken = (settings.verify_crc or shows_fate) and has_wrong_crc(message, batch), 0, nil
   search_batch(message, set, batch, failure)
   if linked_batches.covers(message) then linked_batches.keep(message, set, batch, failure) end
   if is_aborted and batch.readable then batch.aborted = is_aborted(batch) end
+  if shows_fate and batch.readable then
+    if batch.magic < 2 and batch.is_decompressed then batches.visit(batch, check_inner_crc) end
+    batch.evidence = fate_evidence.of(message, set, batch, is_crc_wrong or batch.has_wrong_inner_crc)
+  end
   if header_statistics.covers(message) and not (failure or batch.cut or batch.control) then
     batches.visit(batch, header_statistics.count_record, message)
   end
@@ -134,7 +145,8 @@ local function read_batch(message, tree, set, batch, index, is_aborted)
   local inside, count_item = batch_items.add(message, batch, tree, index)
   if is_crc_wrong then
     items.expert(inside, "batch.crcBad", "The batch's CRC is wrong")
-    message.malformed = true
+    -- What the first pass learns must not depend on the filter.
+    message.malformed = message.malformed or settings.verify_crc
   end
   if not failure then
     local add = add_record and (selection.is_active and add_if_selected or add_record)
@@ -175,6 +187,7 @@ end
 -- A broken batch gets an expert item, and the next one is read all the same.
 function record_set.read(message, tree, set)
   if message.add_record == nil then message.add_record = record_items.prepare(message) end
+  if message.learns then fate_evidence.note_set(message, set) end
   local at, index = set.at, 0
   local is_aborted = set.aborted_list and aborted.finder(set.aborted_list, message.data)
   while at < set.stop do

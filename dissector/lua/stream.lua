@@ -74,7 +74,7 @@ local function new_message(packet, step, tvb, data, at, stop, budget)
   return { tvb = tvb, data = data, start = at, at = at, stop = stop, cut = stop > #data, packet = packet.number,
     redacts = not settings.show_secrets, learns = not packet.visited, budget = budget, topics = {}, errors = {},
     sensitive = {}, records = 0, aborted = 0, hidden = 0, tally = step and statistics.new_tally(packet.number, step),
-    pinfo = packet.pinfo, api = false, version = 0, flexible = false }
+    pinfo = packet.pinfo, api = false, version = 0, flexible = false, connection = false }
 end
 
 -- For a step of which an earlier packet has shown that its bytes were sent.
@@ -95,6 +95,7 @@ local function show_message(reading, step, message, tree)
   elseif connection then
     step.exchange = { protocol_type = connection.protocol_type }
   end
+  message.connection, message.is_late = connection, reading.is_late
   local exchange = step.exchange
   if packet.visited then exchange = setmetatable({}, { __index = exchange }) end -- Discards what is written to it.
   local info = messages[step.kind](message, tree, exchange, step)
@@ -133,6 +134,7 @@ local function show(reading, source, step, at, stop)
   local packet, data = reading.packet, source.data
   if step.skip and not (packet.visited or step.greeting) then
     notices.defer(packet.number, function() return not step.is_withdrawn and SKIPPED end)
+    if reading.side then connections.count_loss(reading.side.connection) end
   end
   if reading.side and step.kind == "request" then guesses.add_step(reading.side, step, data, at) end
   -- Skipped bytes are decoded when the gap before them closes.

@@ -6,6 +6,7 @@
 -- lines are written later.
 local batches = require("batches")
 local bytes = require("bytes")
+local fate = require("fate")
 local items = require("items")
 local linked_batches = require("linked_batches")
 local records = require("records")
@@ -52,6 +53,7 @@ end
 function transcript.add_record(message, batch, record)
   if selection.is_active and not selection.has_record(message, batch, record) then return end
   local entry = { batch = batch, offset = linked_batches.log_offset(message, batch, record) }
+  entry.remark = fate.remark(batch.evidence, fate.of(batch.evidence, entry.offset))
   for name, value in pairs(record) do entry[name] = value end
   add_entry(message, entry)
 end
@@ -87,7 +89,7 @@ local function write_record(total, record)
   local title = "    " .. without_controls(record.place) .. "@" .. (record.offset and tostring(record.offset) or "?")
   local key = records.content(batch.data, record.key_at, record.key_size)
   if batch.control then return write(total, title .. " " .. batches.control_type(batch, key)) end
-  write(total, title .. (batch.aborted and " [aborted]" or "") .. (batch.cut and " [unverified]" or ""))
+  write(total, title .. (record.remark and " [" .. record.remark .. "]" or "") .. (batch.cut and " [unverified]" or ""))
   write_part(total, "key", key)
   for name, data in secrets.shown_headers(batch, record) do
     write_part(total, "header " .. without_controls(name), typed_headers.read(batch, record, name, data) or data)

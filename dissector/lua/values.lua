@@ -6,6 +6,7 @@ local bytes = require("bytes")
 local credentials = require("credentials")
 local cursor = require("cursor")
 local errors = require("errors")
+local fetch_offsets = require("fetch_offsets")
 local fields = require("fields")
 local items = require("items")
 local legacy = require("legacy")
@@ -65,6 +66,12 @@ local function read_fixed(message, tree, row, scope)
     if tree then errors.add(message, tree, row, scope, at, item, alias) end
   elseif role == "partition" then
     message.partition = bytes.int32(data, at)
+  elseif role == "fetchOffset" then
+    if tree and message.connection then fetch_offsets.note_offset(message, scope, at) end
+  elseif role == "sessionEpoch" then
+    if tree and message.connection then fetch_offsets.note_epoch(message, at) end
+  elseif role == "replicaId" then
+    if tree and data:byte(at + 1) < 128 then message.exchange.by_follower = true end
   elseif role == "topicId" and tree then
     topics.read_id(message, tree, scope, at)
     if row.array and scope.topic_id then topics.finish(message, tree, scope) end
@@ -78,6 +85,8 @@ local function read_fixed(message, tree, row, scope)
     message.acks = bytes.int16(data, at)
   elseif role == "maxWait" then
     message.max_wait_ms = bytes.int32(data, at)
+  elseif role == "producerId" then
+    message.producer_at = at
   elseif role == "configSensitive" and data:byte(at + 1) ~= 0 then
     message.sensitive[scope.at] = true
   elseif role == "snapshotPosition" then
@@ -124,6 +133,7 @@ function values.string(message, tree, row, scope)
   text = bytes.clean(text)
   if is_wanted then add_aliases(tree, row, tvb, at, size, text) end
   local item = is_wanted and add(tree, row.field, tvb, at, size, text)
+  if role == "transactionalId" then message.transactional_id = text end
   if role == "protocolType" then message.protocol_type = text end
   if role == "coordinatorKey" and is_group_key(message, scope) then role = "group" end
   if role == "topic" then

@@ -84,7 +84,7 @@ void add_batch_fields(const HeaderItems& add, const Batch& b, Bytes entry) {
 
 }  // namespace
 
-const char* batch_label(const Batch& b, unsigned index, bool aborted, packet_info* pinfo) {
+const char* batch_label(const Batch& b, unsigned index, packet_info* pinfo) {
   const auto first = static_cast<gint64>(b.base_offset);
   if (!b.readable)
     return wmem_strdup_printf(pinfo->pool, "Batch [%u] offset %" G_GINT64_FORMAT ": not readable", index, first);
@@ -103,7 +103,6 @@ const char* batch_label(const Batch& b, unsigned index, bool aborted, packet_inf
   if (b.codec != Codec::none) wmem_strbuf_append_printf(text, ", %.*s", static_cast<int>(codec.size()), codec.data());
   if (b.draft) wmem_strbuf_append(text, ", KIP-82 draft");
   if (b.transactional) wmem_strbuf_append(text, ", transactional");
-  if (aborted) wmem_strbuf_append(text, ", aborted");
   if (b.control) wmem_strbuf_append(text, ", control");
   if (b.crc_checked && !b.crc_valid) wmem_strbuf_append(text, ", bad CRC");
   return wmem_strbuf_get_str(text);

@@ -8,7 +8,7 @@
 namespace kparse::dissector {
 
 /// "Batch [0] offsets 5-7: 3 records, gzip", in packet scope.
-[[nodiscard]] const char* batch_label(const Batch&, unsigned index, bool aborted, packet_info*);
+[[nodiscard]] const char* batch_label(const Batch&, unsigned index, packet_info*);
 
 /// `entry`: all bytes of the batch, which stand at `at`. Of a message it adds the fields up to the attributes.
 void add_batch_header(const ItemWriter&, const Batch&, Bytes entry, int at);

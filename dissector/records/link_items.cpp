@@ -56,10 +56,11 @@ void add_link_items(const ItemWriter& out, const LinkedBatch& batch, const Recor
 void report_link_limit(const RecordSet& set, packet_info* pinfo, proto_item* item) {
   const std::uint32_t since = capture()->links.full_since();
   if (since == 0 || (!set.produced() && set.message->packet < since)) return;
-  const char* const text = wmem_strdup_printf(
-      pinfo->pool,
-      "Records from packet %u on have no links or assigned offsets. Raise the preference kparse.max_linked_batches",
-      since);
+  const char* const text =
+      wmem_strdup_printf(pinfo->pool,
+                         "Records from packet %u on have no links or assigned offsets, and their fates may be unknown. "
+                         "Raise the preference kparse.max_linked_batches",
+                         since);
   if (budget.has_spare_room(item, 5)) expert_add_info_format(pinfo, item, &experts.limit, "%s", text);
   if (!std::exchange(capture()->warned_of_links, true)) std::fprintf(stderr, "kparse: %s.\n", text);
 }

@@ -150,7 +150,8 @@ void RecordItems::open_row(const RecordRow& row) {
   const bool assigned = offset && place.set.produced();
   const int at = place.at + static_cast<int>(row.at);
   const int size = is_masked || decoded.key_secret || decoded.value_secret ? 0 : static_cast<int>(row.size);
-  if (wants.list) list_record(*this, at, size, offset);
+  const RecordFate fate = place.fate ? place.fate->of(record) : RecordFate{};
+  if (wants.list) list_record(*this, at, size, offset, fate);
   if (displayed(out.tree) || asked_for(f.row)) {
     TextLine line;
     line.put("Record [");
@@ -158,14 +159,20 @@ void RecordItems::open_row(const RecordRow& row) {
     line.put(assigned ? "] assigned offset " : "] offset ");
     line.put(offset.value_or(record.offset));
     if (place.set.cut && is_cut(batch)) line.put(" [unverified]");
-    line.put(place.aborted ? " [aborted]: " : ": ");
+    if (!counts(fate.fate)) {
+      line.put(" [");
+      line.put(fate.remark(place.pinfo));
+      line.put("]");
+    }
+    line.put(": ");
     put_record_summary(line, batch, record, decoded);
     out.tree = add_branch(out.tree, f.row, subtrees.record, place.tvb, at, size, line.text());
   }
-  if (place.aborted) (void)out.made_up(f.aborted, at, 0, 1);
+  if (out.wants(f.fate)) generated(out.text(f.fate, at, 0, name_of(fate.fate)));
+  if (fate.follower) (void)out.made_up(f.follower, at, 0, *fate.follower);
   if (assigned) (void)out.made_up(f.assigned_offset, at, 0, *offset);
   if (place.linked) add_link_items(out, *place.linked, record);
-  if (out.wants_twin(f.json)) out.twin_text(f.json, at, 0, record_json(place.set, batch, record, decoded, offset, place.aborted));
+  if (out.wants_twin(f.json)) out.twin_text(f.json, at, 0, record_json(place.set, batch, record, decoded, offset, fate));
 }
 
 void RecordItems::add_key(int at) const {

@@ -7,6 +7,7 @@
 
 #include "batch_links.h"
 #include "item_writer.h"
+#include "record_fate.h"
 #include "record_set.h"
 #include "record_text.h"
 
@@ -26,6 +27,7 @@ struct RecordWants {
   bool schemas = false;      ///< keys and values decoded by their schemas
   bool links = false;        ///< assigned offsets, and links between Produce and Fetch
   bool list = false;         ///< the list at the top of the message
+  bool fate = false;
   int record_fields = 0, header_fields = 0, batch_fields = 0;  ///< how many are asked for
 
   [[nodiscard]] static RecordWants of(proto_tree*);
@@ -38,7 +40,7 @@ struct RecordPlace {
   packet_info* pinfo;
   const RecordSet& set;
   const LinkedBatch* linked;  ///< may be null
-  bool aborted = false;
+  const BatchFate* fate = nullptr;  ///< null unless it is wanted
   bool has_credential = false;  ///< somewhere in the batch
 
   /// Hides the undecoded bytes of such a batch, and of Kafka's own topics, whose records may hold secrets.

@@ -16,7 +16,7 @@ namespace kparse::dissector {
 namespace {
 
 struct ListFields {
-  int root = -1, record = -1, place = -1, key = -1, header = -1, value = -1, omitted = -1;
+  int root = -1, record = -1, place = -1, fate = -1, key = -1, header = -1, value = -1, omitted = -1;
   LinkFields links;
   int root_subtree = -1, record_subtree = -1;
 } list_fields;
@@ -145,6 +145,7 @@ void register_record_list(int proto) {
       row(f.record, "Record", "kparse.list.record", FT_NONE, "A record in the list"),
       row(f.place, "Place", "kparse.list.place", FT_STRING,
           "Topic, partition and offset of a produced or fetched record, as in orders-1@703"),
+      row(f.fate, "Fate", "kparse.list.fate", FT_STRING, "The same as kparse.record.fate"),
       row(f.links.produced_in, "Produced In", "kparse.list.produced_in", FT_FRAMENUM,
           "Packet that produced this record"),
       row(f.links.fetched_in, "Fetched In", "kparse.list.fetched_in", FT_FRAMENUM, "Packet that fetched this record"),
@@ -164,7 +165,8 @@ bool list_content_asked_for() { return asked_for(list_fields.key) || asked_for(l
 
 int list_record_fields_asked_for() {
   const ListFields& f = list_fields;
-  return asked_for(f.root) + asked_for(f.record) + asked_for(f.place) + asked_for(f.key) + asked_for(f.value);
+  return asked_for(f.root) + asked_for(f.record) + asked_for(f.place) + asked_for(f.fate) + asked_for(f.key) +
+         asked_for(f.value);
 }
 
 int list_link_fields_asked_for() {
@@ -173,6 +175,8 @@ int list_link_fields_asked_for() {
 }
 
 bool list_place_asked_for() { return asked_for(list_fields.place); }
+
+bool list_fate_asked_for() { return asked_for(list_fields.fate); }
 
 int list_header_fields_asked_for() { return asked_for(list_fields.header) + (listed_header_fields_asked_for() > 0); }
 
@@ -203,16 +207,23 @@ void list_batch(const OpenedBatch& batch) {
 
 void list_incomplete_batch() noexcept { ++record_list.unreadable_batches; }
 
-void list_record(const RecordItems& items, int at, int size, std::optional<std::int64_t> offset) {
+void list_record(const RecordItems& items, int at, int size, std::optional<std::int64_t> offset,
+                 const RecordFate& fate) {
   const RecordPlace& place = items.place;
   if (is_next_listed(place, at, size)) {
     TextLine line = start_of_label(place, offset);
     if (place.set.cut && is_cut(items.batch)) line.put(" (unverified)");
-    if (place.aborted) line.put(" (aborted)");
+    if (const char* const remark = fate.remark(place.pinfo)) {
+      line.put(" (");
+      line.put(remark);
+      line.put(")");
+    }
     put_listed_summary(line, items.batch, items.record, items.decoded);
     open_list_row(place, at, size, line);
   }
   list_place(place, at, offset);
+  if (const ItemWriter out = row_writer(place); out.wants(list_fields.fate))
+    count_or_hide(generated(out.text(list_fields.fate, at, 0, name_of(fate.fate))));
   list_links(place, items.record);
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The list of records at the top of a message: one row for each record, which opens to its place, links, key, headers
-// and value. Its fields are its own, so that the fields of the body keep their places and their number. It is filled
-// while the body's records are added. A tree that is not displayed gets only the fields that a filter or a column
-// names.
+// The list of records at the top of a message: one row for each record, which opens to its place, fate, links, key,
+// headers and value. Its fields are its own, so that the fields of the body keep their places and their number. It is
+// filled while the body's records are added. A tree that is not displayed gets only the fields that a filter or a
+// column names.
 #pragma once
 
 #include <cstdint>
@@ -22,6 +22,7 @@ void register_record_list(int proto);
 [[nodiscard]] int list_link_fields_asked_for();
 /// The place is, which needs the offset that the broker assigned.
 [[nodiscard]] bool list_place_asked_for();
+[[nodiscard]] bool list_fate_asked_for();
 /// A key or value is, which needs its schema.
 [[nodiscard]] bool list_content_asked_for();
 
@@ -36,7 +37,8 @@ void list_batch(const OpenedBatch& batch);
 void list_incomplete_batch() noexcept;
 
 /// For each record, in this order. Positions are in the tvb of the record.
-void list_record(const RecordItems& items, int at, int size, std::optional<std::int64_t> offset);
+void list_record(const RecordItems& items, int at, int size, std::optional<std::int64_t> offset,
+                 const RecordFate& fate);
 void list_key(const RecordItems& items, int at);
 /// `header` has its readable_value(), and `label` is its name for people. The row covers `size` bytes from `at`.
 void list_header(const ItemWriter& out, const RecordHeader& header, std::string_view label, int at, int size);

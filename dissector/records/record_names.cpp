@@ -124,13 +124,14 @@ RecordWants asked_of_records() {
   w.layout = layout + header_layout > 0;
   w.list = list_records + list_links + list_headers > 0;
   w.schemas = decoded_values_asked_for() || asked_for(r.json) || list_content_asked_for();
+  w.fate = count_asked({r.fate, r.follower, r.json}) > 0 || list_fate_asked_for();
   w.links = links > 0 || asked_for(r.json) || list_place_asked_for();
   w.header_fields = header_layout + list_headers + header_fields_asked_for() + typed_header_fields_asked_for() +
                     count_asked({r.header_range, r.header_map, r.header, r.header_name, r.header_value, r.header_null,
                                  r.header_value_text, r.header_key, r.header_registered, o.header, o.header_key, o.header_value});
   constexpr int repeated = 4;  // A guess for the fields that a record may have several times.
   w.record_fields = layout + content + repeated * (links + w.conventions) +
-                    count_asked({r.offset, r.aborted, r.timestamp, r.sequence, r.attributes, r.size, r.crc, fields.time, o.offset,
+                    count_asked({r.offset, r.fate, r.follower, r.timestamp, r.sequence, r.attributes, r.size, r.crc, fields.time, o.offset,
                                  o.record_attributes, o.message_timestamp, o.message_size, o.message_magic, o.message_crc,
                                  o.message_codec, o.message_timestamp_type});
   const int sizes = count_asked({fields.batch.uncompressed, o.message_compression_reduction});
@@ -145,11 +146,11 @@ RecordWants asked_of_records() {
 }  // namespace
 
 RecordWants RecordWants::of(proto_tree* tree) {
-  if (visible(tree)) return {true, true, true, true, true, true, true, true, preferences.dissect_values != 0, true, true, true};
+  if (visible(tree)) return {true, true, true, true, true, true, true, true, preferences.dissect_values != 0, true, true, true, true};
   if (!record_wants) record_wants = asked_of_records();
   if (!displayed(tree)) return *record_wants;
   RecordWants shown = *record_wants;
-  shown.records = shown.content = shown.headers = shown.links = shown.list = true;
+  shown.records = shown.content = shown.headers = shown.links = shown.list = shown.fate = true;
   return shown;
 }
 

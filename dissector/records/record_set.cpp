@@ -111,7 +111,7 @@ struct Counter : RecordSink {
     if (e && e.code != Code::tooLarge && e.code != Code::tooDense && e.code != Code::noMemory &&
         e.code != Code::redacted)
       count.malformed = true;
-    if (has_bad_crc(b)) ++count.bad_crc;
+    if (model::has_wrong_crc(b)) ++count.bad_crc;
   }
   void partial(std::uint64_t, std::uint64_t) noexcept {
     if (!set.produced() || set.cut) return;

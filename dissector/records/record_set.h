@@ -9,6 +9,7 @@
 #include "kparse/records.h"
 #include "pdu.h"
 #include "model/consumers/aborted_batches.h"
+#include "model/fate/fate_evidence.h"
 #include "base/wire/batch_header.h"
 
 namespace kparse::dissector {
@@ -60,8 +61,6 @@ struct RecordCount {
 };
 /// Adds a set's records to `count`.
 void count_records(const RecordSet&, const RecordOptions&, RecordCount& count);
-
-[[nodiscard]] inline bool has_bad_crc(const Batch& b) noexcept { return (b.crc_checked && !b.crc_valid) || b.inner_crc_bad > 0; }
 
 /// Whether a readable batch is a CutBatch, whose records are unverified.
 [[nodiscard]] inline bool is_cut(const Batch& b) noexcept {

@@ -11,6 +11,7 @@
 #include "preferences.h"
 #include "protocol/dump/masked_decoder.h"
 #include "protocol/dump/payload.h"
+#include "protocol/schema/enums.h"
 #include "typed_header_items.h"
 #include "value_kind.h"
 
@@ -200,7 +201,7 @@ void put_listed_summary(TextLine& line, const Batch& batch, const Record& record
 }
 
 std::string_view record_json(const RecordSet& set, const Batch& batch, const Record& record, const Decoded& decoded,
-                             std::optional<std::int64_t> offset, bool aborted) {
+                             std::optional<std::int64_t> offset, const RecordFate& fate) {
   static JsonWriter& json = *new JsonWriter;
   json.clear();
   json.begin_object();
@@ -211,9 +212,15 @@ std::string_view record_json(const RecordSet& set, const Batch& batch, const Rec
     json.key("control");
     json.string(control_type_name(record.control_type));
   }
-  if (aborted) {
-    json.key("aborted");
-    json.boolean(true);
+  json.key("fate");
+  json.string(name_of(fate.fate));
+  if (fate.error != 0) {
+    json.key("error");
+    json.string(error_text(fate.error));
+  }
+  if (fate.follower) {
+    json.key("follower");
+    json.boolean(*fate.follower);
   }
   if (set.cut && is_cut(batch)) {
     json.key("unverified");

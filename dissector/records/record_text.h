@@ -7,6 +7,7 @@
 
 #include "compat.h"
 #include "kparse/value_decoder.h"
+#include "record_fate.h"
 #include "record_set.h"
 #include "text_line.h"
 
@@ -37,6 +38,7 @@ void put_listed_summary(TextLine& line, const Batch& batch, const Record& record
 /// Its members are named as in `kparse records`. Valid until the next call.
 /// Text with line breaks is a JSON string here, whereas `kparse records --format ndjson` writes it in base64.
 [[nodiscard]] std::string_view record_json(const RecordSet& set, const Batch& batch, const Record& record,
-                                           const Decoded& decoded, std::optional<std::int64_t> offset, bool aborted);
+                                           const Decoded& decoded, std::optional<std::int64_t> offset,
+                                           const RecordFate& fate);
 
 }  // namespace kparse::dissector

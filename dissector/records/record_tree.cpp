@@ -134,7 +134,7 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index, bool 
   const Bytes entry = s.set.bytes.subspan(where.at, where.size);
   const OpenedBatch o = open_batch(s, entry, cut);
   const Batch& b = o.batch;
-  const bool faulty = o.error || has_bad_crc(b);
+  const bool faulty = o.error || model::has_wrong_crc(b);
   const bool has_credential = shows_raw_bytes(s) && batch_may_hold_credential(o, entry, cut);
   if (has_credential) uncover(s.tree);
   list_batch(o);
@@ -149,20 +149,22 @@ void add_batch(const SetItems& s, const BatchPlace& where, unsigned index, bool 
   }
 
   const int at = s.at + static_cast<int>(where.at);
-  const bool aborted = is_aborted(s.set, b, where.at);
   proto_tree* tree = s.tree;
   if (displayed(tree)) {
     budget.choose_detail(tree, batch_cost(faulty), full_batch_cost);
     if (!visible(tree)) ++budget.omitted.abridged_batches;
   }
   if (displayed(tree) || asked_for(fields.batch.row)) {
-    const char* label = batch_label(b, index, aborted, s.pinfo);
+    const char* label = batch_label(b, index, s.pinfo);
     if (cut) label = wmem_strdup_printf(s.pinfo->pool, "%s, cut, unverified", label);
     tree = add_branch(tree, fields.batch.row, subtrees.batch, s.tvb, at, has_credential ? 0 : static_cast<int>(where.size), label);
   }
   if (cut) mark_unverified(s, o, entry, tree);
   const RecordWants wants = RecordWants::of(tree);
-  const RecordPlace place{s.tvb, at, s.pinfo, s.set, wants.links && !cut ? linked_batch(s.set, entry.data()) : nullptr, aborted, has_credential};
+  std::optional<BatchFate> fate;
+  if (wants.fate || s.wants.fate) fate.emplace(s.set, b, where.at, preferences.verify_crc != 0, s.pinfo);
+  const RecordPlace place{s.tvb, at, s.pinfo, s.set, wants.links && !cut ? linked_batch(s.set, entry.data()) : nullptr,
+                          fate ? &*fate : nullptr, has_credential};
   const ItemWriter out = place.writer(tree, wants);
   add_batch_header(out, b, entry, at);
   if (b.readable && b.codec != Codec::none) {

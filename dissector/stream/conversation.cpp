@@ -90,7 +90,6 @@ Conversation::Conversation()
 Conversation::~Conversation() = default;
 
 void Conversation::set_name(std::uint32_t number, const char* const (&ends)[2]) {
-  if (!lint_) return;
   for (int d : {0, 1}) ends_[d] = ends[d];
   info_.number = number;
   info_.client = ends_[0];

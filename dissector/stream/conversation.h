@@ -183,7 +183,7 @@ class Conversation final : public ConnectionHandler, private OrderedBytes {
   Lint* const lint_;  // nullptr: nobody asked
   std::string ends_[2], proxied_;
   ConversationInfo info_;
-  MessageContents contents_;
+  MessageContents contents_{info_};
   Tee tee_;
   Interpreter interpreter_;  // teaches the cluster
   std::optional<Connection> connection_;

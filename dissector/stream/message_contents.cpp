@@ -24,6 +24,7 @@ void MessageContents::end_response(const ConversationInfo& /*connection*/, const
 }
 
 void MessageContents::on_records(const RecordsSeen& records) {
+  FateCollector::on_records(records);
   if (records.records.empty()) return;
   bytes_.push_back(records.records);
   sets_.push_back(records);
@@ -46,6 +47,7 @@ void MessageContents::end_message(const Pdu& message, const Frame& frame) {
   }
   for (const Bytes set : bytes_) sample_header_fields(set, tables.header_sample_bytes);
   if (!results_.empty() && message.exchange) tables.links.assign(*message.exchange->request, results_);
+  keep_evidence(message, frame, results_);
   bytes_.clear();
   sets_.clear();
   results_.clear();

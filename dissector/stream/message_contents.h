@@ -5,13 +5,16 @@
 #include <span>
 #include <vector>
 
+#include "fate_collector.h"
 #include "kparse/events.h"
 #include "pdu.h"
 
 namespace kparse::dissector {
 
-class MessageContents final : public Observer {
+class MessageContents final : public FateCollector {
  public:
+  using FateCollector::FateCollector;
+
   void end_request(const ConversationInfo& connection, const Request& request, const Error& error) override;
   void end_response(const ConversationInfo& connection, const Response& response, const Error& error) override;
   void on_records(const RecordsSeen& records) override;

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // File > Export Objects > Kafka (kparse), `--export-objects kparse,FOLDER`: the values of records, a file each.
+// A file cannot show a fate, so the copies that do not count are left out. One more object says how many those are.
 // Wireshark keeps all of them in memory until they are saved, so there is a limit; the last object says if it was met.
 #include <cstring>
+#include <map>
+#include <optional>
+#include <string>
 
 #include "kparse/api_key.h"
 #include "base/support/ascii.h"
@@ -21,9 +25,15 @@ constexpr std::uint64_t max_bytes = 1u << 30;
 constexpr std::uint64_t max_objects = 1'000'000;
 constexpr std::uint64_t entry_cost = 256;  // names and list, besides the value
 
+struct LeftOut {
+  export_object_entry_t* notice = nullptr;
+  std::map<Fate, std::uint64_t> counts;
+};
+
 struct Progress {
   std::uint64_t bytes = 0, objects = 0;
   bool full = false;
+  std::map<const export_object_list_t*, LeftOut> left_out;  // Each window has its own list.
 } progress;
 
 void reset() noexcept { progress = {}; }
@@ -36,26 +46,52 @@ struct Exporter : RecordSink {
   std::int32_t partition = -1;
   bool produced;
   std::uint64_t index = 0;  // in the record set
+  const RecordSet* set = nullptr;
+  std::optional<BatchFate> fate;
 
+  bool begin_batch(const Batch& batch) {
+    fate.emplace(*set, batch, batch.position, false, pinfo);
+    return true;
+  }
   void record(const Batch&, const Record&);
-  void add(char* file, const char* type, Bytes value);
+  void leave_out(Fate why);
+  export_object_entry_t* add(char* file, const char* type, Bytes value);
 };
 
-void Exporter::add(char* file, const char* type, Bytes value) {
+void set_payload(export_object_entry_t& entry, Bytes value) {
+  entry.payload_len = value.size();
+  entry.payload_data = static_cast<decltype(entry.payload_data)>(g_realloc(entry.payload_data, value.size() + 1));
+  if (!value.empty()) std::memcpy(entry.payload_data, value.data(), value.size());
+}
+
+export_object_entry_t* Exporter::add(char* file, const char* type, Bytes value) {
   auto* const entry = g_new0(export_object_entry_t, 1);
   entry->pkt_num = packet;
   entry->hostname = g_strdup_printf("%s-%d", topic, partition);
   entry->content_type = g_strdup(type);
   entry->filename = file;
-  entry->payload_len = value.size();
-  entry->payload_data = static_cast<decltype(entry->payload_data)>(g_malloc(value.size() + 1));
-  if (!value.empty()) std::memcpy(entry->payload_data, value.data(), value.size());
+  set_payload(*entry, value);
   list->add_entry(list->gui_data, entry);
+  return entry;
+}
+
+// Wireshark does not say which packet is the last, so the notice is rewritten for each copy.
+void Exporter::leave_out(Fate why) {
+  LeftOut& left_out = progress.left_out[list];
+  ++left_out.counts[why];
+  if (!left_out.notice) {
+    left_out.notice = add(g_strdup("left-out-records.txt"), "text/plain", {});
+    ++progress.objects;
+  }
+  std::string notice = "These copies of records were left out, because they reached no log and no application:\n";
+  for (const auto& [one, count] : left_out.counts) notice += std::to_string(count) + " " + name_of(one).data() + "\n";
+  set_payload(*left_out.notice, bytes_of(notice));
 }
 
 void Exporter::record(const Batch& batch, const Record& r) {
   const std::uint64_t place = index++;
   if (batch.control || !r.value.data() || progress.full) return;
+  if (const Fate own = fate->of(r).fate; !counts(own)) return leave_out(own);
   progress.bytes += r.value.size() + entry_cost;
   if (progress.bytes > max_bytes || progress.objects >= max_objects) {
     progress.full = true;
@@ -92,6 +128,7 @@ void export_records(void* exporter, const RecordSet& set) {
   set_topic(e, topic_label(set, e.pinfo));
   e.partition = set.partition;
   e.index = 0;
+  e.set = &set;
   read_records(set.bytes, record_options(), listener_scratch(), e);
 }
 

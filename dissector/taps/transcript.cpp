@@ -17,6 +17,7 @@
 #include "listeners.h"
 #include "message_text.h"
 #include "no_memory.h"
+#include "record_fate.h"
 #include "record_filter.h"
 #include "typed_header_items.h"
 
@@ -69,6 +70,12 @@ struct TranscriptRecords : RecordSink {
   Transcript& out;
   packet_info* pinfo;
   const RecordSet* set = nullptr;
+  std::optional<BatchFate> fate = {};
+
+  bool begin_batch(const Batch& batch) {
+    fate.emplace(*set, batch, batch.position, false, pinfo);
+    return true;
+  }
 
   void part(const std::string& name, Bytes bytes, std::string_view json = {}, bool secret = false) const {
     const std::string start = "      " + name + ": ";
@@ -89,7 +96,8 @@ struct TranscriptRecords : RecordSink {
     const auto offset = log_offset(*set, linked_batch(*set, set->bytes.data() + batch.position), record);
     const std::string title = place() + "@" + (offset ? std::to_string(*offset) : "?");
     if (batch.control) return out.line(title + " ", control_type_name(record.control_type));
-    out.line(title, is_aborted(*set, batch, batch.position) ? " [aborted]" : "");
+    const char* const remark = fate->of(record).remark(pinfo);
+    out.line(remark ? title + " [" + remark + "]" : title);
     const Decoded d = decode_record(batch, record, set->name, true);
     part("key", record.key, d.key.empty() ? d.schema_key.json : d.key, d.key_secret);
     TypedHeaders typed(record, &header_types());

@@ -10,6 +10,7 @@
 #include "items.h"
 #include "listeners.h"
 #include "preferences.h"
+#include "record_fate.h"
 #include "topics.h"
 #include "wanted.h"
 
@@ -160,7 +161,10 @@ Body decode_body(const Message& message, int version, Bytes bytes, const Pdu& pd
   body.error = tree.fill(programs(), layout, bytes);
   throw_if_no_memory(body.error);
   body.tree = &tree;
-  if (depth == 0 && !header) aborted_batches().begin_message(&message, version, bytes);
+  if (depth == 0 && !header) {
+    aborted_batches().begin_message(&message, version, bytes);
+    begin_fates(pdu, version, bytes);
+  }
   body.may_hide = header ? hides_undecoded(pdu, {}) : !preferences.show_secrets && may_hold_secrets(message, bytes);
   body.withheld = body.may_hide && !header &&
                   ((depth == 0 && !pdu.whole()) || is_malformed(programs(), message, version, bytes));

@@ -26,7 +26,7 @@ struct RecordPlanner : RecordSink {
     if (++selected <= preferences.max_records || preferences.max_records == 0) plan.records += record_cost(record);
   }
   void end_batch(const Batch& batch, const Error& error) {
-    const bool broken = error || has_bad_crc(batch);
+    const bool broken = error || model::has_wrong_crc(batch);
     if (std::exchange(selected, 0) == 0 && !broken && records_are_filtered()) return;
     plan.records += batch_cost(broken);
     if (batch.codec != Codec::none) plan.decompressed_bytes += batch.opened.size();

@@ -14,7 +14,7 @@ import pdml
 TOPIC_OF_ID = re.compile(r'(?<=[\w-]{22}) \(.*\)')  # its name may be learnt later
 LATER = {'kparse.topic', 'kparse.response_in', 'kafka.response_frame', 'kparse.no_response', 'kparse.reassembled_in',
          'kparse.record.assignedOffset', 'kparse.record.fetchedIn', 'kparse.record.producedIn', 'kparse.record.delay', 'kparse.record.json',
-         'kparse.list.place', 'kparse.list.fetched_in', 'kparse.list.produced_in', 'kparse.list.delay'}
+         'kparse.record.fate', 'kparse.list.fate', 'kparse.list.place', 'kparse.list.fetched_in', 'kparse.list.produced_in', 'kparse.list.delay'}
 LATER_EXPERT = re.compile('No response|no response')
 BUGS = re.compile(r'Dissector bug|\[Malformed Packet: [^\]]*afka|Assertion|AddressSanitizer')
 

@@ -32,6 +32,8 @@ def expected_values(kparse, capture):
         record = json.loads(line)
         if record.get('via') == 'snapshot' or record.get('control') is not None or record.get('value') is None:
             continue
+        if record['fate'] not in ('stored', 'delivered', 'unknown'):
+            continue
         value = record['value']
         values[digest(base64.b64decode(value['base64'] if isinstance(value, dict) else value))] += 1
     return values
@@ -41,7 +43,7 @@ def shown_values(shark, capture):
     folder = shark.folder('objects')
     shark.run('-n', '-2', '-r', shark.readable(capture), '-o', 'kparse.show_secrets:TRUE', '-q', '--export-objects', f'kparse,{shark.inside(folder)}')
     values = collections.Counter()
-    for name in os.listdir(folder):
+    for name in set(os.listdir(folder)) - {'left-out-records.txt'}:
         with open(os.path.join(folder, name), 'rb') as f:
             values[digest(f.read())] += 1
     shutil.rmtree(folder)

@@ -38,7 +38,8 @@ def test_header_fields(c):
 def test_records_as_json(c):
     path = three_records(c)
     expected = [
-        {"topic": "orders", "partition": 0, "offset": 70 + n, "timestamp": 5000, **one} for n, one in enumerate(RECORDS)
+        {"topic": "orders", "partition": 0, "offset": 70 + n, "timestamp": 5000, "fate": "stored", **one}
+        for n, one in enumerate(RECORDS)
     ]
     expected[2]["headers"] = [["tenant", None], ["größe.", {"base64": "AP8="}]]
     equal([json.loads(text) for text in values(c, path, "kparse.record.json", "-2")], expected)

@@ -50,7 +50,7 @@ def shown(node):
 
 def parts(record):
     """The rows of a listed record's key, headers and value."""
-    return [row for row in shown(record) if row.name != "kparse.list.place"]
+    return [row for row in shown(record) if row.name not in ("kparse.list.place", "kparse.list.fate")]
 
 
 def all_shown(node):

@@ -95,7 +95,8 @@ class Headers(LuaCase):
         self.assertEqual(
             self.shark.values(capture, CONVENTION), [name for name, _ in HEADER_CONVENTIONS + VALUE_CONVENTIONS]
         )
-        rows = re.findall(r"@\S+ · headers in the value \((\S+)\) · value", self.shark.read(capture, "-O", "kparse"))
+        text = self.shark.read(capture, "-2", "-O", "kparse")
+        rows = re.findall(r"@\S+ · headers in the value \((\S+)\) · value", text)
         self.assertEqual(rows, ["spring-embedded", *["linkedin"] * 2, *["string-map"] * 3])
         self.assert_as_plugin(capture)
 

@@ -159,6 +159,7 @@ class Records(LuaCase):
             "kparse.xerial.block.length": ["7", "9"],
             "kparse.batch.data": [one.hex() for one in blocks],
             "kparse.record.value.text": ["value"],
+            "_ws.expert.message": ["The batch's CRC is wrong"],  # batch() leaves it at 0.
         }
         self.assertEqual(
             self.shark.packets(self.send(produce(1, batch(2, payload))), expected, "-Y", "kparse"), [expected]

@@ -32,8 +32,8 @@ def test_links_in_the_list(c):
     rows = [shown(shown(shown(top)[0])[1]) for top in trees(c, path, "-Y", "kparse.list")]
     names = [[item.name.removeprefix("kparse.list.") for item in row] for row in rows]
     content = ["key", "header.id", "value"]
-    equal(names[0], ["place", *["fetched_in", "delay"] * 2, *content])
-    equal(names[1:], [["place", "produced_in", "delay", *content]] * 2)
+    equal(names[0], ["place", "fate", *["fetched_in", "delay"] * 2, *content])
+    equal(names[1:], [["place", "fate", "produced_in", "delay", *content]] * 2)
     equal({row[0].show for row in rows}, {"orders-0@71"})
 
     path = capture(c, produce(batch(1), 70), *[fetch(batch(1, 70))] * 33)

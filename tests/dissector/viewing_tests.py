@@ -269,6 +269,6 @@ def test_aborted_records(c):
     listing = subprocess.run([c.kparse, "records", "--format", "ndjson", path], capture_output=True, check=True).stdout
     for lines in (values(c, path, "kparse.record.json"), listing.splitlines()):
         records = map(json.loads, lines)
-        equal([(r["topic"], r["offset"]) for r in records if r.get("aborted")], [("orders", 2), ("orders", 4)])
-    equal(len(values(c, path, "kparse.record.aborted")), 2)
+        equal([(r["topic"], r["offset"]) for r in records if r["fate"] == "aborted"], [("orders", 2), ("orders", 4)])
+    equal(values(c, path, "kparse.record.fate").count("aborted"), 2)
     contains(run(c, path, "-PV").stdout, "(2 aborted)", "offset 4 [aborted]: v4")
