@@ -126,7 +126,6 @@ def check_tags(args, tally, path):
         [dict(a, hex=r["hex"]) for a, r in zip(ask, rows, strict=False)],
         "decode",
         "--batch",
-        "--unknown-tags",
         *SHOW,
     )
     back = batch(

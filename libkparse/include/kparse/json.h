@@ -163,8 +163,9 @@ enum class RecordsAs : std::uint8_t {
 
 struct JsonOptions {
   bool show_secrets = false;
-  bool unknown_tags = false;  ///< as "$tags"
-  bool decoded = true;        ///< NAME.decoded members
+  /// Tagged fields that the schema lacks, as "$tags". Without show_secrets, those that may hold a secret are redacted.
+  bool unknown_tags = true;
+  bool decoded = true;  ///< NAME.decoded members
   RecordsAs records = RecordsAs::full;
   BytesAs bytes = BytesAs::text;
   RecordOptions record_limits{};

@@ -189,7 +189,7 @@ TEST(EncodeCommand, DeepJsonIsRefused) {
 
 TEST(EncodeCommand, DecodeTurnsItRound) {
   const std::string clean = R"({"message":"HeartbeatRequest","version":4,"hex":"010000000101000203020102800100"})";
-  const Result json = run({"decode", "--batch", "--unknown-tags"}, clean + "\n");
+  const Result json = run({"decode", "--batch"}, clean + "\n");
   EXPECT_NE(json.out.find("$tags"), std::string::npos) << json.out;
   EXPECT_EQ(run({"encode", "--batch"}, json.out).out, clean + "\n");
 }

@@ -73,7 +73,8 @@ class Decode final : public Command {
         .kind = Option::Kind::optional_value;
     add_integer(table, {"--api-key", "N", "With --payload coordinator-value: the record type in its key"}, job_.api_key);
     add_flag(table, "--batch", batch_, "Read and write ndjson, one line for each message").command_line_only();
-    add_flag(table, "--unknown-tags", unknown_tags_, "Show tagged fields that the schema lacks, as \"$tags\"");
+    add_flag(table, "--unknown-tags,!--no-unknown-tags", unknown_tags_,
+             "Show tagged fields that the schema lacks as \"$tags\", which Kafka's own JSON omits (default: on)");
     add_flag(table, "--raw-records", raw_records_, "Show record batches in base64, as kparse encode needs them");
     add_value(table, {"--fail-on", "SEVERITY", "Exit with status 1 on a mistake in the bytes of this severity or worse, such as a wrong CRC: error (the default), warning or never",
                       option_group::own, "error, warning or never"},
@@ -178,7 +179,7 @@ class Decode final : public Command {
   std::optional<Severity> fail_on_ = Severity::error;
   bool is_check_ = false;  ///< --fail-on was given.
   std::vector<std::string> inputs_;
-  bool records_ = false, batch_ = false, unknown_tags_ = false, raw_records_ = false;
+  bool records_ = false, batch_ = false, unknown_tags_ = true, raw_records_ = false;
   bool annotate_ = false, frame_ = false, binary_ = false;
 };
 

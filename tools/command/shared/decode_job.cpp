@@ -9,6 +9,7 @@
 #include "protocol/decode/misread.h"
 #include "protocol/dump/internal_log.h"
 #include "protocol/dump/payload.h"
+#include "protocol/dump/unknown_tags.h"
 
 namespace kparse::cli {
 namespace {
@@ -131,7 +132,10 @@ std::string JobDecoder::with_header(const Message& m, int version, Bytes bytes, 
   const bool body_withheld = withheld_ || (!dump_.options().show_secrets && may_hold_secrets(m, bytes) &&
                                            (broken || is_malformed(checks_, m, version, bytes.subspan(size))));
   withheld_ = body_withheld && (broken || overlong);
+  JsonDump::Impl& shared = dump_.impl();
+  shared.hides_header_tags = overlong && hides_unknown_tags(shared, m, version, bytes.subspan(size));
   body(*header, header_of.version, bytes.first(broken ? bytes.size() : size), out);
+  shared.hides_header_tags = false;
   withheld_ = body_withheld;
   const Error in_header = error_ ? error_ : broken;
   const std::vector<Note> header_notes = notes_;

@@ -14,10 +14,11 @@
 #include "analysis/render/reflow.h"
 #include "analysis/render/text.h"
 #include "checks/diagnose/diagnoser.h"
+#include "checks/lint/connections/header_tags.h"
 #include "kparse/api_key.h"
 #include "kparse/json.h"
 #include "protocol/decode/misread.h"
-#include "protocol/dump/shared.h"
+#include "protocol/dump/unknown_tags.h"
 #include "stream/frame/connection_map.h"
 #include "stream/frame/detect.h"
 #include "stream/frame/request_map.h"
@@ -54,6 +55,7 @@ class Dump final : public Observer {
     append_request_members(w_, options_.captures, c, r);
     heading(c, r.frame, "request", r.api, r.api_key, r.version, r.correlation_id);
     if (options_.format == Format::text && !r.client_id_null) heading_ += "  " + printable(r.client_id);
+    add_header_tags(lint::header_tags(r), r.known ? r.api->request : nullptr, r.body_version(), r.body);
     Context& context = contexts_[c];
     body(r.frame, r.known && r.header_whole, r.api ? r.api->request : nullptr, r.body_version(), r.body, context, {},
          error);
@@ -77,6 +79,7 @@ class Dump final : public Observer {
     std::pair<int, int> inner{-1, -1};
     if (r.matched) inner = context.inner.take(r.serial).value_or(inner);
     if (r.matched) {
+      add_header_tags(lint::header_tags(r), r.known ? r.api->response : nullptr, r.version, r.body);
       body(r.frame, r.known && r.header_whole, r.api ? r.api->response : nullptr, r.version, r.body, context, inner,
            error);
       if (shown_ && r.known && is_suspect(error, r.header_whole, false))
@@ -185,6 +188,18 @@ class Dump final : public Observer {
     heading(c, f.from, f.first, f.completed.time_ns,
             fmt::format("{} {}{} #{}  {} bytes", name, kind, version < 0 ? "" : fmt::format(" v{}", version), id,
                         f.size + 4ull));
+  }
+
+  // JSON (dump): Tagged fields that the schema lacks are in [`$tags`](#decode-and-encode), and those of the header in
+  // `headerTags`.
+  void add_header_tags(Bytes tags, const Message* message, int version, Bytes body) {
+    if (tags.size() <= 1) return;  // Only their count.
+    const bool hidden = message == nullptr || hides_unknown_tags(json_.impl(), *message, version, body);
+    w_.key("headerTags");
+    w_.begin_array();
+    lint::each_tag(tags,
+                   [&](std::uint32_t tag, Bytes value) { write_unknown_tag(json_.impl(), w_, tag, value, hidden); });
+    w_.end_array();
   }
 
   // JSON (dump): `body` has the JSON form of Kafka's own message converters, with the field names of Kafka 4.4. It

@@ -2,6 +2,7 @@
 #include "protocol/dump/json_sink.h"
 
 #include "protocol/dump/records_json.h"
+#include "protocol/dump/unknown_tags.h"
 #include "kparse/api_key.h"
 #include "protocol/schema/defaults.h"
 #include "protocol/schema/secrets.h"
@@ -160,19 +161,14 @@ void JsonSink::end_tag(NodeId) noexcept {
   pop();
 }
 
-void JsonSink::unknown_tag(NodeId, std::uint32_t tag, Bytes value) noexcept {
+void JsonSink::unknown_tag(NodeId, std::uint32_t tag, Bytes value) {
   top().differs = true;
   if (!shared_.options.unknown_tags) return;
-  JsonWriter& tags = shared_.tags;
-  tags.begin_object();
-  tags.key("tag");
-  tags.integer(tag);
-  tags.key("data");
-  tags.base64(value);
-  tags.end_object();
+  if (!hides_tags_)
+    hides_tags_ = shared_.hides_header_tags || hides_unknown_tags(shared_, setup_.message, setup_.version, setup_.body);
+  if (write_unknown_tag(shared_, shared_.tags, tag, value, *hides_tags_)) secret_ = true;
 }
 
-// JSON (decode and encode): `$tags` lists unknown tagged fields. Each entry has a `tag` and base64 `data`.
 void JsonSink::write_tags(Scope& s) noexcept {
   JsonWriter& tags = shared_.tags;
   if (tags.size() <= s.tags) return;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <array>
+#include <optional>
 #include <string_view>
 
 #include "protocol/decode/cut_records.h"
@@ -48,7 +49,7 @@ class JsonSink : public Sink {
   void records(NodeId, Bytes, Bytes);
   void begin_tag(NodeId, Bytes) noexcept;
   void end_tag(NodeId) noexcept;
-  void unknown_tag(NodeId, std::uint32_t, Bytes) noexcept;
+  void unknown_tag(NodeId, std::uint32_t, Bytes);
   void note(const Note&) noexcept;
 
  private:
@@ -88,6 +89,7 @@ class JsonSink : public Sink {
   CutRecords cut_;
   NodeId cut_node_ = no_node;
   bool secret_ = false;
+  std::optional<bool> hides_tags_;  ///< Decided at the first unknown tag, because that takes another walk.
   std::uint64_t surplus_ = 0, leaves_ = 0;
   std::size_t depth_ = 0;
   int tag_depth_ = 0;

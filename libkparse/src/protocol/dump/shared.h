@@ -28,6 +28,7 @@ struct JsonDump::Impl {
   BodyFacts facts;
   bool broken_batch = false, partial_batch = false;  ///< The last body had one.
   std::uint64_t missing = UINT64_MAX;  ///< Bytes that the next body lacks, if its caller knows.
+  bool hides_header_tags = false;      ///< The next body is a header, and hides_unknown_tags() holds for its message.
   /// Of the request whose response is the next body. Without a value, all its error messages are withheld.
   std::optional<SecretWords> request_secrets = SecretWords();
   RecordMask mask;

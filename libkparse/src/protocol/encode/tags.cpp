@@ -7,6 +7,7 @@
 
 #include "protocol/encode/encoder.h"
 #include "protocol/encode/scalar.h"
+#include "protocol/schema/credentials.h"
 #include "kparse/convert.h"
 
 namespace kparse {
@@ -40,6 +41,7 @@ bool Encoder::Impl::raw_tags(NodeId n, RawTags& raw, std::int64_t end) noexcept 
     if (*tag <= raw.last || *tag >= no_more) return fail(Code::tagOrder, n, entry, *tag);
     if (*tag == end) return fail(Code::tagKnown, n, entry, *tag);
     if (*tag > end) return true;
+    if (is_text && kparse::text(data.data) == redacted_text) return fail(Code::redacted, n, data);
     const auto decoded = is_text ? base64_decoded_size(kparse::text(data.data)) : data.data.size();
     if (!decoded) return fail(Code::badBase64, n, data);
     if (*decoded > max_size) return fail(Code::tooLong, n, data, static_cast<std::int64_t>(*decoded));

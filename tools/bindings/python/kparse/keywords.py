@@ -139,7 +139,7 @@ class DecodeOptions(_ValueOptions, total=False):
     api_key: _Number | None
     """With --payload coordinator-value: the record type in its key."""
     unknown_tags: bool | None
-    """Show tagged fields that the schema lacks, as "$tags"."""
+    """Show tagged fields that the schema lacks as "$tags", which Kafka's own JSON omits (default: on)."""
     raw_records: bool | None
     """Show record batches in base64, as kparse encode needs them."""
     fail_on: str | None
