@@ -12,6 +12,8 @@ from pathlib import Path
 
 from kit.tally import conclude
 
+UNMARKED = {"nameInferred": False}
+
 
 def run(*words):
     return subprocess.run([sys.argv[1], *words, "-q"], capture_output=True, check=True).stdout.decode()
@@ -73,7 +75,7 @@ def summary(report):
 
 def line(row):
     evidence = renamed(row["evidence"][0], evidenceCapture="capture", evidencePacket="packet")
-    return row | renamed(row["subject"], brokerId="broker") | evidence | period(row["start"], row["end"])
+    return UNMARKED | row | renamed(row["subject"], brokerId="broker") | evidence | period(row["start"], row["end"])
 
 
 def incidents(report):
@@ -90,7 +92,7 @@ def topics(report):
         in_cluster = [t for t in report["topicTraffic"] if t.get("clusterId") == row.get("clusterId")]
         traffic = first(in_cluster, key, row[key])
         yield {
-            "nameInferred": False,
+            **UNMARKED,
             **renamed(traffic, consumedRecords="recordsConsumed", replicatedRecords="recordsReplicated"),
             **row,
             **{way + unit.capitalize(): count for way in ("produced", "fetched") for unit, count in row[way].items()},
@@ -123,7 +125,7 @@ def apis(report):
 
 
 def errors(report):
-    return (renamed(row, error="name", firstClientId="clientId") for row in report["errors"])
+    return (UNMARKED | renamed(row, error="name", firstClientId="clientId") for row in report["errors"])
 
 
 def timeline(report):
@@ -160,9 +162,8 @@ def groups(document):
 def offsets(document):
     for group in document["groups"]:
         for row in group["offsets"]:
-            yield group | renamed(
-                row, committedOffset="committed", endOffset="end", lagOffsets="lag", failedCommits="failed"
-            )
+            names = {"committedOffset": "committed", "endOffset": "end", "lagOffsets": "lag", "failedCommits": "failed"}
+            yield UNMARKED | group | renamed(row, **names)
 
 
 def names_in(row):
@@ -170,6 +171,7 @@ def names_in(row):
         "topics": each(row["partitions"], "topic"),
         "topicIds": each(row["partitions"], "topicId"),
         "errorNames": each(row["errors"], "error"),
+        "nameInferred": any("nameInferred" in partition for partition in row["partitions"]),
     }
 
 

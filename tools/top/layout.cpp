@@ -175,6 +175,7 @@ Lines Layout::incidents(std::size_t limit) const {
                                   padding_for(label, label_width), paint_(Style::bold, incident.cause), period,
                                   printable(incident.summary)));
   }
+  if (!entries.empty() && !sample_.inferred.names.empty()) entries.push_back(printable(sample_.inferred.note()));
   return wrap_entries(entries, limit);
 }
 

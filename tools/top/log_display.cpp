@@ -69,6 +69,7 @@ void describe_row(Fields& f, const Sample& sample, const Row& row, std::optional
 void describe_state(Fields& f, const Sample& sample) {
   f.count("connections", sample.connections);
   incidents::describe(f, sample.incidents);
+  describe(f, sample.inferred);
   f.rows("notSeen", sample.not_seen, [&f](const NotSeen& entry) {
     f.text("what", entry.what);
     f.count("count", entry.count);

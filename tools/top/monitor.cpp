@@ -187,16 +187,13 @@ Sample Monitor::sample(std::int64_t time_ns) {
   Summary summary;
   summary.run = run_;
   detectors_->snapshot(summary);
-  std::set<std::string_view> inferred;
-  for (const auto& [id, name] : summary.inferred_names) {
-    window_.name_topic(uuid_text(id.data()), name);
-    inferred.insert(name);
-  }
+  const InferredNames inferred(summary.inferred_names);
+  for (const auto& [id, name] : summary.inferred_names) window_.name_topic(uuid_text(id.data()), name);
   model_.part<model::Topics>().all().each([this](const model::Topic& topic) {
     if (topic.has_id && !topic.name.empty()) window_.name_topic(uuid_text(topic.id.data()), topic.name);
   });
   window_.fill(sample);
-  for (Row& row : sample.tables[place(By::topic)]) row.inferred = inferred.contains(row.key.name);
+  for (Row& row : sample.tables[place(By::topic)]) row.inferred = inferred.names.contains(row.key.name);
   name_clusters(sample.tables[place(By::topic)], model_.part<model::Brokers>());
   if (summary.traffic) name_brokers(sample.tables[place(By::broker)], summary);
   describe_groups(sample.tables[place(By::group)], model_, time_ns);
@@ -207,6 +204,13 @@ Sample Monitor::sample(std::int64_t time_ns) {
   const std::int64_t linger_ns = std::max(incident_linger_ns, options_.intervals * options_.interval_ns);
   for (std::vector<Incident>* lines : {&sample.incidents.list, &sample.incidents.events})
     std::erase_if(*lines, [&](const Incident& event) { return !event.ongoing && time_ns - event.end_ns > linger_ns; });
+  for (const std::string& name : inferred.names) {
+    const auto mentions = [&name](const Incident& event) {
+      return event.subject.topic == name || event.summary.find(name) != std::string::npos;
+    };
+    if (std::ranges::any_of(sample.incidents.list, mentions) || std::ranges::any_of(sample.incidents.events, mentions))
+      sample.inferred.names.insert(name);
+  }
 
   add_limits(sample.incidents.limits, sample);
   if (renewals_ > 0) {

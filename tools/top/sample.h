@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/common/inferred_names.h"
 #include "kparse/analysis/incidents.h"
 #include "kparse/analysis/run_stats.h"
 
@@ -88,6 +89,7 @@ struct Sample {
   std::array<std::vector<Row>, by_names.size()> tables;  ///< By By.
   std::uint64_t connections = 0;
   Incidents incidents;                ///< Those that go on, or have just ended.
+  InferredNames inferred;             ///< Those that `incidents` mention.
   std::vector<NotSeen> not_seen;      ///< Since the start.
   std::vector<std::string> captures;  ///< The names of the inputs, which the evidence of incidents refers to.
 

@@ -19,7 +19,7 @@ void Fields::place(const Stamp& first, const Stamp& at) {
   count("packet", first.packet);
 }
 
-// JSON (Common members): `topic` is null if only the `topicId` is known. `.nameInferred` marks an inferred name.
+// JSON (Common members): `topic` is null if only the `topicId` is known.
 // With several clusters, the counts of a topic also have its `clusterId`. If an earlier cluster has the same name, they
 // have a `topicLabel` such as `"orders (cluster 2)"`, which replaces the name in CSV.
 void Fields::topic(const TopicLabel& label) {

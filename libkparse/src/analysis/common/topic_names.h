@@ -5,12 +5,15 @@
 #include "kparse/analysis/summary.h"
 #include "model/cluster/brokers.h"
 #include "model/cluster/topics.h"
+#include "stream/session/cluster_state.h"
 
 namespace kparse::analysis {
 
-/// Fills in the names that messages stated, and those that `topics` has inferred, if it is not null.
+/// Fills in the names that messages stated, and those that a first pass or `topics` has inferred. It may be null.
 inline void set_topic_names(const Cluster& cluster, const model::Topics* topics, Summary& summary) {
   cluster.each_topic([&](const auto& id, const std::string& name) { summary.topic_names.emplace(id, name); });
+  for (const auto& id : ClusterState::of(cluster).inferred)
+    summary.inferred_names.emplace(id, cluster.topic_name(id.data()));
   if (topics == nullptr) return;
   summary.inferred_names.merge(topics->inferred_names());
   summary.topic_names.insert(summary.inferred_names.begin(), summary.inferred_names.end());

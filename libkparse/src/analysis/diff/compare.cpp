@@ -90,6 +90,8 @@ Comparison compare(const Side& before, const Side& after, const std::vector<std:
   Comparer c{old_figures, new_figures};
   c.out.before_seconds = old_figures.seconds;
   c.out.after_seconds = new_figures.seconds;
+  for (const Figures* side : {&old_figures, &new_figures})
+    c.out.inferred.names.insert(side->inferred_names.begin(), side->inferred_names.end());
   c.scope.only_topics = !topics.empty();
   find_scope(c);
   compare_incidents(c);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/common/inferred_names.h"
 #include "analysis/diff/profile.h"
 #include "kparse/analysis/diff.h"
 #include "base/support/json_dom.h"
@@ -50,6 +51,7 @@ struct Comparison {
   std::vector<NotCompared> not_compared;
   double before_seconds = 0, after_seconds = 0;  ///< 0 if it is not known.
   std::string doubt;  ///< Why too little was seen to call the two sides equal, or "".
+  InferredNames inferred;  ///< On either side.
 
   /// The differences that fail the comparison. That one side shows too little is no difference in the traffic.
   [[nodiscard]] std::size_t failures() const;

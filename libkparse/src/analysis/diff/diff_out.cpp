@@ -120,6 +120,7 @@ void describe(Fields& f, const Comparison& comparison) {
     f.text("what", skipped.what);
     f.text("reason", skipped.reason);
   });
+  describe(f, comparison.inferred);
   const auto duration = [&](std::string_view name, double seconds) {
     describe_value(f, name, seconds > 0 ? Value::of(1000 * seconds) : Value::nothing());
   };
@@ -142,6 +143,7 @@ void compose(Page& page, const Comparison& comparison) {
     compose_differences(page, comparison.differences);
   }
   compose_not_compared(page, comparison.not_compared);
+  if (!comparison.differences.empty()) compose(page, comparison.inferred);
 }
 
 }  // namespace kparse::analysis::diff

@@ -124,8 +124,11 @@ class FigureReader {
     read_totals();
     for (const Json& series : elements(member(member(report_, "timeline"), "series"))) index_series(series);
     for (const Json& row : elements(member(report_, "apis"))) read_api(row);
-    for (const Json& row : elements(member(report_, "topics")))
-      if (is_wanted(row)) read_topic(row);
+    for (const Json& row : elements(member(report_, "topics"))) {
+      if (!is_wanted(row)) continue;
+      read_topic(row);
+      if (member(row, "nameInferred").IsTrue()) out_.inferred_names.push_back(text_at(row, "topic"));
+    }
     finish_records();
     if (!wanted_.empty()) narrow_totals();
     for (const Json& row : elements(member(report_, "clients"))) read_client(row);

@@ -81,6 +81,7 @@ struct Figures {
   RecordFigures records;
   std::map<std::string, ApiFigures> apis;
   std::map<std::string, TopicFigures> topics;
+  std::vector<std::string> inferred_names;  ///< Of those topics.
   std::map<std::string, ClientFigures> clients;
   std::map<std::string, ReaderFigures> readers;
   std::map<std::string, std::vector<IncidentFigures>> incidents;  ///< By cause.

@@ -18,7 +18,7 @@ namespace {
 /// map of numbers that may be null itself.
 constexpr std::string_view report_members = R"(
 @report       number: schemaVersion  text: kparse notJudged  seen: seen  timeline: timeline  guarantees: guarantees
-              verdict: verdict  details: details  merged: merged  network: network  [report: shards  [name: captures  [limit: limits
+              verdict: verdict  details: details  merged: merged  network: network  [report: shards  [name: captures inferredNames  [limit: limits
               {[metric: metrics  [input: inputs  [incident: incidents events  [operation: operations
               [application: applications  [reader: readers  [api: apis  [topic: topics  [schema: schemas
               [client: clients consumerRacks internalClients  [broker: brokers brokerLatency  [node: nodes

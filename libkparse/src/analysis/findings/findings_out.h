@@ -9,6 +9,7 @@
 
 #include "analysis/common/check_result.h"
 #include "analysis/common/describe.h"
+#include "analysis/common/inferred_names.h"
 #include "analysis/render/page.h"
 #include "kparse/analysis/findings.h"
 #include "kparse/analysis/output.h"
@@ -20,6 +21,7 @@ namespace kparse::analysis {
 struct Found {
   const Findings& all;
   const std::vector<std::string>& captures;
+  const InferredNames* inferred = nullptr;  ///< For SARIF.
 
   [[nodiscard]] std::string_view capture(const Stamp& at) const {
     return at.file < captures.size() ? std::string_view(captures[at.file]) : std::string_view{};

@@ -194,6 +194,10 @@ void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Fo
   given("server", f.server);
   given("api", f.api);
   given("topic", f.topic);
+  if (found.inferred != nullptr && found.inferred->names.contains(f.topic)) {
+    json.key("nameInferred");
+    json.boolean(true);
+  }
   given("group", f.group);
   if (f.partition >= 0) number(json, "partition", f.partition);
   if (f.injected) {
@@ -206,7 +210,7 @@ void result(JsonWriter& json, const Finding& f, std::size_t rule_index, const Fo
 
 // JSON (lint): `--format sarif` writes SARIF 2.1.0.
 // - The packet number is the `startLine` of the `region`, which GitHub requires.
-// - Notices have the level `"note"`, and infos are `"informational"`. `injected` is among the `properties`.
+// - Notices have the level `"note"`, and infos are `"informational"`. `injected` and `nameInferred` are among the `properties`.
 // - Full tables and the reason for an inconclusive result are `toolExecutionNotifications`.
 // - The fingerprints `"kparse/v2"` and `"primaryLocationLineHash"` are as stable as a baseline.
 void write_run(JsonWriter& json, const Found& found, const CheckResult& check) {

@@ -3,12 +3,15 @@
 
 #include <algorithm>
 
+#include "analysis/common/topic_index.h"
 #include "kparse/convert.h"
+#include "stream/session/cluster_state.h"
 
 namespace kparse::analysis {
 
 void DetailTracker::clear() noexcept {
   details_.request_client_id = {};
+  details_.name_inferred = false;
   details_.listed = details_.partitions = 0;
   details_.incremental = details_.unchanged = details_.behind = details_.has_records = false;
 }
@@ -31,8 +34,17 @@ void DetailTracker::begin_response(const ConversationInfo& connection, const Res
   if (later != ids->begin()) details_.request_client_id = std::prev(later)->id;
 }
 
-void DetailTracker::set(FetchPosition& position, const FetchTarget& target) const {
+void DetailTracker::check_name(const TopicRef& topic) {
+  const auto& inferred = ClusterState::of(cluster_).inferred;
+  if (topic.id == nullptr || inferred.empty()) return;
+  // The first pass ends after this object is made, but before its first event.
+  if (inferred_ids_.empty()) inferred_ids_.insert(inferred.begin(), inferred.end());
+  if (inferred_ids_.contains(keep_topic(topic).id)) details_.name_inferred = true;
+}
+
+void DetailTracker::set(FetchPosition& position, const FetchTarget& target) {
   const TopicRef& topic = target.topic;
+  check_name(topic);
   position.topic = topic.name.empty() && topic.id != nullptr ? cluster_.topic_name(topic.id) : topic.name;
   if (position.topic.empty() && topic.id != nullptr) {
     char id[uuid_text_size];

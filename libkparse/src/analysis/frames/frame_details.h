@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,6 +26,7 @@ struct FetchPosition {
 /// Of the current message.
 struct FrameDetails {
   std::string_view request_client_id;  ///< Of a response.
+  bool name_inferred = false;          ///< One of its topic ids has a name that no message stated.
 
   /// The first partitions that a Fetch request names, or else those of its session. For a response, the first that is
   /// behind its high watermark, or else the first.
@@ -60,6 +62,7 @@ class DetailTracker final : public Observer {
   [[nodiscard]] Wants wants() const noexcept override { return Wants::fetches; }
   void begin_request(const ConversationInfo& connection, const Request& request) override;
   void begin_response(const ConversationInfo& connection, const Response& response) override;
+  void on_partition(const PartitionSeen& seen) override { check_name(seen.topic); }
   void on_fetch_asked(const FetchAsked& fetch) override;
   void on_partition_fetched(const PartitionFetched& fetched) override;
   void on_close(const ConversationInfo& connection, Stamp /*at*/) override { client_ids_.erase(connection); }
@@ -72,10 +75,12 @@ class DetailTracker final : public Observer {
   };
 
   void clear() noexcept;
-  void set(FetchPosition& position, const FetchTarget& target) const;
+  void check_name(const TopicRef& topic);
+  void set(FetchPosition& position, const FetchTarget& target);
 
   const Cluster& cluster_;
   ConnectionMap<std::vector<ClientId>> client_ids_;
+  std::set<std::array<std::uint8_t, 16>> inferred_ids_;  ///< Those of ClusterState::inferred.
   FrameDetails details_;
 };
 

@@ -58,12 +58,16 @@ class FrameJson final : public FrameRows {
       w_.integer(*offset);
     }
   }
-  // JSON (frames): `topics` lists at most 10 of the message's topics.
+  // JSON (frames): `topics` lists at most 10 of the message's topics. `nameInferred` is true if one has an inferred name.
   void summary(const FrameSummary& s) {
     w_.key("topics");
     w_.begin_array();
     for (std::size_t i = 0; i < s.topic_count(); ++i) w_.string(s.topic(i));
     w_.end_array();
+    if (s.name_inferred()) {
+      w_.key("nameInferred");
+      w_.boolean(true);
+    }
     w_.key("partitions");
     w_.unsigned_integer(s.partitions());
     w_.key("records");

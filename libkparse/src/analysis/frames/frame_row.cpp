@@ -73,6 +73,8 @@ void describe_details(Fields& f, const FrameRow& row) {
   f.text_or_null("how", end != nullptr ? name_of(end->how) : "");
   f.count("unanswered", end != nullptr ? end->unanswered : 0, end != nullptr);
   f.add("certain", FieldType::boolean, end != nullptr && end->certain, end != nullptr);
+  const bool inferred = row.content != nullptr && row.content->name_inferred();
+  f.add("nameInferred", FieldType::boolean, inferred, inferred);
 }
 
 }  // namespace

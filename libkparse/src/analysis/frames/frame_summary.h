@@ -32,6 +32,7 @@ class FrameSummary {
   /// Names, or ids (as Kafka prints them) where no name is known; the first `max_topics`.
   [[nodiscard]] std::size_t topic_count() const noexcept { return topic_count_; }
   [[nodiscard]] const std::string& topic(std::size_t i) const noexcept { return topics_[i]; }
+  [[nodiscard]] bool name_inferred() const noexcept { return topic_count_ > 0 && details_->name_inferred; }
   [[nodiscard]] bool more_topics() const noexcept { return more_topics_; }
   [[nodiscard]] std::uint64_t partitions() const noexcept { return partitions_; }
   [[nodiscard]] std::uint64_t records() const noexcept { return records_; }

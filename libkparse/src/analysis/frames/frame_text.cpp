@@ -159,6 +159,7 @@ class FrameText final : public FrameRows {
     if (s.records() > 0) line_.add(fmt::format("{} record{}", s.records(), s.records() == 1 ? "" : "s"));
   }
   void tail(const FrameSummary& s, const Error& e) {
+    if (s.details().name_inferred) line_.add(paint_(Style::dim, "(topic name inferred)"));
     for (const std::int16_t code : s.errors()) line_.add(paint_(Style::red, error_text(code)));
     if (e) {
       char path[512];

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/common/inferred_names.h"
 #include "analysis/incidents/incidents_out.h"
 #include "analysis/render/human.h"
 #include "analysis/render/sort_rows.h"
@@ -87,6 +88,7 @@ void classify(Capture& capture, const Summary& summary) {
   if (!found.list.empty()) {
     capture.rank = Rank::failure;
     add_failures(capture, found.list, summary.run);
+    if (!summary.inferred_names.empty()) capture.caveats.push_back(InferredNames(summary.inferred_names).note() + '.');
   } else if (!doubt.empty()) {
     capture.rank = Rank::inconclusive;
     capture.remark = doubt;

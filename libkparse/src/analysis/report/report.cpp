@@ -12,7 +12,6 @@ Report::Report(const Summary& s, NodeClues clues)
     : data(s.traffic.value()),
       summary(s.run),
       topic_names(s.topic_names),
-      inferred_names(s.inferred_names),
       clusters(s),
       topics(named_topics(data.topics, s.topic_names)),
       headers(named_headers(data.headers, s.topic_names, clusters)),

@@ -73,7 +73,7 @@ struct Report {
 
   const Traffic& data;
   const RunStats& summary;
-  const TopicNames &topic_names, &inferred_names;
+  const TopicNames& topic_names;
   TopicClusters clusters;
   std::vector<NamedTopic> topics;
   std::vector<NamedHeader> headers;
@@ -150,7 +150,6 @@ void text_apis(Page&, const Report&);
 void text_queued_by_broker(Page&, const Report&);
 void text_errors(Page&, const Report&);
 void text_topics(Page&, const Report&);
-void text_inferred(Page&, const TopicNames& inferred);
 void text_schemas(Page&, const Report&);
 void text_headers(Page&, const Report&);
 [[nodiscard]] bool copies_lose_headers(const Report&);

@@ -189,12 +189,9 @@ std::vector<CarrierTally::Agreed> looks_like(const NamedTopic& t) {
 // JSON (report, topics): `topicIds` lists a topic's ids if it had several. `looksLike` lists the conventions that were
 // recognised in its headers or values, with any `schemaIds`.
 void describe_topics(Fields& f, const Report& r) {
-  std::set<std::string_view> inferred;
-  for (const auto& [id, name] : r.inferred_names) inferred.insert(name);
   f.rows("topics", r.topics, [&](const NamedTopic& t) {
     const TopicRow& row = t.row;
     f.topic(t.label);
-    if (inferred.contains(t.label.name)) f.flag("nameInferred", true);
     if (t.ids.size() > 1) f.texts("topicIds", t.ids);
     f.count("partitions", row.partitions.count());
     describe_flow(f, "produced", row.produced);
@@ -230,13 +227,6 @@ void describe_topics(Fields& f, const Report& r) {
     describe_hosts(f, "producers", row.produced.clients);
     describe_hosts(f, "consumers", row.fetched.clients);
   });
-}
-
-void text_inferred(Page& page, const TopicNames& inferred) {
-  std::vector<std::string> names;
-  for (const auto& [id, name] : inferred) names.push_back(shown(name));
-  std::ranges::sort(names);
-  if (!names.empty()) page.items(0, "Names of topic ids, inferred from the traffic: ", first_of(std::move(names), 50));
 }
 
 void text_topics(Page& page, const Report& r) {

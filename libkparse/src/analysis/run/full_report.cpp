@@ -2,6 +2,7 @@
 #include "analysis/run/full_report.h"
 
 #include "analysis/common/concern.h"
+#include "analysis/common/inferred_names.h"
 #include "analysis/common/merge_limits.h"
 #include "analysis/details/everything.h"
 #include "analysis/incidents/context/identities.h"
@@ -92,7 +93,7 @@ void compose_verdict(Page& page, const FullReport& all, const std::vector<std::s
   if (!selection.empty()) page.line(0, "Only the traffic selected by{}", printable(shell_words(selection)));
   page.section("seen");
   report::text_seen(page, all.report);
-  if (!all.has_tables_first()) report::text_inferred(page, all.summary.inferred_names);
+  if (!all.has_tables_first()) compose(page, InferredNames(all.summary.inferred_names));
 }
 
 void compose_tables(Page& page, const FullReport& all) {
@@ -107,7 +108,7 @@ void compose_footer(Page& page, const FullReport& all) {
   if (all.has_tables_first() && all.incidents) {
     page.section("seen");
     if (!all.summary.inferred_names.empty()) page.blank();
-    report::text_inferred(page, all.summary.inferred_names);
+    compose(page, InferredNames(all.summary.inferred_names));
   }
   if (all.report.shows_all() || (all.summary.run.analysed_nothing() && all.report.data.tls.by_key.empty())) return;
   page.blank();

@@ -11,6 +11,7 @@
 
 #include "analysis/audit/audit.h"
 #include "analysis/audit/clients.h"
+#include "analysis/common/inferred_names.h"
 #include "analysis/common/phrases.h"
 #include "analysis/details/everything.h"
 #include "analysis/findings/findings_out.h"
@@ -133,8 +134,11 @@ void describe_metrics(Fields& f, const std::map<std::string, Metric>& metrics) {
 
 // JSON (report, shards): This lists each merged summary's `captures`, `.findings`, `.guarantees` and `.details`. It
 // appears if the summaries lacked the events that `kparse merge` needs to combine these results.
-void describe_view(const Summary& summary, const RenderOptions& options, FieldVisitor& visitor) {
+void describe_view(const Summary& summary, const RenderOptions& options, FieldVisitor& out) {
   const std::vector<std::string> captures = captures_of(summary);
+  const InferredNames inferred(summary.inferred_names);
+  InferredMarks marks(out, inferred);
+  FieldVisitor& visitor = inferred.names.empty() ? out : marks;
   Fields f(visitor, captures);
   const bool report = options.view == View::report;
   if (options.view == View::audit) {
@@ -142,6 +146,7 @@ void describe_view(const Summary& summary, const RenderOptions& options, FieldVi
     describe(f, judged.audit);
     return describe(f, check_of(judged.audit, summary), summary.run);
   }
+  describe(f, inferred);
   if (options.view == View::headers)
     return report::describe_header_view(f, report::Report(summary), options.required_headers);
   if (report && summary.traffic) describe(f, FullReport(summary));
@@ -310,7 +315,7 @@ bool needs_topic_id_note(const Shard& shard, const RenderOptions& options) {
 void compose_topic_id_note(Page& page, const Summary& summary, const RenderOptions& options) {
   if (!summary.inferred_names.empty() && options.view != View::report) {
     page.blank();
-    report::text_inferred(page, summary.inferred_names);
+    compose(page, InferredNames(summary.inferred_names));
   }
   if (std::ranges::none_of(summary.shards, [&](const Shard& shard) { return needs_topic_id_note(shard, options); }))
     return;
@@ -323,7 +328,7 @@ void compose_headers(Page& page, const Summary& summary, const RenderOptions& op
   report::Report traffic(summary);
   if (options.all) traffic.least_rows = SIZE_MAX;
   report::compose_header_view(page, traffic, options);
-  report::text_inferred(page, summary.inferred_names);
+  compose(page, InferredNames(summary.inferred_names));
   compose_selection(page, check_of(traffic, report::check_required(traffic, options.required_headers)), summary.run);
 }
 
@@ -349,8 +354,10 @@ void compose_view(const Summary& summary, const RenderOptions& options, BlockVis
 // error.
 void write_findings_ndjson(const Summary& summary, Output& out) {
   JsonRenderer json(out);
+  const InferredNames inferred(summary.inferred_names);
+  InferredMarks marks(json, inferred);
   for (const Shard& shard : summary.shards) {
-    Fields f(json, shard.captures);
+    Fields f(marks, shard.captures);
     for (const Finding& finding : shard.findings.value().findings) f.object({}, [&] { describe(f, finding); });
   }
 }
@@ -394,7 +401,9 @@ Status write_view(const Summary& summary, const RenderOptions& options, Output& 
   } else if (options.format == Format::csv && (options.view == View::audit || options.view == View::headers)) {
     const std::vector<std::string> captures = captures_of(summary);
     CsvRenderer csv(out);
-    Fields f(csv, captures);
+    const InferredNames inferred(summary.inferred_names);
+    InferredMarks marks(csv, inferred, InferredMarks::As::column);
+    Fields f(options.view == View::headers ? static_cast<FieldVisitor&>(marks) : csv, captures);
     if (options.view == View::audit)
       describe_lines(f, JudgedSummary(summary, options).audit);
     else
@@ -404,7 +413,8 @@ Status write_view(const Summary& summary, const RenderOptions& options, Output& 
   } else if (options.format == Format::sarif && findings) {
     std::vector<Found> runs;
     runs.reserve(summary.shards.size());
-    for (const Shard& shard : summary.shards) runs.push_back({shard.findings.value(), shard.captures});
+    const InferredNames inferred(summary.inferred_names);
+    for (const Shard& shard : summary.shards) runs.push_back({shard.findings.value(), shard.captures, &inferred});
     write_sarif(out, runs, check_of_findings(summary));
   } else {
     return {Failure::bad_argument, "this view cannot be written in this format"};

@@ -76,7 +76,8 @@ inline constexpr SheetColumn incident_columns[] = {{"cause"},
                                                    {"affectedCut"},
                                                    {"clusterId"},
                                                    {"evidenceCapture", "evidence.capture"},
-                                                   {"evidencePacket", "evidence.packet"}};
+                                                   {"evidencePacket", "evidence.packet"},
+                                                   {"nameInferred"}};
 
 // Columns (report --table topics): `fetchedRecords` includes the records that followers fetch. For the records that
 // applications read, use `consumedRecords`. The `copies…` columns count a record each time that it is produced or
@@ -133,9 +134,9 @@ inline constexpr SheetColumn broker_columns[] = {{"brokerId"},
 // - `producedTopics`, `fetchedTopics` and `groups` are those of its client id on its hosts.
 // - `betweenBrokers` marks the clients that brokers and controllers run. It is empty with `--brief`.
 inline constexpr SheetColumn client_columns[] = {
-    {"clientId"},      {"software"},       {"softwareVersion"}, {"user"},        {"mechanism"},
-    {"authenticated"}, {"hosts"},          {"proxiedHosts"},    {"connections"}, {"requests"},
-    {"apiVersions"},   {"producedTopics"}, {"fetchedTopics"},   {"groups"},      {"betweenBrokers"}};
+    {"clientId"},      {"software"},     {"softwareVersion"}, {"user"},        {"mechanism"},   {"authenticated"},
+    {"hosts"},         {"proxiedHosts"}, {"connections"},     {"requests"},    {"apiVersions"}, {"producedTopics"},
+    {"fetchedTopics"}, {"groups"},       {"betweenBrokers"},  {"nameInferred"}};
 
 // Columns (report --table apis): A row adds up all traffic of an API. The text report shows the requests of
 // applications apart from those between brokers, so its latencies can differ. The `latency…` columns include long
@@ -162,9 +163,9 @@ inline constexpr SheetColumn api_columns[] = {{"api"},
                                               {"ownLatencyMeanMs", "ownLatencyMs.mean"}};
 
 inline constexpr SheetColumn error_columns[] = {
-    {"error", "name"}, {"code"},       {"count"},     {"api"},   {"apiKey"},
-    {"topic"},         {"topicId"},    {"partition"}, {"group"}, {"firstClientId", "clientId"},
-    {"firstCapture"},  {"firstPacket"}};
+    {"error", "name"}, {"code"},        {"count"},       {"api"},   {"apiKey"},
+    {"topic"},         {"topicId"},     {"partition"},   {"group"}, {"firstClientId", "clientId"},
+    {"firstCapture"},  {"firstPacket"}, {"nameInferred"}};
 
 // Columns (report --table timeline): There is one row for each time step.
 inline constexpr SheetColumn timeline_columns[] = {{"time"},
@@ -209,7 +210,8 @@ inline constexpr SheetColumn offset_columns[] = {{"group"},
                                                  {"failedCommits", "failed"},
                                                  {"committedAt"},
                                                  {"endAt"},
-                                                 {"clusterId"}};
+                                                 {"clusterId"},
+                                                 {"nameInferred"}};
 
 inline constexpr SheetColumn producer_columns[] = {{"transactionalId"},
                                                    {"producerId"},
@@ -227,7 +229,8 @@ inline constexpr SheetColumn producer_columns[] = {{"transactionalId"},
                                                    {"topics", "partitions.topic"},
                                                    {"topicIds", "partitions.topicId"},
                                                    {"errorNames", "errors.error"},
-                                                   {"clusterId"}};
+                                                   {"clusterId"},
+                                                   {"nameInferred"}};
 
 inline constexpr SheetColumn transaction_columns[] = {{"transactionalId"},
                                                       {"producerId"},
@@ -247,6 +250,7 @@ inline constexpr SheetColumn transaction_columns[] = {{"transactionalId"},
                                                       {"startPacket", "beginPacket"},
                                                       {"endCapture"},
                                                       {"endPacket"},
-                                                      {"clusterId"}};
+                                                      {"clusterId"},
+                                                      {"nameInferred"}};
 
 }  // namespace kparse::analysis::sheets

@@ -137,7 +137,6 @@ void add_topic_rows(const RowSource& source) {
   for (const FieldTree& row : source.json["topicTraffic"].items) traffic.emplace(label(row), &row);
   const FieldTree unknown;
   source.for_each([&](FieldTree& row, const FieldTree& /*owner*/) {
-    if (!row.has("nameInferred")) row.add("nameInferred", FieldType::boolean, false);
     const auto found = traffic.find(label(row));
     source.add(row, found != traffic.end() ? *found->second : unknown);
   });

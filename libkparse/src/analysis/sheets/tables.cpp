@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "analysis/sheets/tables.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "analysis/common/blind_spot.h"
 #include "analysis/common/check_result.h"
+#include "analysis/common/inferred_names.h"
 #include "analysis/sheets/columns.h"
 #include "analysis/sheets/rows.h"
 
@@ -45,6 +48,14 @@ std::vector<std::string> limit_warnings(const FieldTree& json) {
   for (const FieldTree& limit : (report ? json["seen"] : json)["limits"].items)
     warnings.push_back(fmt::format("not seen: {} beyond the limit", limit[report ? "name" : "table"].text()));
   return warnings;
+}
+
+/// Whether a `topic`, or a list such as `fetchedTopics`, anywhere in `tree` has an inferred name.
+bool has_inferred_name(const FieldTree& tree, const InferredNames& inferred, bool is_topic = false) {
+  is_topic = is_topic || tree.name == "topic" || tree.name.ends_with("Topics");
+  if (is_topic && inferred.names.contains(tree.text())) return true;
+  return std::ranges::any_of(tree.items,
+                             [&](const FieldTree& item) { return has_inferred_name(item, inferred, is_topic); });
 }
 
 struct Coverage {
@@ -100,8 +111,11 @@ Status TableWriter::add(const Summary& summary, std::vector<std::string>& warnin
   const bool counts_are_right = coverage.name == "selected" || coverage.name == "partial";
   const Zeros zeros = coverage.in_doubt && !counts_are_right ? Zeros::unknown : Zeros::measured;
   bool has_rows = false;
+  const InferredNames inferred(summary.inferred_names);
   const auto add_row = [&](const FieldTree& row, const FieldTree& more) {
-    sheet_.add_row({&capture, &row, &more}, zeros);
+    FieldTree mark;
+    if (!row.items.empty()) mark.add("nameInferred", FieldType::boolean, has_inferred_name(row, inferred));
+    sheet_.add_row({&capture, &mark, &row, &more}, zeros);
     has_rows = true;
   };
   kind_.add_rows({summary, sheet_, description, json, kind_.list, add_row});

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "model/cluster/topics.h"
 #include "model/cluster/brokers.h"
-#include "stream/session/cluster_state.h"
 
 #include <algorithm>
 
@@ -100,7 +99,6 @@ void Topics::learn_names() {
 
 std::map<std::array<std::uint8_t, 16>, std::string> Topics::inferred_names() const {
   std::map<std::array<std::uint8_t, 16>, std::string> names;
-  for (const auto& id : ClusterState::of(cluster_).inferred) names.emplace(id, cluster_.topic_name(id.data()));
   topics_.each([&](const Topic& topic) {
     if (topic.inferred && cluster_.topic_name(topic.id.data()).empty()) names.emplace(topic.id, topic.name);
   });
