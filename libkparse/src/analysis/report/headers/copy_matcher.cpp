@@ -64,15 +64,17 @@ void CopyMatcher::make_room() {
   if (load_ < most_records_) return;
   for (const auto& [hash, sightings] : older_)
     for (const Sighting& sighting : sightings) sighting.visit.party->forgotten += sighting.counts ? 1 : 0;
-  older_.clear();
-  older_.swap(newer_);
+  older_ = std::exchange(newer_, {});
   load_ = 0;
 }
 
 CopyMatcher::Sightings& CopyMatcher::entry(std::size_t hash) {
-  const auto [found, fresh] = newer_.try_emplace(hash);
+  const auto [found, fresh] = newer_.insert({hash, {}});
   if (!fresh) return found->second;
-  if (const auto old = older_.extract(hash)) found->second = std::move(old.mapped());
+  if (const auto old = older_.find(hash); old != older_.end()) {
+    found->second = std::move(old->second);
+    older_.erase(old);
+  }
   for (const Sighting& sighting : found->second) load_ += 1 + sighting.headers.size() / headers_per_sighting;
   return found->second;
 }
@@ -84,7 +86,10 @@ CopyMatcher::Entries CopyMatcher::entries_of(const CopyParty& party, const Recor
   const std::size_t value = mix(hash(party.host), hash(text(record.value)));
   const std::size_t content = mix(value, hash(text(record.key)));
   const std::size_t timed = record.value.size() >= long_value_bytes ? value : content;
-  return {entry(content), entry(mix(~timed, static_cast<std::size_t>(record.timestamp))), content};
+  entry(content);
+  Sightings& by_time = entry(mix(~timed, static_cast<std::size_t>(record.timestamp)));
+  // The second entry may have moved the first.
+  return {newer_.find(content)->second, by_time, content};
 }
 
 bool CopyMatcher::add(Sightings& sightings, const Sighting& sighting) {

@@ -14,9 +14,9 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <unordered_map>
 #include <vector>
 
+#include "base/support/hash_table.h"
 #include "kparse/analysis/client.h"
 #include "kparse/analysis/topics.h"
 #include "kparse/records.h"
@@ -98,7 +98,7 @@ class CopyMatcher {
     std::vector<HeaderDigest> headers = {};
   };
   using Sightings = std::vector<Sighting>;
-  using Table = std::unordered_map<std::size_t, Sightings>;
+  using Table = capture::HashMap<std::size_t, Sightings>;
   struct Entries {
     Sightings& by_content;  ///< Host, key and value.
     Sightings& by_time;     ///< Host, value and timestamp, and the key unless the value is long.
