@@ -3,6 +3,7 @@
 
 #include <fmt/ranges.h>
 
+#include "analysis/report/headers/section_fates.h"
 #include "analysis/report/missing_records.h"
 #include "analysis/report/report.h"
 #include "kparse/analysis/pipeline.h"
@@ -39,7 +40,8 @@ int report_headers(Context& context, HeaderSetup& headers, const std::vector<std
                                   .infer_names = true,
                                   .filters_only_records = true,
                                   .header_copies = !csv,
-                                  .required_headers = required};
+                                  .required_headers = required,
+                                  .header_fates = true};
   Summary summary;
   const int status = exit_status(Pipeline(reading, analyzers).run(context.options.captures, summary));
   if (status == status_usage || read_nothing(summary.run)) return status;
@@ -54,8 +56,11 @@ int report_headers(Context& context, HeaderSetup& headers, const std::vector<std
   context.show(summary, view);
   if (!csv && required.empty()) return status;
   const report::Report traffic(summary);
-  if (csv)
+  if (csv) {
     for (const TableLimit& limit : traffic.full) context.diagnostics.warning("", report::not_seen(limit));
+    if (const std::string fates = report::fates_sentence(traffic); !fates.empty())
+      context.diagnostics.warning("", fates);
+  }
   return required.empty() ? status : check_required_headers(context, traffic, view, status);
 }
 

@@ -60,6 +60,8 @@ struct AnalyzerOptions {
   bool header_copies = false;
   /// Those of RenderOptions::required_headers. One with a wildcard or a value can be checked only if it is given here.
   std::vector<std::string> required_headers = {};
+  /// HeaderCopies::fates, with `report`. Files that have transactions are read once more, to learn their outcomes.
+  bool header_fates = false;
 };
 
 /// A Pipeline analyses one observation: either one run(), or feed() and advance() up to finish(). After that, and after

@@ -23,6 +23,7 @@
 #include "analysis/report/report_observer.h"
 #include "analysis/report/schema_analyzer.h"
 #include "analysis/report/tls_estimates.h"
+#include "analysis/run/fate_counter.h"
 #include "analysis/run/message_counter.h"
 #include "analysis/run/relation_tracker.h"
 #include "analysis/run/row_choice.h"
@@ -153,8 +154,8 @@ T& Analyzers::add_unselected(Arguments&&... arguments) {
   return analyzer;
 }
 
-Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster,
-                     bool reads_files, const Extension& extension)
+Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, Cluster& cluster,
+                     bool reads_files, const Extension& extension, const std::vector<std::string>* files)
     : reading_(pipeline), model_(cluster, model::Budget::of_bytes(pipeline.memory_budget)) {
   model_.expiry().idle_ns = options.expires_after_ns;
   event_options_.as_given = &pipeline;
@@ -186,6 +187,11 @@ Analyzers::Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipe
     model_.events().add(filter_.value());
   }
   if (options.report) add_report(options);
+  if (options.report && options.header_fates && files != nullptr) {
+    own_.push_back(
+        make_fate_counter(model_, cluster, *files, pipeline, options.records, choice_ ? &choice_->chosen() : nullptr));
+    all_.push_back({own_.back().get(), false});
+  }
   if (options.groups || options.details) {
     // The ends of a group's partitions are in messages that do not name the group.
     if (options.groups) reading_.filter.groups.clear();

@@ -51,8 +51,9 @@ Status run_extended(const std::vector<std::string>& files, const PipelineOptions
 class Analyzers {  // NOLINT(clang-analyzer-optin.performance.Padding): later members are built from earlier ones
  public:
   /// `pipeline` and `cluster` must outlive this object. `reads_files`: the packets are neither live nor fed.
-  Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, const Cluster& cluster, bool reads_files,
-            const Extension& extension = {});
+  /// If there are `files`, they are the input, and must outlive it too.
+  Analyzers(const AnalyzerOptions& options, const PipelineOptions& pipeline, Cluster& cluster, bool reads_files,
+            const Extension& extension = {}, const std::vector<std::string>* files = nullptr);
   Analyzers(const Analyzers&) = delete;
   Analyzers& operator=(const Analyzers&) = delete;
   ~Analyzers();

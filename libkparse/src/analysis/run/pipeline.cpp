@@ -158,7 +158,7 @@ class PipelineRun {
     if (events_) return {};
     if (Status status = check_options(); !status.ok()) return status;
     analyzers_ = std::make_unique<Analyzers>(wanted_, options_, cluster(), !files_.empty() && options_.live == nullptr,
-                                             extension_);
+                                             extension_, &files_);
     EventOptions more = analyzers_->event_options();
     more.source = source;
     if (options_.live == nullptr && !files_.empty()) more.proxy_corrections = &proxy_corrections_;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // HeaderUse as JSON and CSV.
 #include "analysis/report/headers/header_use.h"
+#include "analysis/report/headers/section_fates.h"
 #include "analysis/report/report.h"
 
 namespace kparse::analysis::report {
@@ -122,6 +123,7 @@ void describe_header_view(Fields& f, const Report& report, const std::vector<std
   describe_headers(f, report);
   describe_header_use(f, report);
   describe_copies(f, report);
+  describe_fates(f, report);
   f.rows("required", checks, [&](const RequiredHeader& header) { describe_required(f, header); });
   analysis::describe(f, check_of(report, checks), report.summary);
 }

@@ -8,6 +8,7 @@
 
 #include "analysis/render/sort_rows.h"
 #include "analysis/report/headers/header_use.h"
+#include "analysis/report/headers/section_fates.h"
 #include "analysis/report/missing_records.h"
 #include "analysis/report/text_parts.h"
 #include "base/support/ascii.h"
@@ -349,6 +350,7 @@ void compose_header_view(Page& page, const Report& report, const RenderOptions& 
     for (const std::string& sentence : std::span(on_values).first(most)) page.paragraph(sentence, 4, "  - ");
     and_more(page, most, on_values.size(), "notes on values");
   }
+  text_fates(page, report, has_tables);
   if (has_tables) {
     text_copies(page, report);
     compose_client_headers(page, report);
