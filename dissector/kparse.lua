@@ -2091,24 +2091,24 @@ function modules.fate()
 local schema = require("schema")
 local fate = {}
 
-local DUPLICATE = "DUPLICATE_SEQUENCE_NUMBER"
 -- The leader may have written the batch in spite of these errors.
 local IN_DOUBT = { UNKNOWN_SERVER_ERROR = true, REQUEST_TIMED_OUT = true, NETWORK_EXCEPTION = true,
-  NOT_ENOUGH_REPLICAS_AFTER_APPEND = true, KAFKA_STORAGE_ERROR = true }
+  NOT_ENOUGH_REPLICAS_AFTER_APPEND = true, KAFKA_STORAGE_ERROR = true, DUPLICATE_SEQUENCE_NUMBER = true }
 local OF_OUTCOME = { committed = "stored", aborted = "aborted" }
 local COUNTS = { stored = true, delivered = true, unknown = true }
 
 -- `code` is the error code of a Produce response, or nil without one.
-function fate.is_in_doubt(code)
+function fate.is_in_doubt(code, has_offset)
+  if code and schema.errors[code] == "NOT_LEADER_OR_FOLLOWER" then return has_offset end
   return not code or IN_DOUBT[schema.errors[code]] or false
 end
 
 local function when_produced(evidence)
   local code = evidence.error
-  local is_in_doubt, is_duplicate = fate.is_in_doubt(code), code and schema.errors[code] == DUPLICATE
-  if not (code == 0 or is_in_doubt or is_duplicate) then return "refused" end
+  local is_in_doubt = fate.is_in_doubt(code, evidence.has_offset)
+  if not (code == 0 or is_in_doubt) then return "refused" end
   if evidence.is_damaged then return "damaged" end
-  if evidence.repeated or is_duplicate then return "repeated" end
+  if evidence.repeated then return "repeated" end
   local has_transaction = evidence.transactional and not evidence.control
   local if_written = has_transaction and (OF_OUTCOME[evidence.transaction] or "unknown") or "stored"
   return is_in_doubt and if_written == "stored" and "unknown" or if_written
@@ -2197,8 +2197,8 @@ local function write_of(message, set)
   if not first or first < 0 then return { place = place, repeated = false } end
   local producer = data:sub(at + 44, at + 53)
   local write = { place = place, repeated = false, first = first, last = first + int32(data, at + 23),
-    stream = producer .. connection.client_host .. " " .. (message.exchange.client_id or "") .. "\0" .. place,
-    crc = int32(data, at + 17), server = connection.server }
+    stream = producer .. (message.exchange.client_id or "") .. "\0" .. place,
+    crc = int32(data, at + 17), connection = connection, packet = message.packet }
   if (message.transactional_id or "") ~= "" then transaction_ends.add_write(message, write, producer) end
   return write
 end
@@ -2217,8 +2217,9 @@ local function apply_results(writes, results)
   for position, write in pairs(writes) do
     local result = not write.error and results[write.place]
     if result then
-      write.error = result.error_code
-      write.repeated = write.stream and resends.add(write, write.error, bytes.int64(result.base_offset, 0))
+      local offset = bytes.int64(result.base_offset, 0)
+      write.error, write.has_offset = result.error_code, result.error_code ~= 0 and offset >= 0 or nil
+      write.repeated = write.stream and resends.add(write, write.error, offset)
       if write.error == 0 and not (write.repeated or write.epoch) then writes[position] = ACKNOWLEDGED end
     end
   end
@@ -2276,8 +2277,9 @@ local function add_produce_evidence(evidence, message, set)
   -- Even a damaged batch may yet turn out to be refused.
   if not write or message.learns and message.acks ~= 0 then return end
   evidence.source, evidence.error, evidence.repeated = "produce", write.error, write.repeated
+  evidence.has_offset = write.has_offset
   -- A dissector does not see connections close, so it cannot tell which of several attempts in doubt counts.
-  if not fate.is_in_doubt(write.error) then
+  if not fate.is_in_doubt(write.error, write.has_offset) then
     evidence.transaction = transaction_ends.outcome_of(write)
   elseif write.stream and resends.is_acknowledged(write) then
     evidence.repeated = true
@@ -7361,7 +7363,7 @@ end
 
 function modules.resends()
 -- Of the attempts to send one idempotent batch, chooses the one that counts, as libkparse/src/model/fate/resends.cpp
--- does. A `write` has the key of its `stream`, its `first` and `last` sequence number, its `crc` and its `server`.
+-- does. A `write` has the key of its `stream`, its `first` and `last` sequence number, `crc`, `connection` and `packet`.
 local fate = require("fate")
 local resends = {}
 
@@ -7399,23 +7401,38 @@ local function covers(runs, write)
   return false
 end
 
--- Call this for each attempt that has a response. Returns whether an earlier attempt counts in its place.
+-- An attempt can end long after its resend was acknowledged, as on a connection that has stalled.
+local function was_overtaken(stream, write)
+  return write.packet < stream.displaced and covers(stream.acknowledged, write)
+end
+
+local function has_acknowledged(stream, write)
+  for _, other in ipairs(stream) do
+    if other.first == write.first and other.crc == write.crc then return true end
+  end
+  return was_overtaken(stream, write)
+end
+
+local function begin_stream(write)
+  streams[write.stream] = { acknowledged = {}, next = 0, displaced = 0 }
+  return streams[write.stream]
+end
+
+-- Call this for each attempt that has a response. Returns whether an acknowledged attempt counts in its place.
 function resends.add(write, code, base_offset)
-  if code ~= 0 and not fate.is_in_doubt(code) then return false end
-  local stream = streams[write.stream] or { acknowledged = {}, in_doubt = {}, next = 0 }
-  streams[write.stream] = stream
-  if code ~= 0 then
-    if covers(stream.acknowledged, write) or covers(stream.in_doubt, write) then return true end
-    add_run(stream.in_doubt, write.first, write.last)
-    return false
-  end
-  -- With another offset, the broker has stored it twice. Another server may be in another cluster.
-  for i = 1, #stream do
-    local earlier = stream[i]
+  if code ~= 0 then return fate.is_in_doubt(code, base_offset >= 0) and resends.is_acknowledged(write) or false end
+  local stream = streams[write.stream] or begin_stream(write)
+  local may_begin, connection = write.first == 0, write.connection
+  for _, earlier in ipairs(stream) do
     local has_same_place = earlier.first == write.first and (earlier.offset == base_offset or base_offset < 0)
-    if has_same_place and (earlier.crc == write.crc or stream.server == write.server) then return true end
+    local is_same_producer = earlier.connection == connection
+      or not may_begin and earlier.connection.server == connection.server
+    if has_same_place and (earlier.crc == write.crc or is_same_producer) then return true end
   end
-  write.offset, stream.server = base_offset, write.server
+  if was_overtaken(stream, write) then return true end
+  if may_begin and stream.acknowledged[1] == 0 then stream = begin_stream(write) end
+  local displaced = stream[stream.next + 1]
+  write.offset, stream.displaced = base_offset, math.max(stream.displaced, displaced and displaced.packet or 0)
   stream[stream.next + 1], stream.next = write, (stream.next + 1) % RECENT
   add_run(stream.acknowledged, write.first, write.last)
   return false
@@ -7424,7 +7441,7 @@ end
 -- For an attempt whose result is in doubt: whether the broker has acknowledged another so far.
 function resends.is_acknowledged(write)
   local stream = streams[write.stream]
-  return stream and covers(stream.acknowledged, write)
+  return stream and has_acknowledged(stream, write)
 end
 
 return resends

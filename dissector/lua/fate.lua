@@ -5,24 +5,24 @@
 local schema = require("schema")
 local fate = {}
 
-local DUPLICATE = "DUPLICATE_SEQUENCE_NUMBER"
 -- The leader may have written the batch in spite of these errors.
 local IN_DOUBT = { UNKNOWN_SERVER_ERROR = true, REQUEST_TIMED_OUT = true, NETWORK_EXCEPTION = true,
-  NOT_ENOUGH_REPLICAS_AFTER_APPEND = true, KAFKA_STORAGE_ERROR = true }
+  NOT_ENOUGH_REPLICAS_AFTER_APPEND = true, KAFKA_STORAGE_ERROR = true, DUPLICATE_SEQUENCE_NUMBER = true }
 local OF_OUTCOME = { committed = "stored", aborted = "aborted" }
 local COUNTS = { stored = true, delivered = true, unknown = true }
 
 -- `code` is the error code of a Produce response, or nil without one.
-function fate.is_in_doubt(code)
+function fate.is_in_doubt(code, has_offset)
+  if code and schema.errors[code] == "NOT_LEADER_OR_FOLLOWER" then return has_offset end
   return not code or IN_DOUBT[schema.errors[code]] or false
 end
 
 local function when_produced(evidence)
   local code = evidence.error
-  local is_in_doubt, is_duplicate = fate.is_in_doubt(code), code and schema.errors[code] == DUPLICATE
-  if not (code == 0 or is_in_doubt or is_duplicate) then return "refused" end
+  local is_in_doubt = fate.is_in_doubt(code, evidence.has_offset)
+  if not (code == 0 or is_in_doubt) then return "refused" end
   if evidence.is_damaged then return "damaged" end
-  if evidence.repeated or is_duplicate then return "repeated" end
+  if evidence.repeated then return "repeated" end
   local has_transaction = evidence.transactional and not evidence.control
   local if_written = has_transaction and (OF_OUTCOME[evidence.transaction] or "unknown") or "stored"
   return is_in_doubt and if_written == "stored" and "unknown" or if_written

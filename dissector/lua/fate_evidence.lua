@@ -37,8 +37,8 @@ local function write_of(message, set)
   if not first or first < 0 then return { place = place, repeated = false } end
   local producer = data:sub(at + 44, at + 53)
   local write = { place = place, repeated = false, first = first, last = first + int32(data, at + 23),
-    stream = producer .. connection.client_host .. " " .. (message.exchange.client_id or "") .. "\0" .. place,
-    crc = int32(data, at + 17), server = connection.server }
+    stream = producer .. (message.exchange.client_id or "") .. "\0" .. place,
+    crc = int32(data, at + 17), connection = connection, packet = message.packet }
   if (message.transactional_id or "") ~= "" then transaction_ends.add_write(message, write, producer) end
   return write
 end
@@ -57,8 +57,9 @@ local function apply_results(writes, results)
   for position, write in pairs(writes) do
     local result = not write.error and results[write.place]
     if result then
-      write.error = result.error_code
-      write.repeated = write.stream and resends.add(write, write.error, bytes.int64(result.base_offset, 0))
+      local offset = bytes.int64(result.base_offset, 0)
+      write.error, write.has_offset = result.error_code, result.error_code ~= 0 and offset >= 0 or nil
+      write.repeated = write.stream and resends.add(write, write.error, offset)
       if write.error == 0 and not (write.repeated or write.epoch) then writes[position] = ACKNOWLEDGED end
     end
   end
@@ -116,8 +117,9 @@ local function add_produce_evidence(evidence, message, set)
   -- Even a damaged batch may yet turn out to be refused.
   if not write or message.learns and message.acks ~= 0 then return end
   evidence.source, evidence.error, evidence.repeated = "produce", write.error, write.repeated
+  evidence.has_offset = write.has_offset
   -- A dissector does not see connections close, so it cannot tell which of several attempts in doubt counts.
-  if not fate.is_in_doubt(write.error) then
+  if not fate.is_in_doubt(write.error, write.has_offset) then
     evidence.transaction = transaction_ends.outcome_of(write)
   elseif write.stream and resends.is_acknowledged(write) then
     evidence.repeated = true

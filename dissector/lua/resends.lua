@@ -1,6 +1,6 @@
 -- SPDX-License-Identifier: GPL-2.0-or-later
 -- Of the attempts to send one idempotent batch, chooses the one that counts, as libkparse/src/model/fate/resends.cpp
--- does. A `write` has the key of its `stream`, its `first` and `last` sequence number, its `crc` and its `server`.
+-- does. A `write` has the key of its `stream`, its `first` and `last` sequence number, `crc`, `connection` and `packet`.
 local fate = require("fate")
 local resends = {}
 
@@ -38,23 +38,38 @@ local function covers(runs, write)
   return false
 end
 
--- Call this for each attempt that has a response. Returns whether an earlier attempt counts in its place.
+-- An attempt can end long after its resend was acknowledged, as on a connection that has stalled.
+local function was_overtaken(stream, write)
+  return write.packet < stream.displaced and covers(stream.acknowledged, write)
+end
+
+local function has_acknowledged(stream, write)
+  for _, other in ipairs(stream) do
+    if other.first == write.first and other.crc == write.crc then return true end
+  end
+  return was_overtaken(stream, write)
+end
+
+local function begin_stream(write)
+  streams[write.stream] = { acknowledged = {}, next = 0, displaced = 0 }
+  return streams[write.stream]
+end
+
+-- Call this for each attempt that has a response. Returns whether an acknowledged attempt counts in its place.
 function resends.add(write, code, base_offset)
-  if code ~= 0 and not fate.is_in_doubt(code) then return false end
-  local stream = streams[write.stream] or { acknowledged = {}, in_doubt = {}, next = 0 }
-  streams[write.stream] = stream
-  if code ~= 0 then
-    if covers(stream.acknowledged, write) or covers(stream.in_doubt, write) then return true end
-    add_run(stream.in_doubt, write.first, write.last)
-    return false
-  end
-  -- With another offset, the broker has stored it twice. Another server may be in another cluster.
-  for i = 1, #stream do
-    local earlier = stream[i]
+  if code ~= 0 then return fate.is_in_doubt(code, base_offset >= 0) and resends.is_acknowledged(write) or false end
+  local stream = streams[write.stream] or begin_stream(write)
+  local may_begin, connection = write.first == 0, write.connection
+  for _, earlier in ipairs(stream) do
     local has_same_place = earlier.first == write.first and (earlier.offset == base_offset or base_offset < 0)
-    if has_same_place and (earlier.crc == write.crc or stream.server == write.server) then return true end
+    local is_same_producer = earlier.connection == connection
+      or not may_begin and earlier.connection.server == connection.server
+    if has_same_place and (earlier.crc == write.crc or is_same_producer) then return true end
   end
-  write.offset, stream.server = base_offset, write.server
+  if was_overtaken(stream, write) then return true end
+  if may_begin and stream.acknowledged[1] == 0 then stream = begin_stream(write) end
+  local displaced = stream[stream.next + 1]
+  write.offset, stream.displaced = base_offset, math.max(stream.displaced, displaced and displaced.packet or 0)
   stream[stream.next + 1], stream.next = write, (stream.next + 1) % RECENT
   add_run(stream.acknowledged, write.first, write.last)
   return false
@@ -63,7 +78,7 @@ end
 -- For an attempt whose result is in doubt: whether the broker has acknowledged another so far.
 function resends.is_acknowledged(write)
   local stream = streams[write.stream]
-  return stream and covers(stream.acknowledged, write)
+  return stream and has_acknowledged(stream, write)
 end
 
 return resends

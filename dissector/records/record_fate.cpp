@@ -101,9 +101,10 @@ void BatchFate::add_produce_evidence(const RecordSet& set, const packet_info* pi
   is_decidable_ = kept != nullptr && (kept->error || !may_get_response);
   if (!is_decidable_) return;
   evidence_.error = kept->error;
+  evidence_.has_offset = kept->has_offset;
   evidence_.repeated = kept->repeated;
   // A dissector does not see connections close, so it cannot tell which of several attempts in doubt counts.
-  if (!model::is_in_doubt(kept->error))
+  if (!model::is_in_doubt(kept->error, kept->has_offset))
     evidence_.transaction = kept->transaction.outcome();
   else if (kept->idempotent != nullptr && capture()->resends.is_acknowledged(*kept->idempotent))
     evidence_.repeated = true;

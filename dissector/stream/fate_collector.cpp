@@ -70,7 +70,7 @@ void FateCollector::describe_write(SetEvidence& set, const RecordsSeen& seen, co
   const Bytes batch = seen.records.empty() ? frame.data.subspan(set.position - 4) : seen.records;
   const std::string_view client = connection_.proxied.empty() ? connection_.client : connection_.proxied;
   const auto route = model::IdempotentBatch::Route::of(client, message.words->client_id, connection_.server);
-  const auto idempotent = model::IdempotentBatch::of(route, seen.topic, seen.partition, batch);
+  const auto idempotent = model::IdempotentBatch::of(route, seen.topic, seen.partition, batch, frame.completed.time_ns);
   if (!idempotent) return;
   set.idempotent = &(*in_file_scope<model::IdempotentBatch>() = *idempotent);
   if (transactional_id_.empty()) return;
@@ -107,6 +107,7 @@ void FateCollector::apply_results(const Exchange& exchange) {
       continue;
     }
     set.error = result->error;
+    set.has_offset = result->offset >= 0;
     set.repeated = set.idempotent != nullptr && capture()->resends.add(*set.idempotent, set.error, result->offset);
   }
 }

@@ -20,9 +20,9 @@ namespace kparse::dissector {
 /// Of one record set in a Produce request or a Fetch response. It lives in Wireshark's file scope.
 struct SetEvidence {
   std::uint32_t position = 0;              ///< In the message, from its size field.
-  std::optional<std::int16_t> error = {};  ///< This and the next two are as in FateEvidence.
+  std::optional<std::int16_t> error = {};  ///< This and the next three are as in FateEvidence.
   std::int64_t fetch_offset = -1;
-  bool repeated = false;
+  bool repeated = false, has_offset = false;
   TransactionEnds::Membership transaction = {};
   const model::IdempotentBatch* idempotent = nullptr;
   std::uint64_t place = 0;  ///< A hash of the topic and the partition.

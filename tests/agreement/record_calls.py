@@ -119,7 +119,7 @@ def check_capture(path):
     for row in map(json.loads, done.stdout.split("\n")[:-1]):
         time_ns = int(datetime.fromisoformat(row["time"][:19] + "Z").timestamp()) * 10**9 + int(row["time"][20:29])
         place = [name_word(row["capture"]), row["packet"], time_ns, row["client"], row["server"]]
-        place += [name_word(row["clientId"]), row["via"], int(row.get("aborted", False))]
+        place += [name_word(row["clientId"]), row["via"], row["fate"], int(row.get("follower", False))]
         record = line_of(row["topic"] or row.get("topicId"), row["partition"], row["offset"], row)
         expected.append(" ".join(map(str, [*place, record])))
     expected += ["! " + line.removeprefix("kparse: ").replace("warning: ", "", 1) for line in done.stderr.splitlines()]

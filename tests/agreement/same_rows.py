@@ -32,7 +32,9 @@ def run(*arguments):
 def same(column, cell, value):
     if column in ("headers", "carrier"):
         return (json.loads(cell) if cell else None) == value
-    if column == "error":
+    if column in ("keySize", "valueSize") and value == -1:
+        return cell == ""
+    if column == "error" and not isinstance(value, str):
         return cell == (value["code"] if value else "")
     if column == "errorCodes":
         names, codes = cell.split(), value or []

@@ -63,6 +63,7 @@ SECTIONS = {
         f"records --format ndjson {DRAFT}",
         f"records --format ndjson {VALUES}",
     ),
+    "records --batches": ("records --batches --unverified --unmatched --format ndjson {}",),
     "trace": ("trace --format json {}", "trace --by key --format json {}"),
     "report": (
         "report --details --format json {}",

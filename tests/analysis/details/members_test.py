@@ -196,7 +196,8 @@ class Acquired(Case):
         )
 
     def listed(self, *args):
-        return [row["acquired"] for row in self.lines("records", "--format", "ndjson", *args)]
+        acquired = {"delivered": True, "skipped": False, "unknown": None}
+        return [acquired[row["fate"]] for row in self.lines("records", "--format", "ndjson", *args)]
 
     def test_marks(self):
         capture = self.capture([share_fetch(1, (1, 2), (4, 4))])
@@ -205,16 +206,16 @@ class Acquired(Case):
         self.assertEqual(self.listed(capture), expected)
         self.assertEqual(self.listed(capture, "--offset", "3"), [False])
         rows = csv.DictReader(self.run_kparse("records", "--format", "csv", capture).splitlines())
-        self.assertEqual([json.loads(row["acquired"]) for row in rows], expected)
+        self.assertEqual([row["fate"] == "delivered" for row in rows], expected)
         for command in (["records"], ["trace", "--list"]):
-            self.assertEqual(self.run_kparse(*command, capture).count("not acquired"), 3)
+            self.assertEqual(self.run_kparse(*command, capture).count("skipped"), 3)
 
     def test_against_the_log_of_a_java_consumer(self):
         capture = TESTS / "data/captures/real/kafka4/b-share-group.pcap"
         log = map(json.loads, gzip.decompress(capture.with_suffix(".records.jsonl.gz").read_bytes()).splitlines())
         rows = self.lines("records", "--format", "ndjson", "--api", "ShareFetch", capture)
         received = [(row["partition"], row["offset"]) for row in log if row["dir"] == "consumed"]
-        self.assertCountEqual([(row["partition"], row["offset"]) for row in rows if row["acquired"]], received)
+        self.assertCountEqual([(row["partition"], row["offset"]) for row in rows if row["fate"] == "delivered"], received)
         self.assertGreater(len(rows), len(received))
 
     def test_a_later_fetch_delivers_the_rest(self):
@@ -229,7 +230,7 @@ class Acquired(Case):
         capture = self.capture([share_fetch(1, *[(n, n) for n in range(6)])], snaplen=330)
         self.assertEqual(self.traced(capture), ([None] * 6, 0))
         self.assertEqual(self.listed(capture), [None] * 6)
-        self.assertEqual(self.run_kparse("records", capture).count("[unknown if acquired]"), 6)
+        self.assertEqual(self.run_kparse("records", capture).count("unknown"), 6)
 
 
 if __name__ == "__main__":

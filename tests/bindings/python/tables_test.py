@@ -40,13 +40,15 @@ def expected_row(line, columns):
     row["time"] = EPOCH + timedelta(microseconds=row["time_ns"] // 1000)
     for name in {"key", "value", "token"} & row.keys():
         row[name] = as_bytes(row[name])
+    row |= {name: None for name in ("key_size", "value_size") if row.get(name) == -1}
     if "headers" in row:
         row["headers"] = [{"name": str(name), "value": as_bytes(value)} for name, value, *_ in row["headers"]]
     return row
 
 
 def parsed(row):
-    return {name: json.loads(value) if value and name in JSON_COLUMNS else value for name, value in row.items()}
+    as_json = JSON_COLUMNS - {"error"} if "fate" in row else JSON_COLUMNS
+    return {name: json.loads(value) if value and name in as_json else value for name, value in row.items()}
 
 
 class Tables(PythonCase):
@@ -68,6 +70,11 @@ class Tables(PythonCase):
         self.assertEqual(polars.DataFrame(table).to_arrow().cast(arrow.schema), arrow)
         self.assertEqual(pyarrow.table(duckdb.sql('select * from "table"')).cast(arrow.schema), arrow)
         return len(rows)
+
+    def test_batches(self):
+        self.assertGreater(self.compare("records", JAVA, "--batches", batches=True), 0)
+        self.assertIn("next_offset", kparse.records(JAVA, batches=True).columns)
+        self.assertIn("value", kparse.records(JAVA, batches=False).columns)
 
     def compare_all(self, captures):
         for command in ("records", "frames", "lint"):

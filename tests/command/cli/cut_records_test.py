@@ -168,7 +168,7 @@ class CutRecords(KparseCase):
     def test_aborted(self):
         records = b"".join(batch(base, 2, TRANSACTIONAL) for base in (0, 2, 4))
         lines = self.lines("records", self.cut_fetch(records, 1, aborted=[2]), "--unverified", *NDJSON)
-        self.assertEqual([line.get("aborted", False) for line in lines], [False, False, True, True, True])
+        self.assertEqual([line["fate"] == "aborted" for line in lines], [False, False, True, True, True])
 
     def test_compressed(self):
         plain = b"".join(map(record, range(200)))

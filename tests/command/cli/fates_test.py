@@ -109,8 +109,42 @@ class Fates(KparseCase):
     def test_attempts_without_any_acknowledgement_count_once(self):
         attempt = send("a", error=TIMED_OUT, sequence=0)
         self.assertCountEqual(self.of(attempt, attempt), ["a unknown", "a repeated"])
+        self.assertEqual(self.of(send("a", error=DUPLICATE_SEQUENCE, sequence=0)), ["a unknown"])
         # Without idempotence, the broker may have stored both.
         self.assertEqual(self.of(send("a", error=TIMED_OUT), send("a", 1)), ["a unknown", "a stored"])
+
+    def test_a_deposed_leader_may_have_written_the_batch(self):
+        deposed = send("a", error=NOT_LEADER)
+        deposed["answer"]["responses"][0]["partitionResponses"][0]["baseOffset"] = 5
+        self.assertEqual(self.of(deposed, send("a", 6)), ["a unknown", "a stored"])
+
+    def test_a_resend_is_recognised_late_and_from_another_address(self):
+        steps = [send(key, n, sequence=n) for n, key in enumerate("abcdefgh")]
+        found = self.fates(self.capture(client("shop", 1, steps[0] | {"took": "5s"}), again(*steps)))
+        self.assertEqual([line for line in found if line.startswith("a")], ["a stored", "a repeated"])
+        for first in (steps[0], send("a", sequence=0)):
+            found = self.fates(self.capture(client("shop", 2, first), again(steps[0])))
+            self.assertCountEqual(found, ["a stored", "a repeated"])
+
+    def test_two_clusters_do_not_repeat_each_other(self):
+        one = client("shop", 1, *(send(key, n, sequence=n) for n, key in enumerate("abc")))
+        other = again(send("x", 0, sequence=0), send("y", 1, sequence=1), send("z", error=TIMED_OUT, sequence=2))
+        found = self.fates(self.capture(one, other | {"server": "10.0.1.9:9092"}))
+        self.assertEqual(found, [*(f"{key} stored" for key in "abcxy"), "z unknown"])
+
+    def test_a_new_cluster_hands_out_the_same_producer_id(self):
+        for first, second in (("ab", "xy"), ("abcdefgh", "stuvwxyz")):
+            runs = [[send(key, n, sequence=n) for n, key in enumerate(keys)] for keys in (first, second)]
+            found = self.fates(self.capture(client("shop", 1, *runs[0]), again(*runs[1])))
+            self.assertEqual(found, [f"{key} stored" for key in first + second])
+
+    def test_a_broker_drops_other_records_with_the_same_sequence(self):
+        self.assertEqual(self.of(send("a", 0, sequence=0), send("b", 0, sequence=0)), ["a stored", "b repeated"])
+
+    def test_a_transaction_may_span_two_leaders(self):
+        first = client("shop", 1, write(0, "a"), end(False) | {"at": "2s"})
+        found = self.fates(self.capture(first, again(write(1, "b")) | {"server": "10.0.0.8:9092"}))
+        self.assertEqual(found, ["a aborted", "b aborted"])
 
     def test_a_filter_hides_no_evidence(self):
         capture = self.capture(client("shop", 1, send("a", 5, sequence=0)), again(send("a", 5, sequence=0)))
@@ -163,7 +197,7 @@ class Fates(KparseCase):
         table = csv.DictReader(self.run_kparse("records", "--format", "csv", capture).splitlines())
         self.assertEqual([(row["keySize"], row["valueSize"]) for row in table], [("", ""), ("", "0")])
 
-    @needs_linux
+    @needs_linux("waiting for a pipe")
     def test_an_open_transaction_does_not_stall_a_live_pipe(self):
         capture = self.capture(client("shop", 1, write(0, "a"), send("p", 1), send("q", 2)) | {"close": "open"})
         command = [KPARSE, "records", "-f", "%k %F\\n", "-"]
@@ -176,7 +210,7 @@ class Fates(KparseCase):
         """More than the 32 MiB that may wait come before its end, which is too late only for a pipe."""
         large = [{"value": {"text": "x", "times": 1 << 20}}]
         steps = [write(0, "a"), *(send("p", n + 1, records=large) for n in range(40)), end(True)]
-        capture = self.capture(client("shop", 1, *steps) | {"mss": 60000})
+        capture = self.capture(client("shop", 1, *steps) | {"mss": 32768})
         self.assertEqual(self.run_kparse("records", "-c", "1", "-f", "%F", capture), "stored")
         self.assertEqual(self.run_kparse("records", "-c", "1", "-f", "%F", "-", stdin=capture.read_bytes()), "unknown")
 

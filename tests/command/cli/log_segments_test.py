@@ -54,19 +54,15 @@ class LogSegments(KparseCase):
 
         sample = SAMPLES.parent / "consumer-edges"
         records = self.records(sample / "consumer-edges.log")
-        # With read_committed, a record of a transaction counts if its producer's next marker is a commit.
-        markers, found = {}, []
-        for record in reversed(records):
-            if record["control"]:
-                markers[record["producerId"]] = record["control"]
-            elif not record["transactional"] or markers[record["producerId"]] == "COMMIT":
-                found.append(
-                    {name: record[name] for name in ("offset", "timestamp")}
-                    | {name: hexed(record[name]) for name in ("key", "value")}
-                    | {"headers": [[hexed(name), hexed(value)] for name, value in record["headers"]]}
-                )
+        found = [
+            {name: record[name] for name in ("offset", "timestamp")}
+            | {name: hexed(record[name]) for name in ("key", "value")}
+            | {"headers": [[hexed(name), hexed(value)] for name, value in record["headers"]]}
+            for record in records
+            if record["fate"] == "stored" and not record["control"]
+        ]
         java = (sample / "consumer-edges.ndjson").read_text(encoding="utf-8").splitlines()
-        self.assertEqual(found[::-1], list(map(json.loads, java)))
+        self.assertEqual(found, list(map(json.loads, java)))
 
     def test_filters(self):
         folder = DATA / "orders-0"
@@ -131,7 +127,7 @@ class LogSegments(KparseCase):
         shutil.copytree(DATA, data, ignore=shutil.ignore_patterns("*.txt", "__*"))
         for name in ("meta.properties", "orders-0/00000000000000000000.index", "orders-0/leader-epoch-checkpoint"):
             (data / name).write_bytes(bytes(100))
-        places = list(dict.fromkeys(self.run_kparse("records", "-f", "%t %p\n", data).splitlines()))
+        places = list(dict.fromkeys(self.run_kparse("records", "--fate", "all", "-f", "%t %p\n", data).splitlines()))
         self.assertEqual((places, self.said), (["orders 0", "orders 1", "pay-ments 0", "prices 0"], ""))
         self.assertEqual(self.offsets(*sorted(data.glob("orders-0/*"))), list(range(20)))
         self.assertEqual(self.offsets(data / "orders-0/*.log"), list(range(20)))

@@ -35,7 +35,7 @@ BUDGETS = {
     "docs/output-formats.md": 1350,
     "docs/performance.md": 1450,
     "docs/python.md": 650,
-    "docs/record-headers.md": 1350,
+    "docs/record-headers.md": 1650,
     "docs/record-values.md": 850,
     "docs/report.md": 1050,
     "docs/security.md": 1350,

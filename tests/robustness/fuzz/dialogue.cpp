@@ -6,6 +6,7 @@
 #include "observed.h"
 #include "analysis/render/text.h"
 #include "paper.h"
+#include "analysis/records/batch_listing.h"
 #include "analysis/records/record_json.h"
 #include "analysis/records/record_observer.h"
 #include "analysis/records/record_text.h"
@@ -65,9 +66,9 @@ struct Places final : analysis::RecordOut {
     all.integer(p.at.time_ns);
     all.integer(p.partition);
   }
-  void begin_batch(const Batch&) override {}
-  void record(const Batch&, const Record&, std::optional<std::int64_t> offset) override {
-    offset ? all.integer(*offset) : all.null();
+  void record(const Batch&, const Record&, const analysis::RecordCopy& copy) override {
+    copy.offset ? all.integer(*copy.offset) : all.null();
+    all.string(name_of(copy.fate));
   }
 };
 
@@ -76,6 +77,7 @@ std::string places(const Talk& talk, bool short_cuts) {
   Places out;
   analysis::RecordObserver observer(cluster, limits(), out, 1u << 12);
   observe(talk, cluster, observer, short_cuts);
+  observer.queue().finish();
   return std::string(out.all.view());
 }
 
@@ -88,6 +90,12 @@ void list_records(const Talk& talk) {
   analysis::RecordText text(paper, BytesAs::text, plain, false);
   analysis::RecordObserver again(cluster, limits(), text);
   observe(talk, cluster, again);
+  analysis::BatchText batches(paper, plain, 0);
+  analysis::RecordObserver waiting(cluster, limits(), batches);
+  waiting.reader().set_outcomes([](const auto&...) { return analysis::TransactionOutcome::unknown; });
+  waiting.queue().wait_for_outcomes();
+  observe(talk, cluster, waiting);
+  waiting.queue().finish();
   KPARSE_HOLDS(places(talk, true) == places(talk, false));
 }
 

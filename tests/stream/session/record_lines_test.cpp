@@ -41,7 +41,7 @@ struct RecordCsv final : RecordOut {
       : csv(out), rows(csv, captures, bytes, show_secrets) {}
   void begin_field(const RecordsPlace& p) override { rows.begin_field(p); }
   void begin_batch(const Batch& b) override { rows.begin_batch(b); }
-  void record(const Batch& b, const Record& r, std::optional<std::int64_t> offset) override { rows.record(b, r, offset); }
+  void record(const Batch& b, const Record& r, const RecordCopy& copy) override { rows.record(b, r, copy); }
 
   CsvRenderer csv;
   RecordRows rows;
@@ -65,7 +65,7 @@ class RecordLinesTest : public testing::Test {
           to.begin_batch(b);
           return true;
         }
-        void record(const Batch& b, const Record& r) noexcept { to.record(b, r, offset); }
+        void record(const Batch& b, const Record& r) noexcept { to.record(b, r, {offset, Fate::stored}); }
       } sink(lines, offset);
       Scratch scratch;
       read_records(set, {}, scratch, sink);
@@ -87,7 +87,7 @@ class RecordLinesTest : public testing::Test {
 
 TEST_F(RecordLinesTest, Json) {
   EXPECT_EQ(json(BytesAs::text, one_record(0x10, odd_record())),
-            place_ + R"("transactional":true,"offset":71,"timestamp":1700000000003,"sequence":5,"control":null,"keySize":-1,)"
+            place_ + R"("transactional":true,"offset":71,"fate":"stored","timestamp":1700000000003,"sequence":5,"control":null,"keySize":-1,)"
                      R"("valueSize":2,"key":null,"value":{"base64":"/wA="},"headers":[["h","é"],["h",null]]})"
                      "\n");
 }
@@ -149,7 +149,7 @@ TEST_F(RecordLinesTest, RawBytesDoNotGiveAwaySecrets) {
 TEST_F(RecordLinesTest, Csv) {
   const auto csv = printed([&](Output& out) { return RecordCsv(out, captures_, BytesAs::text, false); }, one_record(0, odd_record()), 71);
   EXPECT_NE(csv.find("a.pcap,12,2023-11-14T22:13:20.123456789Z,3,10.0.0.1:5,[::1]:9092,cli,produce,t,,2,70,71,1700000000003,"
-                     "CreateTime,2,none,9,4,5,false,,-1,2,,"),
+                     "CreateTime,2,none,9,4,5,false,,,2,,"),
             std::string::npos)
       << csv;
 }
@@ -235,7 +235,7 @@ TEST_F(RecordLinesTest, WhatChangesFromFieldToFieldIsSaid) {
             to.begin_batch(b);
             return true;
           }
-          void record(const Batch& b, const Record& r) noexcept { to.record(b, r, std::nullopt); }
+          void record(const Batch& b, const Record& r) noexcept { to.record(b, r, {}); }
         } sink(lines);
         Scratch scratch;
         read_records(f.set, {}, scratch, sink);

@@ -23,8 +23,8 @@ struct Written final : RecordOut {
             (p.topic.empty() ? "?" : std::string(p.topic)) + "-" + std::to_string(p.partition) + "@";
   }
   void begin_batch(const Batch&) override {}
-  void record(const Batch&, const Record& r, std::optional<std::int64_t> offset) override {
-    lines.push_back(place + (offset ? std::to_string(*offset) : "null") + " " + std::string(text(r.value)));
+  void record(const Batch&, const Record& r, const RecordCopy& copy) override {
+    lines.push_back(place + (copy.offset ? std::to_string(*copy.offset) : "null") + " " + std::string(text(r.value)));
   }
 };
 
@@ -195,9 +195,9 @@ TEST_F(RecordObserverTest, APartialBatchInAFetchIsNormal) {
     observer_.end_response(info_, r, {});
   };
   give(Via::fetch);
-  EXPECT_EQ(observer_.unread().batches, 0u);
+  EXPECT_EQ(observer_.reader().unread().malformed, 0u);
   give(Via::snapshot);
-  EXPECT_EQ(observer_.unread().batches, 1u);
+  EXPECT_EQ(observer_.reader().unread().malformed, 1u);
   EXPECT_EQ(take().size(), 2u);
 }
 

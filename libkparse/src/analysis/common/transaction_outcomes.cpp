@@ -17,7 +17,8 @@ std::string written_topic_id(const std::uint8_t* id) {
 
 }  // namespace
 
-void TransactionOutcomes::follow(model::Model& model) {
+void TransactionOutcomes::follow(model::Model& model, bool by_client) {
+  by_client_ = by_client;
   traffic_ = &model.part<model::Connections>();
   model.listen<&TransactionOutcomes::on_fetched, &TransactionOutcomes::on_ended>(this);
 }
@@ -27,8 +28,10 @@ void TransactionOutcomes::on_fetched(const model::OutcomeFetched& fetched) {
 }
 
 void TransactionOutcomes::on_ended(const model::TxnEnded& ended) {
-  for (const model::TxnWrites& writes : ended.writes)
-    if (writes.server != nullptr) add(*writes.partition, writes.server->address, writes, ended.committed);
+  for (const model::TxnWrites& writes : ended.writes) {
+    if (writes.server == nullptr) continue;
+    add(*writes.partition, by_client_ ? writes.client->host : writes.server->address, writes, ended.committed);
+  }
 }
 
 void TransactionOutcomes::add(const model::Partition& partition, std::string_view server, const model::TxnSpan& batches,

@@ -33,13 +33,14 @@ class TransactionOutcomes {
   explicit TransactionOutcomes(std::size_t most_ranges = 0) : most_ranges_(most_ranges) {}
 
   /// Adds what the model decides from now on. This object must then stay in place while the model gets events.
-  void follow(model::Model& model);
+  /// Until resolve(), a batch is found only under the server that got its transaction's first write to the partition.
+  /// With `by_client`, which is for use without resolve(), the producer's host takes the place of that server.
+  void follow(model::Model& model, bool by_client = false);
   [[nodiscard]] static Writer writer_in(const TopicRef& topic, std::int32_t partition, std::string_view server,
                                         std::int64_t producer = -1, std::int16_t epoch = -1);
   /// The producer is that of `batches`.
   void add(Writer writer, const model::TxnSpan& batches, bool committed);
-  /// Call it after the model's last event, when it knows the names of topics and the clusters of servers. Until then,
-  /// a batch is found only under the address of the server that got the transaction's first write.
+  /// Call it after the model's last event, when it knows the names of topics and the clusters of servers.
   void resolve(const TopicNames& names, model::Placement placement);
   void clear() noexcept;
 
@@ -71,7 +72,7 @@ class TransactionOutcomes {
   std::optional<model::Placement> placement_;
   std::size_t most_ranges_, size_ = 0;
   std::uint64_t additions_ = 0;
-  bool full_ = false;
+  bool full_ = false, by_client_ = false;
 };
 
 }  // namespace kparse::analysis

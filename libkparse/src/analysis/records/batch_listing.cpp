@@ -122,7 +122,7 @@ void BatchText::end_batch(const Batch& batch, const BatchCopy& copy) {
   const BatchFacts facts(batch, copy);
   const std::int64_t last = copy.next_offset ? saturated_sum(*copy.next_offset, std::int64_t{-1}) : INT64_MIN;
   columns_.begin_line(copy.fate, copy.offset ? range_text(*copy.offset, last) : "?", copy.unverified);
-  if (batch.control) {
+  if (batch.control && facts.count != 0) {
     line_.add(paint_(Style::dim, control_type_name(copy.control_type)));
   } else {
     line_.add(facts.count >= 0 ? plural(static_cast<std::uint64_t>(facts.count), "record") : "? records");

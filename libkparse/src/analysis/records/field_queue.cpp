@@ -8,7 +8,7 @@ void FieldQueue::add_idempotent(RecordField& field, const model::IdempotentBatch
   evidence.repeated = resends_.add(batch, evidence.error, field.base_offset);
   if (evidence.error == 0 && !doubts_.empty()) settle_before(batch);
   if (!selected) return;
-  if (evidence.error == 0 || evidence.repeated || !any_response_ || !model::is_in_doubt(evidence.error)) [[likely]]
+  if (evidence.error == 0 || evidence.repeated || !model::is_in_doubt(evidence.error, evidence.has_offset)) [[likely]]
     return add(field);
   const auto doubt = doubts_.emplace(
       std::piecewise_construct, std::forward_as_tuple(batch.stream, evidence.error.has_value(), batch.first_sequence),

@@ -25,8 +25,6 @@ class FieldQueue {
 
   /// For input that cannot be read twice.
   void wait_for_outcomes() noexcept { waits_ = true; }
-  /// Until then, the capture may lack the direction from the server, and no resend would ever be acknowledged.
-  void on_response() noexcept { any_response_ = true; }
 
   void add(const RecordField& field) {
     if (!waits_ || (waiting_.empty() && !reader_.lacks_outcome(field))) [[likely]]
@@ -77,7 +75,7 @@ class FieldQueue {
   std::map<std::uint64_t, Doubts::iterator> doubts_by_age_;
   std::size_t waiting_bytes_ = 0, doubt_bytes_ = 0;
   std::uint64_t doubts_so_far_ = 0;
-  bool waits_ = false, any_response_ = false;
+  bool waits_ = false;
 };
 
 }  // namespace kparse::analysis

@@ -16,8 +16,8 @@ bool depends_on_outcome(const model::FateEvidence& evidence, const Batch& batch)
   return model::fate_of(evidence, batch, 0) == Fate::unknown;
 }
 
-std::optional<std::int64_t> known_offset(std::int64_t offset) noexcept {
-  return offset >= 0 ? std::optional(offset) : std::nullopt;
+std::optional<std::int64_t> assigned_offset(const RecordField& field) noexcept {
+  return field.evidence.error == 0 && field.base_offset >= 0 ? std::optional(field.base_offset) : std::nullopt;
 }
 
 }  // namespace
@@ -87,7 +87,7 @@ struct FieldReader::Sink : RecordSink {
 
   FieldReader& reader;
   const RecordField& field;
-  std::optional<std::int64_t> assigned = known_offset(field.base_offset);  ///< To the next produced batch.
+  std::optional<std::int64_t> assigned = assigned_offset(field);  ///< To the next produced batch.
   std::optional<AbortedTransactions> listed;
   BatchFates fates;
   std::uint64_t records = 0;
@@ -117,7 +117,7 @@ bool FieldReader::lacks_outcome(const RecordField& field) const {
   if (!outcomes_ || field.place.via != Via::produce || !has_batch_header(field.records)) return false;
   const Batch batch = detail::sound_batch(field.records, 0, {.verify_crc = false});
   return depends_on_outcome(field.evidence, batch) &&
-         outcomes_(field.place, batch, known_offset(field.base_offset)) == TransactionOutcome::unknown;
+         outcomes_(field.place, batch, assigned_offset(field)) == TransactionOutcome::unknown;
 }
 
 }  // namespace kparse::analysis

@@ -18,7 +18,7 @@ struct RecordField {
   Bytes records;
   bool cut = false;                   ///< The records end in a CutBatch.
   model::FateEvidence evidence = {};  ///< As far as it is the same for all batches.
-  std::int64_t base_offset = -1;      ///< That the Produce response assigned, or -1.
+  std::int64_t base_offset = -1;      ///< In the Produce response, or -1. After an error, it need not be final.
   bool needs_whole_batch = false;     ///< The broker must not cut its first batch.
   std::span<const AbortedTransaction> aborted = {};
   std::optional<std::span<const AcquiredRecords::Range>> acquired = {};

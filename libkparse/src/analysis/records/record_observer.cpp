@@ -79,7 +79,6 @@ void RecordObserver::hold(const TopicRef& topic, std::int32_t partition, Bytes r
 void RecordObserver::begin_response(const ConversationInfo& c, const Response& r) {
   conversation_ = &state_of(c);
   response_ = &r;
-  queue_.on_response();
   fits_ = false;
   acquired_.begin_response(r);
   sole_ = r.matched ? conversation_->waiting.sole(r.serial) : nullptr;
@@ -194,16 +193,15 @@ bool RecordObserver::take_cut_field(const RecordsSeen& r) {
 }
 
 void RecordObserver::on_produce_answered(const ProduceAnswered& p) {
-  const std::int64_t base_offset = p.error == 0 ? p.base_offset : -1;
   if (sole_) {
     if (!sole_answer_ && p.partition == sole_->partition && same_name(wire_form(p.topic), wire_form(sole_->topic())))
-      sole_answer_ = {p.partition, 0, 0, base_offset, 0, p.error};
+      sole_answer_ = {p.partition, 0, 0, p.base_offset, 0, p.error};
     return;
   }
   const std::string_view topic = wire_form(p.topic);
   if (!answer_topics_.ends_with(topic)) answer_topics_ += topic;
   answers_.push_back({p.partition, static_cast<std::uint32_t>(topic.size()), answer_topics_.size() - topic.size(),
-                      base_offset, answers_.size(), p.error});
+                      p.base_offset, answers_.size(), p.error});
 }
 
 [[gnu::flatten]] void RecordObserver::on_produce_request(const ConversationInfo& c, const Request& r,
@@ -265,10 +263,11 @@ void RecordObserver::give_held(Conversation& on, std::uint64_t serial) {
     RecordField field{{c, f.at, client_id, f.client_id_null, Via::produce, t.name, t.id, f.partition}, f.records(), f.cut};
     if (const Answer* const answer = answer_for(f)) {
       field.base_offset = answer->base_offset;
+      field.evidence.has_offset = answer->base_offset >= 0;
       field.evidence.error = field.place.error = answer->error;
     }
     if (!on.route) on.route = model::IdempotentBatch::Route::of(c.proxied.empty() ? c.client : c.proxied, client_id, c.server);
-    const auto batch = c.proxy_leg ? std::nullopt : model::IdempotentBatch::of(*on.route, t, f.partition, field.records);
+    const auto batch = c.proxy_leg ? std::nullopt : model::IdempotentBatch::of(*on.route, t, f.partition, field.records, f.at.time_ns);
     if (!batch) return give(std::move(field));
     const bool selected = admit(field);
     queue_.add_idempotent(field, *batch, selected);

@@ -79,7 +79,7 @@ class RecordObserver final : public Observer, RoutineObserver {
     std::int32_t partition;
     std::uint32_t topic_size;
     std::size_t topic_at;      ///< in answer_topics_
-    std::int64_t base_offset;  ///< -1: not written
+    std::int64_t base_offset;  ///< -1: none
     std::size_t place;         ///< in the response: of two for a partition the first counts
     std::int16_t error;
   };

@@ -89,8 +89,7 @@ bool RecordSelection::admit(const Batch& batch, Fate fate, std::optional<std::in
   if (!limit_.admit()) return false;
   if (outcome_ == TransactionOutcome::unknown) ++without_outcome_;
   if (fate == Fate::unknown) ++listed_unknown_;
-  if (place.name_inferred && options_.record_template && !inferred_.contains(place.topic))
-    inferred_.emplace(place.topic);
+  if (place.name_inferred && options_.record_template) inferred_.names.emplace(place.topic);
   return true;
 }
 
@@ -149,8 +148,7 @@ std::vector<std::string> RecordSelection::warnings() const {
         "--offset left out {} whose offset is unknown, for lack of a successful Produce response",
         options_.batches ? plural(without_offset_, "batch", "batches") : plural(without_offset_, "record")));
   if (without_outcome_ > 0) lines.push_back(kept_without_outcome(without_outcome_, options_.batches));
-  if (!inferred_.empty())
-    lines.push_back(fmt::format("these topic names are inferred, and can be wrong: {}", fmt::join(inferred_, ", ")));
+  if (!inferred_.names.empty()) lines.push_back(inferred_.note());
   return lines;
 }
 

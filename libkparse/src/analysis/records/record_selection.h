@@ -4,11 +4,11 @@
 
 #include <array>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
 #include "analysis/common/entry_limit.h"
+#include "analysis/common/inferred_names.h"
 #include "analysis/records/batch_fates.h"
 #include "analysis/records/internal_decoder.h"
 #include "kparse/analysis/listing.h"
@@ -59,7 +59,7 @@ class RecordSelection final : public RecordOut {
 
   std::uint64_t seen_ = 0, without_offset_ = 0, without_outcome_ = 0, listed_unknown_ = 0;
   std::array<std::uint64_t, all_fates.size()> left_out_{};
-  std::set<std::string, std::less<>> inferred_;  ///< The names that a template has written.
+  InferredNames inferred_;  ///< Those that a template has written.
 };
 
 /// The warning of --without-aborted, about records or batches.

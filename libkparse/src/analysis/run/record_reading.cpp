@@ -85,7 +85,12 @@ RecordReading::RecordReading(const std::vector<std::string>& files, const Pipeli
 OutcomeLookup RecordReading::lookup() {
   return [this](const RecordsPlace& place, const Batch& batch, std::optional<std::int64_t> offset) {
     if (can_read_again_ && !std::exchange(has_read_, true)) read_files();
-    return outcomes_.of(writer_of(place, batch), offset, batch.base_sequence);
+    TransactionOutcomes::Writer writer = writer_of(place, batch);
+    const TransactionOutcome outcome = outcomes_.of(writer, offset, batch.base_sequence);
+    if (!model_ || outcome != TransactionOutcome::unknown) return outcome;
+    const ConversationInfo& on = place.conversation;
+    writer.cluster = kparse::host_of(on.proxied.empty() ? on.client : on.proxied);
+    return outcomes_.of(std::move(writer), offset, batch.base_sequence);
   };
 }
 
@@ -121,7 +126,7 @@ void RecordReading::read_traffic(PipelineOptions reading, model::Placement& plac
   outcomes_ = TransactionOutcomes(state.budget().rows(most_outcome_ranges));
   outcomes_.follow(state);
   Summary summary;
-  summary.run = read_events(reading, files_, cluster, state.events().entry());
+  summary.run = read_events(reading, files_, cluster, state.events().entry(), {.in_stages = threads_of(reading) > 1});
   state.part<model::Topics>().learn_names();
   set_topic_names(cluster, &state.part<model::Topics>(), summary);
   placement = model::placement_of(state);
@@ -136,7 +141,7 @@ Observer& RecordReading::connect(RecordObserver& observer, const Cluster& cluste
   observer.queue().wait_for_outcomes();
   model::Model& model = model_.emplace(cluster, model::Budget::of_bytes(pipeline_.memory_budget));
   model.part<model::Brokers>();
-  outcomes_.follow(model);
+  outcomes_.follow(model, true);
   model.events().add(observer, model::Stage::caller);
   model.events().add(*this);
   return model.events();

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "analysis/common/inferred_names.h"
 #include "analysis/findings/findings_out.h"
 #include "analysis/frames/frame_row.h"
 #include "analysis/records/batch_listing.h"
@@ -16,7 +17,9 @@ namespace kparse::analysis {
 Status describe_columns(RowKind kind, FieldVisitor& visitor) noexcept {
   return guarded([&] {
     const std::vector<std::string> captures;
-    Fields f(visitor, captures);
+    const InferredNames none;
+    InferredMarks marks(visitor, none, InferredMarks::As::column);
+    Fields f(kind == RowKind::frames ? visitor : marks, captures);
     if (kind == RowKind::records) RecordRows::describe_typed_columns(visitor);
     if (kind == RowKind::batches) BatchRows::describe_columns(visitor);
     if (kind == RowKind::frames) describe_typed_columns(f);
@@ -33,9 +36,11 @@ Status describe_columns(RowKind kind, FieldVisitor& visitor) noexcept {
 
 Status describe_rows(const Summary& summary, RowKind kind, FieldVisitor& visitor) noexcept {
   return guarded([&]() -> Status {
+    const InferredNames inferred(summary.inferred_names);
+    InferredMarks marks(visitor, inferred, InferredMarks::As::column);
     if (kind == RowKind::timeline && summary.timeline && summary.traffic) {
       const std::vector<std::string> captures;
-      Fields f(visitor, captures);
+      Fields f(marks, captures);
       const report::Report report(summary);
       timeline::describe_rows(f, timeline::View(summary, report));
       return {};
@@ -44,7 +49,7 @@ Status describe_rows(const Summary& summary, RowKind kind, FieldVisitor& visitor
     if (kind != RowKind::findings || summary.shards.empty() || !std::ranges::all_of(summary.shards, has_findings))
       return {Failure::bad_argument, "the summary does not have these rows"};
     for (const Shard& shard : summary.shards) {
-      Fields f(visitor, shard.captures);
+      Fields f(marks, shard.captures);
       for (const Finding& finding : shard.findings.value().findings) f.object({}, [&] { describe(f, finding, true); });
     }
     return {};

@@ -19,7 +19,8 @@ void describe_reader(Fields& f, const Actor& actor) {
 
 // JSON (trace, trace): `mark` is the record's key or trace id. `produced` is null if the Produce request was not
 // captured, and its `complete` is false if only a part of the request was captured. Each copy has its
-// [`fate`](../record-headers.md#fates). Those that were refused, skipped or produced again are left out.
+// [`fate`](../record-headers.md#fates). Those that were refused, produced again, or fetched
+// before the fetch offset are left out.
 void describe_way(Fields& f, const TraceSeen& seen, const Way& way, std::int64_t mark) {
   f.partition(way.partition, seen.names);
   f.integer("offset", way.offset);
@@ -43,6 +44,7 @@ void describe_way(Fields& f, const TraceSeen& seen, const Way& way, std::int64_t
     const bool timed = written != nullptr && written->whole && read->whole && read->delivered();
     f.duration("delayMs", timed ? read->at.time_ns - written->at.time_ns : 0, timed);
     f.text("fate", name_of(read->fate));
+    if (read->shared) f.add("acquired", FieldType::boolean, read->acquired == true, read->acquired.has_value());
   });
 }
 

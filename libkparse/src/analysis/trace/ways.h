@@ -18,7 +18,7 @@ struct Way {
   PartitionKey partition;
   std::int64_t offset = -1;
   const Written* written = nullptr;
-  std::vector<const Read*> read;  ///< of each reader, the first delivery, or else the first copy not skipped; by time
+  std::vector<const Read*> read;  ///< of each reader, the first delivery, or else the first fetch; by time
 };
 
 /// Calls `f(Way&)` for each record that was written or read, by topic, partition and offset. f returns false to stop.
@@ -62,8 +62,9 @@ void each_way(const TraceSeen& seen, F f) {
       for (const Read* x : all)
         if (x->delivered() && readers.insert(x->actor).second) way.read.push_back(x);
       const std::size_t deliveries = way.read.size();
-      for (const Read* x : all)
-        if (x->acquired != false && x->fate != Fate::skipped && readers.insert(x->actor).second) way.read.push_back(x);
+      for (const bool skipped : {false, true})
+        for (const Read* x : all)
+          if ((x->acquired == false) == skipped && readers.insert(x->actor).second) way.read.push_back(x);
       if (way.read.size() > deliveries) std::stable_sort(way.read.begin(), way.read.end(), by_time);
       const auto searched = w + std::min(w_end - w, max_origins);
       for (auto x = w; x != searched && x->base <= offset && !(way.written && all.empty()); ++x) {

@@ -17,11 +17,12 @@ Fate fate_in_log(const FateEvidence& evidence, const Batch& batch) noexcept {
 }
 
 Fate fate_when_produced(const FateEvidence& evidence, const Batch& batch) noexcept {
-  if (evidence.error && !may_be_written(*evidence.error)) return Fate::refused;
+  const bool in_doubt = is_in_doubt(evidence.error, evidence.has_offset);
+  if (evidence.error != 0 && !in_doubt) return Fate::refused;
   if (has_wrong_crc(batch)) return Fate::damaged;
-  if (evidence.repeated || evidence.error == error_code::duplicate_sequence_number) return Fate::repeated;
+  if (evidence.repeated) return Fate::repeated;
   const Fate if_written = fate_in_log(evidence, batch);
-  return is_in_doubt(evidence.error) && if_written == Fate::stored ? Fate::unknown : if_written;
+  return in_doubt && if_written == Fate::stored ? Fate::unknown : if_written;
 }
 
 Fate fate_when_fetched(const FateEvidence& evidence, const Batch& batch, std::int64_t offset) noexcept {
@@ -42,8 +43,10 @@ Fate fate_when_shared(const FateEvidence& evidence, const Batch& batch) noexcept
 
 }  // namespace
 
-bool is_in_doubt(std::optional<std::int16_t> error) noexcept {
-  return !error || (*error != 0 && *error != error_code::duplicate_sequence_number && may_be_written(*error));
+bool is_in_doubt(std::optional<std::int16_t> error, bool has_offset) noexcept {
+  // A leader that loses its role while it waits for the followers has appended the batch, and says where.
+  if (error == error_code::not_leader_or_follower) return has_offset;
+  return !error || (*error != 0 && may_be_written(*error));
 }
 
 Fate fate_of(const FateEvidence& evidence, const Batch& batch, std::int64_t offset) noexcept {

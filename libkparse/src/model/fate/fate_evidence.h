@@ -27,6 +27,7 @@ struct FateEvidence {
   Transaction transaction = Transaction::unknown;  ///< It matters only if the batch is transactional.
 
   std::optional<std::int16_t> error = {};  ///< Of the Produce response for this partition, if there is one.
+  bool has_offset = false;                 ///< That response has a base offset, whatever its error.
 
   bool follower = false;           ///< The Fetch request has a replica id.
   bool listed_as_aborted = false;  ///< By the Fetch response itself. See AbortedTransactions.
@@ -41,7 +42,7 @@ struct FateEvidence {
 }
 
 /// Whether a Produce request with this result leaves it open if its records are in the log.
-[[nodiscard]] bool is_in_doubt(std::optional<std::int16_t> error) noexcept;
+[[nodiscard]] bool is_in_doubt(std::optional<std::int16_t> error, bool has_offset) noexcept;
 
 /// `offset` is that of the record. It matters only for Source::fetch.
 [[nodiscard]] Fate fate_of(const FateEvidence& evidence, const Batch& batch, std::int64_t offset) noexcept;

@@ -18,15 +18,17 @@ namespace kparse::model {
 
 /// What identifies an idempotent batch in a Produce request.
 struct IdempotentBatch {
-  std::uint64_t stream = 0;  ///< A hash of the client, the partition, the producer id and its epoch.
+  std::uint64_t stream = 0;  ///< A hash of the client id, the partition, the producer id and its epoch.
   std::int64_t first_sequence = 0, last_sequence = 0;
   std::uint32_t crc = 0;
-  std::uint32_t server = 0;  ///< A hash of its address.
+  std::uint32_t client = 0, server = 0;  ///< Hashes of their addresses.
+  std::int64_t sent_ns = 0;
 
-  /// Who sends to whom. Two clusters can hand out the same producer id, so the client is a part of the identity.
+  /// Who sends to whom. Two clusters can hand out the same producer id, so the client id is a part of the identity.
+  /// The host is not, because NAT can change it between two attempts.
   struct Route {
-    std::uint64_t client = 0;
-    std::uint32_t server = 0;
+    std::uint64_t client_id = 0;
+    std::uint32_t client = 0, server = 0;
 
     /// The addresses are "ip:port".
     [[nodiscard]] static Route of(std::string_view client, std::string_view client_id,
@@ -34,7 +36,8 @@ struct IdempotentBatch {
   };
   /// Nothing unless `records` begins with the header of an idempotent batch. Brokers accept only one in a partition.
   [[nodiscard]] static std::optional<IdempotentBatch> of(const Route& route, const TopicRef& topic,
-                                                         std::int32_t partition, Bytes records) noexcept;
+                                                         std::int32_t partition, Bytes records,
+                                                         std::int64_t sent_ns) noexcept;
 };
 
 /// Its functions may throw std::bad_alloc.
@@ -66,16 +69,22 @@ class Resends {
     };
     std::vector<Run> runs_;  ///< In ascending order, with gaps between them.
   };
-  struct Acknowledgement {
-    std::int64_t offset = -1;
+  struct Attempt {
+    std::int64_t offset = -1, sent_ns = INT64_MIN;
     std::int32_t sequence = -1;
-    std::uint32_t crc = 0;
+    std::uint32_t crc = 0, client = 0, server = 0;
   };
+  /// A broker recognises a producer's last five batches. (ProducerStateEntry.NUM_BATCHES_TO_RETAIN)
+  static constexpr std::size_t remembered = 5;
   struct Stream {
-    /// A broker recognises a producer's last five batches. (ProducerStateEntry.NUM_BATCHES_TO_RETAIN)
-    std::array<Acknowledgement, 5> recent{};
-    std::uint32_t next = 0, server = 0;
-    Runs acknowledged, in_doubt;
+    std::array<Attempt, remembered> recent{};  ///< Acknowledged ones.
+    std::size_t next = 0;
+    std::int64_t displaced_ns = INT64_MIN;  ///< When the newest that has left `recent` was sent.
+    Runs acknowledged;
+    std::vector<std::uint32_t> in_doubt;  ///< The CRCs of the newest. They cover the sequence number.
+
+    [[nodiscard]] bool was_overtaken(const IdempotentBatch& batch) const noexcept;
+    [[nodiscard]] bool has_acknowledged(const IdempotentBatch& batch) const noexcept;
   };
 
   Stream& stream_of(const IdempotentBatch& batch);
