@@ -14,19 +14,10 @@
 #include "analysis/run/record_reading.h"
 #include "base/support/hash_table.h"
 #include "kparse/analysis/summary.h"
-#include "kparse/api_key.h"
 #include "model/network/connections.h"
 
 namespace kparse::analysis {
 namespace {
-
-bool counts_field(const Criteria& criteria, const RecordsPlace& place) {
-  const int key = place.via == Via::produce ? api_key::produce
-                  : place.via == Via::fetch ? api_key::fetch
-                                            : api_key::share_fetch;
-  return criteria.time(place.at) && criteria.topic({place.topic, place.topic_id}) && criteria.client(place.client_id) &&
-         criteria.api(find_api(key), key) && criteria.connection(place.conversation);
-}
 
 class FateCounter final : public Analyzer, RecordOut {
  public:
@@ -71,7 +62,7 @@ FateCounter::FateCounter(Model& model, Cluster& cluster, const std::vector<std::
   observer_.select([this, filtered, by_group, chosen](const RecordsPlace& place) {
     if (place.via == Via::snapshot || place.conversation.proxy_leg) return false;
     if (by_group && (place.via != Via::share_fetch || (chosen != nullptr && !*chosen))) return false;
-    if (filtered && !counts_field(criteria_, place)) return false;
+    if (filtered && !selects_field(criteria_, place)) return false;
     // Only now is the field's connection the current one, whose cluster the model knows.
     row_of(place);
     return true;

@@ -248,19 +248,6 @@ void warn_of_unread(RecordObserver& observer, const ListingSetup& options, Diagn
   }
 }
 
-int api_key_of(Via via) noexcept {
-  if (via == Via::produce) return api_key::produce;
-  if (via == Via::fetch) return api_key::fetch;
-  return via == Via::share_fetch ? api_key::share_fetch : api_key::fetch_snapshot;
-}
-
-/// Produced records wait for their response, so the current event says nothing about them.
-bool selects_field(const Criteria& criteria, const RecordsPlace& place) {
-  const int key = api_key_of(place.via);
-  return criteria.time(place.at) && criteria.topic({place.topic, place.topic_id}) && criteria.client(place.client_id) &&
-         criteria.api(find_api(key), key) && criteria.connection(place.conversation);
-}
-
 Status write_records(ListingInput& input, const ListingSetup& setup, EntryLimit& limit, Output& out, bool segments) {
   const PipelineOptions& pipeline = input.pipeline;
   CsvRenderer csv(out);

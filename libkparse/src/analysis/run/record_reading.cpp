@@ -10,6 +10,7 @@
 #include "analysis/pipeline/event_source.h"
 #include "analysis/pipeline/reading.h"
 #include "analysis/run/segment_records.h"
+#include "kparse/api_key.h"
 #include "kparse/record_format.h"
 #include "model/cluster/brokers.h"
 #include "model/cluster/topic_inference.h"
@@ -25,6 +26,12 @@ TransactionOutcomes::Writer writer_of(const RecordsPlace& place, const Batch& ba
   return TransactionOutcomes::writer_in({place.topic, place.topic_id}, place.partition,
                                         stands_alone ? std::to_string(place.at.file) : place.conversation.server,
                                         batch.producer_id, batch.producer_epoch);
+}
+
+int api_key_of(Via via) noexcept {
+  if (via == Via::produce) return api_key::produce;
+  if (via == Via::fetch) return api_key::fetch;
+  return via == Via::share_fetch ? api_key::share_fetch : api_key::fetch_snapshot;
 }
 
 bool has_reached_limit(const model::Model& model) noexcept {
@@ -71,6 +78,12 @@ class SegmentOutcomes final : public RecordOut {
 };
 
 }  // namespace
+
+bool selects_field(const Criteria& criteria, const RecordsPlace& place) {
+  const int key = api_key_of(place.via);
+  return criteria.time(place.at) && criteria.topic({place.topic, place.topic_id}) && criteria.client(place.client_id) &&
+         criteria.api(find_api(key), key) && criteria.connection(place.conversation);
+}
 
 RecordReading::RecordReading(const std::vector<std::string>& files, const PipelineOptions& pipeline,
                              const RecordOptions& records, bool segments)

@@ -9,10 +9,14 @@
 #include <string>
 #include <vector>
 
+#include "analysis/pipeline/matching.h"
 #include "analysis/records/record_observer.h"  // IWYU pragma: export
 #include "kparse/analysis/listing.h"
 
 namespace kparse::analysis {
+
+/// Produced records wait for their response, so the current event says nothing about them.
+[[nodiscard]] bool selects_field(const Criteria& criteria, const RecordsPlace& place);
 
 /// The filters of the options do not apply to the evidence.
 class RecordReading final : public Observer {
