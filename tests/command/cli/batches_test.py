@@ -39,7 +39,7 @@ class Batches(KparseCase):
         for row in self.batches(capture):
             self.assertEqual((row["uncompressedSize"], row["size"]), (LARGE_SIZE, HEADER_SIZE + row["compressedSize"]))
             self.assertEqual(row["compressedSize"] < 200, row["codec"] != "none")
-        self.assertRegex(self.run_kparse("records", "--batches", capture), r"snappy \(xerial\) \d+ B of 1009 B in 4 blocks")
+        self.assertRegex(self.run_kparse("records", "--batches", capture), r"snappy \(xerial\) 1009 → \d+ B in 4 blocks")
 
     def test_a_produced_batch_has_its_assigned_offsets(self):
         three = records(*"abc")

@@ -62,8 +62,8 @@ std::string compression_text(const Batch& batch, const BatchFacts& facts) {
   if (batch.codec == Codec::none) return "uncompressed";
   std::string text(name_of(batch.codec));
   if (batch.codec == Codec::snappy) text += fmt::format(" ({})", name_of(facts.framing));
-  text += fmt::format(" {} B", facts.compressed);
-  if (facts.uncompressed >= 0) text += fmt::format(" of {} B", facts.uncompressed);
+  text +=
+      fmt::format(" {} → {} B", facts.uncompressed >= 0 ? std::to_string(facts.uncompressed) : "?", facts.compressed);
   if (facts.blocks >= 0) text += " in " + plural(static_cast<std::uint64_t>(facts.blocks), "block");
   return text;
 }
@@ -118,6 +118,11 @@ void BatchRows::end_batch(const Batch& batch, const BatchCopy& copy) {
   });
 }
 
+void BatchText::begin_field(const RecordsPlace& place) {
+  columns_.set(place);
+  client_id_ = printable(place.client_id);
+}
+
 void BatchText::end_batch(const Batch& batch, const BatchCopy& copy) {
   const BatchFacts facts(batch, copy);
   const std::int64_t last = copy.next_offset ? saturated_sum(*copy.next_offset, std::int64_t{-1}) : INT64_MIN;
@@ -137,6 +142,7 @@ void BatchText::end_batch(const Batch& batch, const BatchCopy& copy) {
   if (batch.transactional && !batch.control) line_.add("transactional");
   if (facts.crc_valid) line_.add(*facts.crc_valid ? "CRC ok" : paint_(Style::red, "wrong CRC"));
   if (copy.next_offset) line_.add(fmt::format("next {}", *copy.next_offset));
+  if (!client_id_.empty()) line_.add(client_id_);
   if (copy.error) line_.add_words(fmt::format("[{}]", printable(explain_error(copy.error))), Style::red);
   line_.end();
 }

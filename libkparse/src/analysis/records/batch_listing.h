@@ -30,14 +30,15 @@ class BatchText final : public RecordOut {
  public:
   BatchText(Output& out, Painter paint, std::size_t width) : paint_(paint), line_(out, width, paint) {}
 
-  void begin_field(const RecordsPlace& place) override { columns_.set(place); }
+  void begin_field(const RecordsPlace& place) override;
   void record(const Batch& /*batch*/, const Record& /*record*/, const RecordCopy& /*copy*/) override {}
   void end_batch(const Batch& batch, const BatchCopy& copy) override;
 
  private:
   Painter paint_;
   FittedLine line_;
-  PlaceColumns columns_{line_, paint_, "records, size, compression, producer and next offset"};
+  PlaceColumns columns_{line_, paint_, "records, size, compression, producer, next offset and client"};
+  std::string client_id_;
 };
 
 }  // namespace kparse::analysis

@@ -97,7 +97,7 @@ RecordReading::RecordReading(const std::vector<std::string>& files, const Pipeli
 
 OutcomeLookup RecordReading::lookup() {
   return [this](const RecordsPlace& place, const Batch& batch, std::optional<std::int64_t> offset) {
-    if (can_read_again_ && !std::exchange(has_read_, true)) read_files();
+    if (!std::exchange(was_asked_, true) && can_read_again_) read_files();
     TransactionOutcomes::Writer writer = writer_of(place, batch);
     const TransactionOutcome outcome = outcomes_.of(writer, offset, batch.base_sequence);
     if (!model_ || outcome != TransactionOutcome::unknown) return outcome;
@@ -182,6 +182,9 @@ void RecordReading::on_wait() {
 void RecordReading::finish() {
   if (observer_ != nullptr) observer_->queue().finish();
   DiagnosticHandler& diagnostics = diagnostics_of(pipeline_);
+  if (segments_ && was_asked_ && !can_read_again_)
+    diagnostics.warning(
+        "", "a piped log segment cannot be read twice, so the outcomes of its transactions are unknown; name the file");
   if (reached_limit_ || (model_ && outcomes_.additions() > 0 && has_reached_limit(*model_)))
     diagnostics.warning("",
                         "a table was full, so the outcomes of some transactions may be unknown (see --memory-budget)");

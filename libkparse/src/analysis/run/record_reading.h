@@ -44,7 +44,7 @@ class RecordReading final : public Observer {
   const std::vector<std::string>& files_;
   const PipelineOptions& pipeline_;
   RecordOptions records_;
-  bool segments_, can_read_again_, has_read_ = false, reached_limit_ = false;
+  bool segments_, can_read_again_, was_asked_ = false, reached_limit_ = false;
   TransactionOutcomes outcomes_;
   RecordObserver* observer_ = nullptr;
   std::optional<model::Model> model_;  ///< Of input that is read only once.

@@ -106,11 +106,11 @@ void print_record(Page& page, const TraceSeen& seen, const Way& w, std::size_t i
   }
 }
 
-void print_end_of_list(Page& page, bool any_listed, std::uint64_t left_out) {
+void print_end_of_list(Page& page, const TraceSeen& seen, bool any_listed, std::uint64_t left_out) {
   if (left_out > 0) {
     page.line(0, Style::dim, fmt::format("… {} more records (raise --limit)", human_count(left_out)));
   } else if (!any_listed) {
-    page.line(0, "No matching record was found.");
+    page.line(0, "No matching record {}.", seen.failed + seen.without_offset > 0 ? "has an offset" : "was found");
   }
 }
 
@@ -120,7 +120,7 @@ void print_list(Page& page, const TraceSeen& seen, const Selection& show) {
     any = true;
     print_record(page, seen, w, 0);
   });
-  print_end_of_list(page, any, left_out);
+  print_end_of_list(page, seen, any, left_out);
 }
 
 /// The records of one key or trace id.
@@ -178,7 +178,7 @@ void print_marks(Page& page, const TraceSeen& seen, const Selection& show, bool 
     for (const std::size_t i : most_important(m.records, shown, longest_delay)) print_record(page, seen, m.records[i], 2);
     if (shown == wanted) print_cut(page, m.records.size() - shown, "see --list");
   }
-  print_end_of_list(page, listed > 0, left_out);
+  print_end_of_list(page, seen, listed > 0, left_out);
 }
 
 }  // namespace
@@ -221,7 +221,7 @@ void compose(Page& page, const TraceSeen& seen, const Selection& show, bool list
   }
   if (seen.failed > 0) {
     page.blank();
-    page.line(0, "Brokers refused {}.", plural(seen.failed, "record"));
+    page.line(0, "Brokers responded with an error to {}; kparse records shows the errors.", plural(seen.failed, "record"));
   }
   if (seen.without_offset > 0) {
     page.blank();

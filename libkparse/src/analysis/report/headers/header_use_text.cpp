@@ -146,7 +146,7 @@ void compose_copies(Page& page, const Report& report, const TopicUse& topic, Cop
   and_more(page, most, clients.size(), "clients");
   const std::size_t most_folded = std::min(folded.size(), most_listed_clients);
   for (const ClientUse* client : std::span(folded).first(most_folded))
-    page.line(2, "{} {} got {} with header names and shares as produced.", role, client_on_host(client->row),
+    page.line(2, "{} {} fetched {} with header names and shares as produced.", role, client_on_host(client->row),
               plural(client->row.records, "record"));
   and_more(page, most_folded, folded.size(), "such clients");
 }
